@@ -1,7 +1,9 @@
 /**
- * A small memory in generated code: whoever was asked about something lately need not be asked again. What was asked about
- * is a *key*: words, and envelopes in slots, of which there may be any number. Keys are compared whole, so nothing is ever
- * taken for something else; each has one place, where the next one with the same hash replaces it.
+ * A direct-mapped cache in generated code, used to memoize properties and expensive definitions. A key consists of some
+ * words and a variable number of envelopes. Keys are compared in full, so there are no false hits; a new key replaces
+ * the old one in its entry. Each entry is:
+ *
+ *     | marker | key words ... | envelope cells ... (up to the maximum) | value |
  */
 import type { Message } from "../../../language/ir/index.ts";
 import type { Address } from "../code/representation.ts";
@@ -11,7 +13,7 @@ import { eachSlot, maskOfFields, tagBits } from "../network/envelopes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 
-/** The envelopes with some messages, in the slots of a state. */
+/** The part of a key that consists of the envelopes of some messages in a state's slots. */
 export interface Envelopes {
   readonly state: Code;
   readonly plan: SlotsPlan;
@@ -24,25 +26,31 @@ export interface Key {
 }
 
 export interface MemorySize {
-  /** What all keys may take. */
+  /** The maximum size of the table, in bytes. */
   readonly bytes: number;
-  /** How many there are at most. */
+  /** The maximum number of entries. */
   readonly most: number;
 }
 
-/** Nobody asks for more keys; with fewer than that, hardly anything would be known. */
+/** Bounds on the number of entries. A cache below the minimum would rarely hit. */
 export const mostKeys = 2 ** 15;
 const leastKeys = 2 ** 6;
 
-/** `know` runs where the key is known; `enter` notes it, in any code that runs later. Undefined where keys are too long. */
+/**
+ * `lookUp(onHit)` probes the cache and runs `onHit` if the key is present. `enter` stores that key, and may run in any
+ * later code.
+ */
 export interface Memory {
   readonly lookUp: (know: Code) => Code;
   readonly enter: Code;
-  /** Where the notes are, once the key was looked up. */
+  /** The address of the entry's value, valid after `lookUp`. */
   readonly notes: Address;
 }
 
-/** `noteBytes`: room behind each key, for what is known of it. */
+/**
+ * Allocates a cache with `valueBytes` bytes per value. Returns undefined if keys are so long that too few entries would
+ * fit.
+ */
 export function openMemory(
   routine: Routine,
   { words, envelopes }: Key,
@@ -51,7 +59,7 @@ export function openMemory(
 ): Memory | undefined {
   const { runtime, area } = routine.unit;
   const longest = envelopes.reduce((sum, { plan }) => sum + plan.slots * plan.width + 1, 0);
-  // In front stands how many cells of envelopes there are, and one: 0 is a place that nobody has used.
+  // The marker is 1 plus the length of the envelope part, so 0 means an unused entry.
   const bytes = 4 * (1 + words.length + longest) + noteBytes;
   let bits = Math.log2(mostKeys);
   while (bytes * 2 ** bits > mostBytes) bits -= 1;
@@ -78,7 +86,7 @@ export function openMemory(
           .reduce((sum, product) => i32.add(sum, product), i32.const(0)),
       ),
       list?.gather ?? [],
-      // The high bits depend on all others.
+      // Use the high bits of the hash, which depend on all input bits.
       local.set(place, bits === 0 ? i32.const(0) : i32.shrU(local.get(hash), i32.const(32 - bits))),
       local.set(place, i32.mul(local.get(place), i32.const(bytes))),
       when(isKnown, list ? when(list.isAt(listInPlace), know) : know),
@@ -92,21 +100,21 @@ export function openMemory(
   };
 }
 
-/** An odd number that looks like chance, for each word of a key. */
+/** A pseudorandom odd multiplier for each word of a key. */
 const factorOf = (index: number): number => (Math.imul(index + 1, 0x9e3779b1) ^ Math.imul(index + 7, 0x85ebca6a)) | 1;
 
 interface List {
-  /** Writes the list, and mixes it into the hash. */
+  /** Fills the buffer and mixes its contents into the hash. */
   readonly gather: Code;
   readonly count: Code;
   readonly isAt: (place: Address) => Code;
   readonly copyTo: (place: Address) => Code;
 }
 
-/** The cells of envelopes behind each other, in a place of their own. */
+/** Gathers the cells of the relevant envelopes into a contiguous buffer. */
 function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: number, hash: number): List {
   const list = routine.temporary(longest);
-  // In bytes.
+  // The buffer's length in bytes.
   const length = routine.local();
   const [at, same, added] = [routine.local(), routine.local(), routine.local()];
   const add = (cell: Code): Code => [
@@ -128,7 +136,7 @@ function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: numb
         .reduce((some, test) => i32.or(some, test));
     return [
       eachSlot(routine, state, plan, (place) => (all ? parts(place) : when(isMeant(place), parts(place)))),
-      // Where the envelopes of one state end, and those of the next one begin.
+      // A separator between the envelopes of different states.
       add(i32.const(plan.empty)),
     ];
   });

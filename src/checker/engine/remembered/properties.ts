@@ -1,6 +1,7 @@
 /**
- * Properties look at a small part of a state, and most states differ elsewhere: what a property was asked about lately, and
- * had nothing to say of, it is not asked again. What it does say is never remembered: all of it has to be told.
+ * Memoizes properties. A property reads a small part of a state, and most states differ elsewhere, so it is skipped if
+ * it recently passed on the same read set. Only passes are cached, because every violation or failure has to be
+ * reported.
  */
 import type { Runtime } from "../code/compiled-model.ts";
 import { Reads } from "../code/reads.ts";
@@ -8,16 +9,16 @@ import type { Routine, Scope } from "../code/routine.ts";
 import { type Code, global, i32, ret } from "../wasm/instructions.ts";
 import { openMemory } from "./memory.ts";
 
-/** Of each property: larger tables do not stay in the processor's caches. */
+/** The cache size for each property. Larger tables do not stay in the CPU caches. */
 const mostBytes = 2 ** 18;
 
-/** A state that a property looks at: its cells, and where its words are. */
+/** A state that a property reads: the addresses of its cells and of its packed words. */
 interface Seen {
   readonly cells: Code;
   readonly words: Code;
 }
 
-/** The step from `past` to `state`, whose words are where the search has them. */
+/** The two states of the step from `past` to `state`. Their words are at the runtime's `parent` and `tail`. */
 export const statesOfStep = (
   { parent, tail }: Runtime,
   { past, state }: Pick<Scope, "past" | "state">,
@@ -27,8 +28,8 @@ export const statesOfStep = (
 ];
 
 /**
- * The code of a property that leaves the function after everything that it tells, with a memory around it. `most`: how many
- * answers are kept; undefined where there is no memory.
+ * Wraps a property's code in a cache. The code must return from the function whenever it reports something.
+ * `maxEntries` is the cache size, or undefined for no cache.
  */
 export function remembering(
   routine: Routine,

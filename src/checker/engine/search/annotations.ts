@@ -1,6 +1,6 @@
 /**
- * In a graph of orbits, a step leads to the representative of its successor. What is lost by that is written beside the step, as
- * its annotation: the renaming, and behind it the successor's own images for refinements.
+ * Generates the annotations of a symmetry-reduced graph. A step leads to the representative of its successor, and its
+ * annotation records what that loses: the permutation, followed by the actual successor's refinement images.
  */
 import type { CompiledModel, Runtime } from "../code/compiled-model.ts";
 import { type Code, call, drop, global, i32, ret } from "../wasm/instructions.ts";
@@ -8,24 +8,27 @@ import type { ModuleBuilder } from "../wasm/module.ts";
 import { whenSame } from "./fingerprint.ts";
 
 export interface AnnotationPlaces {
-  /** Where they are collected, in the order of the steps. */
+  /** The address of the output buffer, in which annotations are in step order. */
   readonly start: number;
-  /** Words of each. */
+  /** The number of words per annotation. */
   readonly width: number;
-  /** The address of the renaming that `rename` applies, and the members by their numbers in it. */
+  /** The address of the permutation that `rename` applies, and the names of the members by their numbers in it. */
   readonly list: number;
   readonly names: readonly string[];
 }
 
 export interface Annotating {
   readonly places: AnnotationPlaces;
-  /** Of the successor at `tail`, which becomes a representative. */
+  /** Annotates the step to the successor at `tail`, and replaces that successor with its representative. */
   readonly step: Code;
-  /** Of a step that leads nowhere. */
+  /** Annotates a step that a bound cut off. */
   readonly cut: Code;
 }
 
-/** Undefined where nobody is renamed. `take` finds room for as many things of so many bytes as there are steps between two drains. */
+/**
+ * Returns undefined if symmetry reduction is off. `take` allocates a buffer with the given number of bytes for each
+ * step between two drains.
+ */
 export function defineAnnotations(
   module: ModuleBuilder,
   { tail, parent, frame }: Runtime,
@@ -49,7 +52,8 @@ export function defineAnnotations(
     ["i32"],
   );
 
-  // A step that changes nothing renames nobody: that is how it is told from one to another state of the same orbit.
+  // A stuttering step gets the identity permutation. That distinguishes it from a step to another state of the same
+  // orbit.
   const represent = module.function("represent what has changed");
   represent.body = [whenSame({ tail, parent, wordCount: layout.wordCount }, ret()), call(representatives.index)];
   const annotate = (work: Code): Code => [
@@ -58,7 +62,7 @@ export function defineAnnotations(
     names.map((_name, at) => i32.store(global.get(end), i32.load(i32.const(list), 4 * at), 4 * at)),
     global.set(end, i32.add(global.get(end), i32.const(4 * width))),
   ];
-  // Where the mapping has no value, it has none in the representative either, and that is told.
+  // If the mapping fails here, it also fails in the representative, and is reported there.
   const images = drop(
     call(mapped, i32.const(frame + nextOffset), i32.add(global.get(end), i32.const(4 * names.length))),
   );

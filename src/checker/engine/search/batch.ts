@@ -1,7 +1,10 @@
 /**
- * A batch of successors: each joins at the tail of the output, unless its fingerprint was met a moment ago; a full batch is
- * looked up in the table of visited states, and what is new is moved together in place and logged. So the memory
- * latencies of a batch overlap.
+ * Batches the lookups of successors, so that their cache misses overlap. Each successor is appended to the output
+ * buffer, unless its fingerprint was seen very recently. A full batch is looked up in the visited table, and the new
+ * states are compacted in place and logged.
+ *
+ *     output:  | new states ... | batch of candidates ... | free |
+ *                               ^ out                     ^ tail
  */
 import {
   block,
@@ -24,21 +27,31 @@ import type { DeclaredRuntime } from "./declared-runtime.ts";
 import { warmCount } from "./table.ts";
 
 export const batchSize = 64;
-/** Successors that were met before are often met again at once: so many fingerprints are remembered apart from the table. */
+/**
+ * The size of a direct-mapped filter of recent fingerprints. A duplicate successor often recurs right away, and this
+ * avoids a table lookup.
+ */
 export const recentEntries = 1 << 14;
 
-/** Of one successor in the batch: its fingerprint, its ordinal and the position of the state before. */
+/**
+ * The size of a batch record:
+ *
+ *     | 0: fingerprint (i64) | 8: step ordinal (i32) | 12: parent position (i32) |
+ */
 export const recordBytes = 16;
 const ordinalOffset = 8;
 const positionOffset = 12;
 
-/** Where a batch is kept. */
+/** The addresses of the batch records and of the filter of recent fingerprints. */
 interface BatchPlaces {
   readonly records: number;
   readonly recent: number | undefined;
 }
 
-/** Whether a fingerprint is new: in the last table, when those before are full. */
+/**
+ * Generates the lookup that returns whether a fingerprint is new. Full tables are only searched; the current table also
+ * inserts.
+ */
 export function lookUpBody({ imports, globals }: DeclaredRuntime): Code {
   const fingerprint = local.get(0);
   return imports.insert.map((insert, table) => {
@@ -51,7 +64,7 @@ export function lookUpBody({ imports, globals }: DeclaredRuntime): Code {
   });
 }
 
-/** The successor at the tail, with its fingerprint in a local, joins the batch, unless it was met a moment ago. */
+/** Adds the successor at `tail`, whose fingerprint is in a local, to the batch, unless it was seen very recently. */
 export function joinBatch(
   builder: FunctionBuilder,
   runtime: DeclaredRuntime,
@@ -82,7 +95,7 @@ export function joinBatch(
   ];
 }
 
-/** Looks the batch up, moves new states together, and logs how they were reached. */
+/** Generates the flush: looks up the batch, compacts the new states, and logs how each was reached. */
 export function flushBody(
   flush: FunctionBuilder,
   runtime: DeclaredRuntime,
@@ -123,7 +136,10 @@ export function flushBody(
   ];
 }
 
-/** Locals of a batch that is looked up: the state in question, where the next new one goes, how many are new. */
+/**
+ * The locals of a flush: the current candidate's address, the address for the next new state, the number of new states,
+ * and a scratch position.
+ */
 interface Flushed {
   readonly from: number;
   readonly to: number;
@@ -131,7 +147,7 @@ interface Flushed {
   readonly position: number;
 }
 
-/** A new state moves up to the others, and how it was reached is logged: after which state, and as which of its successors. */
+/** Moves a new state up to the previous new ones, and logs its parent's position and its step ordinal. */
 export function keepNew(
   flush: FunctionBuilder,
   { globals }: DeclaredRuntime,
@@ -150,7 +166,7 @@ export function keepNew(
   ];
 }
 
-/** The batch is empty again, new states are counted, and the table says when it needs room. */
+/** Empties the batch, counts the new states, and calls `pressure` if the insertion quota is used up. */
 export function endBatch({ globals, imports, tail }: DeclaredRuntime, to: number, fresh: number): Code {
   return [
     global.set(globals.fresh, i64.add(global.get(globals.fresh), i64.extendU(local.get(fresh)))),
@@ -162,7 +178,7 @@ export function endBatch({ globals, imports, tail }: DeclaredRuntime, to: number
   ];
 }
 
-/** Straight to the first table, as long as it takes what is new. */
+/** Tests whether a state is new. Calls the first table directly while it is not full. */
 function isNew({ functions, globals, imports }: DeclaredRuntime, fingerprint: Code, state: Code): Code {
   const lookUp = call(functions.lookUp.index, fingerprint, state);
   const [first] = imports.insert;
@@ -171,8 +187,8 @@ function isNew({ functions, globals, imports }: DeclaredRuntime, fingerprint: Co
 }
 
 /**
- * Reads the homes of the batch, without looking at what is there: so many loads are under way at once, where looking up
- * has to wait for one after the other.
+ * Prefetches the home lines of the batch by loading them and ignoring the values. These loads run in parallel, whereas
+ * each lookup would wait for the previous one.
  */
 export function warmUp(
   { imports, globals }: DeclaredRuntime,
@@ -192,7 +208,7 @@ export function warmUp(
   ];
 }
 
-/** Copies one state; short ones word by word. */
+/** Copies one state. Short states use unrolled moves. */
 function copyWords(stride: number, to: number, from: number): Code {
   if (stride > 128) return memory.copy(local.get(to), local.get(from), i32.const(stride));
   const copies: Code[] = [];
@@ -202,7 +218,10 @@ function copyWords(stride: number, to: number, from: number): Code {
   return copies;
 }
 
-/** Appends a number to the log: seven bits to a byte, the low ones first, the last byte without its high bit. */
+/**
+ * Appends a number to the log in unsigned LEB128: seven bits per byte, low bits first, with the high bit set on all but
+ * the last byte.
+ */
 function writeNumber(flush: FunctionBuilder, tail: number, number: Code): Code {
   const rest = flush.local("i32");
   const advance = global.set(tail, i32.add(global.get(tail), i32.const(1)));

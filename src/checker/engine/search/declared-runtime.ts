@@ -1,6 +1,6 @@
 /**
- * The search runtime as the compiled model and the parts of the runtime see it: imports, globals and functions have their
- * numbers before any of them has a body. The bodies are in `runtime.ts`.
+ * Declares the imports, globals and functions of the search runtime, so that they have indices before any body is
+ * generated. The bodies are in `runtime.ts`.
  */
 import type { Expr, Property, StepClasses } from "../../../language/ir/index.ts";
 import type { Runtime } from "../code/compiled-model.ts";
@@ -8,7 +8,7 @@ import { type Code, call, i32, local } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
 import { warmCount } from "./table.ts";
 
-/** What the compiled model or the runtime tells the caller by `notice(kind, id)`. */
+/** The kinds of event that the module reports to the host by calling `notice(kind, id)`. */
 export const notices = [
   "failed action",
   "deadlock",
@@ -21,40 +21,40 @@ export const notices = [
 ] as const;
 export type Notice = (typeof notices)[number];
 
-/** Where the private area of the compiled model starts. */
+/** The address of the compiled model's private area. */
 export const frameAddress = 1024;
 
 export interface RuntimeOptions {
-  /** In how many tables a fingerprint may be; all but the last that is in use are full. */
+  /** The maximum number of visited tables. Of those in use, all but the last are full. */
   readonly tables: number;
-  /** Compare whole states. */
+  /** Compare full states instead of fingerprints. */
   readonly exact: boolean;
-  /** Steps are written down, too; without `exact`, and with one table. */
+  /** Also record the state graph. Requires a single table, and is incompatible with `exact`. */
   readonly recording?: RecordingOptions;
-  /** Bits of the fingerprint that are used, for tests of what a bad hash does. */
+  /** The fingerprint bits to use. For testing the effects of a weak hash. */
   readonly fingerprintMask?: bigint;
 }
 
-/** What is to be written down beside the states. */
+/** Options for recording the state graph. */
 export interface RecordingOptions {
   readonly classes: StepClasses;
   readonly atoms: readonly Expr[];
-  /** Whose images of each state are written behind its predicates. */
+  /** The refinements whose images are written after each state's atoms. */
   readonly refinements?: readonly Property[];
-  /** A step is one word: target << shift | label. Numbers that do not fit are for the caller to notice. */
+  /** A step is one word: `target << shift | label`. The caller must detect state numbers that do not fit. */
   readonly shift: number;
 }
 
-/** What a search needs that writes steps down: indices of globals and functions. */
+/** The indices of the additional globals and functions that recording needs. */
 export interface RecordingRuntime {
   readonly label: number;
-  /** Of the next new state, and how much is added for the one after it. */
+  /** The number for the next new state, and the increment between numbers. */
   readonly nextNumber: number;
   readonly numberStride: number;
   readonly stepTail: number;
   readonly startTail: number;
   readonly atomTail: number;
-  /** A predicate of some state has no value. */
+  /** Nonzero if an atom failed to evaluate in some state. */
   readonly failed: number;
   readonly cutStep: FunctionBuilder;
   readonly find: FunctionBuilder;
@@ -96,7 +96,10 @@ export interface DeclaredRuntime extends Runtime {
     readonly position: number;
     readonly logged: number;
     readonly logTail: number;
-    /** Of the state that is expanded, for the fingerprints of its successors. */
+    /**
+     * The two hash sums of the state being expanded, from which its successors' fingerprints are computed
+     * incrementally.
+     */
     readonly sums: readonly [number, number];
     readonly room: number;
     readonly halted: number;
@@ -106,15 +109,15 @@ export interface DeclaredRuntime extends Runtime {
     readonly transitions: number;
     readonly constrained: number;
     readonly fresh: number;
-    /** Takes what was read only to have it in the cache. */
+    /** A sink for prefetch loads, so that they are not optimized away. */
     readonly warmed: number;
-    /** With `exact`: how many states are kept. */
+    /** With `exact`: the number of stored states. */
     readonly stored: number;
   };
   readonly recording: RecordingRuntime | undefined;
 }
 
-/** Declares imports, globals and functions; `defineRuntime` gives them bodies when the model is compiled. */
+/** Declares the imports, globals and functions. `defineRuntime` adds the bodies after the model has been compiled. */
 export function declareRuntime(module: ModuleBuilder, options: RuntimeOptions): DeclaredRuntime {
   const numbers = (count: number) => [...new Array(count).keys()];
   const imported = (name: string, parameters: number) =>

@@ -1,6 +1,7 @@
 /**
- * Looking states up by comparing them: every state is kept, at the end of the instance's memory, and the table holds 32 bits
- * of its fingerprint and its number. Slower and larger, and no two states are ever taken for the same.
+ * Exact state lookup. Every state is stored in full at the end of the instance's memory, and a table entry holds the
+ * high 32 bits of its fingerprint and its number. This is slower and larger than fingerprinting, but never confuses two
+ * states.
  */
 import {
   block,
@@ -20,7 +21,10 @@ import {
 import type { FunctionBuilder } from "../wasm/module.ts";
 import type { DeclaredRuntime } from "./declared-runtime.ts";
 
-/** (fingerprint: i64, state: i32) → i32: 1 if the state was not there; states are kept from `stored` on. */
+/**
+ * Generates (fingerprint: i64, state: i32) → i32, which returns 1 if the state is new. States are stored from address
+ * `stored`.
+ */
 export function defineExactLookup(
   lookUp: FunctionBuilder,
   runtime: DeclaredRuntime,
@@ -65,7 +69,7 @@ export function defineExactLookup(
     local.set(number, i32.add(global.get(globals.stored), i32.const(1))),
     local.set(end, addressOf(local.get(number))),
     when(i32.gtS(pagesMissing, i32.const(0)), [
-      // Some pages ahead: growing moves nothing, but it is a call.
+      // Grow by several pages at a time. Growing copies nothing, but it is a call into the runtime.
       when(i32.eq(memory.grow(i32.const(growthPages)), i32.const(-1)), [
         call(imports.pressure),
         global.set(globals.halted, i32.const(1)),

@@ -1,30 +1,31 @@
 /**
- * Fingerprints: two multilinear hashes of a state's words, 32 bits of each (`code/keys.ts`). Two different states have the same
- * fingerprint with probability 2⁻⁶⁴ over the choice of the keys; what follows is a bijection that only spreads.
+ * Generates the fingerprint of a state: 32 bits from each of two multilinear hashes of its words (see `code/keys.ts`).
+ * Two different states collide with probability 2⁻⁶⁴ over the choice of keys. The final mixing step is a bijection that
+ * only improves the distribution.
  */
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import { block, br, brTable, type Code, global, i32, i64, local, select, v128, when } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 
-const spread = 0x9e3779b97f4a7c15n; // odd, from the golden ratio
+const spread = 0x9e3779b97f4a7c15n; // odd, derived from the golden ratio
 
-/** What a fingerprint is computed from. */
+/** The inputs of the fingerprint computation. */
 interface FingerprintPlaces {
-  /** Global: the address of the words. */
+  /** The global that holds the address of the state's words. */
   readonly tail: number;
-  /** Global: the address of the words of the state before. */
+  /** The global that holds the address of the parent's words. */
   readonly parent: number;
-  /** Globals, i64: the two sums over the words of the state before. */
+  /** The i64 globals that hold the parent's two sums. */
   readonly sums: readonly [number, number];
   /** The address of the keys. */
   readonly keys: number;
   readonly wordCount: number;
-  /** By action: the words that may differ from those of the state before. */
+  /** For each action, the words that may differ from the parent's. */
   readonly touched: readonly (readonly number[])[];
   readonly mask?: bigint;
 }
 
-/** (): sets `sums` for the state at `parent`. */
+/** Generates () → (), which sets `sums` for the state at `parent`. */
 export function defineSums(builder: FunctionBuilder, { parent, sums, keys, wordCount }: FingerprintPlaces): Code {
   const address = builder.local("i32");
   const word = builder.local("i64");
@@ -37,8 +38,9 @@ export function defineSums(builder: FunctionBuilder, { parent, sums, keys, wordC
 }
 
 /**
- * Sets the local `first` (i64) to the fingerprint of the state at `tail`, never 0. After an action that touches few words, only their
- * differences are added to the sums of the state before; without an action, all words count. `stay` runs when it is the state before.
+ * Sets the i64 local `first` to the fingerprint of the state at `tail`, which is never 0. If the action touches few
+ * words, only their differences are added to the parent's sums. Without an action, all words are hashed. `stay` runs if
+ * the state equals its parent.
  */
 export function fingerprintCode(
   builder: FunctionBuilder,
@@ -77,7 +79,7 @@ export function fingerprintCode(
   ];
 }
 
-/** Runs `stay` when the state at `tail` is the one before: many steps change nothing. */
+/** Runs `stay` if the state at `tail` equals its parent. Many steps change nothing. */
 export function whenSame(
   { tail, parent, wordCount }: Pick<FingerprintPlaces, "tail" | "parent" | "wordCount">,
   stay: Code,
@@ -101,7 +103,7 @@ const whenZero = (words: readonly Code[], then: Code): Code =>
     ? then
     : when(i32.eqz(words.reduce((some, word) => i32.or(some, word))), then);
 
-/** Makes a fingerprint of the halves of two sums, in a local (i64). */
+/** Mixes the combined halves of two sums, in an i64 local, into a nonzero fingerprint. */
 export function spreadCode(value: number, mask = -1n): Code {
   const mixed = local.get(value);
   return [
@@ -111,10 +113,10 @@ export function spreadCode(value: number, mask = -1n): Code {
   ];
 }
 
-/** Whether a few differences are cheaper than all words. */
+/** Whether updating the sums for the touched words is cheaper than hashing all words. */
 export const isWorthIt = (touched: readonly number[], wordCount: number): boolean => touched.length * 2 <= wordCount;
 
-/** Jumps to the code for the words that an action touches; actions that touch the same words share it. */
+/** Dispatches on the action to the code for the words that it touches. Actions that touch the same words share code. */
 function byAction(
   action: Code,
   touched: readonly (readonly number[])[],

@@ -1,13 +1,13 @@
 /**
- * States just outside the constraints, in a graph of states and steps: they are there, with everything that is true of them,
- * but nobody goes on from them. Their steps are written down as cut, so that it is known what is enabled.
+ * Handles the fringe of a state graph: the states that fail the constraints. They are in the graph with their atoms,
+ * but are not explored further. Their steps are recorded as cut off, so that enabledness is still known.
  */
 import type { CompiledModel, Runtime } from "../code/compiled-model.ts";
 import { brIf, type Code, call, global, i32, local, loop, nothing, ret, when } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
 
 export class Fringe {
-  /** Global, i32: the state that is expanded lies outside. */
+  /** An i32 global, set if the state being expanded fails the constraints. */
   readonly #isOutside: number;
   readonly #runtime: Runtime;
 
@@ -16,12 +16,12 @@ export class Fringe {
     this.#runtime = runtime;
   }
 
-  /** A state with these cells is expanded next. */
+  /** Code to run before the state with these cells is expanded. */
   enter({ inside }: CompiledModel, cells: Code): Code {
     return inside === undefined ? nothing : global.set(this.#isOutside, i32.ne(call(inside, cells), i32.const(1)));
   }
 
-  /** In `emit`: a step from outside that changes something is cut. */
+  /** Code for `emit`: cuts off a non-stuttering step from a fringe state. */
   leave({ inside }: CompiledModel, emit: FunctionBuilder, stride: number, cut: Code): Code {
     if (inside === undefined) return nothing;
     const word = emit.local("i32");
@@ -34,7 +34,10 @@ export class Fringe {
     return when(global.get(this.#isOutside), [local.set(word, i32.const(0)), unlessSame]);
   }
 
-  /** In `fail`: a step from outside that ends in a mistake is none of the model's. Without it, anything might be enabled. */
+  /**
+   * Code for `fail`. A failing step from a fringe state is not a model error. It is recorded as cut off, because
+   * anything might be enabled there.
+   */
   fail(cut: Code): Code {
     return when(global.get(this.#isOutside), cut);
   }

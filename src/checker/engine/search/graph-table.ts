@@ -1,6 +1,8 @@
 /**
- * The table of a graph's second visit. How many states there are is known from the first, so it never grows, and its entries have
- * room for the numbers of states beside their fingerprints: 16 bytes each, in the instance's own memory.
+ * The visited table for the second pass, which builds the graph. The number of states is known from the first pass, so
+ * the table never grows. It is in the instance's own memory and uses linear probing over 16-byte entries:
+ *
+ *     | 0: fingerprint (i64), 0 if empty | 8: state number (i32) | 12: unused |
  */
 import {
   block,
@@ -20,13 +22,13 @@ import {
 import type { FunctionBuilder } from "../wasm/module.ts";
 
 export interface GraphTable {
-  /** Its address, and how many entries it has. */
+  /** The table's address and number of entries. */
   readonly table: number;
   readonly capacity: number;
-  /** Bytes of a state, and where states are kept if they are compared. */
+  /** The size of a state in bytes and, in exact mode, the address at which states are stored. */
   readonly stride: number;
   readonly stored: number | undefined;
-  /** Global, i32: how many have numbers. */
+  /** An i32 global: the number of states numbered so far. */
   readonly count: number;
 }
 
@@ -35,16 +37,16 @@ const load = 0.7;
 
 export const graphTableCapacity = (states: number): number => Math.ceil(states / load) + 63;
 
-/** Bytes that the table of so many states takes. */
+/** Returns the size in bytes of a table for this many states. */
 export const graphTableBytes = (states: number): number => (graphTableCapacity(states) + 1) * entryBytes;
 
-/** The address of the home of a fingerprint. */
+/** Computes the address of a fingerprint's home entry. */
 export function homeIn({ table, capacity }: GraphTable, fingerprint: Code): Code {
   const place = i64.shrU(i64.mul(i64.shrU(fingerprint, i64.const(32)), i64.const(capacity)), i64.const(32));
   return i32.add(i32.shl(i32.wrap(place), i32.const(4)), i32.const(table));
 }
 
-/** (fingerprint, address of the words, enter) → the number of the state; 0 when it is not there and is not to be entered. */
+/** Generates (fingerprint, words, enter) → the state's number, or 0 if it is absent and `enter` is 0. */
 export function defineGraphProbe(probe: FunctionBuilder, places: GraphTable): void {
   const { table, capacity, stride, stored, count } = places;
   const address = probe.local("i32");

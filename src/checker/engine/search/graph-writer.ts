@@ -1,6 +1,13 @@
 /**
- * The functions of a graph's search: states are numbered from 1 in the order in which they are found, and every step is written
- * down with its target's number and its label.
+ * Generates the search that builds a state graph. States are numbered from 1 in discovery order, and each step is
+ * written with its target's number and its label. The instance's memory is:
+ *
+ *     | 1 KiB unused | private area | hash keys | batch records | input states | output states |
+ *     | steps | step offsets | annotations | atoms | recent fingerprints | table | states (if exact) |
+ *
+ * A batch record is:
+ *
+ *     | 0: fingerprint (i64), 0 if the number is known | 8: label (i32) | 12: state number (i32) |
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -32,22 +39,22 @@ import { Fringe } from "./fringe.ts";
 import { defineGraphProbe, type GraphTable, graphTableBytes, graphTableCapacity, homeIn } from "./graph-table.ts";
 
 export interface GraphOptions {
-  /** Members that are renamed: then states are representatives. */
+  /** The sets of symmetric members. If there are any, states are orbit representatives. */
   readonly sorts?: readonly Sort[];
-  /** How many states there are. Who is not sure has to look after each drain. */
+  /** The number of states. If this is an estimate, the caller must check the count after each drain. */
   readonly states: number;
-  /** With constraints, the last label is for steps that nobody knows anything about. */
+  /** If the model has constraints, the last label is for steps whose class is unknown. */
   readonly classes: StepClasses;
   readonly atoms: readonly Expr[];
-  /** Whose images of each state are written behind its predicates. */
+  /** The refinements whose images are written after each state's atoms. */
   readonly refinements?: readonly Property[];
-  /** A step is one word: target << shift | label; without, two. */
+  /** If defined, a step is one word: `target << shift | label`. Otherwise it is two words. */
   readonly shift: number | undefined;
-  /** Keep states and compare them, instead of relying on fingerprints. */
+  /** Store and compare full states instead of relying on fingerprints. */
   readonly exact: boolean;
 }
 
-/** Places in the instance's memory, in bytes. */
+/** Byte addresses in the instance's memory. */
 export interface GraphPlaces {
   readonly keys: number;
   readonly input: number;
@@ -57,28 +64,31 @@ export interface GraphPlaces {
   readonly starts: number;
   readonly atoms: number;
   readonly annotations: AnnotationPlaces | undefined;
-  /** What tells which states have numbers. */
+  /** The range that holds the recent fingerprints and the table. Zeroing it forgets all states. */
   readonly known: { readonly from: number; readonly to: number };
   readonly pages: number;
   readonly tables: CompiledModel["tables"];
 }
 
-/** Where the private area of an instance starts. */
+/** The address of the instance's private area. */
 export const graphFrame = 1024;
 const recordBytes = 16;
 const labelOffset = 8;
-/** In place of a label: from here on, records are of the next state. */
+/** A pseudo-label: the following records belong to the next state. */
 const nextState = -1;
 const numberOffset = 12;
-/** Successors that were met before are often met again at once: so many fingerprints with their numbers are remembered apart. */
+/**
+ * The size of a direct-mapped cache of recent fingerprints and their numbers. A duplicate successor often recurs right
+ * away.
+ */
 const recentEntries = 1 << 14;
 const batchSize = 128;
 const entryBytes = 16;
-/** Of states that are expanded in one go, and steps between two drains. */
+/** The maximum number of states per call of `run`, and of steps between two drains. */
 const statesAtOnce = 2048;
 const stepsAtOnce = 1 << 15;
 
-/** Where a fingerprint is remembered. */
+/** Computes a fingerprint's byte offset in the cache of recent fingerprints. */
 const recentPlace = (fingerprint: Code): Code =>
   i32.shl(i32.and(i32.wrap(fingerprint), i32.const(recentEntries - 1)), i32.const(4));
 
@@ -133,10 +143,10 @@ export class GraphWriter {
     const { states, exact, shift, classes } = this.#options;
     const { wordCount } = compiled.layout;
     const stride = wordCount * 4;
-    assert(stride > 0, "a state has words");
+    assert(stride > 0, "a state has at least one word");
     this.#end = graphFrame + compiled.privateBytes;
     const keys = this.#take(keyCount(wordCount) * 8);
-    // A batch is warmed up by eights: what lies behind its end is read, too.
+    // Prefetching reads eight records at a time, so it may read past the end of the batch.
     const records = this.#take((batchSize + 8) * recordBytes);
     const input = this.#take(statesAtOnce * stride);
     const output = this.#take((statesAtOnce * 4 + batchSize) * stride);
@@ -185,7 +195,7 @@ export class GraphWriter {
     };
   }
 
-  /** Adds a record to the batch: a successor with its fingerprint, or 0 with the number of one that is known. */
+  /** Adds a record to the batch: a successor's fingerprint, or 0 and the number of a known state. */
   #record(records: number, fingerprint: Code, number: Code, label = global.get(this.#label)): Code {
     const { batch } = this.#globals;
     const at = global.get(batch);
@@ -215,7 +225,7 @@ export class GraphWriter {
     emit.body = [
       this.#fringe.leave(compiled, emit, stride, this.#cut(records)),
       this.#annotating?.step ?? nothing,
-      // A representative may differ from the state before in every word.
+      // A representative may differ from the parent in any word.
       fingerprintCode(emit, hashed, fingerprint, this.#annotating ? undefined : local.get(0)),
       local.set(place, recentPlace(local.get(fingerprint))),
       when(i64.eq(i64.load(local.get(place), recent), local.get(fingerprint)), [
@@ -257,7 +267,7 @@ export class GraphWriter {
       i64.load(homeIn(table, i64.load(local.get(record), records + offset * recordBytes)));
     flush.body = [
       when(i32.eqz(global.get(batch)), ret()),
-      // Reads the homes first, without waiting for one after the other.
+      // Prefetch the home entries, so that the cache misses overlap.
       local.set(record, i32.const(0)),
       loop([
         global.set(
@@ -291,7 +301,7 @@ export class GraphWriter {
         when(
           i32.eq(recordLabel, i32.const(nextState)),
           [
-            // Where its steps start, as an address; drains in between are added by whoever drains.
+            // Record the address at which the state's steps start. The host adjusts it for earlier drains.
             i32.store(global.get(startTail), global.get(stepTail)),
             global.set(startTail, i32.add(global.get(startTail), i32.const(4))),
           ],

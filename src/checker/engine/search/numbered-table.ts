@@ -1,8 +1,12 @@
 /**
- * The table of visited states with a number beside each fingerprint, for a search that writes steps down. A line of 64 bytes has
- * five fingerprints and then their five numbers, so that looking a state up reads one line of the cache; it is filled from the
- * front, and what finds it full goes to the next one. Several instances may enter at once, each with numbers of its own: a
- * place is taken by compare-and-exchange, and who finds a fingerprint whose number is not there yet waits for it.
+ * A visited table that stores a state number with each fingerprint, for searches that record the graph. A lookup
+ * normally reads a single 64-byte cache line:
+ *
+ *     | 0: five fingerprints (i64) | 40: five numbers (i32) | 60: unused |
+ *
+ * A line fills from the front, and overflows into the next line. Several instances may insert concurrently, each with
+ * its own numbers. A slot is claimed by compare-and-exchange, and a reader that finds a fingerprint without its number
+ * spins until the number is written.
  */
 import {
   block,
@@ -36,7 +40,9 @@ const lastOffset = 8 * (numbersInLine - 1);
 
 const step = (address: number, by: number): Code => local.set(address, i32.add(local.get(address), i32.const(by)));
 
-/** A bit for each of the five places of the line at `address` (a local) whose fingerprint is this one. */
+/**
+ * Computes a five-bit mask of the slots that hold the fingerprint, in the line whose address is in the local `address`.
+ */
 function placesOf(address: number, fingerprint: Code, pattern: number): Code {
   const pair = (offset: number): Code =>
     v128.bitmask64(v128.equal64(v128.load(local.get(address), offset), local.get(pattern)));
@@ -44,7 +50,10 @@ function placesOf(address: number, fingerprint: Code, pattern: number): Code {
   return i32.or(i32.or(pair(0), i32.shl(pair(16), i32.const(2))), i32.shl(last, i32.const(4)));
 }
 
-/** (fingerprint, fresh) → its number; where it is not there, `fresh`, with which it is entered unless that is 0. */
+/**
+ * Generates (fingerprint, fresh) → the fingerprint's number. If it is absent, returns `fresh`, and inserts it with that
+ * number unless `fresh` is 0.
+ */
 export function defineNumber(module: ModuleBuilder): FunctionBuilder {
   const number = module.function("number", ["i64", "i32"], ["i32"], true);
   const [address, places, found] = [number.local("i32"), number.local("i32"), number.local("i32")];
@@ -68,7 +77,7 @@ export function defineNumber(module: ModuleBuilder): FunctionBuilder {
     local.set(address, homeOf(highHalf(fingerprint))),
     local.set(pattern, v128.splat64(fingerprint)),
     loop([
-      // First whether the line is full, which it stays, then what is in it.
+      // Check whether the line is full (which is permanent) before reading its contents.
       local.set(seen, i64.atomicLoad(local.get(address), lastOffset)),
       local.set(places, placesOf(address, fingerprint, pattern)),
       when(local.get(places), known(i32.ctz(local.get(places)))),
@@ -85,9 +94,9 @@ export function defineNumber(module: ModuleBuilder): FunctionBuilder {
 }
 
 /**
- * (capacity) → (): spreads the entries over more lines; the memory must be large enough already. From the end, each run of
- * full lines with the one behind them is put aside and entered again: homes are in the order of the entries, so that nothing of
- * it moves to before its start.
+ * Generates (capacity) → (), which rehashes in place into more lines. The memory must already be large enough. Working
+ * from the end, each run of full lines, plus the line after it, is moved to scratch space and reinserted. Home lines
+ * are monotone in the fingerprint, so no entry moves to before the start of its run.
  */
 export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuilder): void {
   const resize = module.function("resize", ["i32"], [], true);

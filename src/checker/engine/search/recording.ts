@@ -1,7 +1,8 @@
 /**
- * A batch of successors for a search that also writes down the graph: every step with its target's number and its label, in
- * order, and where the steps of a state start. States are numbered from 1 in the order in which they are found; the table holds
- * the numbers beside the fingerprints. A successor that was met a moment ago brings its number along and is not looked up.
+ * The batch of successors for a search that also records the graph. It writes each step in order, with its target's
+ * number and its label, and the offset at which each state's steps start. States are numbered from 1 in discovery
+ * order, and the table stores each number with its fingerprint. The number of a very recent successor comes from a
+ * small cache instead.
  */
 import type { CompiledModel } from "../code/compiled-model.ts";
 import { imageWords } from "../layout/layout.ts";
@@ -10,37 +11,43 @@ import type { FunctionBuilder } from "../wasm/module.ts";
 import { endBatch, keepNew, warmUp } from "./batch.ts";
 import type { DeclaredRuntime, RecordingOptions, RecordingRuntime } from "./declared-runtime.ts";
 
-/** Where what is written down lies in an instance's memory, in bytes. */
+/** The byte addresses of the recording buffers in the instance's memory. */
 export interface RecordingPlaces {
   readonly steps: number;
-  /** By state, behind how many of `steps` its own start. */
+  /** For each state, the index in `steps` of its first step. */
   readonly starts: number;
   readonly atoms: number;
-  /** Of each state: predicates, and then images. */
+  /** The number of words per state: atom bits, then refinement images. */
   readonly atomWords: number;
 }
 
-/** Fingerprint, label, number, ordinal and the position of the state before. */
+/**
+ * The size of a batch record. The fingerprint is 0 if no lookup is needed.
+ *
+ *     | 0: fingerprint (i64) | 8: label | 12: state number | 16: step ordinal | 20: parent position |
+ */
 const recordBytes = 24;
 const labelOffset = 8;
 const numberOffset = 12;
 const ordinalOffset = 16;
 const positionOffset = 20;
-/** In place of labels: from here on, records are of the next state; and a state that nothing leads to. */
+/** Pseudo-labels: the following records belong to the next state; this record is an initial state and not a step. */
 const nextState = -1;
 const initialState = -2;
 
 export const recordedBatch = 128;
-/** Fingerprints with their numbers that are remembered apart from the table: more would leave the nearest cache. */
+/**
+ * The size of the cache of recent fingerprints and their numbers. A larger one would not fit in the nearest CPU cache.
+ */
 const recentEntries = 1 << 12;
-/** Steps, and states, between two drains. */
+/** The maximum numbers of steps and states between two drains. */
 const stepsAtOnce = 1 << 15;
 const startsAtOnce = 1 << 12;
 
 const recentPlace = (fingerprint: Code): Code =>
   i32.shl(i32.and(i32.wrap(fingerprint), i32.const(recentEntries - 1)), i32.const(4));
 
-/** Writes the pieces of code that differ where steps are written down. */
+/** Generates the parts of the runtime that differ when the graph is recorded. */
 export class Recorder {
   readonly places: RecordingPlaces;
   readonly #runtime: DeclaredRuntime;
@@ -52,7 +59,7 @@ export class Recorder {
   readonly #records: number;
   readonly #recent: number;
 
-  /** `take` finds places in the instance's memory. */
+  /** `take` allocates bytes in the instance's memory. */
   constructor(
     runtime: DeclaredRuntime,
     recording: RecordingRuntime,
@@ -71,18 +78,18 @@ export class Recorder {
     this.places = {
       steps: take(4 * (stepsAtOnce + recordedBatch)),
       starts: take(4 * (startsAtOnce + recordedBatch)),
-      // They go ahead of the starts by what is in the batch.
+      // Atoms are written immediately, so they run ahead of `starts` by up to one batch.
       atoms: take(4 * this.#atomWords * (startsAtOnce + 2 * recordedBatch)),
       atomWords: this.#atomWords,
     };
   }
 
-  /** A step outside: cut by a bound, or into what the constraints leave out. */
+  /** Records a step to `outside`: one that a bound cut off, or whose target fails the constraints. */
   outside(): Code {
     return this.#add(global.get(this.#recording.label), i32.const(0));
   }
 
-  /** The state that is expanded comes next; its predicates go straight to where they are collected. */
+  /** Starts the state being expanded. Its atoms are written directly to their buffer. */
   startState(): Code {
     const { atomTail, failed } = this.#recording;
     const { atoms, curOffset } = this.#compiled;
@@ -98,12 +105,12 @@ export class Recorder {
     ];
   }
 
-  /** The number of the state at the tail, 0 when it is not known. */
+  /** Looks up the number of the state at `tail`, which is 0 if it was not visited. */
   find(fingerprint: number): Code {
     return call(this.#runtime.imports.number, local.get(fingerprint), i32.const(0));
   }
 
-  /** The successor at the tail, with its fingerprint in a local, joins the batch: as a step, or as an initial state. */
+  /** Adds the state at `tail`, whose fingerprint is in a local, to the batch as a step or an initial state. */
   join(builder: FunctionBuilder, fingerprint: number, ordinal: Code, isStep: boolean): Code {
     const { functions, globals, tail } = this.#runtime;
     const label = isStep ? global.get(this.#recording.label) : i32.const(initialState);
@@ -127,7 +134,7 @@ export class Recorder {
     ];
   }
 
-  /** Adds a record of something that is no new successor: the next state, or a step to a number that is known. */
+  /** Adds a record that needs no lookup: the start of a state, or a step to a known number. */
   #add(label: Code, number: Code): Code {
     const { functions, globals } = this.#runtime;
     const at = global.get(globals.batch);
@@ -140,7 +147,7 @@ export class Recorder {
     ];
   }
 
-  /** Looks the batch up, moves new states together and logs how they were reached, and writes the steps. */
+  /** Generates the flush: looks up the batch, compacts and logs the new states, and writes the steps. */
   flush(flush: FunctionBuilder, outputEnd: number): Code {
     const { globals, imports } = this.#runtime;
     const { nextNumber, numberStride } = this.#recording;
@@ -194,7 +201,7 @@ export class Recorder {
     ];
   }
 
-  /** A step, or where the steps of the next state start. */
+  /** Writes a step, or the offset at which the next state's steps start. */
   #write(number: number, label: number): Code {
     const { stepTail, startTail } = this.#recording;
     const advance = (index: number): Code => global.set(index, i32.add(global.get(index), i32.const(4)));

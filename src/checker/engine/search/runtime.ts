@@ -1,9 +1,13 @@
 /**
- * The search runtime: what becomes of a successor, in the same WebAssembly module as the compiled model, which calls it.
- * A successor is hashed and joins a batch at the tail of the output; a full batch is looked up in the table of visited
- * states and what is new is moved together in place, so that the memory latencies of a batch overlap. How each new state was
- * reached goes to a log. An instance belongs to one worker and has a small memory of its own: states to expand are copied
- * in and new ones out in chunks by the caller, who also lends the functions of the table.
+ * Generates the search runtime, which handles the successors that the compiled model emits; both are in the same
+ * WebAssembly module. A successor is hashed and added to a batch (see `batch.ts`). A full batch is looked up in the
+ * visited table, and each new state is kept and logged with how it was reached.
+ *
+ * Each worker has its own instance with a small private memory. The host copies chunks of states in and out, and
+ * supplies the table's functions as imports. The memory is:
+ *
+ *     | 1 KiB unused | private area | hash keys | batch records | recording buffers (if any) |
+ *     | input chunk | output chunk + one batch | log | recent fingerprints | states (if exact) ... |
  */
 import { assert } from "../../../base/source/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
@@ -31,11 +35,11 @@ import { defineExactLookup } from "./exact.ts";
 import { defineSums, fingerprintCode, isWorthIt, spreadCode, whenSame } from "./fingerprint.ts";
 import { Recorder, type RecordingPlaces, recordedBatch } from "./recording.ts";
 
-/** Bits of `mode`. */
+/** The bits of `mode`. */
 export const checking = 1;
 export const expanding = 2;
 
-/** Places in an instance's memory, in bytes. */
+/** Byte addresses in an instance's memory. */
 export interface Places {
   /** The private area of the compiled model. */
   readonly frame: number;
@@ -44,21 +48,21 @@ export interface Places {
   readonly input: number;
   readonly output: number;
   readonly log: number;
-  /** Of the input, and of what one `drain` gets at most. */
+  /** The size of the input buffer, and the maximum amount of output per `drain`. */
   readonly chunkBytes: number;
-  /** Where the states are kept with `exact`. */
+  /** With `exact`: where full states are stored. */
   readonly stored: number;
   readonly recording?: RecordingPlaces;
   readonly pages: number;
-  /** What has to stand in the private area before anything is called. */
+  /** Data that must be copied to the private area before any function is called. */
   readonly tables: CompiledModel["tables"];
 }
 
-/** Writes the bodies of the declared functions, and says where everything lies. */
+/** Generates the bodies of the declared functions, and returns the memory map. */
 export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel, options: RuntimeOptions): Places {
   const { functions, globals, tail, parent } = runtime;
   const stride = compiled.layout.wordCount * 4;
-  assert(stride > 0, "a state has words");
+  assert(stride > 0, "a state has at least one word");
   const chunkBytes = pageBytes * Math.max(1, Math.ceil((batchSize * 4 * stride) / pageBytes));
   let end = frameAddress + compiled.privateBytes;
   const take = (bytes: number): number => {
@@ -69,7 +73,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
   const { representatives, orbits } = compiled;
   const keysNeeded = orbits?.keyCount ?? keyCount(compiled.layout.wordCount);
   const keys = take(keysNeeded * 8);
-  // A batch is warmed up by eights: what lies behind its end is read, too.
+  // Prefetching reads eight records at a time, so it may read past the end of the batch.
   const { recording } = runtime;
   const recorder =
     recording && options.recording && new Recorder(runtime, recording, options.recording, compiled, take);
@@ -77,7 +81,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
   const records = take(recorder ? 0 : batch * recordBytes);
   const input = take(chunkBytes);
   const output = take(chunkBytes + batch * stride);
-  // Two numbers of at most 5 bytes for each new state.
+  // Two LEB128 numbers of at most 5 bytes each per new state.
   const log = take((chunkBytes / stride + batch) * 10);
   const recent = options.exact || recorder ? undefined : take(recentEntries * 8);
   const places = { records, recent };
@@ -91,7 +95,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
   const needsSums = isWhole && touched.some((words) => isWorthIt(words, wordCount));
   const join: Join = (builder, action, ordinal) => {
     const fingerprint = builder.local("i64");
-    // A state that has a successor was visited. Only who writes steps down has to know of it.
+    // A successor that equals its parent has already been visited. Only a recording search needs to see the step.
     const stay = recorder || action === undefined ? nothing : ret();
     return [
       isWhole ? nothing : whenSame(hashed, stay),
@@ -101,7 +105,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
             local.set(fingerprint, call(orbits.index, i32.const(keys))),
             spreadCode(fingerprint, options.fingerprintMask),
           ]
-        : // A representative may differ from the state before in every word.
+        : // A representative may differ from the parent in any word.
           fingerprintCode(builder, hashed, fingerprint, representatives ? undefined : action, isWhole ? stay : nothing),
       recorder
         ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
@@ -180,7 +184,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
 
 type Join = (builder: FunctionBuilder, action: Code | undefined, ordinal: Code) => Code;
 
-/** `leave`: what becomes of a step into what the constraints leave out. */
+/** `leave` is the code for a step whose target fails the constraints. */
 function emitBody(
   emit: FunctionBuilder,
   runtime: DeclaredRuntime,
@@ -201,7 +205,7 @@ function emitBody(
       ? nothing
       : [
           local.set(inside, call(compiled.inside, next)),
-          // A state outside the constraints is looked at and counted, not kept.
+          // A state that fails the constraints is checked and counted, but not stored.
           when(i32.ne(local.get(inside), i32.const(1)), [
             leave,
             compiled.hasStateProperties ? call(compiled.check, next) : nothing,

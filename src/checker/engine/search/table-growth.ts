@@ -1,7 +1,8 @@
 /**
- * Growing of a table in place: from the end, stretch by stretch, entries are put aside and entered again. A stretch begins where a
- * run of entries does, and homes are in the order of the entries, so nothing moves to before its stretch, and no second table is
- * needed. Time goes into branches that the processor can't foresee: the loops have none that depends on how full a line is.
+ * Grows a visited table in place. Working from the end, each segment's entries are moved to scratch space and
+ * reinserted. A segment starts at the beginning of a run of entries, and home lines are monotone in the fingerprint, so
+ * no entry moves to before its segment and no second table is needed. Mispredicted branches dominate the cost, so the
+ * loops avoid branching on how full a line is.
  */
 import {
   block,
@@ -31,14 +32,14 @@ import {
 } from "./table-layout.ts";
 
 const stretchBytes = 8192;
-/** A hint is a home that was used lately, and the address up to which everything from there on is taken. */
+/** A hint caches a recently used home line and the address up to which all slots from there are occupied. */
 const hintCount = 256;
 const hintBytes = 8;
 const asideAddress = scratchAddress + hintCount * hintBytes;
 
 const step = (address: number, by: number): Code => local.set(address, i32.add(local.get(address), i32.const(by)));
 
-/** (capacity) → (): spreads the entries over more homes; the memory must be large enough already. */
+/** Generates (capacity) → (), which rehashes into more lines. The memory must already be large enough. */
 export function defineResize(module: ModuleBuilder): void {
   const resize = module.function("resize", ["i32"], [], true);
   const [first, end, aside] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
@@ -67,7 +68,10 @@ export function defineResize(module: ModuleBuilder): void {
   ];
 }
 
-/** Empties a stretch; its entries are put aside without gaps, up to `aside`. */
+/**
+ * Empties a segment and copies its entries, without gaps, to scratch space. Sets the local `aside` to the end of the
+ * copy.
+ */
 function putAside(resize: FunctionBuilder, first: number, end: number, aside: number): Code {
   const [position, entry] = [resize.local("i32"), resize.local("i64")];
   const bytes = i32.sub(local.get(end), local.get(first));

@@ -1,57 +1,68 @@
 /**
- * How a table of visited states lies in its memory. Open addressing with linear probing over entries of a fingerprint, 0 where
- * there is none, alone or with numbers beside them. An entry's home is a line of 64 bytes: the place of its high 32 bits in
- * the range of all of them, scaled to the number of lines. No power of two is needed, and homes are in the order of the entries.
+ * The memory layout of a visited table, which uses open addressing with linear probing:
+ *
+ *     | 0: line count (i64) | 64: scratch space for resizing | home lines ... | slack lines |
+ *                                                            ^ entriesAddress
+ *
+ * A line is 64 bytes, and a fingerprint of 0 marks an empty slot:
+ *
+ *     plain:     | eight fingerprints (i64)                          |
+ *     numbered:  | five fingerprints (i64) | five numbers (i32) | -- |
+ *
+ * An entry's home line is `(high 32 bits × line count) >> 32`. The line count need not be a power of two, and home
+ * lines are monotone in the fingerprint. Probing never wraps around; it continues into the slack lines.
  */
 import { block, br, type Code, i32, i64, local, loop } from "../wasm/instructions.ts";
 import { pageBytes } from "../wasm/platform.ts";
 
-/** Entries from the last home on: no run of entries is longer, short of a hash that does not spread. */
+/**
+ * The number of extra entries after the last home line. No run of entries is this long unless the hash is degenerate.
+ */
 export const slackEntries = 65536;
-/** How many lines there are, as an i64. */
+/** The address of the line count, an i64. */
 export const linesAddress = 0;
 export const scratchAddress = 64;
 export const lineBytes = 64;
-/** Entries are fingerprints alone, or fingerprints with a number beside each. */
+/** Whether entries are fingerprints alone, or fingerprints with state numbers. */
 export type EntryKind = "plain" | "numbered";
 export const plainBytes = 8;
-/** Fingerprints, and behind them numbers, in a line. */
+/** The number of entries in a line of a numbered table. */
 export const numbersInLine = 5;
 const inLine = { plain: lineBytes / plainBytes, numbered: numbersInLine } as const;
-/** Lines behind the last home. */
+/** The number of extra lines after the last home line. */
 export const slackLines = (slackEntries * plainBytes) / lineBytes;
-/** 4 GiB. */
+/** The maximum size of a WebAssembly memory: 4 GiB. */
 export const mostPages = 65536;
 
-/** Bytes that so many homes take. */
+/** Returns the size in bytes of `capacity` home slots. */
 export const tableBytes = (capacity: number, kind: EntryKind): number => (capacity / inLine[kind]) * lineBytes;
 
-/** Where the entries start. */
+/** The address of the first line. */
 export const entriesAddress = scratchAddress + slackLines * lineBytes;
 
-/** Pages that a table of `capacity` homes needs. */
+/** Returns the number of pages that a table with `capacity` home slots needs. */
 export function tablePages(capacity: number, kind: EntryKind = "plain"): number {
   return Math.ceil((entriesAddress + tableBytes(capacity, kind) + slackLines * lineBytes) / pageBytes);
 }
 
-/** The nearest possible capacity below. */
+/** Rounds a capacity down to whole lines. */
 export function wholeLines(entries: number, kind: EntryKind = "plain"): number {
   return Math.floor(entries / inLine[kind]) * inLine[kind];
 }
 
-/** The most homes that fit into `pages`. */
+/** Returns the largest capacity that fits in `pages`. */
 export function tableCapacity(pages: number, kind: EntryKind = "plain"): number {
   return (Math.floor((pages * pageBytes - entriesAddress) / lineBytes) - slackLines) * inLine[kind];
 }
 
 export const highHalf = (entry: Code): Code => i64.shrU(entry, i64.const(32));
 
-/** The address of the home of an entry with the high half `high` (an i64). */
+/** Computes the address of the home line for a fingerprint's high half (an i64). */
 export function homeOf(high: Code): Code {
   const line = i32.wrap(highHalf(i64.mul(high, i64.load(i32.const(linesAddress)))));
   return i32.add(i32.shl(line, i32.const(6)), i32.const(entriesAddress));
 }
 
-/** From `address` (a local) on, until `found` jumps out: `br(1)` leaves, twice around it. */
+/** Generates a linear probe from the local `address`. `found` runs for each slot, and ends the probe with `br(1)`. */
 export const probe = (address: number, found: Code): Code =>
   block(loop([found, local.set(address, i32.add(local.get(address), i32.const(plainBytes))), br(0)]));

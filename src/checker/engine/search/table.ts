@@ -1,9 +1,10 @@
 /**
- * The table of visited states: a WebAssembly module of its own, because a memory holds 4 GiB at most and a module has one
- * memory. A line of eight entries is compared at once; the layout is in `table-layout.ts`. The table grows in place.
+ * The table of visited states. It is a separate WebAssembly module, because a module has one memory and a memory holds
+ * at most 4 GiB. It compares a line of eight entries at once with SIMD, and grows in place; `table-layout.ts` has the
+ * layout.
  *
- * Several instances share the memory. Entering is a plain load and, where there is room, a compare-and-exchange; nobody may enter
- * anything while the table grows.
+ * Several instances share the memory. An insertion is a plain load followed, if the slot is empty, by a
+ * compare-and-exchange. No instance may insert while the table grows.
  */
 import { br, brIf, type Code, i32, i64, local, loop, ret, v128, when } from "../wasm/instructions.ts";
 import { ModuleBuilder } from "../wasm/module.ts";
@@ -21,25 +22,31 @@ import {
   probe,
 } from "./table-layout.ts";
 
-/** What an instance of the module exports. Fingerprints are never 0; they are signed, as JavaScript sees an i64. */
+/** The exports of the table module. Fingerprints are never 0, and are signed, as every i64 is in JavaScript. */
 export interface TableExports {
-  /** Enters a fingerprint: 1 if it was not there. */
+  /** Inserts a fingerprint. Returns 1 if it is new. */
   readonly insert: (fingerprint: bigint) => number;
-  /** 1 if the fingerprint is there. */
+  /** Returns 1 if the fingerprint is present. */
   readonly contains: (fingerprint: bigint) => number;
-  /** For entries whose low half is a number: the address of the next entry with this high half, or of the free place after them; from its home on, or from an address on. */
+  /**
+   * For exact mode, in which an entry's low half is a state number. Returns the address of the next entry with this
+   * high half, or of the first empty slot. The search starts at `from`, or at the home line if `from` is 0.
+   */
   readonly seek: (high: number, from: number) => number;
-  /** The low half of the entry at an address, 0 where there is none. */
+  /** Returns the low half of the entry at an address, or 0 if the slot is empty. */
   readonly low: (address: number) => number;
   readonly put: (address: number, high: number, low: number) => void;
-  /** Of a table with numbers: the number of a fingerprint; one that is not there is entered with `fresh`, unless that is 0. */
+  /**
+   * For a numbered table: returns a fingerprint's number. An absent fingerprint is inserted with the number `fresh`,
+   * unless that is 0.
+   */
   readonly number: (fingerprint: bigint, fresh: number) => number;
-  /** Spreads the entries over more homes; the memory must be large enough already. */
+  /** Rehashes into a larger capacity. The memory must already be large enough. */
   readonly resize: (capacity: number) => void;
   readonly capacity: () => number;
 }
 
-/** How many fingerprints `warm` takes. */
+/** The number of fingerprints that one call of `warm` prefetches. */
 export const warmCount = 8;
 
 export function tableModule(kind: EntryKind = "plain"): Uint8Array<ArrayBuffer> {
@@ -65,7 +72,7 @@ function definePlain(module: ModuleBuilder): void {
   put.body = [i32.store(local.get(0), local.get(2)), i32.store(local.get(0), local.get(1), 4)];
 }
 
-/** Whether a fingerprint (splat in the local `pattern`) is in the line at `address`. */
+/** Tests whether the line at `address` contains the fingerprint that is splatted in the local `pattern`. */
 const isInLine = (address: number, pattern: number): Code =>
   v128.anyTrue(
     [0, 16, 32, 48]
@@ -85,8 +92,8 @@ function defineInsert(module: ModuleBuilder): void {
     local.set(address, homeOf(highHalf(fingerprint))),
     local.set(pattern, v128.splat64(fingerprint)),
     loop([
-      // First whether the line is full, which it stays, then what is in it: the other way round, somebody could enter the
-      // same in between, in its last place.
+      // Check whether the line is full (which is permanent) before reading its contents. In the other order, another
+      // worker could insert the same fingerprint into the last slot between the two reads.
       local.set(seen, i64.atomicLoad(local.get(address), lineBytes - plainBytes)),
       when(isInLine(address, pattern), known),
       when(i64.ne(local.get(seen), i64.const(0)), [
@@ -94,7 +101,7 @@ function defineInsert(module: ModuleBuilder): void {
         br(1),
       ]),
     ]),
-    // The line has a free place, unless somebody is faster: then the search goes on behind it.
+    // The line has an empty slot. If another worker takes it first, probing continues after it.
     probe(address, [
       local.set(seen, i64.load(local.get(address))),
       when(i64.eqz(local.get(seen)), [
