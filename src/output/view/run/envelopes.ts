@@ -1,4 +1,4 @@
-/** What becomes of each envelope along a trace, by the discipline of its network. */
+/** Tracks what happens to each message along a trace, according to the discipline of its network. */
 
 import { messageText, sameEnvelope, shower, type Trace } from "../../../checker/counterexample/index.ts";
 import {
@@ -18,7 +18,7 @@ import { type Addressed, Traffic } from "./traffic.ts";
 
 export function messagesOn({ initial, steps }: Trace, machine: Machine): readonly MessageData[] {
   const traffic = new ModelTraffic(machine);
-  // The end of a log begins with messages in flight, and most of them are of no interest.
+  // The tail of a log starts with messages already in flight. Show only those that a later step uses.
   for (const { envelope, count } of machine.model.networks.flatMap(({ id }) => initial.envelopes(id))) {
     if (!steps.some(({ label }) => sameEnvelope(label.envelope, envelope))) continue;
     for (let copy = 0; copy < count; copy++) traffic.post(envelope, 0);
@@ -61,7 +61,7 @@ export class ModelTraffic extends Traffic {
     else this.end(this.#addressed(envelope), step, "received");
   }
 
-  /** What was sent in the round before arrives now, or never. */
+  /** Delivers or loses every message that was sent in the previous round. */
   endRound(before: State, step: number): void {
     const { model } = this.#machine;
     const networks = model.networks.filter(({ discipline }) => discipline === "synchronous");
@@ -69,7 +69,7 @@ export class ModelTraffic extends Traffic {
       this.#remove(envelope, step, isAway(envelope.to, before, model) ? "lost" : "received");
   }
 
-  /** Where a network holds a message once, however often it was sent, all sendings end together. */
+  /** Ends a message. If the network stores only one copy, all sends of it end together. */
   #remove(envelope: Envelope, step: number, fate: "received" | "lost", skipped = 0): void {
     const message = this.#addressed(envelope);
     do this.end(message, step, fate, skipped);
@@ -85,7 +85,10 @@ export class ModelTraffic extends Traffic {
   #holdsOnce = (envelope: Envelope) => ["set", "synchronous"].includes(this.#networkOf(envelope).discipline);
 }
 
-/** A fault may befall any place of a queue, and its label does not say which: the first difference does. */
+/**
+ * Counts the equal messages ahead of the one that a fault hit in a FIFO queue. The label does not record the position,
+ * so it is inferred from the first difference between the queues.
+ */
 function equalInFront(befallen: Envelope, before: State, after: State): number {
   const queues = (state: State) => state.envelopes(befallen.message.network).map(({ envelope }) => envelope);
   const [old, now] = [queues(before), queues(after)];
@@ -95,7 +98,7 @@ function equalInFront(befallen: Envelope, before: State, after: State): number {
   return old.slice(0, at).filter((envelope) => sameEnvelope(envelope, befallen)).length;
 }
 
-/** Who is down or paused misses a round. */
+/** Whether a member misses a round, because it is down or paused. */
 const isAway = (member: string, state: State, { variables }: Model): boolean =>
   variables.some(
     (variable) =>
@@ -104,7 +107,7 @@ const isAway = (member: string, state: State, { variables }: Model): boolean =>
       state.get(variable, member) === (variable.role === "paused"),
   );
 
-/** In a round, what a byzantine process sends is a pick: `Vote from p1 to p2`. */
+/** Recovers the forged messages of a round, which are recorded as picks named like `Vote from p1 to p2`. */
 const forgedInRound = ({ picks }: Label, { messages }: Model): readonly Envelope[] =>
   picks.flatMap(({ name, value }) => {
     const [, called, from = "", to = ""] = /^(\S+) from (\S+) to (\S+)$/.exec(name) ?? [];

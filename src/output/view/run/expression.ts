@@ -1,4 +1,4 @@
-/** What somebody types to watch it along a run, or to group states by: any expression of the language. */
+/** Parses and evaluates an expression that the user types, to watch along a run or to group states by. */
 
 import { assert, type Diagnostic } from "../../../base/source/index.ts";
 import { type Closure, shower } from "../../../checker/counterexample/index.ts";
@@ -8,7 +8,7 @@ import { parse } from "../../../language/syntax/index.ts";
 import type { MistakeData } from "./data.ts";
 import { mistakeData } from "./places.ts";
 
-/** The text of a value in a state, or after the step from `old`; `–` where there is none. */
+/** Formats the value in a state, or in the step from `old`. Returns `–` if it cannot be evaluated. */
 type Shown = (state: State, old?: State) => string;
 
 export function readExpression(
@@ -22,18 +22,18 @@ export function readExpression(
   const { value: file, diagnostics } = parse({ path: "", text: opening + text });
   const [declaration] = file?.units[0]?.declarations ?? [];
   const [mistake] = diagnostics;
-  // The parser would speak of a file and its declarations.
+  // Replace the parser's errors about files and declarations, which would be confusing for an expression.
   const end = declaration?.span.end ?? Number.POSITIVE_INFINITY;
   const rest = text
     .slice(end - opening.length)
     .replace(/\/\/.*/, "")
     .trim();
   if (rest !== "" && (!mistake || mistake.rule === "syntax"))
-    return refuse({ message: `the expression ends before \`${rest}\``, hint: mistake?.hint });
+    return refuse({ message: `unexpected \`${rest}\` after the expression`, hint: mistake?.hint });
   if (mistake && !mistake.found?.includes("end of the file")) return refuse(mistake);
-  if (mistake || declaration?.kind !== "define") return refuse({ message: "the expression is not complete" });
+  if (mistake || declaration?.kind !== "define") return refuse({ message: "the expression is incomplete" });
   const typed = machine.model.query?.(declaration.value);
-  assert(typed, "a model that was read from a text can be asked");
+  assert(typed, "a model lowered from source must support queries");
   if (!typed.value) return refuse(typed.diagnostics[0]!);
   return { expr: typed.value, show: showClosure({ expression: typed.value, scope: { bindings: new Map() } }, machine) };
 }

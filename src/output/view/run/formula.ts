@@ -1,4 +1,7 @@
-/** A property along its trace: whether it holds after each step, and the values that decide it in the end. */
+/**
+ * Evaluates a property along its trace: whether it holds after each step, and the values that decide it in the last
+ * state.
+ */
 
 import {
   type Closure,
@@ -20,7 +23,7 @@ import { qualifiedValues } from "./words.ts";
 
 type FormulaAt = (step: number) => StepData["formula"];
 
-/** `run` is that of `trace`. */
+/** Adds the property's values to `run`, which must be the run of `trace`. */
 export function withFormula(
   run: RunData,
   trace: Trace,
@@ -45,7 +48,7 @@ function formulaOn(trace: Trace, property: Property | TemporalProperty, machine:
     const result = machine.property(property, state, old);
     const holds = "value" in result ? result.value : undefined;
     if (!property.abstraction) return { holds, values };
-    // What a refinement reads is the state of the abstract model.
+    // For a refinement, show the state of the abstract model.
     const image = machine.image(property);
     const mapped = image.of(state);
     return { holds, values: "value" in mapped ? qualifiedValues(stateData(mapped.value, image.machine)) : [] };
@@ -54,7 +57,7 @@ function formulaOn(trace: Trace, property: Property | TemporalProperty, machine:
 
 function decisive(trace: Trace, property: Property | TemporalProperty, machine: Machine): readonly Closure[] {
   const { model } = machine;
-  // The insides of a monitor say nothing to people: the operations do.
+  // The internals of a monitor would not help the user, who sees the operations instead.
   if (property.kind === "refinement" || model.histories.some((one) => isAboutHistory(property, one, model))) return [];
   if (!("antecedents" in property))
     return culprits(machine, property.formula, lastState(trace), stateBeforeLast(trace));

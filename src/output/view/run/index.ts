@@ -1,4 +1,4 @@
-/** Results and their runs, as data to draw from. */
+/** Converts results and their runs to the data that the web UI draws. */
 
 export { liveFinding, liveScenario } from "./cards.ts";
 export type * from "./data.ts";

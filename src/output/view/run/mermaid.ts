@@ -1,15 +1,16 @@
 /**
- * A run as a sequence diagram in Mermaid's language. That has no late messages, so each stands where it ends, and says where
- * it came from. Lanes get names of our own: `end` or `loop` would be read as keywords.
+ * Exports a run as a Mermaid sequence diagram. Mermaid cannot draw delayed messages, so each is drawn at the step where
+ * it ends, and a late one names the step that sent it. Lanes get generated ids, because names such as `end` or `loop`
+ * would be parsed as keywords.
  */
 
 import type { MessageData, ResultData, RunData } from "./data.ts";
 import { blockedLine, signs } from "./words.ts";
 
-/** Mermaid refuses a text of more than 50,000 characters, and does not break lines. */
+/** Mermaid rejects diagrams of more than 50,000 characters, and does not wrap lines. */
 const most = { characters: 45_000, line: 56, lines: 16 };
 
-/** Signs that end a statement, or begin a comment, a directive, markup, a formula or a fence, become entities. */
+/** Escapes the characters that could end a statement, or start a comment, directive, markup, formula or code fence. */
 const escaped = (text: string): string =>
   text
     .replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029\ufb02¶]/gu, "·")
@@ -22,13 +23,13 @@ function lines(texts: readonly string[], width = most.line): string {
   return (all.length > most.lines ? [...all.slice(0, most.lines), "…"] : all).map(escaped).join("<br>") || "·";
 }
 
-/** Without a run, it has the verdict alone. */
+/** Returns the diagram's source. Without a run, it shows only the verdict. */
 export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone" | "verdict" | "notes">): string {
   const members = run?.lanes.flatMap((lane) => lane.members) ?? [];
   const lanes = members.length > 0 ? members : ["model"];
   const id = (name: string) => `p${lanes.indexOf(name) + 1}`;
   const everybody = lanes.length > 1 ? `p1,p${lanes.length}` : "p1";
-  // A note over several lanes does not grow with its text.
+  // A note that spans several lanes does not grow to fit its text.
   const note = (texts: readonly string[], over = everybody) =>
     `  Note over ${over}: ${lines(texts, over === "p1,p2" ? most.line / 2 : most.line)}`;
   const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([name])}`)];
@@ -40,7 +41,7 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
     const words = [
       origin !== "sent" && (origin === "kept" ? "again" : origin),
       fate !== "received" && fate,
-      late && (origin === "sent" && begin > 0 ? `late, from ${numberOf(begin)}` : "late"),
+      late && (origin === "sent" && begin > 0 ? `late, sent at ${numberOf(begin)}` : "late"),
     ].filter(Boolean);
     const line = { received: "->>", lost: "-x", dropped: "-x", "in flight": "--)" }[fate];
     return `  ${id(from)}${line}${id(to)}: ${lines([words.length > 0 ? `${text} (${words.join(", ")})` : text])}`;
@@ -75,7 +76,7 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
     ...caveats,
   ];
   head.push(note([`${signs[run.tone]} ${run.title}`, ...(result.verdict === run.title ? [] : [result.verdict])]));
-  // What is too long keeps its end, where things go wrong.
+  // If the diagram is too long, keep its end, which has the violation.
   let first = blocks.length;
   let room = most.characters - [...head, ...foot].join("\n").length;
   for (; first > 0; first--) {
@@ -88,6 +89,6 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
   }
   const loop = Math.max(first, (run.loop ?? blocks.length) + 1);
   const repeated = blocks.slice(loop).flat();
-  const ending = repeated.length > 0 ? ["  loop for ever", ...repeated.map((line) => `  ${line}`), "  end"] : [];
+  const ending = repeated.length > 0 ? ["  loop forever", ...repeated.map((line) => `  ${line}`), "  end"] : [];
   return `${[...head, ...blocks.slice(first, loop).flat(), ...ending, ...foot].join("\n")}\n`;
 }

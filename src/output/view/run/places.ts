@@ -1,8 +1,8 @@
-/** Places in models as lines, and the texts of the files that they lie in. */
+/** Converts spans to line ranges, and collects the source files that they refer to. */
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import type { LineRange, MistakeData } from "./data.ts";
 
-/** Beside the data, which stays plain. */
+/** The source text of each range. It is kept in a side table so that ranges remain plain data. */
 const texts = new WeakMap<object, string>();
 
 export function lineRange({ source, start, end }: Span): LineRange {
@@ -12,7 +12,7 @@ export function lineRange({ source, start, end }: Span): LineRange {
   return range;
 }
 
-/** The files that places anywhere in `data` lie in, by path. */
+/** Returns the text of every file that a line range in `data` refers to, by path. */
 export function filesIn(data: unknown): Readonly<Record<string, string>> {
   const files = new Map<string, string>();
   const visit = (part: unknown): void => {

@@ -1,4 +1,7 @@
-/** What a configuration or a family came to: the verdict with all that limits it, what was asked, and the runs. */
+/**
+ * Converts the result of a configuration or family to web UI data: the verdict with its limits, the checks, and the
+ * runs.
+ */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { type JobResult, looksFor, witnessesOf } from "../../../checker/checker/index.ts";
@@ -26,9 +29,12 @@ import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from 
 import { filesIn, lineRange, mistakeData } from "./places.ts";
 
 interface Options extends NoteRequest, CheckListOptions {
-  /** The command that shows it again. */
+  /** The command that reproduces the result. */
   readonly again?: string;
-  /** Where scenarios can be asked for one by one, the verdict need not wait for pictures of those that pass. */
+  /**
+   * Skip the runs of passing scenarios. Use it if they can be requested individually, so that they do not delay the
+   * verdict.
+   */
   readonly failedScenariosOnly?: boolean;
 }
 
@@ -46,7 +52,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
     const text = said.met === true ? `${said.found}, as expected` : `expected ${said.expected}; found ${said.found}`;
     notes.push({ text, tone: toneOf(said.met) });
   }
-  if (profile?.limit) notes.push({ text: "steps were counted in a part of the states only", tone: "open" });
+  if (profile?.limit) notes.push({ text: "step counts cover only part of the state space", tone: "open" });
   const coverage = result.coverage && coverageWords(result.coverage);
   if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
   const shortest = !verdict.isRetraced && (simulation?.found?.shortest ?? true);
@@ -99,7 +105,7 @@ function boundsOf(model: Model): ResultData["bounds"] {
   ];
 }
 
-/** A saved counterexample that still is one. */
+/** Converts a saved counterexample that a replay has confirmed. */
 export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
   const { model } = machine;
   const bounds = within(model, { cut: 0 });
@@ -109,7 +115,7 @@ export function liveReplay(finding: Finding, machine: Machine, name: string): Li
   ]);
 }
 
-/** `files`: those to be shown even if no place lies in them. */
+/** Combines a result with its runs. `files` are shown even if no location refers to them. */
 export function withRuns(result: Omit<ResultData, "runs">, runs: readonly LiveRun[], files = {}): LiveResult {
   const data = { ...result, runs: runs.map((run) => run.data) };
   return { data, runs, files: { ...files, ...filesIn(data) } };
@@ -137,17 +143,17 @@ function askedOf(result: JobResult, options: Options): readonly AskedData[] {
     const about = property ? { name, formula: formulaText(property), place: lineRange(property.span) } : { name };
     if (check.verdict === "holds")
       return { ...about, tone: "good", answer: whereItHolds[property?.kind ?? "invariant"] };
-    if (check.verdict !== "violated") return { ...about, tone: "open", answer: "not decided" };
+    if (check.verdict !== "violated") return { ...about, tone: "open", answer: "undecided" };
     return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };
   });
   if (looksFor("deadlock", job)) return asked;
-  return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not looked at" });
+  return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not checked" });
 }
 
-/** Of each tone: a family may have thousands. */
+/** The maximum number of members listed per tone. A family may have thousands. */
 const mostMembers = 100;
 
-/** `shown`: the member whose runs stand for the family, such as the first that is not as expected. */
+/** Converts a family. `shown` is the member whose runs represent it, such as the first with an unexpected verdict. */
 export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResult {
   const { family, met, headline, rows, left, size, notes } = summary.words();
   const listed = [false, "unchecked", true].flatMap((kind) =>
@@ -164,8 +170,8 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
       notes: [
         ...(left ? [{ text: left, tone: "open" as const }] : []),
         ...notes.map(noteData),
-        ...(listed.length < rows.length ? [{ text: `${listed.length} members are listed` }] : []),
-        ...(shown ? [{ text: `shown: ${shown.data.verdict}` }] : []),
+        ...(listed.length < rows.length ? [{ text: `only ${listed.length} members are listed` }] : []),
+        ...(shown ? [{ text: `showing: ${shown.data.verdict}` }] : []),
       ],
       warnings: summary.warnings.map(mistakeData),
       asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
@@ -174,10 +180,13 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
   );
 }
 
-/** Each costs an expansion, and kilobytes. */
+/** The number of steps that get precomputed alternatives. Each costs an expansion and some kilobytes. */
 const mostAlternatives = 200;
 
-/** For a file, which has no model to ask: the last steps of each run get their alternatives now. */
+/**
+ * Builds the data for a standalone page. It has no model to query, so the alternatives for the last steps of each run
+ * are precomputed.
+ */
 export function standalone(results: readonly LiveResult[]): PageData {
   const answered = ({ data, alternatives }: LiveRun) => ({
     ...data,

@@ -1,4 +1,4 @@
-/** One scenario as a result of its own: it needs no search. */
+/** Runs one scenario and returns it as a result of its own, without a search. */
 
 import type { Job } from "../../../checker/checker/index.ts";
 import { runScenario } from "../../../checker/counterexample/index.ts";

@@ -1,4 +1,4 @@
-/** One state of a model: its values, the steps that it has, and what blocks the others. */
+/** Describes one state for the web UI: its values, its enabled steps, and what blocks the others. */
 
 import {
   actionText,
@@ -23,7 +23,7 @@ export const stateData = (state: State, machine: Machine): StateData => ({
   inFlight: inFlightTexts(state, machine),
 });
 
-/** What tells a step from the others of its state: `b2 on Copy{version: 1} from primary`. */
+/** Formats a step so that it is distinct from the others of its state: `b2 on Copy{version: 1} from primary`. */
 export function stepText(label: Label, machine: Machine): string {
   const show = shower(machine);
   const { action, envelope, forged } = label;
@@ -41,7 +41,7 @@ export const blockedData = ({ span, ...blocked }: BlockedAction): BlockedData =>
   place: lineRange(span),
 });
 
-/** A byzantine sender alone can have thousands. */
+/** The maximum number of alternative steps listed. One Byzantine sender alone can have thousands. */
 const mostInstead = 60;
 
 export function alternativesIn(state: State, machine: Machine, taken?: Label): Alternatives {

@@ -1,4 +1,4 @@
-/** The lines of a model that did each step of a trace, in whichever file they stand. */
+/** Finds the source lines that each step of a trace executed, in any file of the model. */
 
 import type { Span } from "../../../base/source/index.ts";
 import { executedOn, type Trace } from "../../../checker/counterexample/index.ts";
@@ -20,7 +20,7 @@ function linesOfStep({ action, handshake }: Label, statements: readonly Stmt[]):
     ...(action.rounds ?? []).filter(({ body }) => body.some((one) => statements.includes(one))),
     ...(action.rounds ? [] : [action]),
     ...(handshake ? [handshake.handler] : []),
-    // What a variant adds, and what runs on a restart, stands outside of its action.
+    // Statements that a variant adds, or that run on restart, are outside the span of their action.
     ...statements.flatMap<{ span: Span }>((one) => (one.kind === "call" ? [one, one.procedure] : [one])),
   ].map(({ span }) => span);
   const ranges: LineRange[] = [];

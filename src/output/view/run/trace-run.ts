@@ -1,4 +1,6 @@
-/** Any trace of a model as a run: its lanes, steps, messages and operations, and the answers that need the model. */
+/**
+ * Converts any trace to a run, with lanes, steps, messages and operations, and answers the queries that need the model.
+ */
 
 import { type Account, eventsOf, lastState, stateAt, type Trace, tell } from "../../../checker/counterexample/index.ts";
 import type { ImmutableSet, Label, Machine, State, Step } from "../../../checker/interpreter/index.ts";
@@ -11,9 +13,9 @@ import { readExpression } from "./expression.ts";
 import { alternativesIn, stateData } from "./state.ts";
 import { linesOfSteps } from "./step-lines.ts";
 
-/** What is known of a trace that shows a finding. */
+/** Extra information for a trace that shows a finding. */
 interface Told extends Pick<Account, "story" | "unexplained"> {
-  /** A step after the last one, which fails in the middle. */
+  /** A step after the last one that fails partway. */
   readonly failing?: Label;
 }
 

@@ -1,10 +1,10 @@
 /**
- * Which sending belongs to which receipt. Messages have no identity: of equal ones, the oldest is taken, so that none is
- * called late without need.
+ * Matches sends with receipts. Messages have no identity, so among equal ones the oldest is matched first, which avoids
+ * marking any as late unnecessarily.
  */
 import type { MessageData } from "./data.ts";
 
-/** A message with its two ends. */
+/** A message with its sender and receiver. */
 export type Addressed = Pick<MessageData, "from" | "to" | "name" | "text">;
 
 const wayOf = ({ from, to }: Addressed): string => JSON.stringify([from, to]);
@@ -12,26 +12,29 @@ const keyOf = (message: Addressed): string => wayOf(message) + message.text;
 
 export class Traffic {
   readonly #all: MessageData[] = [];
-  /** Positions of equal messages: those in flight, oldest first, and the one that ended last. */
+  /** For each group of equal messages, the indices of those in flight (oldest first) and of the one that ended last. */
   readonly #equal = new Map<string, { readonly flying: number[]; last?: number }>();
 
   send(message: Addressed, step: number): void {
     this.#like(message).flying.push(this.#add(message, { origin: "sent", begin: step }));
   }
 
-  /** What is never in flight: a rendezvous, a forgery, what finds no room. */
+  /** Records a message that is never in flight: a rendezvous, a forgery, or one that a full network drops. */
   pass(message: Addressed, step: number, fate: MessageData["fate"], origin: MessageData["origin"] = "sent"): void {
     this.#all.push({ ...message, origin, begin: step, end: step, fate });
   }
 
-  /** `skipped`: how many equal ones are in front of the one that is meant. */
+  /** Records a duplication. `skipped` is the number of equal messages ahead of the duplicated one. */
   double(message: Addressed, step: number, skipped = 0): void {
     const { flying } = this.#like(message);
     if (flying.length === 0) this.send(message, 0);
     flying.splice(skipped + 1, 0, this.#add(message, { origin: "doubled", begin: step, original: flying[skipped] }));
   }
 
-  /** What is not in flight was kept after it had been received, or else sent before the first step. */
+  /**
+   * Records a receipt or loss. If no such message is in flight, a set network kept it after an earlier receipt, or it
+   * was sent before the first step.
+   */
   end(message: Addressed, step: number, fate: "received" | "lost", skipped = 0): void {
     const equal = this.#like(message);
     const original = equal.last;
@@ -67,7 +70,7 @@ export class Traffic {
 }
 
 export function markLate(all: readonly MessageData[]): readonly MessageData[] {
-  // A copy is as old as its original.
+  // A copy counts as sent in the same step as its original.
   const sentIn: number[] = [];
   for (const { begin, original } of all) sentIn.push(original === undefined ? begin : sentIn[original]!);
   const receipts = [...all.entries()].filter(([, { fate }]) => fate === "received");

@@ -1,4 +1,7 @@
-/** What all pictures of a run say in the same words. It imports only types, so that the page's window can have it. */
+/**
+ * Text formatting shared by all views of a run. It imports only types, so that the web UI's main thread can use it
+ * without loading the checker.
+ */
 import type { BlockedData, NamedValue, StateData, Tone } from "./data.ts";
 
 export const signs: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", open: "?" };
@@ -8,7 +11,7 @@ export const blockedLine = ({ processes, action, reason }: BlockedData): string 
 
 export const valueLine = ({ name, value }: NamedValue): string => (value === undefined ? name : `${name} = ${value}`);
 
-/** By the names that a formula has for them: `s1.term`. */
+/** Lists a state's values under the names that a formula would use, such as `s1.term`. */
 export const qualifiedValues = ({ groups }: StateData): readonly NamedValue[] =>
   groups.flatMap(({ owner, values }) =>
     values.map(({ name, value }) => ({ name: owner ? `${owner}.${name}` : name, value })),

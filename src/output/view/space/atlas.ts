@@ -1,7 +1,7 @@
 /**
- * A breadth-first search by the compiled model that keeps every state whole, with the step that found it, so that states can be
- * grouped and looked at afterwards. It goes on beyond what is wrong, and uses no symmetry: somebody's expression may tell
- * members apart.
+ * The explored state graph of the web UI. It runs a breadth-first search with the compiled engine, and stores every
+ * state in full with the step that found it, so that states can be grouped and inspected later. It continues past
+ * violations, and uses no symmetry reduction, because a user's expression may distinguish members.
  */
 import { fromPlain, toPlain } from "../../../checker/checker/index.ts";
 import {
@@ -18,13 +18,13 @@ import { within } from "../../report/index.ts";
 import type { Extent, GraphNode } from "./data.ts";
 import type { Stepper } from "./stepper.ts";
 
-/** So many states are drawn one by one. */
+/** The maximum number of states that are drawn individually. */
 export const mostNodes = 2000;
-/** The way to a state is taken by the interpreter, and drawn as a run. */
+/** The depth limit. The path to a state must be short enough to replay in the interpreter and draw as a run. */
 const mostLevels = 5000;
 const mostBytes = 256 * 2 ** 20;
 const mostImages = 20_000;
-/** Of the lists below, and of a chart's. */
+/** The memory per state of the arrays below and of a chart. */
 const bytesPerState = 48;
 
 interface Limits {
@@ -36,11 +36,17 @@ export class Atlas {
   readonly stepper: Stepper;
   readonly layout: Layout;
   readonly rows: NumberedRows;
-  /** By state that was found: from which one, as which of its steps, and by which action; -1 for none. */
+  /**
+   * For each discovered state: its parent, the index of the step among the parent's steps, and the action. An initial
+   * state has parent and action -1.
+   */
   readonly parents: number[] = [];
   readonly ordinals: number[] = [];
   readonly actions: number[] = [];
-  /** By state that was visited; successors only among the first `mostNodes`, each with the first action that leads to it. */
+  /**
+   * Indexed by visited state. `successors` covers only the first `maxNodes` states, and maps each successor to the
+   * first action that leads to it.
+   */
   readonly flaws: GraphNode["flaw"][] = [];
   readonly successors: Map<number, number>[] = [];
   /** The first state of each level. */
@@ -55,7 +61,7 @@ export class Atlas {
   #constrained = 0;
   #limit: Extent["end"];
   #crowded: number | undefined;
-  /** Of the state that is being visited. */
+  /** These fields describe the state that is being visited. */
   #ordinal = 0;
   #complaints = 0;
   #isDeadlock = false;
@@ -77,7 +83,10 @@ export class Atlas {
     }
   }
 
-  /** States that were found and not yet visited do not count: nobody knows what is wrong with them. */
+  /**
+   * The progress of the search. States that are discovered but not yet visited do not count, because they have not been
+   * checked.
+   */
   get extent(): Extent {
     return {
       states: this.flaws.length,
@@ -93,7 +102,10 @@ export class Atlas {
     return `${model.name} ${within(model, this.extent)}`.trim();
   }
 
-  /** Visits states until it `isEnough`. Where the layout turns out too small, a new atlas starts again and is the answer. */
+  /**
+   * Visits states until `isEnough` returns true, and returns the graph. If the state layout overflows, the search
+   * restarts in a new graph, which is returned instead.
+   */
   search(isEnough: (atlas: Atlas) => boolean): Atlas {
     while (this.#crowded === undefined) {
       if (this.#limit || this.flaws.length === this.rows.size || isEnough(this)) return this;
@@ -111,7 +123,7 @@ export class Atlas {
     return "crowded" in words ? undefined : this.rows.lookUp(words);
   }
 
-  /** The ordinals of an initial state and of the steps from there. */
+  /** Returns the path to a state, as the index of an initial state followed by the index of each step. */
   wayTo(number: number): readonly number[] {
     const way: number[] = [];
     for (let at = number; at >= 0; at = this.parents[at]!) way.push(this.ordinals[at]!);
@@ -175,7 +187,7 @@ export class Atlas {
     for (const check of this.#invariants) check();
   }
 
-  /** A refinement also says how a model starts, which is not compiled. */
+  /** Checks the initial condition of refinements with the interpreter, because it is not compiled. */
   #startsWrongly(number: number): boolean {
     const { stepper } = this;
     return (

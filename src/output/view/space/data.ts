@@ -1,30 +1,33 @@
 /**
- * A state space as it is drawn and walked through: plain data. States have numbers from 0, in the order of a breadth-first
- * search, and a state's level is its number of steps from the start.
+ * The plain data for drawing and stepping through a state space. States are numbered from 0 in breadth-first order, and
+ * a state's level is its distance in steps from an initial state.
  */
 import type { BlockedData, LineRange, MistakeData, RunData, WatchedData } from "../run/index.ts";
 
-/** How far the search has come. It counts as the checker does with `--continue --symmetry off`. */
+/** The progress of the search. The counts match those of the checker with `--continue --symmetry off`. */
 export interface Extent {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** Steps that a bound cuts, or that leave the constraints. */
+  /** Steps that a bound cuts, or that lead outside the constraints. */
   readonly cut: number;
-  /** Why it can't go on; absent while it can. */
+  /** Why the search cannot continue. Absent while it can. */
   readonly end?: "complete" | "memory" | "depth";
 }
 
-/** `action`: the one by which the search first reached a state. */
+/** How states are grouped into bands. `action` groups by the action that first reached the state. */
 export type Grouping = "level" | "action" | { readonly expression: string };
 
-/** The states of one action, or with one value. Those of one column in it are a fold. */
+/**
+ * A row of the chart: the states reached by one action, or that have one value. The states of one band in one column
+ * form a fold.
+ */
 export interface Band {
   readonly name: string;
   readonly states: number;
-  /** Of an action: all its steps, those to known states included. */
+  /** For an action, the number of its steps, including those to known states. */
   readonly steps?: number;
-  /** By column: how many states there are, and how many of them have a flaw. */
+  /** For each column, the number of states, and how many of them have a violation. */
   readonly counts: readonly number[];
   readonly flawed: readonly number[];
 }
@@ -32,25 +35,28 @@ export interface Band {
 export interface GraphNode {
   readonly level: number;
   readonly band: number;
-  /** The state before it on a shortest way. */
+  /** Its predecessor on a shortest path. */
   readonly parent?: number;
   readonly successors: readonly number[];
   /** For each successor, the name of an action that leads to it. */
   readonly actions: readonly string[];
-  /** `state`: an invariant is false, or it is a deadlock. `step`: one from here fails, or violates a property. */
+  /**
+   * `state`: an invariant is false here, or the state is a deadlock. `step`: a step from here fails or violates a
+   * property.
+   */
   readonly flaw?: "state" | "step";
 }
 
 export interface Chart {
   readonly extent: Extent;
-  /** The model with its bounds. */
+  /** The name of the model with its bounds. */
   readonly title: string;
-  /** Expressions to suggest. */
+  /** Expressions to suggest for grouping. */
   readonly variables: readonly string[];
   readonly by: Grouping;
   readonly bands: readonly Band[];
   readonly levelsPerColumn: number;
-  /** All states, where there are few. */
+  /** Every state. Present only if the state space is small. */
   readonly graph?: readonly GraphNode[];
 }
 
@@ -59,29 +65,32 @@ export interface Fold {
   readonly column: number;
 }
 
-/** One of the initial states, or of the steps of a state. Its name finds it again in a model that was edited. */
+/** A choice of initial state or step. The name is used to find it again after the model is edited. */
 export interface Leg {
   readonly ordinal: number;
   readonly name: string;
 }
 
-/** An initial state, then steps. */
+/** An initial state followed by steps. */
 export type Route = readonly Leg[];
 
-/** A leg without a name goes by its ordinal alone. */
+/** A route to follow. A leg without a name is identified by its ordinal alone. */
 export type WantedRoute = readonly (Pick<Leg, "ordinal"> & Partial<Leg>)[];
 
 export interface WalkData {
-  /** As far as it can be taken: the first initial state at least. */
+  /** The part of the route that could be followed, or at least the first initial state. */
   readonly route: Route;
-  /** How many initial states there are; without any there is no run. */
+  /** The number of initial states. If it is 0, there is no run. */
   readonly starts: number;
   readonly run?: RunData;
-  /** Of each state on the way, null unless the last chart has it. Empty before there is a chart. */
+  /**
+   * The position in the last chart of each state on the route, or null if the chart does not include it. Empty if there
+   * is no chart yet.
+   */
   readonly places: readonly ((Fold & { readonly state: number }) | null)[];
 }
 
-/** `OneHolder is false`, `deadlock`. */
+/** A violation, such as `OneHolder is false` or `deadlock`. */
 export interface Flaw {
   readonly text: string;
   readonly place?: LineRange;
@@ -89,44 +98,52 @@ export interface Flaw {
 
 export interface Offer extends Leg {
   readonly changes: readonly string[];
-  /** Of the step, and of the state after it. */
+  /** The violations of the step and of its target state. */
   readonly flaws: readonly Flaw[];
-  /** Where it leads, if the search has been there. */
+  /** The number of the target state, if the search has visited it. */
   readonly state?: number;
 }
 
-/** At the end of a route. The empty route offers the initial states. */
+/**
+ * The state at the end of a route, and the steps available there. For the empty route, the choices are the initial
+ * states.
+ */
 export interface Situation {
-  /** Which state of its fold it is, from 0. */
+  /** The 0-based index of the state within its fold. */
   readonly rank?: number;
-  /** Of the state, and of the step that led to it. */
+  /** The violations of the state and of the step that led to it. */
   readonly flaws: readonly Flaw[];
-  /** The `reachable`s that are true. */
+  /** The `reachable` properties that are true here. */
   readonly reached: readonly string[];
-  /** Of the constraints. */
+  /** Whether the state is outside the constraints. */
   readonly isOutside?: boolean;
   readonly offers: readonly Offer[];
-  /** How many there are, listed or not. */
+  /** The total number of choices, including those not listed. */
   readonly offerCount: number;
-  /** Steps that lead to no state. */
+  /** Steps that fail with a model error or assertion. */
   readonly failures: readonly Flaw[];
   readonly cut: readonly string[];
   readonly blocked: readonly BlockedData[];
 }
 
-/** Long work is done a slice a call: to stop it, stop calling. Walks need no search. */
+/**
+ * An interactive state space. Long operations do one time slice per call, so the caller cancels them by not calling
+ * again. Walks do not need a search.
+ */
 export interface LiveSpace {
   search(): Extent;
-  /** Of the states found so far. While the answer says how many are `grouped`, ask again. */
+  /** Charts the states found so far. If the result is a `grouped` count, the work is unfinished; call again. */
   chart(by: Grouping): Chart | { readonly grouped: number } | { readonly mistake: MistakeData };
-  /** A shortest one: to a state, to one of a fold of the last chart, or to the next state with a flaw. */
+  /**
+   * Returns a shortest route to a state, to a state in a fold of the last chart, or to the next state with a violation.
+   */
   routeTo(goal: number | (Fold & { readonly rank: number }) | { readonly flawedAfter: number }): Route;
-  /** Of one of the result's runs. */
+  /** Returns the route of one of the result's runs. */
   routeOfRun(run: number): Route;
   walk(route: WantedRoute): WalkData;
-  /** Lists the first `most` offers that have all of the `words`. */
+  /** Describes the end of a route, listing the first `maxOffers` choices whose names contain all of `words`. */
   situation(route: Route, most: number, words: string): Situation;
   watch(route: Route, expression: string): WatchedData;
-  /** For Graphviz, where the chart has a graph. */
+  /** Returns the state graph in Graphviz format, if it is small enough to draw. */
   dot(): string;
 }

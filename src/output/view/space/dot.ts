@@ -1,4 +1,4 @@
-/** The visited states of an atlas and their steps, in the language of Graphviz. */
+/** Exports the visited states and their steps in the Graphviz DOT language. */
 import type { State } from "../../../checker/interpreter/index.ts";
 import { plural, printable, wrap } from "../../report/index.ts";
 import { stateData, stepText, valueLine } from "../run/index.ts";
@@ -6,14 +6,17 @@ import type { Atlas } from "./atlas.ts";
 import type { Flaw } from "./data.ts";
 
 const lineWidth = 60;
-/** So that Graphviz is done in seconds: beyond so many steps it does without rows, or without bends. */
+/**
+ * Cheaper layouts that keep Graphviz's running time to seconds. Above these numbers of transitions, ranks or curved
+ * edges are dropped.
+ */
 const shortcuts = [
   { beyond: 3000, setting: "graph [layout=sfdp, overlap=false, outputorder=edgesfirst]" },
   { beyond: 500, setting: "graph [splines=line, nslimit=0.2, mclimit=0.2, ranksep=2]" },
 ];
 const red = 'color="#b3202c", fontcolor="#b3202c"';
 
-/** Flush left. Graphviz reads escapes and entities in a label. */
+/** Builds a left-aligned label. Graphviz interprets escapes and entities in labels, so they are escaped. */
 const quoted = (lines: readonly string[]): string =>
   `"${lines.map((line) => `${printable(line).replace(/["\\]/g, "\\$&").replaceAll("&", "&amp;")}\\l`).join("")}"`;
 
@@ -25,7 +28,7 @@ function attributes(lines: readonly string[], flaws: readonly Flaw[], other: str
 export function dotOf(atlas: Atlas): string {
   const { states, transitions, depth, end } = atlas.extent;
   const figures = `${plural(states, "state")} · ${plural(transitions, "transition")} · depth ${depth}`;
-  const caption = [atlas.title, end === "complete" ? figures : `only a part: ${figures}`];
+  const caption = [atlas.title, end === "complete" ? figures : `incomplete: ${figures}`];
   const shortcut = shortcuts.find(({ beyond }) => transitions > beyond);
   const lines = [
     `graph [label=${quoted(caption)}, labelloc=t, labeljust=l, fontname="sans-serif"]`,
@@ -37,7 +40,7 @@ export function dotOf(atlas: Atlas): string {
   return `digraph {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
 }
 
-/** A node, and an edge for each state that its steps lead to. */
+/** Returns the node of a state, and one edge for each successor. */
 function statementsOf(atlas: Atlas, number: number): readonly string[] {
   const { stepper } = atlas;
   const { machine } = stepper;
@@ -62,7 +65,7 @@ function statementsOf(atlas: Atlas, number: number): readonly string[] {
     for (const { text } of [...wrong, ...stepper.flawsOfState(target)]) flaws.push({ text: `after ${name}: ${text}` });
   }
   const text = [...valuesOf(atlas, state), ...(undrawn > 0 ? [`(${plural(undrawn, "step")} cut)`] : [])];
-  // Only steps to the next level decide about rows: then each row is a level, however many cycles there are.
+  // Only edges to the next level constrain the ranks, so that each row is one level regardless of cycles.
   const nextLevel = atlas.levels.find((first) => first > number) ?? Number.POSITIVE_INFINITY;
   return [
     `${number} ${attributes(text, flaws, isInitial && "peripheries=2")}`,

@@ -1,4 +1,7 @@
-/** The states of an atlas in columns by their level and in bands by something else; and the way back from a fold to its states. */
+/**
+ * Groups explored states into columns by level and into bands by another criterion, and maps each resulting fold back
+ * to its states.
+ */
 import { plural, qualifiedName } from "../../report/index.ts";
 import { type Atlas, mostNodes } from "./atlas.ts";
 import type { Band, Chart, Fold, Grouping } from "./data.ts";
@@ -19,7 +22,10 @@ export function byAction({ layout: { model }, actions, stepsByAction }: Atlas): 
   return { bands: [{ name: "start" }, ...bands], of: (state) => actions[state]! + 1 };
 }
 
-/** Numbers ascend; other values stand in the order in which they first occur. The rarest share a band. */
+/**
+ * Groups by value. Numbers are sorted in ascending order, and other values by first occurrence. The rarest values share
+ * one band.
+ */
 export function byValue({ names, values }: Valuation): Banding {
   const all = [...names].map(([name, value]) => ({ name, value, states: 0 }));
   for (const value of values) all[value]!.states += 1;
@@ -35,7 +41,7 @@ export function byValue({ names, values }: Valuation): Banding {
 export class Folds {
   readonly chart: Chart;
   readonly #banding: Banding;
-  /** The first state of each column, and the end of the last. */
+  /** The first state of each column, followed by the end of the last column. */
   readonly #starts: readonly number[];
 
   constructor({ extent, title, layout, levels, flaws, parents, successors }: Atlas, by: Grouping, banding: Banding) {
@@ -77,7 +83,7 @@ export class Folds {
     };
   }
 
-  /** Undefined for a state that is not in the chart. */
+  /** Returns the fold of a state, or undefined if the state is not in the chart. */
   foldOf(state: number): Fold | undefined {
     if (state >= this.chart.extent.states) return undefined;
     return { band: this.#banding.of(state), column: this.#starts.findLastIndex((first) => first <= state) };

@@ -1,4 +1,4 @@
-/** The state space of a model: as a graph, folded, and step by step. */
+/** The state space of a model for the web UI: as a graph, as a chart of grouped states, and step by step. */
 
 export { Atlas, mostNodes } from "./atlas.ts";
 export type * from "./data.ts";

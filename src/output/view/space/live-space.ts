@@ -1,4 +1,4 @@
-/** A model's state space for somebody who asks about it, question by question. Nothing is done before it is asked for. */
+/** Answers the web UI's queries about a model's state space. All work is done lazily. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Job } from "../../../checker/checker/index.ts";
@@ -14,12 +14,12 @@ import { Stepper } from "./stepper.ts";
 import { Valuation } from "./valuation.ts";
 
 const sliceMilliseconds = 100;
-/** A browser's clock takes longer than many a state. */
+/** Reading a browser's clock can take longer than visiting a state, so it is read only this often. */
 const statesBetweenLooks = 32;
 const mostValues = 10_000;
-const title = "a walk by hand";
+const title = "manual walk";
 
-/** `traces`: of the runs of the result. */
+/** `traces` are the traces of the result's runs. */
 export function liveSpace(
   job: Job,
   machine: Machine,
@@ -33,7 +33,7 @@ export function liveSpace(
   const stepper = () => (made ??= new Stepper(job, machine));
   const atlas = () => (searched ??= new Atlas(stepper()));
 
-  /** Whether the slice that begins now is over. */
+  /** Starts a time slice, and returns a function that tests whether it is over. */
   function slice(): () => boolean {
     const end = now() + sliceMilliseconds;
     let asked = 0;
@@ -50,7 +50,12 @@ export function liveSpace(
       const read = readExpression(expression, machine);
       if ("mistake" in read) return read;
       if (readsPast(read.expr))
-        return { mistake: { message: "`old` is about a step, and these are states", hint: "watch it along a walk" } };
+        return {
+          mistake: {
+            message: "`old` refers to a step, so it cannot be used to group states",
+            hint: "watch the expression along a walk instead",
+          },
+        };
       valued = { atlas: atlas(), expression, valuation: new Valuation(atlas(), read.expr) };
     }
     const { valuation } = valued;
@@ -58,8 +63,8 @@ export function liveSpace(
     for (const isOver = slice(); valuation.values.length < states; valuation.advance()) {
       if (isOver()) return { grouped: valuation.values.length };
       if (valuation.names.size <= mostValues) continue;
-      const message = `it has more than ${count(mostValues)} different values`;
-      return { mistake: { message, hint: "group by a part of it, its size, or a condition" } };
+      const message = `the expression has more than ${count(mostValues)} distinct values`;
+      return { mistake: { message, hint: "group by a part of the value, by its size, or by a condition" } };
     }
     return show({ expression }, byValue(valuation));
   }
@@ -89,7 +94,10 @@ export function liveSpace(
       const state = stateOf(goal);
       if (state === undefined || !shown?.folds.foldOf(state)) return [];
       const { route, trace } = stepper().follow(shown.atlas.wayTo(state).map((ordinal) => ({ ordinal })));
-      assert(trace && shown.atlas.numberOf(lastState(trace)) === state, "engine and interpreter reach the same state");
+      assert(
+        trace && shown.atlas.numberOf(lastState(trace)) === state,
+        "the engine and the interpreter must reach the same state",
+      );
       return route;
     },
     routeOfRun: (run) => (traces[run] ? stepper().routeOf(traces[run]) : []),

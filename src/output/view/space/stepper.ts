@@ -1,4 +1,7 @@
-/** Steps by hand, with the interpreter: where a route leads, what is wrong there, and what can happen next. */
+/**
+ * Steps through a model manually with the interpreter: it follows a route, reports the violations at its end, and lists
+ * the possible next steps.
+ */
 
 import { assert } from "../../../base/source/index.ts";
 import { type Job, looksFor } from "../../../checker/checker/index.ts";
@@ -8,7 +11,7 @@ import type { Property } from "../../../language/ir/index.ts";
 import { alternativesIn, lineRange, stepText } from "../run/index.ts";
 import type { Flaw, Offer, Route, Situation, WantedRoute } from "./data.ts";
 
-/** An initial state or a step. Its words are made on demand: there may be very many. */
+/** An initial state or a step. Its name is formatted on demand, because there may be very many. */
 interface Option {
   readonly ordinal: number;
   readonly target: State;
@@ -27,7 +30,7 @@ export class Stepper {
   readonly initial: ReturnType<Machine["initialStates"]>;
   readonly mindsDeadlocks: boolean;
   readonly #searchable: ReturnType<typeof asSearchable>;
-  /** The last route: the next one mostly begins like it. */
+  /** The last route that was followed. The next one usually shares a prefix with it. */
   readonly #known: Taken[] = [];
 
   constructor(job: Job, machine: Machine) {
@@ -37,7 +40,7 @@ export class Stepper {
     this.#searchable = asSearchable(machine);
   }
 
-  /** Takes as much of a route as it can. */
+  /** Follows as much of a route as possible. */
   follow(legs: WantedRoute): { readonly route: Route; readonly trace?: Trace } {
     const taken: Taken[] = [];
     for (const [at, { ordinal, name }] of legs.entries()) {
@@ -68,12 +71,12 @@ export class Stepper {
       const ordinal = this.#optionsIn(states[at - 1]).findIndex(
         (option) => key(option.target) === wanted && this.#nameOf(option) === name,
       );
-      assert(ordinal >= 0, "a trace is a behaviour of its model");
+      assert(ordinal >= 0, "a trace must be a behaviour of its model");
       return { ordinal, name };
     });
   }
 
-  /** At the end of a trace; without one, before the start. */
+  /** Describes the end of a trace. Without a trace, the choices are the initial states. */
   situation(
     trace: Trace | undefined,
     { most, words }: { readonly most: number; readonly words: string },
@@ -94,7 +97,7 @@ export class Stepper {
     });
     const offered = { offers: options.slice(0, most).map(offer), offerCount: options.length };
     if (!state) {
-      const failures = this.initial.failures.slice(0, most).map((failure) => flawOf(failure, "the start"));
+      const failures = this.initial.failures.slice(0, most).map((failure) => flawOf(failure, "initialization"));
       return { ...offered, failures, flaws: [], reached: [], cut: [], blocked: [] };
     }
     const { failures, cuts } = machine.expand(state);
@@ -126,7 +129,7 @@ export class Stepper {
     return terminal.value ? flaws : [...flaws, { text: "deadlock" }];
   }
 
-  /** Without `old`: of starting in this state. */
+  /** Returns the violations of the step from `old`, or without `old`, of starting in `state`. */
   flawsOfStep(state: State, old?: State): readonly Flaw[] {
     return this.#violated(old ? ["step invariant", "refinement"] : ["refinement"], state, old);
   }
@@ -151,7 +154,7 @@ export class Stepper {
     return step ? stepText(step.label, this.machine) : this.#effects(target, []).join(", ") || "start";
   }
 
-  /** What the last step has changed and sent; without steps, what was chosen at the start. */
+  /** Lists what the last step changed and sent, or without steps, the choices of the initial state. */
   #effects(initial: State, steps: readonly Step[]): readonly string[] {
     if (steps[0] && this.machine.key(steps[0].target) === this.machine.key(initial)) return ["changes nothing"];
     const row = tell({ model: this.machine.model, initial, steps }, this.machine).rows.at(-1);

@@ -1,6 +1,6 @@
 /**
- * The value of an expression in each state of an atlas. Compiled code tells which states agree in it; the interpreter, which
- * is slow, only puts each value into words once.
+ * Evaluates an expression in each explored state. Compiled code determines which states have the same value, so that
+ * the slower interpreter formats each distinct value only once.
  */
 
 import { shower } from "../../../checker/counterexample/index.ts";
@@ -10,13 +10,13 @@ import type { Expr } from "../../../language/ir/index.ts";
 import type { Atlas } from "./atlas.ts";
 
 const noValue = "no value";
-/** Of values that are remembered as cells. */
+/** The memory limit for the compiled values that are cached. */
 const mostBytes = 50e6;
 
 export class Valuation {
-  /** Each value in words, with its number: in the order in which they came. */
+  /** Maps each formatted value to its number, in order of first occurrence. */
   readonly names = new Map<string, number>();
-  /** By state, as far as it has come: the number of its value. */
+  /** The number of each state's value, for the states evaluated so far. */
   readonly values: number[] = [];
   readonly #atlas: Atlas;
   readonly #expr: Expr;
@@ -32,7 +32,7 @@ export class Valuation {
     this.#compiled = { probe, seen: new NumberedRows(assembly.observe!.cells), values: [] };
   }
 
-  /** Evaluates it in the next state. */
+  /** Evaluates the expression in the next state. */
   advance(): void {
     this.values.push(this.#valueIn(this.values.length));
   }
