@@ -1,8 +1,8 @@
 /**
- * Colours of members in generated code: numbers that depend on what a state says about a member and not on its name, so
- * that members who play different parts come to have different ones. A round makes the new colour of each member of its old one
- * and of everything that mentions it, with the colours of the others that are mentioned there. Two members may have one
- * colour by chance: that costs time and nothing else.
+ * Generates colour refinement for symmetric members. A member's colour is a hash of what the state says about it,
+ * independent of its name, so members with different roles get different colours. Each round derives a member's new
+ * colour from its old one and from everything that mentions it, including the colours of the other members mentioned
+ * there. A hash collision between colours only costs time.
  */
 import type { Type } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
@@ -21,15 +21,15 @@ import type { Members } from "./members.ts";
 
 export interface Palette {
   readonly members: Members;
-  /** Global, i32: address of the colours in use, 8 bytes for each member. */
+  /** An i32 global: the address of the current colours, 8 bytes per member. */
   readonly level: number;
-  /** Address of what a round adds up for each member, 8 bytes each. */
+  /** The address of the per-member accumulators of a round, 8 bytes each. */
   readonly sums: number;
-  /** (i64, i64) → i64: stirs the second number into the first. */
+  /** The function (i64, i64) → i64 that mixes its second argument into the first. */
   readonly mix: number;
 }
 
-/** One round over the state at `state`: new colours in place of the old ones. */
+/** Generates one refinement round over the state at `state`. It updates the colours in place. */
 export function roundCode(routine: Routine, palette: Palette, state: number): Code {
   const { members, sums, level } = palette;
   const { plan, model, shapes } = routine.unit;
@@ -71,7 +71,7 @@ export function roundCode(routine: Routine, palette: Palette, state: number): Co
     const isFifo = network.network.discipline === "fifo";
     const paint = ({ message, from, to, content }: Envelope): Code => {
       const parts = [scalar(message.from, from, true), scalar(message.to, to, true), content];
-      // On a fifo the place in the queue counts, which a later envelope has a greater number for.
+      // On a FIFO network, an envelope's position in its channel is significant too.
       const place: readonly Value[] = isFifo
         ? [scalar({ kind: "int", low: 0, high: 0 }, painter.placeInChannel(from, to, position), false)]
         : [];
@@ -110,7 +110,7 @@ class Painter {
     this.#palette = palette;
   }
 
-  /** Values that belong together: each member that one of them mentions hears of all of them. */
+  /** Hashes a group of related values, and adds the hash to every member that any of them mentions. */
   entry(name: number, values: readonly Value[]): Code {
     const hash = this.#routine.local("i64");
     const held = values.map((value) => hold(this.#routine, value));
@@ -122,7 +122,10 @@ class Painter {
     ];
   }
 
-  /** How many envelopes stand before one on its channel: they are neighbours. Keeps the last channel in `position`'s high bits. */
+  /**
+   * Computes an envelope's position in its channel, using the fact that a channel's slots are contiguous. The local
+   * `position` keeps the previous channel in its high bits.
+   */
   placeInChannel(from: Code, to: Code, position: number): Code {
     const channel = this.#routine.local();
     const { memberCount } = this.#routine.unit.shapes;
@@ -152,7 +155,7 @@ class Painter {
     return this.#palette.members.mentioned(type).length > 0;
   }
 
-  /** Stirs what a held value is into `hash`, members by their colours. */
+  /** Mixes a held value into `hash`, representing members by their colours. */
   #stir(value: Value, hash: number): Code {
     const routine = this.#routine;
     const { shapes } = routine.unit;
@@ -226,7 +229,7 @@ class Painter {
     );
   }
 
-  /** Tells every member that a held value mentions of `context`, and of where it stands. */
+  /** Adds `context`, combined with the member's position in the value, to every member that a held value mentions. */
   #tell(value: Value, context: number, place: number): Code {
     const routine = this.#routine;
     const { type } = value;
@@ -285,7 +288,10 @@ class Painter {
     }
   }
 
-  /** Adds to what a member hears: in any order. Processes that are not renamed may hear, too. */
+  /**
+   * Adds a hash to a member's accumulator. The sum is independent of order. Processes that are not symmetric have
+   * accumulators too.
+   */
   #add(value: Value, code: Code): Code {
     const at = this.#routine.local();
     const { members, sums } = this.#palette;
@@ -318,7 +324,7 @@ class Painter {
     });
   }
 
-  /** Runs `body` for each row of a map, with what stirring it gives in the local `row`. */
+  /** Runs `body` for each row of a map, with the row's hash in the local `row`. */
   #eachRow(
     value: Value,
     type: Extract<Type, { kind: "map" }>,

@@ -1,7 +1,8 @@
 /**
- * States as tables. Where a sort's members are mentioned only as owners, keys, items of sets and ends of messages, one at a
- * time, a state is a table with one row for each member, and renaming members is exchanging rows: sorting them is all that
- * there is to do. What comes out: the bits of each row in the packed words; and the sorts of which this is not so.
+ * Finds the symmetric sorts that can be canonicalized by sorting. If a sort's members occur only as owners, map keys,
+ * set items and message endpoints, and never two together, the state is a table with one row per member. Renaming
+ * members then just permutes rows, and sorting the rows gives the representative. The result is the bits of each row in
+ * the packed words, and the list of sorts that do not have this form.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -11,7 +12,7 @@ import { contentType, type NetworkPlan, type Plan } from "../layout/plan.ts";
 import { sortedFields } from "../layout/shapes.ts";
 import type { Members, Mention } from "./members.ts";
 
-/** Some bits of a word of a state. */
+/** A bit field in a packed word. */
 export interface Piece {
   readonly word: number;
   readonly shift: number;
@@ -20,17 +21,17 @@ export interface Piece {
 
 export interface Table {
   readonly sort: Sort;
-  /** For each member the pieces of its row, all rows in the same order. */
+  /** For each member, the bit fields of its row. All rows have the same column order. */
   readonly rows: readonly (readonly Piece[])[];
 }
 
 export interface Tables {
   readonly tables: readonly Table[];
-  /** Members of these are mentioned together with others, or as values. */
+  /** The sorts whose members occur together with other members, or as values. */
   readonly entangled: readonly Sort[];
 }
 
-/** Larger sets are not looked at bit by bit. */
+/** Larger sets are not analysed bit by bit. */
 const mostBits = 4096;
 
 export function tablesOf(model: Model, plan: Plan, members: Members): Tables {
@@ -56,13 +57,13 @@ class Columns {
 
   find(): Tables {
     for (const variable of this.#model.variables) {
-      const place = this.#plan.variables.get(variable);
-      assert(place, "every variable has a place");
+      const location = this.#plan.variables.get(variable);
+      assert(location, "every variable has a layout");
       const kind = this.#members.numbered.find(({ sort }) => sort.process && sort.process === variable.process)?.sort;
       for (const at of variable.process?.members.keys() ?? [0]) {
         const owner: readonly Mention[] = kind ? [{ sort: kind, member: at }] : [];
         const name = kind ? `${variable.id}` : `${variable.id} of ${at}`;
-        this.#visit(variable.type, place.cell + at * place.stride, owner, name);
+        this.#visit(variable.type, location.cell + at * location.stride, owner, name);
       }
     }
     for (const network of this.#plan.networks) this.#visitNetwork(network);
@@ -84,7 +85,10 @@ class Columns {
     return { sort, rows: rows.map((row) => row.map(({ piece }) => piece)) };
   }
 
-  /** Bits that belong to whoever is mentioned on the way to them. */
+  /**
+   * Assigns a bit field to the row of the member on its access path. If the path mentions several members, their sorts
+   * are entangled.
+   */
   #enter(piece: Piece | undefined, mentions: readonly Mention[], name: string): void {
     if (!piece || mentions.length === 0) return;
     const [mention] = mentions;
@@ -213,14 +217,14 @@ class Columns {
     });
   }
 
-  /** Channels by sender, then by receiver. */
+  /** Visits channels in order of sender, then receiver. */
   #eachChannel(message: Message, body: (channel: number, ends: readonly Mention[], name: string) => void): void {
     const { shapes } = this.#plan;
     const tos = shapes.space(message.to);
     for (let channel = 0; channel < shapes.space(message.from) * tos; channel++) {
       const from = this.#members.within(message.from, this.#plain.unrank(message.from, Math.floor(channel / tos)));
       const to = this.#members.within(message.to, this.#plain.unrank(message.to, channel % tos));
-      assert(from && to, "ends are members");
+      assert(from && to, "a message's endpoints are members");
       body(channel, [...from.mentions, ...to.mentions], `${message.id} ${from.pattern}>${to.pattern}`);
     }
   }

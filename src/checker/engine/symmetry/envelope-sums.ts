@@ -1,8 +1,11 @@
 /**
- * The record (`image-sums.ts`) of a network whose envelopes are kept in the order of their codes. There the place of an image
- * depends on all others, so each envelope has random numbers of its own, wherever it lies, and they are added up. Of a successor, only
- * what was sent and received is added to the record of the state before, and that is made likewise of the one that was expanded
- * before it, which is mostly its sibling.
+ * Computes the record (see `image-sums.ts`) of a network whose envelopes are sorted by code. An envelope's slot in an
+ * image depends on all the other envelopes, so each envelope is hashed independently of its slot, and the hashes are
+ * added.
+ *
+ * The record is maintained incrementally. A successor's record is its parent's plus the envelopes sent, minus those
+ * received. The parent's record is derived in the same way from the previously expanded state, which is usually a
+ * sibling.
  */
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import type { Address } from "../code/representation.ts";
@@ -15,20 +18,20 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { type ImageSums, keysOfCodes, pairBytes } from "./image-sums.ts";
 import { envelopeImage, inSlot } from "./images.ts";
 
-/** Addresses of the cells of the state that is expanded, and of its successor. */
+/** The addresses of the cells of the state being expanded and of its successor. */
 export interface States {
   readonly past: number;
   readonly next: number;
 }
 
 export interface EnvelopeSums {
-  /** (keys: i32) → i32: the address of the successor's record. */
+  /** (keys: i32) → i32. Returns the address of the successor's record. */
   readonly index: number;
-  /** Global, i32: 0 when another state is expanded. */
+  /** An i32 global that must be reset to 0 whenever a new state is expanded. */
   readonly known: number;
 }
 
-/** `mix`: (i64, i64) → i64. */
+/** `mix` is the index of the mixing function, (i64, i64) → i64. */
 export function defineEnvelopeSums(
   unit: Compilation,
   sums: ImageSums,
@@ -41,7 +44,7 @@ export function defineEnvelopeSums(
   const [known, hasEarlier] = [module.global("i32"), module.global("i32")];
   const [before, after] = [0, 0].map(() => i32.const(runtime.frame + area.take(sums.recordBytes))) as [Code, Code];
   const routine = new Routine(unit, module.function(`envelopes ${plan.network.id}`, ["i32"], ["i32"]));
-  /** The state that `before` is the record of, as far as this network goes. */
+  /** A copy of this network's slots in the state that the record `before` belongs to. */
   const earlier = runtime.frame + area.take(4 * unit.plan.cellCount);
   const slotsOf = (state: number): Address => ({ base: i32.const(0), offset: state + 4 * plan.cell });
   routine.finish([
@@ -57,8 +60,8 @@ export function defineEnvelopeSums(
 }
 
 /**
- * (keys, one state, another, the record of the first, room) → the record of the second: the same one if their envelopes are, else
- * what was written into the room.
+ * Generates (keys, first state, second state, record of the first, buffer) → record of the second. It merges the two
+ * sorted slot arrays. The result is the first record if the envelopes are equal, otherwise `buffer`.
  */
 function defineAdjust(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: number): number {
   const recordOf = defineRecordOfCode(unit, sums, plan, mix);
@@ -74,7 +77,7 @@ function defineAdjust(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: 
   ];
   const [ahead, behind] = [routine.local(), routine.local()];
   const [merge, done] = [new Label("merge"), new Label("merged")];
-  /** The first cell of a code, or of an empty slot behind the last one. */
+  /** Loads the first cell of a code, or the empty code past the last slot. */
   const codeAt = (index: number, state: number): Code =>
     when(
       i32.ltU(local.get(index), i32.add(local.get(state), i32.const(4 * plan.width * plan.slots))),
@@ -117,7 +120,7 @@ function defineAdjust(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: 
       loop(merge, [
         local.set(ahead, codeAt(old, past)),
         local.set(behind, codeAt(fresh, next)),
-        // Empty slots are behind all codes.
+        // Empty slots sort after all codes.
         jumpIf(i32.eq(i32.and(local.get(ahead), local.get(behind)), i32.const(plan.empty)), done),
         plan.slots > 8 ? passFour : [],
         when(
@@ -137,7 +140,7 @@ function defineAdjust(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: 
   return routine.builder.index;
 }
 
-/** Makes a record of another one, to which a third is added, or from which it is taken away. */
+/** Generates `to = from ± changed`, elementwise over records. */
 function addRecord(
   routine: Routine,
   { recordBytes }: ImageSums,
@@ -156,7 +159,7 @@ function addRecord(
   ];
 }
 
-/** (slot: i32, keys: i32) → i32: the address of the record of an envelope. */
+/** Generates (slot: i32, keys: i32) → i32, which returns the address of an envelope's record. */
 function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: number): number {
   const { module } = unit;
   const name = `an envelope of network ${plan.network.id}`;
@@ -188,7 +191,7 @@ function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan,
   return find.builder.index;
 }
 
-/** A code as one number: up to two cells as they are, more by their hash. */
+/** Reduces a code to one i64: by concatenation for up to two cells, otherwise by hashing. */
 function numberOf(cells: readonly number[], keys: number): Code {
   const [first, second] = cells.map((cell) => i64.extendU(local.get(cell)));
   if (cells.length <= 2) return second ? i64.or(first!, i64.shl(second, i64.const(32))) : first!;

@@ -1,7 +1,14 @@
 /**
- * Sums over the image of a part of a state, under each renaming: what the search tells orbits apart by (`orbit-fingerprint.ts`). A
- * record of them has two numbers of 64 bits for each renaming, by which one is chosen, and behind these two more for each, of
- * which the fingerprint is made.
+ * Computes the hash sums of one part of a state under every permutation of members. `orbit-fingerprint.ts` combines
+ * them to identify an orbit. The sums of a part form a *record*, with two pairs of i64 for each of the n permutations:
+ *
+ *     | selection pair 0 | ... | selection pair n-1 | fingerprint pair 0 | ... | fingerprint pair n-1 |
+ *      <-- 16 bytes -->                             ^ offset 16n
+ *
+ * The selection pairs choose one permutation, and that permutation's fingerprint pair gives the fingerprint. The two
+ * use independent keys:
+ *
+ *     | fingerprint keys: 2 per word, + 2 | selection keys: 2 per word | envelope keys: 4, + 2 per code cell |
  */
 import { assert } from "../../../base/source/index.ts";
 import type { CompiledModel } from "../code/compiled-model.ts";
@@ -18,24 +25,24 @@ import type { Renaming } from "./images.ts";
 import type { Members } from "./members.ts";
 import { renamingsOf } from "./renamings.ts";
 
-/** Of all records of one part. */
+/** The size of the record cache for one part. */
 const mostBytes = 2 ** 22;
 
-/** Numbers of a record that belong together. */
+/** The size of a pair of sums. */
 export const pairBytes = 16;
 
 export class ImageSums {
   readonly renaming: Renaming;
-  /** How many renamings there are. */
+  /** The number of permutations. */
   readonly count: number;
   readonly prepared: CompiledModel["tables"];
-  /** Room for the image of a state, and for another one. */
+  /** Two state-sized buffers: one for an image, and a spare. */
   readonly image: number;
   readonly spare: number;
   readonly #unit: Compilation;
   readonly #lists: number;
   readonly #blank: number;
-  /** By the cells that are summed up. */
+  /** The summing functions, by the set of cells that they sum. */
   readonly #sums = new Map<ReadonlySet<number>, number>();
 
   constructor(unit: Compilation, members: Members) {
@@ -62,7 +69,10 @@ export class ImageSums {
     return 2 * pairBytes * this.count;
   }
 
-  /** Runs `body` with each renaming in the list, and with where its first pair is in a record. */
+  /**
+   * Runs `body` once per permutation, with that permutation loaded into the renaming list. `body` receives the offset
+   * of its selection pair in a record.
+   */
   each(routine: Routine, body: (offset: Code) => Code): Code {
     const bytes = 4 * this.renaming.members.count;
     return countedLoop(routine, i32.const(0), i32.const(this.count), (at) => [
@@ -75,7 +85,7 @@ export class ImageSums {
     ]);
   }
 
-  /** Makes these cells of the image those of a state whose words are all 0. */
+  /** Resets these cells of the image to the values that pack to all-zero words. */
   clear(cells: ReadonlySet<number>): Code {
     const [first, last] = [Math.min(...cells), Math.max(...cells)];
     return memory.copy(
@@ -85,7 +95,7 @@ export class ImageSums {
     );
   }
 
-  /** (pair: i32, keys: i32) → (): writes both pairs of the image, of which only these cells count. */
+  /** Generates (pair: i32, keys: i32) → (), which writes both pairs of sums over these cells of the image. */
   summing(cells: ReadonlySet<number>): number {
     const known = this.#sums.get(cells);
     if (known !== undefined) return known;
@@ -116,23 +126,29 @@ export class ImageSums {
     return builder.index;
   }
 
-  /** Writes both pairs of a renaming. */
+  /** Stores the selection pair and the fingerprint pair of one permutation. */
   store(pair: Code, numbers: readonly Code[]): Code {
     const far = pairBytes * this.count;
     return numbers.map((number, at) => i64.store(pair, number, (at & 1) * 8 + (at < 2 ? 0 : far)));
   }
 
-  /** The code of a function that leaves the address of the record of what has these words; `compute` is called to make it. */
+  /**
+   * Generates a cached lookup that leaves the address of the record for the key `words`. On a miss it calls the
+   * function `compute` to fill in the record.
+   */
   remembered(routine: Routine, words: readonly Code[], compute: number, ...more: readonly Code[]): Code {
     const size = { bytes: mostBytes, most: this.#unit.remembered ?? mostKeys };
-    const memory = openMemory(routine, { words, envelopes: [] }, size, this.recordBytes);
-    assert(memory, "records are not so large that there is no room for a few");
-    const record = addressCode(memory.notes);
+    const cache = openMemory(routine, { words, envelopes: [] }, size, this.recordBytes);
+    assert(cache, "the cache can hold a minimum number of records");
+    const record = addressCode(cache.notes);
     const done = new Label("remembered");
-    return [block(done, [memory.lookUp(jump(done)), memory.enter, call(compute, record, ...more)]), record];
+    return [block(done, [cache.lookUp(jump(done)), cache.enter, call(compute, record, ...more)]), record];
   }
 
-  /** (record: i32, keys: i32) → (): writes the record of a part, whose image `write` makes; it lies in these cells. */
+  /**
+   * Generates (record: i32, keys: i32) → (), which computes a part's record. `write` generates the part's image, which
+   * lies within `cells`.
+   */
   define(name: string, cells: ReadonlySet<number>, write: (routine: Routine) => Code): number {
     const routine = new Routine(this.#unit, this.#unit.module.function(`images of ${name}`, ["i32", "i32"]));
     const summing = this.summing(cells);
@@ -148,17 +164,17 @@ export class ImageSums {
   }
 }
 
-/** Where the keys start by which a renaming is chosen: two for each word. */
+/** The byte offset of the selection keys, two per word. */
 const choosing = (wordCount: number): number => 8 * keyCount(wordCount);
 
-/** Where the keys are that make numbers of an envelope's code: one for each number of a pair, and two for each cell. */
+/** The byte offsets of the keys that hash an envelope's code: one for each of the four sums, and two per cell. */
 export function keysOfCodes({ width }: SlotsPlan, wordCount: number) {
   const start = choosing(wordCount) + keyOffset(wordCount, 0);
   const cells = start + 4 * 8;
   return { streams: [0, 1, 2, 3].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
 }
 
-/** How many keys there are, when codes have at most so many cells. */
+/** The total number of keys, given the networks with sorted slots. */
 export const orbitKeyCount = (wordCount: number, sorted: readonly SlotsPlan[]): number =>
   Math.max(choosing(wordCount) + keyOffset(wordCount, 0), ...sorted.map((plan) => keysOfCodes(plan, wordCount).end)) /
   8;

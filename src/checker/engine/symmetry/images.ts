@@ -1,7 +1,7 @@
 /**
- * The image of a state under a renaming of members, in generated code: everything that mentions members is written anew with
- * the others' numbers, and what is kept in order is put in order. The renaming is a list in memory, the number of each
- * member's image by its own.
+ * Generates the image of a state under a renaming (a permutation of members). Every value that mentions members is
+ * rewritten with the new numbers, and sorted collections are sorted again. The renaming is an array in memory that maps
+ * each member's number to its image.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -34,15 +34,15 @@ import type { Members } from "./members.ts";
 
 export interface Renaming {
   readonly members: Members;
-  /** Address of the list. */
+  /** The address of the array. */
   readonly list: number;
 }
 
-/** The number of a member's image, by the number of the member. */
+/** Looks up the image of a member number. */
 const imageOf = ({ list }: Renaming, number: Code, offset = 0): Code =>
   i32.load(i32.shl(number, i32.const(2)), list + 4 * offset);
 
-/** Writes the image of the state whose cells are at `from`; all cells of `to` are written. */
+/** Writes the image of the state whose cells are at `from`. All cells at `to` are written. */
 export function writeStateImage(routine: Routine, renaming: Renaming, from: number, to: number): Code {
   const { plan, model } = routine.unit;
   const { members } = renaming;
@@ -68,11 +68,14 @@ export const isRenamed = (members: Members, { messages }: NetworkPlan): boolean 
     .flatMap((message) => [message.from, message.to, contentType(message)])
     .some((type) => members.mentioned(type).length > 0);
 
-/** The variables of the model itself that can mention members. */
+/** Returns the global variables that can mention members. */
 export const globalsOf = ({ unit: { model } }: Routine, members: Members): readonly Variable[] =>
   model.variables.filter(({ process, type }) => !process && members.mentioned(type).length > 0);
 
-/** The variables of a kind's members that a renaming can change: all of them where the members themselves are renamed. */
+/**
+ * Returns the variables of a process type that a renaming can change. That is all of them if the type itself is
+ * symmetric.
+ */
 export function renamedOf({ unit: { model } }: Routine, members: Members, kind: ProcessKind): readonly Variable[] {
   const areRows = members.numbered.some(({ sort }) => sort.process === kind);
   return model.variables.filter(
@@ -80,7 +83,7 @@ export function renamedOf({ unit: { model } }: Routine, members: Members, kind: 
   );
 }
 
-/** Writes the images of those variables of the model itself that can mention members. */
+/** Writes the images of the global variables that can mention members. */
 export function writeGlobals(routine: Routine, renaming: Renaming, from: number, to: number): Code {
   return globalsOf(routine, renaming.members).map((variable) => {
     const at = 4 * (routine.unit.plan.variables.get(variable)?.cell ?? 0);
@@ -89,7 +92,7 @@ export function writeGlobals(routine: Routine, renaming: Renaming, from: number,
   });
 }
 
-/** Writes what a renaming can change of a member's variables, to where its image has them. */
+/** Writes the images of a member's affected variables into the block of the member's image. */
 export function writeMember(
   routine: Routine,
   renaming: Renaming,
@@ -202,7 +205,7 @@ function memberImage(renaming: Renaming, value: Value): Code {
   return offset === 0 ? image : i32.sub(image, i32.const(offset));
 }
 
-/** The image of a held value, held. */
+/** Computes the image of a held value. The result is held too. */
 function imageValue(
   routine: Routine,
   renaming: Renaming,
@@ -216,7 +219,7 @@ function imageValue(
   return { before: writeImage(routine, renaming, value, at), value: valueAt(routine, type, at) };
 }
 
-/** Where keys mention members, rows change places. */
+/** Writes the image of a map. If its keys mention members, its rows are permuted. */
 function writeMap(
   routine: Routine,
   renaming: Renaming,
@@ -228,7 +231,7 @@ function writeMap(
   const cells = shapes.cells(type.value);
   const rows = shapes.space(type.key);
   if (rows === 1) return writeImage(routine, renaming, part(routine, value, type.value, 0), to);
-  assert(value.form === "stored", "several cells lie in memory");
+  assert(value.form === "stored", "a multi-cell value is in memory");
   const [source, goal] = [routine.local(), routine.local()];
   const isMoved = renaming.members.mentioned(type.key).length > 0;
   return countedLoop(routine, i32.const(0), i32.const(rows), (ordinal) => {
@@ -248,7 +251,7 @@ function writeMap(
   });
 }
 
-/** The image of an envelope whose parts are held, held. */
+/** Computes the image of an envelope. The parts of both the argument and the result are held. */
 export function envelopeImage(
   routine: Routine,
   renaming: Renaming,
@@ -269,7 +272,7 @@ export function envelopeImage(
 /** Writes the image of a network. */
 export function writeNetwork(routine: Routine, renaming: Renaming, plan: NetworkPlan, from: Code, to: Code): Code {
   const into: Scope = { routine, state: to, past: to, changes: true, names: new Map() };
-  /** Puts the image of an envelope whose parts are held into the new network. */
+  /** Inserts the image of an envelope, whose parts are held, into the new network. */
   const putIn = (envelope: Envelope): Code => {
     const image = envelopeImage(routine, renaming, envelope);
     const parcel = parcelOf(routine, image.envelope);
@@ -300,11 +303,11 @@ function emptySlots(routine: Routine, plan: SlotsPlan, to: Code): Code {
   ];
 }
 
-/** Runs `body` for every envelope in the slots of a state, in their order. */
+/** Runs `body` for every envelope in a state's slots, in order. */
 export const eachInSlots = (routine: Routine, plan: SlotsPlan, state: Code, body: (envelope: Envelope) => Code): Code =>
   eachSlot(routine, state, plan, (at) => inSlot(routine, plan, at, body));
 
-/** Runs `body` for the envelope whose code lies at a place. */
+/** Decodes the envelope whose code is at `at`, and runs `body` for it. */
 export function inSlot(routine: Routine, plan: SlotsPlan, at: Address, body: (envelope: Envelope) => Code): Code {
   const [from, to] = [routine.local(), routine.local()];
   const code = i32.load(at.base, at.offset);
@@ -320,7 +323,7 @@ export function inSlot(routine: Routine, plan: SlotsPlan, at: Address, body: (en
   ];
 }
 
-/** Runs `body` for every envelope that the bits of a state stand for. */
+/** Runs `body` for every envelope in a state's bitset network. */
 export function eachInBits(routine: Routine, plan: BitsPlan, state: Code, body: (envelope: Envelope) => Code): Code {
   const { shapes } = routine.unit;
   const [from, to, rest, channel] = [routine.local(), routine.local(), routine.local(), routine.local()];
@@ -350,7 +353,7 @@ export function eachInBits(routine: Routine, plan: BitsPlan, state: Code, body: 
   );
 }
 
-/** Runs `body` for every envelope in the channels of a state. */
+/** Runs `body` for every envelope in a state's synchronous channels. */
 export function eachInChannels(
   routine: Routine,
   plan: ChannelsPlan,

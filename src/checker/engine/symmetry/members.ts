@@ -1,6 +1,6 @@
 /**
- * The members that may be renamed, as numbers: processes by their place among all processes, then the members of symmetric
- * types, one type behind the other. Which values mention them, and which of them a value that is a constant mentions.
+ * Numbers the members that symmetry reduction can rename: first all processes, by process number, then the members of
+ * each symmetric type. It also determines which types can mention members, and which members a constant mentions.
  */
 
 import { unreachable } from "../../../base/source/index.ts";
@@ -8,7 +8,7 @@ import type { Sort, Type } from "../../../language/ir/index.ts";
 import type { PlainCase, PlainValue } from "../layout/plain-values.ts";
 import type { Shapes } from "../layout/shapes.ts";
 
-/** A sort and the numbers of its members: `first`, `first + 1`, … */
+/** A sort, whose members have the numbers `first`, `first + 1`, … */
 export interface Numbered {
   readonly sort: Sort;
   readonly first: number;
@@ -17,13 +17,13 @@ export interface Numbered {
 
 export interface Mention {
   readonly sort: Sort;
-  /** From 0. */
+  /** The zero-based index within the sort. */
   readonly member: number;
 }
 
 export class Members {
   readonly numbered: readonly Numbered[];
-  /** Of all processes and of all members of the symmetric types that are renamed. */
+  /** The number of processes plus the number of members of the symmetric types that are renamed. */
   readonly count: number;
   readonly #byName = new Map<string, Mention>();
   readonly #types = new Map<Type, readonly Sort[]>();
@@ -40,7 +40,7 @@ export class Members {
     this.count = next;
   }
 
-  /** Without those that are followed. */
+  /** The ranges of members that are actually permuted, which exclude each sort's `followed` members. */
   get renamed(): readonly Numbered[] {
     return this.numbered.map(({ sort, first, count }) => {
       const { followed = 0 } = sort;
@@ -48,13 +48,15 @@ export class Members {
     });
   }
 
-  /** What is added to the cell of a member of this type to have its number; undefined where none is renamed. */
+  /**
+   * Returns the offset from a cell of this type to a member number, or undefined if the type has no renamed members.
+   */
   offsetOf(type: Extract<Type, { kind: "symmetric" | "process" }>): number | undefined {
     if (type.kind === "process") return this.mentioned(type).length > 0 ? 0 : undefined;
     return this.numbered.find(({ sort }) => !sort.process && sort.name === type.name)?.first;
   }
 
-  /** The sorts of which values of a type can mention members. */
+  /** Returns the sorts whose members can occur in values of a type. */
   mentioned(type: Type): readonly Sort[] {
     let sorts = this.#types.get(type);
     if (!sorts) {
@@ -93,8 +95,8 @@ export class Members {
   }
 
   /**
-   * The members in a constant, in its order, and the constant with stars in their places; undefined where a collection
-   * mentions some, which has no order of its own.
+   * Returns the members that a constant mentions, in order, and the constant as a pattern with `*` in their positions.
+   * Returns undefined if they occur inside a collection, in which they have no fixed position.
    */
   within(
     type: Type,

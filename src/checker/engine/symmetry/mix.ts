@@ -1,8 +1,8 @@
-/** A function that makes one number without a pattern of two. */
+/** Generates a 64-bit hash mixing function. */
 import { type Code, i64, local } from "../wasm/instructions.ts";
 import type { ModuleBuilder } from "../wasm/module.ts";
 
-/** The function that stirs (after the finaliser of SplitMix64; Steele, Lea and Flood, 2014). */
+/** Adds (i64, i64) → i64 to the module. It is based on the finalizer of SplitMix64 (Steele, Lea and Flood, 2014). */
 export function defineMix(module: ModuleBuilder): number {
   const builder = module.function("mix", ["i64", "i64"], ["i64"]);
   const value = builder.local("i64");

@@ -1,8 +1,10 @@
 /**
- * Fingerprints of orbits. Of all images of a state, one is chosen, and its fingerprint is that of the orbit; but no image is ever
- * written down. Fingerprints are sums of *word × key*, so that of an image is the sum of those of its parts, and a part's depends on
- * nothing but its content and the renaming: it is remembered. The image is chosen by sums with keys of their own. So two orbits have
- * one fingerprint as seldom as two states have (docs/decisions/0027).
+ * Generates the fingerprint of an orbit: the fingerprint of one canonically selected image of the state, computed
+ * without building that image.
+ *
+ * A fingerprint is a sum of word × key, so an image's sum is the total of its parts' sums. A part's sums depend only on
+ * its content and the permutation, so they are cached. The image is selected by sums with independent keys. Two orbits
+ * therefore collide no more often than two states do (see docs/decisions/0027).
  */
 import { halvesOf, keyOffset } from "../code/keys.ts";
 import { masksOf } from "../code/packing.ts";
@@ -53,7 +55,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
           ],
     ];
   });
-  // What no renaming changes is part of every image.
+  // Bits that no permutation changes contribute equally to every image.
   const moving = new Set([
     ...parts.flatMap(({ cells }) => [...cells]),
     ...sorted.flatMap((network) => cellsOfNetwork(plan, network)),
@@ -84,7 +86,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
   };
 }
 
-/** (keys: i32) → i32: the address of the record of a part of the successor, whose words are at `tail`. */
+/** Generates (keys: i32) → i32, which returns the address of the record for one part of the successor at `tail`. */
 function defineRecord(unit: Compilation, sums: ImageSums, part: Part, state: number): number {
   const { module, plan, runtime } = unit;
   const images = sums.define(part.name, part.goal, (routine) => part.write(routine, sums.renaming, state, sums.image));

@@ -1,6 +1,7 @@
 /**
- * A state in parts, each of which has an image of its own under a renaming: the model's own variables, what belongs to one member,
- * a network, a cell of a set of messages. The image of the state is all of them together, and no two share a bit.
+ * Splits a state into parts whose images can be computed independently: the global variables, each member's variables,
+ * a network, or one cell of a bitset network. The image of the state is the union of the parts' images, which never
+ * share a bit.
  */
 import type { Routine } from "../code/routine.ts";
 import { clearCells, copyCells } from "../code/values.ts";
@@ -12,19 +13,19 @@ import type { Members } from "./members.ts";
 export interface Part {
   readonly name: string;
   readonly cells: ReadonlySet<number>;
-  /** Where its images lie, which is the same for parts that can change places. */
+  /** The cells in which its images can lie. Parts that can be swapped have the same set. */
   readonly goal: ReadonlySet<number>;
-  /** Writes its image into a state in which nothing else of its goal is there. */
+  /** Writes the part's image into a state whose `destination` cells are otherwise empty. */
   readonly write: (routine: Routine, renaming: Renaming, from: number, to: number) => Code;
 }
 
 export interface Parts {
   readonly parts: readonly Part[];
-  /** Networks of sorted codes: the place of an envelope depends on all others. */
+  /** The networks with sorted slots, in which an envelope's position depends on all the others. */
   readonly sorted: readonly SlotsPlan[];
 }
 
-/** What a renaming can change of a state. `spare`: room for the cells of a state. */
+/** Returns the parts of a state that a renaming can change. `spare` is the address of a state-sized buffer. */
 export function renamedParts(routine: Routine, members: Members, spare: number): Parts {
   const { plan, model } = routine.unit;
   const parts: Part[] = [];
@@ -52,7 +53,10 @@ export function renamedParts(routine: Routine, members: Members, spare: number):
   return { parts: parts.filter(isThere), sorted: sorted as readonly SlotsPlan[] };
 }
 
-/** Of a set of messages, each cell is a part: the images of its messages are theirs, whoever else is there. */
+/**
+ * Splits a network into parts. Each cell of a bitset network is a separate part, because its envelopes' images do not
+ * depend on other envelopes.
+ */
 function networkParts(plan: Plan, network: NetworkPlan, spare: number): readonly Part[] {
   const name = `network ${network.network.id}`;
   const all = cellsOfNetwork(plan, network);

@@ -1,4 +1,7 @@
-/** The renaming that makes a successor a representative, written down for who follows members from one state to the next. */
+/**
+ * Records the permutation that maps a successor to its representative, so that the liveness checker can track members
+ * from state to state.
+ */
 import type { Sort } from "../../../language/ir/index.ts";
 import type { ToldRenaming } from "../code/compiled-model.ts";
 import { packWords } from "../code/packing.ts";
@@ -18,13 +21,13 @@ export class RenamingList implements Renaming {
     this.list = unit.runtime.frame + unit.area.take(4 * members.count);
   }
 
-  /** A member becomes another; both are counted among those of the sort that are renamed. */
+  /** Records that member `from` maps to member `to`. Both are indices among the sort's permuted members. */
   note(sort: Sort, from: Code, to: Code): Code {
     const { first } = this.members.renamed.find((one) => one.sort === sort)!;
     return i32.store(i32.shl(from, i32.const(2)), i32.add(to, i32.const(first)), this.list + 4 * first);
   }
 
-  /** Takes over a renaming of some of the sorts, which numbers members in its own way. */
+  /** Copies a renaming of some of the sorts, translating from its own member numbering. */
   copy({ members, list }: Renaming): Code {
     return members.renamed.map(({ sort, first, count }) =>
       Array.from({ length: count }, (_none, at) =>
@@ -33,7 +36,7 @@ export class RenamingList implements Renaming {
     );
   }
 
-  /** `state`: the address of the successor's cells. */
+  /** `state` is the address of the successor's cells. */
   define(state: number): ToldRenaming {
     const { module, plan, runtime, area } = this.#unit;
     const image = runtime.frame + area.take(4 * plan.cellCount);

@@ -1,13 +1,13 @@
-/** All renamings of members, one by one: every way of exchanging the members of each sort among themselves, and all sorts at once. */
+/** Enumerates all renamings: every combination of one permutation per sort. */
 import type { Members } from "./members.ts";
 
-/** How many there are. */
+/** Returns the number of renamings. */
 export const renamingCount = ({ numbered }: Members): number =>
   numbered.reduce((product, { count }) => product * factorial(count), 1);
 
 const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(count - 1));
 
-/** By member, the number of its image; the first renaming leaves everybody's name. */
+/** Returns each renaming as an array from member number to image. The first is the identity. */
 export function renamingsOf({ numbered, count }: Members): readonly (readonly number[])[] {
   let renamings: readonly (readonly number[])[] = [Array.from({ length: count }, (_none, member) => member)];
   for (const { first, count: size } of numbered) {

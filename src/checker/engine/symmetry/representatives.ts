@@ -1,8 +1,10 @@
 /**
- * What a search over orbits needs of the engine: one fingerprint for all images of a state. With few renamings it is found without
- * any image (`orbit-fingerprint.ts`). Otherwise, and where whole states are compared, successors become representatives: sorts whose
- * members are rows of a table are sorted, the others are searched through together. Both leave a state that is an image of the one
- * they got, and the same one for all its images.
+ * Chooses and generates the symmetry reduction, which gives all images of a state the same fingerprint.
+ *
+ * With few renamings, the fingerprint is computed without building any image (`orbit-fingerprint.ts`). Otherwise, or if
+ * full states are compared, each successor is replaced by a representative: sorts whose members are rows of a table are
+ * sorted (`rows.ts`), and the remaining sorts are canonicalized together (`search.ts`). Both steps produce an image of
+ * their input, and the same one for the whole orbit.
  */
 
 import type { CompiledModel, CompileOptions, Representatives } from "../code/compiled-model.ts";
@@ -17,11 +19,11 @@ import { renamingCount } from "./renamings.ts";
 import { bytesOfKeys, defineRowSorting } from "./rows.ts";
 import { defineSearch } from "./search.ts";
 
-/** Above this, the search for a representative takes less time than sums over all images. */
+/** With more renamings than this, searching for a representative is faster than summing over all images. */
 const mostRenamings = 120;
 
 export interface Orbits extends Pick<CompiledModel, "representatives" | "orbits" | "tables"> {
-  /** Globals, i32: to be 0 when another state is expanded. */
+  /** i32 globals that must be reset to 0 whenever a new state is expanded. */
   readonly known: readonly number[];
 }
 
@@ -40,7 +42,7 @@ export function defineOrbits(unit: Compilation, options: CompileOptions, states:
   return { representatives, known: [], tables: [] };
 }
 
-/** `state`: the address of the cells. */
+/** `state` is the address of the successor's cells. */
 function defineRepresentatives(
   unit: Compilation,
   { tables, entangled }: Tables,

@@ -1,14 +1,15 @@
 /**
- * Sorts the rows of tables (`columns.ts`) in generated code, in the packed words of a state: each row becomes a key
- * of a few words, the keys are sorted, which takes little where the state before was sorted, and written back when anything
- * has moved. Members with equal rows need not be told apart: nothing else mentions them.
+ * Generates code that sorts the rows of a table (see `columns.ts`) directly in a state's packed words. Each row is
+ * gathered into a key of a few words, the keys are sorted, and they are written back if any moved. This is cheap
+ * because the parent state was already sorted. Members with equal rows need no tie-break, since nothing else mentions
+ * them.
  */
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { block, jump, jumpIf, Label, loop, resolve, when } from "../wasm/structure.ts";
 import type { Piece, Table } from "./columns.ts";
 
-/** A piece of a row, and where in the row's key it is. */
+/** A field of a row, and its position in the row's key. */
 interface Digit {
   readonly piece: Piece;
   readonly key: number;
@@ -17,7 +18,7 @@ interface Digit {
 
 interface Keys {
   readonly width: number;
-  /** For each member. */
+  /** The fields of each member's row. */
   readonly digits: readonly (readonly Digit[])[];
 }
 
@@ -29,13 +30,13 @@ const moved = (code: Code, left: number): Code => {
 const masked = (code: Code, bits: number): Code => (bits >= 32 ? code : i32.and(code, i32.const(mask(bits))));
 const anyOf = (codes: readonly Code[]): Code => codes.reduce((sum, code) => i32.or(sum, code));
 
-/** Bytes that the keys of the largest table take. */
+/** Returns the size in bytes of the keys of the largest table. */
 export const bytesOfKeys = (tables: readonly Table[]): number =>
   Math.max(0, ...tables.map((table) => 4 * table.rows.length * (keysOf(table).width + 1)));
 
 /**
- * (words: i32) → (): `keys` is the address of as many bytes as the keys take. With `note`, which writes down to which place a row
- * has moved, each key ends with the place that it comes from.
+ * Generates (words: i32) → (). `keys` is the address of a buffer for the keys. If `note` is given, each key gets a last
+ * word with its original row, and `note` generates the code that records where each row moved.
  */
 export function defineRowSorting(
   builder: FunctionBuilder,
@@ -53,7 +54,9 @@ export function defineRowSorting(
   ]);
 }
 
-/** Pieces one behind the other, none across two words; neighbours in all rows are one piece. */
+/**
+ * Lays out the fields of a key in order, none straddling two words. Fields that are adjacent in every row are merged.
+ */
 function keysOf({ rows, sort: { followed } }: Table): Keys {
   const joined = joinNeighbours(rows.slice(followed));
   let key = 0;
@@ -126,14 +129,14 @@ function scatter(digits: readonly (readonly Digit[])[], width: number, keys: num
   );
 }
 
-/** By insertion: each key that is less than the one before it moves to its place. `changed` runs if any did. */
+/** An insertion sort of the keys. `changed` runs if any key moved. */
 function sort(builder: FunctionBuilder, count: number, width: number, keys: number, changed: Code): Code {
   const bytes = 4 * width;
   const [at, place, isChanged] = [builder.local("i32"), builder.local("i32"), builder.local("i32")];
   const carried = Array.from({ length: width }, () => builder.local("i32"));
   const [next, found, search, done] = [new Label("next"), new Label("found"), new Label("search"), new Label("done")];
   const at0 = (index: number, offset: number): Code => i32.load(local.get(index), keys + offset);
-  /** Whether what is carried comes before the key in front of `place`. */
+  /** Tests whether the carried key sorts before the key that precedes `position`. */
   const isLess = (): Code => {
     let code: Code = i32.const(0);
     for (const [word, value] of [...carried.entries()].reverse()) {

@@ -1,8 +1,8 @@
 /**
- * The representative of a state among its images under renamings, in generated code: the least image of those that remain
- * when members are put in the order of their colours. Members of one colour are tried one after the other in each other's place,
- * except where exchanging them changes nothing (after McKay, "Practical graph isomorphism", 1981, who refines colours and
- * individualises vertices in the same way). Colours know no names, so all images of a state have the same representative.
+ * Generates the search for an orbit's canonical representative: the smallest of the images in which members are ordered
+ * by colour. Ties between members of one colour are broken by trying each in turn, except for members whose swap leaves
+ * the state unchanged. This is individualization and refinement, as in McKay, "Practical graph isomorphism" (1981).
+ * Colours do not depend on names, so all images of a state get the same representative.
  */
 import { packWords } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
@@ -14,20 +14,20 @@ import { writeStateImage } from "./images.ts";
 import type { Members, Numbered } from "./members.ts";
 import { defineMix } from "./mix.ts";
 
-/** Images that are compared at most; of a state with more, some image is taken. */
+/** The maximum number of images to compare. Beyond it, the result is some image, which may not be canonical. */
 const mostImages = 5040;
 
 const marked = 0x6d61726b;
 
 interface CompiledSearch {
-  /** (): what lies at `tail` becomes the words of the representative. */
+  /** () → (). Replaces the words at `tail` with those of the representative. */
   readonly index: number;
   readonly gaveUp: number;
-  /** The address of the renaming that has made it. */
+  /** The address of the renaming that produced the representative. */
   readonly list: number;
 }
 
-/** `state`: the address of the cells. */
+/** `state` is the address of the successor's cells. */
 export function defineSearch(unit: Compilation, members: Members, state: number): CompiledSearch {
   return new Search(unit, members, state).define();
 }
@@ -37,9 +37,16 @@ class Search {
   readonly #members: Members;
   readonly #state: number;
   readonly #palette: Palette;
-  /** Bytes of a level: colours, and behind them the member that was put first there. */
+  /**
+   * The size in bytes of one level of the search tree:
+   *
+   *     | colour of each member (i64) ... | the member individualized at this level |
+   */
   readonly #stride: number;
-  /** Addresses: the renaming, the members that each may be exchanged with, levels, those that led to the least image. */
+  /**
+   * Addresses of the current renaming, each member's twin class, the stack of levels, and the levels that led to the
+   * smallest image.
+   */
   readonly #list: number;
   readonly #twins: number;
   readonly #levels: number;
@@ -48,10 +55,10 @@ class Search {
   readonly #candidate: number;
   readonly #best: number;
   readonly #bestList: number;
-  /** Globals. */
+  /** The indices of globals. */
   readonly #leaves: number;
   readonly #gaveUp: number;
-  /** The level to go back to, or 0. */
+  /** The level to backtrack to, or 0. */
   readonly #backTo: number;
 
   constructor(unit: Compilation, members: Members, state: number) {
@@ -106,7 +113,7 @@ class Search {
     return new Routine(this.#unit, this.#unit.module.function(name, parameters));
   }
 
-  /** Everybody keeps the name, and has the colour of the sort. */
+  /** Starts with the identity renaming, and gives each member the colour of its sort. */
   #start(routine: Routine): Code {
     const { members } = this;
     return [
@@ -126,7 +133,7 @@ class Search {
     ];
   }
 
-  /** (): the image of the state under the renaming in `list`. */
+  /** Generates () → (), which writes the state's image under the renaming in `list`. */
   #defineImage(): number {
     const routine = this.#routine("image");
     const code = writeStateImage(routine, { members: this.members, list: this.#list }, this.#state, this.#image);
@@ -134,7 +141,7 @@ class Search {
     return routine.builder.index;
   }
 
-  /** (): rounds until no more members can be told apart. */
+  /** Generates () → (), which runs refinement rounds until the number of colours stops growing. */
   #defineRefine(): number {
     const round = this.#routine("round");
     round.finish(roundCode(round, this.#palette, this.#state), [0x00]);
@@ -145,7 +152,7 @@ class Search {
       local.set(after, this.#countColours(routine)),
       loop(again, [
         local.set(before, local.get(after)),
-        // Nobody is left who could be told apart.
+        // Every member already has its own colour.
         when(i32.eq(local.get(before), i32.const(this.#renamed)), ret()),
         call(round.builder.index),
         local.set(after, this.#countColours(routine)),
@@ -163,7 +170,7 @@ class Search {
     return i64.load(i32.add(level, i32.shl(member, i32.const(3))));
   }
 
-  /** How many colours the members of each sort have, all together. */
+  /** Counts the distinct colours within each sort, and sums the counts. */
   #countColours(routine: Routine): Code {
     const [sum, isNew] = [routine.local(), routine.local()];
     const sorts = this.members.renamed.map(({ first, count: size }) =>
@@ -178,7 +185,10 @@ class Search {
     return [local.set(sum, i32.const(0)), sorts, local.get(sum)];
   }
 
-  /** `twins`: for each member the first one of its colour that it can be exchanged with, without any change. */
+  /**
+   * Fills `twins`: for each member, the first member of the same colour with which it can be swapped without changing
+   * the state.
+   */
   #findTwins(routine: Routine, { first, count: size }: Numbered, image: number): Code {
     const at = (member: Code): Code => i32.shl(member, i32.const(2));
     const { cellCount } = this.#unit.plan;
@@ -207,7 +217,9 @@ class Search {
     });
   }
 
-  /** (level: i32): members in the order of their colours; the image is kept if it is the least so far. */
+  /**
+   * Generates (level: i32) → (), which orders the members by colour and keeps the image if it is the smallest so far.
+   */
   #defineLeaf(image: number): number {
     const routine = this.#routine("leaf", ["i32"]);
     const { plan } = this.#unit;
@@ -260,8 +272,8 @@ class Search {
   }
 
   /**
-   * Two ways led to the same image: one is the other renamed, from the level on where they part. What is still to come of the
-   * later one from there on, the earlier one has had.
+   * Automorphism pruning. Two paths led to the same image, so from the level at which they diverge, one subtree is a
+   * renaming of the other. The rest of the later subtree can be skipped.
    */
   #goBack(level: number): Code {
     const member = 8 * this.members.count;
@@ -283,7 +295,10 @@ class Search {
     ];
   }
 
-  /** (level: i32): goes through the members of the first colour whose members are not all the same, each in its turn first. */
+  /**
+   * Generates (level: i32) → (), which picks the first colour whose members are not all twins and individualizes each
+   * of them in turn.
+   */
   #defineDescend(refine: number, leaf: number): number {
     const routine = this.#routine("descend", ["i32"]);
     const size = 8 * this.members.count;
