@@ -1,6 +1,6 @@
 /**
- * Arithmetic in generated code. The bounds of the operands tell whether the result fits in 32 bits; where that is not
- * certain it is computed in 64, and where it could be beyond all integers, it is looked at, and may be a failure.
+ * Compiles integer arithmetic. If the operands' bounds show that the result fits in 32 bits, it is computed in 32 bits,
+ * and otherwise in 64. If it could exceed the language's integer range, the code checks it and fails on overflow.
  */
 import { type ArithmeticOperator, type BitFunction, bitwiseBounds } from "../../../language/ir/index.ts";
 import type { Value } from "../code/representation.ts";
@@ -55,7 +55,7 @@ function fold(operator: ArithmeticOperator, left: Value, right: Value): number |
   return Math.abs(result) <= mostInteger ? result + 0 : undefined;
 }
 
-/** Leaves a number of 64 bits; one beyond all integers is a failure. */
+/** Leaves an i64 on the stack, and fails if it is outside the integer range. */
 function checkedInteger(routine: Routine, code: Code): Code {
   const wide = routine.local("i64");
   const distance = i64.add(local.get(wide), i64.const(mostInteger));
@@ -63,7 +63,10 @@ function checkedInteger(routine: Routine, code: Code): Code {
   return [local.set(wide, code), when(tooLarge, routine.fail()), local.get(wide)];
 }
 
-/** A product that could leave 64 bits is looked at as a floating-point number: it is exact where it is an integer of ours. */
+/**
+ * Multiplies in 64 bits. A product that could overflow is first checked in floating point, which is exact within the
+ * integer range.
+ */
 function multiply(routine: Routine, left: Value, right: Value, isCertain: boolean): Code {
   if (isCertain) return i64.mul(wideOf(left), wideOf(right));
   const [x, y] = [routine.local("i64"), routine.local("i64")];
@@ -76,11 +79,11 @@ function multiply(routine: Routine, left: Value, right: Value, isCertain: boolea
   ];
 }
 
-/** Euclid's: the remainder is never negative. */
+/** Euclidean division: the remainder is never negative. */
 function divide(routine: Routine, operator: "div" | "mod", left: Value, right: Value, type: Bounds): Value {
   const [a, b] = [boundsOf(left), boundsOf(right)];
   const largest = Math.max(Math.abs(b.low), Math.abs(b.high));
-  // What is divided is less than the dividend by up to the divisor.
+  // The quotient is computed from the dividend minus the remainder, which must also fit in 32 bits.
   const isNarrow = !isWide(a) && largest <= mostCell && a.low - Math.max(1, largest) >= leastCell;
   if (!isNarrow) return divideWide(routine, operator, left, right, type);
   const x = hold(routine, left);
@@ -147,21 +150,24 @@ export function combineBits(name: BitFunction, left: Value, right: Value, { rout
   return fromWide(routine, type, [checked, operation(wideOf(a.value), wideOf(b.value))]);
 }
 
-/** A sum that summands are added to one after the other, each as the integer that it is. */
+/** An accumulator for a sum. Each summand keeps its own integer type. */
 interface Sum {
   readonly start: Code;
   readonly add: (summand: Value) => Code;
   readonly value: Value;
 }
 
-/** `bounds` are those of the sum: known beforehand, or the summands' with how many there are at most. */
+/**
+ * Creates an accumulator. `bounds` must contain the sum; they are either known or derived from the summands' bounds and
+ * maximum count.
+ */
 export function sumWithin(routine: Routine, bounds: { readonly low: number; readonly high: number }): Sum {
   const type = withinIntegers(bounds);
   if (!isWide(type)) {
     const sum = routine.local();
     return {
       start: local.set(sum, i32.const(0)),
-      // It fits: a summand that does not is one that there never is.
+      // The conversion is safe, because a summand that does not fit can never occur.
       add: (summand) => local.set(sum, i32.add(local.get(sum), cellOf(asInteger(routine, summand, type)))),
       value: scalar(type, local.get(sum)),
     };
@@ -174,7 +180,7 @@ export function sumWithin(routine: Routine, bounds: { readonly low: number; read
       value: fromWide(routine, type, local.get(sum)),
     };
   }
-  // Those above and below 0 apart: whether a sum becomes too large must not depend on the order of its summands.
+  // Sum positive and negative terms separately, so that overflow does not depend on the order of the summands.
   const [up, down, one] = [routine.local("i64"), routine.local("i64"), routine.local("i64")];
   const more = (sum: number): Code => local.set(sum, checkedInteger(routine, i64.add(local.get(sum), local.get(one))));
   return {
@@ -187,7 +193,7 @@ export function sumWithin(routine: Routine, bounds: { readonly low: number; read
   };
 }
 
-/** The bounds of a result. */
+/** Computes the bounds of a result by interval arithmetic. */
 function interval(operator: ArithmeticOperator, a: Bounds, b: Bounds): Bounds {
   const int = (low: number, high: number): Bounds => ({
     kind: "int",

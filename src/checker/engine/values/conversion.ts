@@ -1,4 +1,4 @@
-/** Whether values fit a type, and the same value in another type's representation. */
+/** Generates range checks, and conversions between the representations of compatible types. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -25,7 +25,7 @@ import { eachItem, sizeCode } from "./items.ts";
 import { caseParts, rank, tagOf, tupleParts } from "./ordinals.ts";
 import { addItem } from "./set-items.ts";
 
-/** Whether every value of `inner` is one of `whole`, whose kinds agree. */
+/** Whether every value of `inner` is also a value of `whole`. The two must be the same kind of type. */
 function isWithin(whole: Type, inner: Type): boolean {
   if (whole === inner || inner.kind === "never") return true;
   switch (whole.kind) {
@@ -71,7 +71,7 @@ const both = (left: Code | undefined, right: Code | undefined): Code | undefined
   return when(left, right, i32.const(0), "i32");
 };
 
-/** Whether a held value is one of `type`; undefined when it always is. */
+/** Tests whether a held value belongs to `type`. Returns undefined if it always does. */
 export function fits(routine: Routine, value: Value, type: Type): Code | undefined {
   const { shapes } = routine.unit;
   const from = value.type;
@@ -121,7 +121,7 @@ export function fits(routine: Routine, value: Value, type: Type): Code | undefin
 
 function fitsCollection(routine: Routine, value: Value, type: Extract<Type, { kind: "set" | "seq" | "bag" }>): Code {
   const from = value.type;
-  assert(from.kind === type.kind, "one kind of collection");
+  assert(from.kind === type.kind, "both are the same kind of collection");
   const fine = routine.local();
   const size = sizeCode(routine, value);
   const limited = type.max !== undefined && (from.max === undefined || from.max > type.max);
@@ -136,8 +136,9 @@ function fitsCollection(routine: Routine, value: Value, type: Extract<Type, { ki
 }
 
 /**
- * An argument as its parameter's body sees it. `None` and empty collections say nothing of what they could hold, and the body
- * may look into them as into any value of the parameter's type. Integers stay as they are, also outside of that type.
+ * Adapts an argument to its parameter's type. `None` and empty collections have the item type `never`, but the body may
+ * access their items as it would for any value of the parameter's type. Integers are passed unchanged, even if they are
+ * out of range.
  */
 export function asParameter(routine: Routine, value: Value, type: Type): Value {
   return holdsNever(value.type) && isWithin(type, value.type) ? convert(routine, value, type) : value;
@@ -163,7 +164,7 @@ function holdsNever(type: Type): boolean {
   }
 }
 
-/** The value in the representation of `type`, in which it fits. */
+/** Converts a value to the representation of `type`. The value must fit. */
 export function convert(routine: Routine, value: Value, type: Type): Value {
   const { shapes } = routine.unit;
   if (value.type.kind === "int" && type.kind === "int") return asInteger(routine, value, type);
@@ -180,7 +181,7 @@ export function convert(routine: Routine, value: Value, type: Type): Value {
   return stored(type, at, before);
 }
 
-/** A row of ordinals as a longer or shorter one, in which it fits. */
+/** Converts a set in row form to a longer or shorter row, in which it must fit. */
 function rowsToRows(shapes: Shapes, value: Value, type: SetType, at: Address): Code | undefined {
   const from = value.type;
   if (from.kind !== "set" || value.form === "scalar") return undefined;
@@ -191,7 +192,7 @@ function rowsToRows(shapes: Shapes, value: Value, type: SetType, at: Address): C
   return [copyCells(at, value.at, shared), clearCells(offsetBy(at, 4 * shared), goal.cells - shared)];
 }
 
-/** Sets of integers from another lowest one, both in one cell. */
+/** Converts between one-cell bitsets whose items start at different numbers, with a shift. */
 function shiftBits(routine: Routine, value: Value, type: Type): Value | undefined {
   const { shapes } = routine.unit;
   const from = value.type;
@@ -212,7 +213,7 @@ function shiftBits(routine: Routine, value: Value, type: Type): Value | undefine
   return scalar(type, Math.abs(by) > 31 ? i32.const(0) : moved, value.form === "scalar" && value.repeatable);
 }
 
-/** Writes the value as one of `type`. */
+/** Writes a value in the representation of `type`. */
 export function convertInto(routine: Routine, at: Address, value: Value, type: Type): Code {
   const { shapes } = routine.unit;
   const from = value.type;
@@ -262,7 +263,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
             return convertInto(routine, offsetBy(at, 4 * key * width), item, type.value);
           });
         }
-        // The same keys in other rows.
+        // The two types number the keys differently, so rows move.
         const row = routine.local();
         const source = routine.local();
         return [
@@ -270,7 +271,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
           local.set(source, i32.const(0)),
           eachItem(routine, whole, (key) => {
             const place = { base: local.get(row), offset: at.offset };
-            assert(whole.form === "stored", "a map lies in memory");
+            assert(whole.form === "stored", "a map is in memory");
             const address = { base: local.get(source), offset: whole.at.offset };
             const item: Value = shapes.isScalar(from.value)
               ? scalar(from.value, i32.load(address.base, address.offset), true)
@@ -320,7 +321,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
   return [held.before, inner()];
 }
 
-/** The value in its type's representation, or a failure. */
+/** Converts a value to the representation of `type`, and fails if it does not fit. */
 export function check(value: Value, type: Type, { routine }: Scope): Value {
   const held = hold(routine, value);
   const test = fits(routine, held.value, type);

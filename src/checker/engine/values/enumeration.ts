@@ -1,7 +1,7 @@
 /**
- * All values of a type in generated code, in their order. Mostly the ordinals are counted through, without those that belong
- * to no value. Some types have few values among too many ordinals: sets, sequences and bags of a few out of many items, and
- * records of such. Their collections are counted through as stacks of ordinals.
+ * Enumerates all values of a type, in order. Usually the code loops over the ordinals and skips those that encode no
+ * value. Some types have few values but too many ordinals: small sets, sequences and bags over many items, and records
+ * that contain them. Those collections are enumerated as stacks of item ordinals.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -28,12 +28,15 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { caseParts, rank, tagOf, tupleParts, unrank } from "./ordinals.ts";
 import { addItem, eachInSet } from "./set-items.ts";
 
-/** So many stacks are counted through at most, proper values or not. */
+/** The maximum number of stacks to enumerate, including those that encode no value. */
 const mostStacks = 2 ** 26;
 
 type Collection = Extract<Type, { kind: "set" | "seq" | "bag" }>;
 
-/** Whether generated code can go through the values of a type, or rightly fails because they are too many. */
+/**
+ * Whether generated code handles enumerating a type: either it can do so, or the type has so many values that a model
+ * error is the correct result.
+ */
 export function canGoThrough(shapes: Shapes, type: Type): boolean {
   if (cardinality(type) > mostBits || shapes.space(type) <= mostBits) return true;
   switch (type.kind) {
@@ -59,7 +62,7 @@ function stacks(shapes: Shapes, type: Collection): number {
 export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code): Code {
   const { shapes } = routine.unit;
   const space = shapes.space(type);
-  // Nobody could wait for them: as in the interpreter, this is an error of the model.
+  // Too many values to enumerate. This is a model error, as in the interpreter.
   if (cardinality(type) > mostBits) return [routine.fail(), body(zero(routine, type))];
   if (space > mostBits) return eachSparse(routine, type, body);
   if (space === 0) return [];
@@ -77,7 +80,10 @@ export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code
   });
 }
 
-/** Whether the ordinal that `value` was made of belongs to a value: of lists and sets with a maximum some do not. */
+/**
+ * Tests whether the ordinal that `value` was unranked from encodes a value. Bags and size-limited sets have ordinals
+ * that do not.
+ */
 export function isProper(routine: Routine, value: Value): Code {
   const { shapes } = routine.unit;
   const { type } = value;
@@ -129,7 +135,7 @@ export function isProper(routine: Routine, value: Value): Code {
         const itemCells = shapes.cells(type.item);
         const previous = routine.local();
         const current = routine.local();
-        assert(whole.form === "stored" || type.max === 0, "lists lie in memory");
+        assert(whole.form === "stored" || type.max === 0, "a list is in memory");
         if (whole.form === "scalar") return i32.const(1);
         return [
           local.set(fine, i32.const(1)),
@@ -161,11 +167,14 @@ export function isProper(routine: Routine, value: Value): Code {
   return [held.before, test()];
 }
 
-/** Runs `body`, which is made once, for every value of a type that `canGoThrough` and has no dense numbers. */
+/**
+ * Runs `body` for every value of a type that `canEnumerate` accepts but that has too many ordinals. The body is
+ * generated once.
+ */
 function eachSparse(routine: Routine, type: Type, body: (item: Value) => Code): Code {
   const { shapes } = routine.unit;
   if (type.kind === "set" || type.kind === "seq" || type.kind === "bag") return eachStack(routine, type, body);
-  assert(type.kind === "record" || type.kind === "tuple", "other types have numbers for their values");
+  assert(type.kind === "record" || type.kind === "tuple", "only collections, records and tuples are sparse");
   const parts = type.kind === "tuple" ? type.items : sortedFields(type.fields).map((field) => field.type);
   const at = routine.temporary(Math.max(1, shapes.cells(type)));
   const level = (position: number, cell: number): Code => {
@@ -198,7 +207,7 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
     local.set(size, i32.add(local.get(size), i32.const(1))),
   ];
   const [again, next, grown, done] = [new Label("stacks"), new Label("next"), new Label("grown"), new Label("all")];
-  /** The last entry becomes greater; where it cannot, the one below it does. */
+  /** Increments the top entry, or pops it and carries into the entry below. */
   const carry = loop(next, [
     jumpIf(i32.eqz(local.get(size)), done),
     local.set(top, i32.add(load(uppermost), i32.const(1))),
@@ -206,7 +215,7 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
     type.kind === "set"
       ? when(local.get(size), jumpIf(i32.eq(load(uppermost), local.get(top)), next))
       : jumpIf(i32.eq(local.get(top), i32.const(items)), next),
-    // The greatest entry of a set has nothing below it to become greater.
+    // For a set, the enumeration ends when the bottom (largest) entry overflows.
     jumpIf(i32.eq(local.get(top), i32.const(items)), done),
     push(local.get(top)),
   ]);
@@ -230,16 +239,18 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
   ];
 }
 
-/** The first stack that starts with this one, if there is one: then it jumps to `grown`. */
+/** Extends the stack with the smallest valid entry and jumps to `grown`. Falls through if there is none. */
 function grow(type: Collection, size: Code, uppermost: Address, push: (ordinal: Code) => Code, grown: Label): Code {
   const least = [push(i32.const(0)), jump(grown)];
   if (type.kind === "seq") return least;
-  // Entries of a set fall, so below 0 there is none; those of a bag rise, or stay.
+  // A set's entries are strictly decreasing, so none can follow 0. A bag's are non-decreasing.
   if (type.kind === "set") return when(i32.eqz(size), least, when(load(uppermost), least));
   return when(i32.eqz(size), least, [push(load(uppermost)), jump(grown)]);
 }
 
-/** Writes the collection of the items with these ordinals, and says in `fine` whether all of them are ordinals of values. */
+/**
+ * Writes the collection whose items have these ordinals. Sets the local `fine` to whether all ordinals encode values.
+ */
 function build(
   routine: Routine,
   type: Collection,

@@ -1,4 +1,4 @@
-/** Equality of two values whose types may differ in their ranges, in generated code. */
+/** Compiles equality of two values whose types may have different ranges. */
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { hold } from "../code/values.ts";

@@ -1,6 +1,7 @@
 /**
- * Integers as numbers of 32 or of 64 bits in generated code, by the bounds of their types. What does not fit in a cell lies
- * in memory, in two. No integer is beyond 2^53: as for the interpreter, a result that would be is a model error.
+ * Represents integers as i32 or i64, according to the bounds of their types. An integer that does not fit in one cell
+ * is stored in two cells in memory. Integers are limited to ±(2⁵³ − 1); as in the interpreter, a larger result is a
+ * model error.
  */
 
 import { assert } from "../../../base/source/index.ts";
@@ -16,16 +17,16 @@ export type Bounds = Extract<Type, { kind: "int" }>;
 
 export const leastCell = -(2 ** 31);
 export const mostCell = 2 ** 31 - 1;
-/** The largest integer; the least is its opposite. */
+/** The largest integer. The smallest is its negation. */
 export const mostInteger = Number.MAX_SAFE_INTEGER;
 
 export function boundsOf(value: Value): Bounds {
   if (value.type.kind === "int") return value.type;
-  assert(value.type.kind === "never", "an integer");
+  assert(value.type.kind === "never", "the value is an integer");
   return { kind: "int", low: 0, high: 0 };
 }
 
-/** The bounds as far as there are integers. */
+/** Clamps bounds to the integer range. */
 export const withinIntegers = ({ low, high }: { readonly low: number; readonly high: number }): Bounds => ({
   kind: "int",
   low: Math.max(low, -mostInteger),
@@ -37,24 +38,24 @@ export function constantInteger(routine: Routine, value: number): Value {
   return isWide(type) ? fromWide(routine, type, i64.const(value)) : constant(type, value);
 }
 
-/** The integer as a number of 64 bits. */
+/** Returns code for an integer as an i64. */
 export function wideOf(value: Value): Code {
   if (!isWide(value.type)) {
     if (value.form === "scalar" && value.constant !== undefined) return i64.const(value.constant);
     return i64.extendS(cellOf(value));
   }
-  assert(value.form === "stored", "two cells lie in memory");
+  assert(value.form === "stored", "a wide integer is in memory");
   return [value.before, i64.load(value.at.base, value.at.offset)];
 }
 
-/** A number of 64 bits as a value of a type that has it. */
+/** Converts an i64 to a value of a type whose range contains it. */
 export function fromWide(routine: Routine, type: Type, code: Code): Value {
   if (!isWide(type)) return scalar(type, i32.wrap(code));
   const at = routine.temporary(2);
   return stored(type, at, i64.store(at.base, code, at.offset));
 }
 
-/** As a number of 32 bits: one that is too large for that as the largest, one that is too small as the least. */
+/** Returns code for an integer as an i32, saturating at the ends of the range. */
 export function clamped(routine: Routine, value: Value): Code {
   if (!isWide(value.type)) return cellOf(value);
   const wide = routine.local("i64");
@@ -63,7 +64,7 @@ export function clamped(routine: Routine, value: Value): Code {
   return [local.set(wide, wideOf(value)), local.set(wide, least), i32.wrap(most)];
 }
 
-/** Whether a held integer is in `low..high`, whose ends may be infinite; undefined when it always is. */
+/** Tests whether a held integer is in `low..high`, whose ends may be infinite. Returns undefined if it always is. */
 export function isBetween(value: Value, low: number, high: number): Code | undefined {
   const from = boundsOf(value);
   if (from.high < low || from.low > high) return i32.const(0);
@@ -88,33 +89,33 @@ export function compareIntegers(how: Comparison, left: Value, right: Value): Cod
   return i32[how](cellOf(left), cellOf(right));
 }
 
-/** The difference of an integer from the least of its type, where that is less than 2^32. */
+/** Computes an integer's offset from its type's lower bound. The offset must be below 2³². */
 export function fromLeast(value: Value): Code {
   const { low } = boundsOf(value);
   if (isWide(value.type)) return i32.wrap(i64.sub(wideOf(value), i64.const(low)));
   return low === 0 ? cellOf(value) : i32.sub(cellOf(value), i32.const(low));
 }
 
-/** The integer that is so much more than the least of its type; `distance` is unsigned. */
+/** Adds an unsigned offset to the type's lower bound. */
 export const plusLeast = (type: Bounds, distance: Code): Code => i64.add(i64.extendU(distance), i64.const(type.low));
 
-/** The same integer in another type that has it. */
+/** Converts an integer to another type whose range contains it. */
 export function asInteger(routine: Routine, value: Value, type: Type): Value {
   if (isWide(value.type) === isWide(type)) return { ...value, type };
   if (!isWide(type)) return scalar(type, i32.wrap(wideOf(value)));
   return fromWide(routine, type, wideOf(value));
 }
 
-/** So many integers are gone through one by one at most: as in the interpreter, more are an error of the model. */
+/** The maximum size of a range to enumerate. As in the interpreter, a larger one is a model error. */
 const mostInRange = 2 ** 20;
 
-/** The type of the integers from one held integer to another. */
+/** Returns the type of the integers between two held integers. */
 export const rangeType = (low: Value, high: Value): Bounds => {
   const first = boundsOf(low).low;
   return { kind: "int", low: first, high: Math.max(first, boundsOf(high).high) };
 };
 
-/** Runs `body` for every integer from one held integer to another; there may be none. */
+/** Runs `body` for every integer between two held integers, inclusive. The range may be empty. */
 export function eachInteger(routine: Routine, low: Value, high: Value, body: (item: Value) => Code): Code {
   const type = rangeType(low, high);
   const possible = type.high - type.low + 1;

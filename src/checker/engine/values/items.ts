@@ -1,4 +1,4 @@
-/** Going through the items of a collection in generated code, in the order of values (sequences: as they stand). */
+/** Iterates over the items of a collection, in value order (for a sequence, in its own order). */
 
 import { InternalError } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -18,8 +18,8 @@ export function itemTypeOf(type: Type): Type {
 }
 
 /**
- * Runs `body` for every item of `collection`, which is held. The item is repeatable; when `lazy`, one of several cells need
- * not be in them yet: its ordinal is known, and its `before` puts it there.
+ * Runs `body` for every item of a held collection. The item is repeatable. With `lazy`, a multi-cell item may not be in
+ * memory yet: its `ordinal` is available, and its `before` code materializes it.
  */
 export function eachItem(routine: Routine, collection: Value, body: (item: Value) => Code, lazy = false): Code {
   const { type } = collection;
@@ -38,7 +38,7 @@ export function eachItem(routine: Routine, collection: Value, body: (item: Value
   }
 }
 
-/** How many items a held collection has. */
+/** Computes the number of items in a held collection. */
 export function sizeCode(routine: Routine, value: Value): Code {
   const { shapes } = routine.unit;
   const { type } = value;

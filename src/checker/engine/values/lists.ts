@@ -1,6 +1,8 @@
 /**
- * Lists in memory: how many items, then the items, then zeros. Sequences, bags (sorted, with repeats) and sets whose
- * items have too many values for bits (sorted, without repeats).
+ * Operations on the list representation, which is used for sequences, bags (sorted, with duplicates) and sets whose
+ * items have too many values for a bitset (sorted, without duplicates):
+ *
+ *     | length | item 0 | item 1 | ... | zeros up to the capacity |
  */
 import type { Type } from "../../../language/ir/index.ts";
 import { type Address, addressCode, offsetBy, type Value } from "../code/representation.ts";
@@ -11,13 +13,13 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { compareOrder } from "./order.ts";
 import { tagOf } from "./ordinals.ts";
 
-/** The item at a place. */
+/** Returns the item at an address. */
 function itemAt(routine: Routine, type: Type, at: Address, changes = false): Value {
   if (!routine.unit.shapes.isScalar(type)) return stored(type, at, [], changes);
   return scalar(type, i32.load(at.base, at.offset));
 }
 
-/** Equality of two held values of one representation. */
+/** Tests two held values with the same representation for equality. */
 export function equality(routine: Routine, left: Value, right: Value): Code {
   if (left.form === "scalar" && right.form === "scalar") return i32.eq(left.code, right.code);
   if (left.form === "stored" && right.form === "stored") {
@@ -29,7 +31,7 @@ export function equality(routine: Routine, left: Value, right: Value): Code {
   );
 }
 
-/** Puts a held item into its place in the sorted list at `at`; where it is already, only when `repeats`. */
+/** Inserts a held item into the sorted list at `at`. A duplicate is inserted only if `repeats` is set. */
 export function insertSorted(
   routine: Routine,
   at: Address,
@@ -57,7 +59,7 @@ export function insertSorted(
         cells === 0 ? jump(found) : jump(search),
       ]),
     ),
-    // A list can be too short only where its length was guessed.
+    // A list can be full only if its capacity was estimated.
     when(i32.geS(load(at), i32.const(max)), routine.needRoom("items")),
     cells === 0
       ? []
@@ -67,7 +69,7 @@ export function insertSorted(
   ]);
 }
 
-/** Where a held item stands in a held list, from 0; −1 when it does not. */
+/** Computes the zero-based index of a held item in a held list, or −1 if it is absent. */
 export function positionOf(routine: Routine, list: Value, type: Type, item: Value): Code {
   const cells = routine.unit.shapes.cells(type);
   const position = routine.local();
@@ -96,7 +98,7 @@ export function positionOf(routine: Routine, list: Value, type: Type, item: Valu
   ];
 }
 
-/** Takes the item at `position` (repeatable, from 0) out of the list at `at`; what follows moves up. */
+/** Removes the item at `position` (zero-based and repeatable) from the list at `at`, and shifts the rest down. */
 export function removeAt(routine: Routine, at: Address, type: Type, position: Code): Code {
   const cells = routine.unit.shapes.cells(type);
   const width = 4 * cells;
@@ -112,12 +114,12 @@ export function removeAt(routine: Routine, at: Address, type: Type, position: Co
   ];
 }
 
-/** Runs `body` for every item of a held list, as they stand. */
+/** Runs `body` for every item of a held list, in storage order. */
 export function eachListed(routine: Routine, collection: Value, item: Type, body: (item: Value) => Code): Code {
   const { shapes } = routine.unit;
   const cells = shapes.cells(item);
   if (collection.form === "scalar") {
-    // Items of no cells: only how many there are matters.
+    // The items have no cells, so only their number matters.
     if (cells > 0) return [];
     return countedLoop(routine, i32.const(0), tagOf(collection), () => body(stored(item, routine.at(0))));
   }

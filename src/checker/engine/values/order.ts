@@ -1,4 +1,4 @@
-/** The order of values in generated code, for lists that are kept sorted: negative, zero or positive. */
+/** Compiles the three-way comparison of values that keeps lists sorted. The result is negative, zero or positive. */
 import { assert } from "../../../base/source/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
@@ -9,7 +9,7 @@ import { block, jumpIf, Label } from "../wasm/structure.ts";
 import { compareIntegers } from "./integers.ts";
 import { caseParts, tagOf, tupleParts } from "./ordinals.ts";
 
-/** Compares two values of one type and representation. */
+/** Compares two values with the same type and representation. */
 export function compareOrder(routine: Routine, left: Value, right: Value): Code {
   const result = routine.local();
   const done = new Label("compared");
@@ -31,7 +31,7 @@ function compareInto(routine: Routine, left: Value, right: Value, result: number
   const all = (ours: readonly Value[], theirs: readonly Value[]): Code =>
     ours.map((item, at) => {
       const other = theirs[at];
-      assert(other, "as many parts");
+      assert(other, "both values have the same number of parts");
       return compareInto(routine, item, other, result, done);
     });
   const cells = (a: Code, b: Code): Code => [
@@ -106,7 +106,7 @@ function compareInto(routine: Routine, left: Value, right: Value, result: number
       }
       if (form.kind === "row") {
         return Array.from({ length: form.max }, (_none, at) => {
-          assert(left.form === "stored" && right.form === "stored", "several cells lie in memory");
+          assert(left.form === "stored" && right.form === "stored", "a multi-cell value is in memory");
           const [a, b] = [left.at, right.at];
           return unsignedCells(i32.load(a.base, a.offset + 4 * at), i32.load(b.base, b.offset + 4 * at));
         });
@@ -120,7 +120,7 @@ function compareInto(routine: Routine, left: Value, right: Value, result: number
       return [];
   }
 
-  /** Item by item, a prefix first; sets from their greatest item on. */
+  /** Compares lexicographically, with a prefix ordered first. Sets are compared from their largest item down. */
   function compareLists(itemCells: number, direction: "forwards" | "backwards"): Code {
     assert(type.kind === "set" || type.kind === "seq" || type.kind === "bag", "lists have items");
     const itemType = type.item;

@@ -1,4 +1,7 @@
-/** Values and their ordinals in generated code: `rank` numbers a value, `unrank` makes the value of a number. */
+/**
+ * Converts between values and their ordinals in generated code: `rank` computes a value's ordinal, and `unrank` is its
+ * inverse.
+ */
 
 import { assert, InternalError } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -10,7 +13,7 @@ import { type Code, i32, i64, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { fromLeast, plusLeast } from "./integers.ts";
 
-/** The ordinal of a value. */
+/** Computes the ordinal of a value. */
 export function rank(routine: Routine, value: Value): Code {
   const { shapes } = routine.unit;
   const { type } = value;
@@ -89,12 +92,12 @@ export function rank(routine: Routine, value: Value): Code {
         return [code, local.get(sum)];
       }
       default:
-        throw new InternalError(`no ordinals of ${type.kind}`);
+        throw new InternalError(`a value of kind ${type.kind} has no ordinal`);
     }
   }
 }
 
-/** Tag of a variant or option, length of a sequence or bag; of a value that is held. */
+/** Reads the first cell of a held value: the tag of a variant or option, or the length of a sequence or bag. */
 export const tagOf = (whole: Value): Code =>
   whole.form === "scalar" ? whole.code : i32.load(whole.at.base, whole.at.offset);
 
@@ -108,7 +111,7 @@ export function tupleParts(routine: Routine, whole: Value): readonly Value[] {
   });
 }
 
-/** The arguments of a variant's or option's case. */
+/** Returns the arguments of one case of a variant or option. */
 export function caseParts(routine: Routine, whole: Value, at: number): readonly Value[] {
   const { type } = whole;
   if (type.kind === "option") return at === 0 ? [] : [part(routine, whole, type.item, 1)];
@@ -121,7 +124,7 @@ export function caseParts(routine: Routine, whole: Value, at: number): readonly 
   });
 }
 
-/** Several parts as one number, the first most significant. */
+/** Ranks several parts as a mixed-radix number, with the first part most significant. */
 function mixed(routine: Routine, parts: readonly Value[]): Code {
   const { shapes } = routine.unit;
   let code: Code | undefined;
@@ -136,7 +139,7 @@ function mixed(routine: Routine, parts: readonly Value[]): Code {
 
 function rankMember(routine: Routine, value: Value): Code {
   const { type } = value;
-  assert(type.kind === "process", "members are of processes");
+  assert(type.kind === "process", "the value is a process");
   const segments = routine.unit.shapes.segments(type);
   const [only] = segments;
   if (!only) return i32.const(0);
@@ -155,7 +158,7 @@ function rankMember(routine: Routine, value: Value): Code {
 const minus = (code: Code, amount: number): Code => (amount === 0 ? code : i32.sub(code, i32.const(amount)));
 
 function unrankMember(routine: Routine, type: Type, ordinal: Code): Code {
-  assert(type.kind === "process", "members are of processes");
+  assert(type.kind === "process", "the type is a process type");
   const segments = routine.unit.shapes.segments(type);
   let before = 0;
   let code: Code = [];
@@ -167,7 +170,7 @@ function unrankMember(routine: Routine, type: Type, ordinal: Code): Code {
   return code;
 }
 
-/** The value with an ordinal, which is repeatable code. */
+/** Returns the value that has an ordinal. `ordinal` must be repeatable. */
 export function unrank(routine: Routine, type: Type, ordinal: Code): Value {
   const simple = unrankScalar(routine, type, ordinal);
   if (simple) return scalar(type, simple);
@@ -195,7 +198,7 @@ function unrankScalar(routine: Routine, type: Type, ordinal: Code): Code | undef
   }
 }
 
-/** Writes the value; uses up the local. */
+/** Writes the value whose ordinal is in the local `rest`, which is overwritten. */
 export function unrankInto(routine: Routine, type: Type, at: Address, rest: number): Code {
   const { shapes } = routine.unit;
   const simple = unrankScalar(routine, type, local.get(rest));
@@ -261,11 +264,11 @@ export function unrankInto(routine: Routine, type: Type, at: Address, rest: numb
     case "never":
       return [];
     default:
-      throw new InternalError(`no ordinals of ${type.kind}`);
+      throw new InternalError(`a value of kind ${type.kind} has no ordinal`);
   }
 }
 
-/** Values one behind the other, from one number; the last part is the least significant. */
+/** Unranks consecutive values from a mixed-radix number, with the last part least significant. */
 function unrankAll(routine: Routine, types: readonly Type[], at: Address, rest: number): Code {
   const { shapes } = routine.unit;
   const code: Code[] = [];

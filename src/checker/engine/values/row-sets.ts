@@ -1,6 +1,7 @@
 /**
- * Sets as rows of ordinals plus 1, the greatest first, then zeros: the form of sets that have few of very many possible items.
- * Nothing branches on what is in the row: each cell keeps the greater of what it has and what is carried along.
+ * Operations on sets in row form, which is used for small sets over many possible items. A row holds ordinal + 1 for
+ * each item in descending order, followed by zeros. The updates avoid branching on the row's contents: to insert, each
+ * cell keeps the larger of its own value and the carried one.
  */
 import { type Address, offsetBy } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
@@ -19,7 +20,7 @@ export function isInRow(routine: Routine, at: Address, max: number, ordinal: Cod
   ];
 }
 
-/** Puts an ordinal in where it is not there yet; more than `max` is a failure. */
+/** Inserts an ordinal unless it is present. Exceeding `max` items is a failure. */
 export function addToRow(routine: Routine, at: Address, max: number, ordinal: Code): Code {
   const [carried, found, greater] = [routine.local(), routine.local(), routine.local()];
   const known = anyOf(max, (cell) => i32.eq(load(offsetBy(at, 4 * cell)), local.get(carried)));
@@ -38,7 +39,7 @@ export function addToRow(routine: Routine, at: Address, max: number, ordinal: Co
   ];
 }
 
-/** Takes an ordinal out, if it is there. */
+/** Removes an ordinal if it is present. */
 export function removeFromRow(routine: Routine, at: Address, max: number, ordinal: Code): Code {
   const [wanted, passed, found] = [routine.local(), routine.local(), routine.local()];
   const steps = Array.from({ length: max }, (_none, cell) => {

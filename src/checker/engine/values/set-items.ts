@@ -1,4 +1,4 @@
-/** The items of a set in generated code, whichever form the set has: one is put in, or all are gone through in order. */
+/** Adds items to a set and iterates over them, for all three set representations. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -15,7 +15,7 @@ import { addToRow } from "./row-sets.ts";
 export const bit = (ordinal: Code): Code => i32.shl(i32.const(1), ordinal);
 export const wordOf = (ordinal: Code): Code => i32.shl(i32.shrU(ordinal, i32.const(5)), i32.const(2));
 
-/** Adds an item of exactly the set's item type to the set that lies at `at`. */
+/** Adds an item to the set at `at`. The item must have exactly the set's item type. */
 export function addItem(routine: Routine, at: Address, type: SetType, item: Value): Code {
   const form = routine.unit.shapes.setForm(type);
   if (form.kind === "list") {
@@ -29,7 +29,7 @@ export function addItem(routine: Routine, at: Address, type: SetType, item: Valu
   return [local.set(ordinal, rank(routine, item)), put(place, i32.or(load(place), bit(local.get(ordinal))))];
 }
 
-/** Runs `body` for every item of a held set, in order; `lazy` as for `eachItem`. */
+/** Runs `body` for every item of a held set, in order. See `eachItem` for `lazy`. */
 export function eachInSet(routine: Routine, set: Value, body: (item: Value) => Code, lazy = false): Code {
   const { type } = set;
   assert(type.kind === "set", "a set has items");
@@ -38,7 +38,7 @@ export function eachInSet(routine: Routine, set: Value, body: (item: Value) => C
   if (form.kind === "row") return eachInRow(routine, set, type.item, form.max, body, lazy);
   if (form.bits === 0) return [];
   if (form.cells === 1) return eachBit(routine, type.item, cellOf(set), 0, body, lazy);
-  assert(set.form === "stored", "several cells lie in memory");
+  assert(set.form === "stored", "a multi-cell value is in memory");
   const { at } = set;
   return countedLoop(routine, i32.const(0), i32.const(form.cells), (word) => {
     const base = routine.local();
@@ -50,7 +50,7 @@ export function eachInSet(routine: Routine, set: Value, body: (item: Value) => C
   });
 }
 
-/** The items of a row of ordinals, the least first: it stands last. */
+/** Iterates over a set in row form. It goes backwards, because the smallest item is last. */
 function eachInRow(
   routine: Routine,
   collection: Value,
@@ -59,7 +59,7 @@ function eachInRow(
   body: (item: Value) => Code,
   lazy: boolean,
 ): Code {
-  assert(collection.form === "stored", "several cells lie in memory");
+  assert(collection.form === "stored", "a multi-cell value is in memory");
   if (max === 0) return [];
   const { at } = collection;
   const [base, found] = [routine.local(), routine.local()];
@@ -78,7 +78,7 @@ function eachInRow(
   ];
 }
 
-/** The items that the bits of one cell stand for; `first` is the ordinal of the lowest. */
+/** Iterates over the set bits of one cell. `first` is the ordinal of bit 0. */
 function eachBit(
   routine: Routine,
   item: Type,
@@ -105,7 +105,9 @@ function eachBit(
   ];
 }
 
-/** An item that was made of its ordinal; a scalar is not worth making again. */
+/**
+ * Prepares an unranked item for the loop body. A scalar is always held, since that is cheaper than unranking it again.
+ */
 function itemOf(
   routine: Routine,
   made: Value,

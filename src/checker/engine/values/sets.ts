@@ -1,4 +1,4 @@
-/** Sets and bags in generated code: membership, items put in and taken out, union, intersection, difference, subset. */
+/** Compiles operations on sets and bags: membership, insertion, removal, union, intersection, difference and subset. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Type } from "../../../language/ir/index.ts";
@@ -17,10 +17,10 @@ import { addItem, bit, wordOf } from "./set-items.ts";
 
 type Bag = Extract<Type, { kind: "bag" }>;
 
-/** Sets of more cells are combined in a loop. */
+/** Bitsets with more cells than this are combined in a loop instead of unrolled code. */
 const manyCells = 32;
 
-/** The set with one item more; both are of exactly the type. */
+/** Returns the set with an item added. The item must have exactly the set's item type. */
 export function withItem(routine: Routine, set: Value, item: Value): Value {
   assert(set.type.kind === "set", "items are added to sets");
   const { shapes } = routine.unit;
@@ -36,9 +36,9 @@ export function copyOf(routine: Routine, value: Value): { readonly before: Code;
   return { before: write(routine, at, value), at };
 }
 
-/** The set without the item, which may be of another range. */
+/** Returns the set with an item removed. The item's type may have a different range. */
 export function withoutItem(routine: Routine, set: Value, item: Value): Value {
-  assert(set.type.kind === "set", "items are taken out of sets");
+  assert(set.type.kind === "set", "the collection is a set");
   const { shapes } = routine.unit;
   const { type } = set;
   const form = shapes.setForm(type);
@@ -72,7 +72,7 @@ export function withoutItem(routine: Routine, set: Value, item: Value): Value {
   return stored(type, copy.at, [copy.before, held.before, fit ? when(fit, taking) : taking]);
 }
 
-/** Whether the collection has the item. */
+/** Tests whether a collection contains an item. */
 export function hasItem(routine: Routine, collection: Value, item: Value): Code {
   const { shapes } = routine.unit;
   const { type } = collection;
@@ -108,7 +108,7 @@ export function hasItem(routine: Routine, collection: Value, item: Value): Code 
   return [held.before, whole.before, fit ? when(fit, test(), i32.const(0), "i32") : test()];
 }
 
-/** union, intersect and minus of sets; the right one may be of another range. */
+/** Compiles `union`, `intersect` and `minus` on sets, whose item types may have different ranges. */
 export function combineSets(
   routine: Routine,
   operator: "union" | "intersect" | "minus",
@@ -119,7 +119,7 @@ export function combineSets(
   const { shapes } = routine.unit;
   const [a, b] = [left.type, right.type];
   const joined = joinTypes(a, b);
-  assert(joined.kind === "set", "sets join to a set");
+  assert(joined.kind === "set", "the join of two set types is a set type");
   const most = operator === "union" ? mostOf(a, b, (x, y) => x + y) : a.max;
   const wide: SetType =
     most === undefined ? { kind: "set", item: joined.item } : { kind: "set", item: joined.item, max: most };
@@ -133,7 +133,7 @@ export function combineSets(
     return i32.and(x, operator === "intersect" ? y : i32.xor(y, i32.const(-1)));
   };
   const narrowed = (value: Value): Value => {
-    // What is left of the left set is of its type.
+    // An intersection or difference is a subset of the left operand, so it has that operand's type.
     if (operator === "union" || shapes.key(a) === shapes.key(result))
       return { ...value, type: operator === "union" ? result : a };
     return convert(routine, value, a);
@@ -141,7 +141,7 @@ export function combineSets(
   if (shapes.isScalar(type)) return narrowed(scalar(result, word(cellOf(one), cellOf(other))));
   const x = hold(routine, one);
   const y = hold(routine, other);
-  assert(x.value.form === "stored" && y.value.form === "stored", "several cells lie in memory");
+  assert(x.value.form === "stored" && y.value.form === "stored", "a multi-cell value is in memory");
   const at = routine.temporary(shapes.cells(type));
   const [p, q] = [x.value.at, y.value.at];
   if (shapes.cells(type) > manyCells) {
@@ -205,7 +205,7 @@ export function isSubset(routine: Routine, left: Value, right: Value): Code {
   assert(left.type.kind === "set" && right.type.kind === "set", "sets are compared with sets");
   const { shapes } = routine.unit;
   const joined = joinTypes(left.type, right.type);
-  assert(joined.kind === "set", "sets join to a set");
+  assert(joined.kind === "set", "the join of two set types is a set type");
   if (shapes.setForm(joined).kind === "bits") {
     const difference = hold(routine, combineSets(routine, "minus", left, right));
     return [difference.before, i32.eqz(sizeCode(routine, difference.value))];
@@ -222,7 +222,7 @@ export function isSubset(routine: Routine, left: Value, right: Value): Code {
   ];
 }
 
-/** How often a held bag has a held item of its type. */
+/** Counts the occurrences of a held item in a held bag of the same item type. */
 export function multiplicity(routine: Routine, bag: Value, item: Value): Code {
   const sum = routine.local();
   return [
@@ -232,7 +232,9 @@ export function multiplicity(routine: Routine, bag: Value, item: Value): Code {
   ];
 }
 
-/** Bags count: union adds, minus takes away, intersect keeps the smaller multiplicity. */
+/**
+ * Compiles operations on bags: `union` adds multiplicities, `minus` subtracts them, and `intersect` takes the minimum.
+ */
 export function combineBags(
   routine: Routine,
   operator: "union" | "intersect" | "minus",
@@ -252,8 +254,7 @@ export function combineBags(
   if (operator === "union") {
     before.push(eachItem(routine, x.value, insert), eachItem(routine, y.value, insert));
   } else {
-    // The nth of an item is in both when the right bag has n of it or more.
-    const result = stored(wide, at);
+    // The nth copy of an item is in both bags if the right bag has at least n copies.
     const seen = routine.temporary(shapes.cells(wide));
     before.push(
       clearCells(seen, shapes.cells(wide)),
@@ -266,7 +267,6 @@ export function combineBags(
         ];
       }),
     );
-    void result;
   }
   return stored(wide, at, before);
 }

@@ -1,4 +1,4 @@
-/** The subsets of a set in generated code, in the order of sets. */
+/** Enumerates the subsets of a set, in value order. */
 import { assert } from "../../../base/source/index.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
@@ -9,14 +9,14 @@ import { jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { eachItem, sizeCode } from "./items.ts";
 import { addItem } from "./set-items.ts";
 
-/** A larger set has too many subsets: a model error. */
+/** Taking the subsets of a larger set is a model error. */
 const mostItems = 20;
 
 /** Runs `body` for every subset of a held set. */
 export function eachSubset(set: Value, { routine }: Scope, body: (subset: Value) => Code): Code {
   const { shapes } = routine.unit;
   const { type } = set;
-  assert(type.kind === "set", "subsets are of sets");
+  assert(type.kind === "set", "the value is a set");
   const form = shapes.setForm(type);
   const most = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits);
   const tooMany = most > mostItems ? when(i32.gtU(sizeCode(routine, set), i32.const(mostItems)), routine.fail()) : [];
@@ -27,7 +27,7 @@ export function eachSubset(set: Value, { routine }: Scope, body: (subset: Value)
     const inner = body(scalar(type, local.get(subset), true));
     return [tooMany, local.set(subset, i32.const(0)), loop(again, [inner, jumpIf(local.tee(subset, next), again)])];
   }
-  // The bits of a number say which of the items belong to the subset.
+  // Each bit of the counter selects one item.
   const at = routine.temporary(form.cells);
   const item = routine.local();
   const inner = body(stored(type, at));
@@ -45,12 +45,12 @@ export function eachSubset(set: Value, { routine }: Scope, body: (subset: Value)
   ];
 }
 
-/** All subsets as a set. */
+/** Builds the set of all subsets. */
 export function subsetsOf(set: Value, scope: Scope): Value {
   const { routine } = scope;
   const held = hold(routine, set);
   const { type } = held.value;
-  assert(type.kind === "set", "subsets are of sets");
+  assert(type.kind === "set", "the value is a set");
   const { shapes } = routine.unit;
   const form = shapes.setForm(type);
   const most = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits, mostItems);

@@ -1,4 +1,4 @@
-/** Bytes one behind the other, in room that doubles. */
+/** A growable byte buffer that doubles its capacity. */
 export class ByteWriter {
   #bytes = new Uint8Array(256);
   #length = 0;

@@ -1,13 +1,16 @@
 /**
- * WebAssembly instructions as nested lists of bytes: `i32.add(a, b)` is the code of a, the code of b and the opcode. Code
- * is a tree, flattened once when the module is written, so that generating it costs next to nothing. Names and opcodes
- * are the specification's (WebAssembly Core 2.0 §5.4; threads proposal for the atomic ones).
+ * Encodes WebAssembly instructions as nested arrays of bytes: `i32.add(a, b)` is the code of `a`, the code of `b`, and
+ * the opcode. The tree is flattened only once, when the module is written, which makes generating code cheap. Names and
+ * opcodes follow the specification (WebAssembly Core 2.0 §5.4, and the threads proposal for atomics).
  */
 
-/** A piece of code: bytes and further pieces, in order. */
+/** A fragment of code: a sequence of bytes and nested fragments. */
 export type Code = readonly (number | Uint8Array | Code | Labelled)[];
 
-/** Until `resolve` has counted (`structure.ts`): the body of a block, or without one the depth of a jump to it. */
+/**
+ * A placeholder that `resolve` replaces (see `structure.ts`): the body of a labelled block or, without a body, the
+ * depth of a branch to that label.
+ */
 export interface Labelled {
   readonly label: { readonly name: string } | undefined;
   readonly body: Code | undefined;
@@ -52,7 +55,7 @@ const unary =
 const binary =
   (opcode: number) =>
   (a: Code, b: Code): Code => [a, b, opcode];
-/** `align` is the power of two that the instruction's natural alignment is. */
+/** `align` is the base-2 logarithm of the instruction's natural alignment. */
 const load =
   (opcode: number, align: number) =>
   (address: Code, offset = 0): Code => [address, opcode, align, unsigned(offset)];
@@ -96,7 +99,7 @@ export const i32 = {
   shl: binary(0x74),
   shrS: binary(0x75),
   shrU: binary(0x76),
-  wrap: unary(0xa7), // of an i64
+  wrap: unary(0xa7), // from i64
   atomicLoad: (address: Code, offset = 0): Code => [address, atomic(0x10, 2, offset)],
   atomicStore: (address: Code, value: Code, offset = 0): Code => [address, value, atomic(0x17, 2, offset)],
   atomicAdd: (address: Code, value: Code, offset = 0): Code => [address, value, atomic(0x1e, 2, offset)],
@@ -136,7 +139,7 @@ export const i64 = {
   shl: binary(0x86),
   shrU: binary(0x88),
   rotl: binary(0x89),
-  extendU: unary(0xad), // of an i32
+  extendU: unary(0xad), // from i32
   extendS: unary(0xac),
   atomicLoad: (address: Code, offset = 0): Code => [address, atomic(0x11, 3, offset)],
   atomicCompareExchange: (address: Code, expected: Code, replacement: Code, offset = 0): Code => [
@@ -152,31 +155,31 @@ export const f64 = {
   abs: unary(0x99),
   mul: binary(0xa2),
   gt: binary(0x64),
-  convertS: unary(0xb9), // of an i64
+  convertS: unary(0xb9), // from i64
 } as const;
 
-/** Vectors of 128 bits. */
+/** 128-bit SIMD instructions. */
 export const v128 = {
   load: (address: Code, offset = 0): Code => [address, 0xfd, 0x00, 4, unsigned(offset)],
   store: (address: Code, value: Code, offset = 0): Code => [address, value, 0xfd, 0x0b, 4, unsigned(offset)],
   or: (a: Code, b: Code): Code => [a, b, 0xfd, 0x50],
   xor: (a: Code, b: Code): Code => [a, b, 0xfd, 0x51],
   and: (a: Code, b: Code): Code => [a, b, 0xfd, 0x4e],
-  /** Four copies of an i32. */
+  /** `i32x4.splat` */
   splat32: (a: Code): Code => [a, 0xfd, 0x11],
-  /** By quarters of 32 bits: all ones where they are equal, else all zeros. */
+  /** `i32x4.eq`: all ones in each lane that is equal, otherwise zeros. */
   equal32: (a: Code, b: Code): Code => [a, b, 0xfd, 0x37],
   anyTrue: (a: Code): Code => [a, 0xfd, 0x53],
-  /** Two copies of an i64. */
+  /** `i64x2.splat` */
   splat64: (a: Code): Code => [a, 0xfd, 0x12],
-  /** The first or the second half, as an i64. */
+  /** `i64x2.extract_lane` */
   half64: (a: Code, half: 0 | 1): Code => [a, 0xfd, 0x1d, half],
-  /** By halves of 64 bits. */
+  /** `i64x2.add` and `i64x2.sub` */
   add64: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xce)],
   sub64: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xd1)],
-  /** By halves of 64 bits: all ones where they are equal, else all zeros. */
+  /** `i64x2.eq`: all ones in each lane that is equal, otherwise zeros. */
   equal64: (a: Code, b: Code): Code => [a, b, 0xfd, unsigned(0xd6)],
-  /** The highest bits of the two halves of 64 bits, as an i32. */
+  /** `i64x2.bitmask`: the top bit of each lane, as an i32. */
   bitmask64: (a: Code): Code => [a, 0xfd, unsigned(0xc4)],
 } as const;
 
@@ -196,11 +199,11 @@ const noResult = 0x40;
 const resultByte = (type: ValueType | undefined): number => (type === undefined ? noResult : typeByte[type]);
 export const valueType = (type: ValueType): number => typeByte[type];
 
-/** `block { … }`: `br(0)` inside leaves it. */
+/** `block { … }`. Inside it, `br(0)` exits the block. */
 export const block = (body: Code, result?: ValueType): Code => [0x02, resultByte(result), body, 0x0b];
-/** `loop { … }`: `br(0)` inside starts it again. */
+/** `loop { … }`. Inside it, `br(0)` starts the next iteration. */
 export const loop = (body: Code, result?: ValueType): Code => [0x03, resultByte(result), body, 0x0b];
-/** `if (condition) { … } else { … }`: one more label around both. */
+/** `if (condition) { … } else { … }`. It adds one level of branch depth in both arms. */
 export const when = (condition: Code, then: Code, otherwise?: Code, result?: ValueType): Code => [
   condition,
   0x04,
@@ -211,7 +214,7 @@ export const when = (condition: Code, then: Code, otherwise?: Code, result?: Val
 ];
 export const br = (depth: number): Code => [0x0c, unsigned(depth)];
 export const brIf = (condition: Code, depth: number): Code => [condition, 0x0d, unsigned(depth)];
-/** Jumps to `depths[index]`, or to `otherwise` when the index is too large. */
+/** Branches to `depths[index]`, or to `otherwise` if the index is out of range. */
 export const brTable = (index: Code, depths: readonly number[], otherwise: number): Code => [
   index,
   0x0e,
@@ -226,7 +229,7 @@ export const call = (functionIndex: number, ...parameters: readonly Code[]): Cod
   unsigned(functionIndex),
 ];
 export const drop = (value: Code): Code => [value, 0x1a];
-/** `condition ? a : b`, both evaluated. */
+/** `condition ? a : b`, evaluating both operands. */
 export const select = (a: Code, b: Code, condition: Code): Code => [a, b, condition, 0x1b];
 export const unreachable: Code = [0x00];
 
