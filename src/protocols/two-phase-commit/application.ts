@@ -1,6 +1,6 @@
 /**
- * The application whose transaction it is. It tells managers to prepare, or that their work can't be done, and asks the
- * coordinator how it has ended: in any order, and now and then once more. It may change its mind.
+ * The application that owns the transaction. It asks resource managers to prepare or to abort, and asks the coordinator
+ * for the outcome. Requests come in any order, may be repeated, and may contradict earlier ones.
  */
 import type { Workload } from "lockstep";
 import type { Coordinator, ResourceManager } from "./model.ts";
@@ -19,7 +19,7 @@ export interface Answer {
 export const workload: Workload = function* (_transaction, { nodes, random }) {
   const { Coordinator = [], ResourceManager: managers = [] } = nodes;
   const oneOf = <Item>(list: readonly Item[]): Item => list[Math.floor(random() * list.length)]!;
-  /** How likely it is that work can't be done. */
+  /** The probability that a request tells a manager to abort. */
   const refusal = oneOf([0, 0, 0.05, 0.3]);
   const unheard = new Set(managers);
   let decision: string | undefined;
@@ -29,7 +29,7 @@ export const workload: Workload = function* (_transaction, { nodes, random }) {
     const isQuestion = Coordinator.includes(to) || random() < 0.1;
     const type: Question = isQuestion ? "outcome" : random() < refusal ? "chooseToAbort" : "prepare";
     const answer = yield { to, request: { type }, within: Math.ceil(50 * random()) };
-    // It may come late, from somebody who was asked before.
+    // A reply may be late, and come from a node that was asked earlier.
     if (!answer) continue;
     if (answer.outcome !== "Working") unheard.delete(answer.from);
     if (Coordinator.includes(answer.from) && answer.outcome !== "Open") decision = answer.outcome;

@@ -1,18 +1,19 @@
 /**
- * What each step owes (Gray and Lamport 2006, §3.1): whoever is asked answers, and does what it is asked; who is prepared says
- * so, and asks again until it knows; the coordinator counts votes, decides, and tells. The model would not miss any of it: its
- * network keeps what was sent, it has no clients, and it may always wait.
+ * Postconditions for each step (Gray and Lamport 2006, §3.1). Nodes answer and carry out client requests. A prepared
+ * manager votes, and repeats its vote until it learns the decision. The coordinator counts votes, decides and announces
+ * the decision. The model requires none of this, because its network keeps every message, it has no clients, and it may
+ * always do nothing.
  */
 import { type Call, effectsOf, type Protocol } from "lockstep";
 import type { Question, Vote } from "./application.ts";
 
-/** What a manager that is still working makes of a question. */
+/** The vote of a working manager after each kind of request. */
 const asked: { readonly [type in Question]: Vote } = {
   prepare: "Prepared",
   chooseToAbort: "Aborted",
   outcome: "Working",
 };
-/** What any manager makes of a decision. */
+/** The vote of any manager after each kind of decision. */
 const heard: { readonly [type: string]: Vote } = { Commit: "Committed", Abort: "Aborted" };
 
 const isCoordinator = ({ me }: Call): boolean => me.nodes.Coordinator.includes(me.name);
@@ -20,70 +21,72 @@ const isQuestion = ({ input }: Call): boolean => input !== undefined && Object.h
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "outcome");
 const messagesOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type !== "outcome");
 
-/** Who has just prepared, and who has waited for the decision, tells the coordinator. */
+/** Whether the manager must send its vote, because it has just prepared or has timed out waiting for the decision. */
 const isToVote = ({ before, input, after }: Call): boolean =>
   after.vote === "Prepared" && before !== undefined && (before.vote !== "Prepared" || input.type === "inquiry");
 
 const hasDecided = ({ before, after }: Call): boolean => before?.decision === "Open" && after.decision !== "Open";
 
 export const contract: Protocol["contract"] = {
-  "nobody is told before it is written": ({ me, steps }) => {
+  "state is written to disk before any message is sent": ({ me, steps }) => {
     const told = steps.findIndex((step) => effectsOf({ steps: [step] }).sent.length > 0);
     return told >= 0 && effectsOf({ steps: steps.slice(told + 1) }).written.length > 0
-      ? `${me.name} tells what it has not written yet`
+      ? `${me.name} sends a message before writing to disk`
       : undefined;
   },
 
-  "whoever is asked by a client says how things stand": (call) => {
+  "a client request is answered with the current state": (call) => {
     const { me, input, after } = call;
     if (!isQuestion(call)) return undefined;
     const [answer, another] = answersOf(call).filter(({ to }) => to === input.from);
-    if (!answer || another) return `${me.name} ${another ? "answers twice:" : "does not answer"} ${input.from}`;
+    if (!answer || another) return `${me.name} ${another ? "sends two replies to" : "does not reply to"} ${input.from}`;
     const known = isCoordinator(call) ? after.decision : after.vote;
     return answer.outcome === known
       ? undefined
-      : `${input.from} is told ${answer.outcome}, and ${me.name} knows ${known}`;
+      : `${me.name} replies ${answer.outcome} to ${input.from}, but its state is ${known}`;
   },
 
-  "nobody else is answered": (call) =>
+  "replies go only to the client that asked": (call) =>
     answersOf(call).some(({ to }) => !isQuestion(call) || to !== call.input.from)
-      ? `${call.me.name} answers whom nobody knows to have asked`
+      ? `${call.me.name} sends a reply without a matching request`
       : undefined,
 
-  "a coordinator decides when all are prepared, and when its patience ends": (call) => {
+  "the coordinator decides when all managers are prepared, or when it times out": (call) => {
     const { me, input, after } = call;
     if (!isCoordinator(call) || after.decision !== "Open" || !input) return undefined;
-    if (input.type === "patience") return `the patience of ${me.name} ends, and it does not decide`;
+    if (input.type === "patience") return `${me.name} times out but does not decide`;
     return me.nodes.ResourceManager.every((manager: string) => after.prepared.includes(manager))
-      ? `${me.name} has all votes, and does not decide`
+      ? `${me.name} has all votes but does not decide`
       : undefined;
   },
 
-  "a coordinator counts each vote, and tells who votes after the decision what it is": (call) => {
+  "the coordinator counts each vote, and answers a late vote with the decision": (call) => {
     const { me, input, after } = call;
     if (input?.type !== "Ready") return undefined;
     if (after.decision === "Open")
       return after.prepared.includes(input.from) ? undefined : `${me.name} does not count the vote of ${input.from}`;
     return messagesOf(call).some(({ to }) => to === input.from)
       ? undefined
-      : `${me.name} has decided, and does not tell ${input.from}, who asks`;
+      : `${me.name} has decided but does not send the decision to ${input.from}`;
   },
 
-  "who is prepared says so, and says it again when it has waited for the decision": (call) =>
-    isToVote(call) && messagesOf(call).length === 0 ? `${call.me.name} is prepared, and does not say so` : undefined,
+  "a prepared manager sends its vote, and resends it after a timeout": (call) =>
+    isToVote(call) && messagesOf(call).length === 0
+      ? `${call.me.name} is prepared but does not send its vote`
+      : undefined,
 
-  "a manager does what it is asked to, and takes over what was decided": (call) => {
+  "a manager carries out requests, and adopts the decision": (call) => {
     const { me, before, input, after } = call;
     if (isCoordinator(call) || !input) return undefined;
     if (isQuestion(call) && before.vote === "Working" && after.vote !== asked[input.type as Question])
-      return `${me.name} is asked to ${input.type}, and is ${after.vote}`;
+      return `${me.name} is asked to ${input.type} but is ${after.vote}`;
     const decided = heard[input.type];
     return decided === undefined || after.vote === decided
       ? undefined
-      : `${me.name} hears ${input.type}, and is ${after.vote}`;
+      : `${me.name} receives ${input.type} but is ${after.vote}`;
   },
 
-  "a message is a decision, the answer to who asks for it, or a vote that is due": (call) => {
+  "every message is a new decision, a reply to a late vote, or a required vote": (call) => {
     const { me, input, after } = call;
     const isAsked = input?.type === "Ready" && after.decision !== "Open";
     const isDue = (to: string) =>
@@ -92,21 +95,21 @@ export const contract: Protocol["contract"] = {
         : isToVote(call) && me.nodes.Coordinator.includes(to);
     const messages = messagesOf(call);
     const needless = messages.find(({ to }) => !isDue(to));
-    if (needless) return `${me.name} sends ${needless.to} ${needless.type}, for nothing`;
+    if (needless) return `${me.name} sends an unexpected ${needless.type} to ${needless.to}`;
     const twice = messages.find(({ to }, at) => messages.findIndex((other) => other.to === to) < at);
-    return twice && `${me.name} sends ${twice.to} ${twice.type} twice`;
+    return twice && `${me.name} sends ${twice.type} to ${twice.to} twice`;
   },
 
-  /** Presumed abort: who has decided to abort writes nothing. */
-  "a step writes the vote or the commit that it has come to, once": (call) => {
+  /** With presumed abort, the coordinator writes nothing when it decides to abort. */
+  "only a new vote or a commit decision is written to disk, in a single write": (call) => {
     const { me, before, after } = call;
     const isNews = isCoordinator(call)
       ? hasDecided(call) && after.decision === "Committed"
       : before !== undefined && before.vote !== after.vote;
-    return effectsOf(call).written.length > (isNews ? 1 : 0) ? `${me.name} writes what is written already` : undefined;
+    return effectsOf(call).written.length > (isNews ? 1 : 0) ? `${me.name} rewrites unchanged state` : undefined;
   },
 
-  "a coordinator waits for votes, but not for ever; a manager that is in doubt asks after a while": (call) => {
+  "the coordinator starts a timer for the votes, and a manager in doubt starts one for the decision": (call) => {
     const [due] = timersDue(call);
     return due === undefined || effectsOf(call).timers.some(({ type, after }) => type === due && after === due)
       ? undefined
@@ -118,7 +121,7 @@ export const contract: Protocol["contract"] = {
       ({ type, after }) => after === null || !timersDue(call).includes(type),
     );
     if (!needless) return undefined;
-    return `${call.me.name} ${needless.after === null ? "stops" : "starts"} the timer \`${needless.type}\` for nothing`;
+    return `${call.me.name} ${needless.after === null ? "stops" : "starts"} the timer \`${needless.type}\` unnecessarily`;
   },
 };
 

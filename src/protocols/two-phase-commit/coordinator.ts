@@ -1,7 +1,8 @@
 /**
- * The coordinator counts who is prepared, decides, and tells everybody. It commits when all are prepared, and aborts when its
- * patience ends before. Only the commit is written down (presumed abort: Mohan, Lindsay and Obermarck, TODS 1986): who comes
- * back and finds nothing has told nobody to commit. A decision that was lost on its way is asked for by the managers.
+ * The coordinator collects votes, decides, and announces the decision. It commits once all managers are prepared, and
+ * aborts if it times out first. Only a commit is written to disk (presumed abort: Mohan, Lindsay and Obermarck, TODS
+ * 1986), because a coordinator that restarts with an empty disk cannot have sent Commit. If a decision is lost, the
+ * managers ask for it again.
  */
 import type { Process } from "lockstep";
 import type { Answer } from "./application.ts";
@@ -23,17 +24,18 @@ export const coordinator: Process<Coordinator, Own> = {
       case "start":
         return { later: { type: "patience", after: "patience" } };
 
-      // §3.1: it may abort at any moment before it commits. After a crash nobody knows who was prepared.
+      // §3.1: the coordinator may abort at any time before it commits. After a crash, it no longer knows which managers
+      // are prepared.
       case "patience":
       case "restart":
         return isOpen ? { state: { ...state, decision: "Aborted" }, send: { type: "Abort", to: managers } } : undefined;
 
       case "Ready": {
-        // Who is prepared after the decision has not heard of it.
+        // A vote after the decision means that the manager has not received the decision.
         if (!isOpen) return { send: { type: state.committed ? "Commit" : "Abort", to: input.from } };
         const prepared = [...new Set([...state.prepared, input.from])].sort();
         if (prepared.length < managers.length) return { state: { ...state, prepared } };
-        // §3.1: it commits when everybody is prepared.
+        // §3.1: commit once every manager is prepared.
         return {
           state: { committed: true, decision: "Committed", prepared },
           store: { committed: true },

@@ -1,4 +1,4 @@
-/** Two-phase commit (Gray and Lamport, "Consensus on Transaction Commit", 2006, §3): one transaction. */
+/** Two-phase commit for a single transaction (Gray and Lamport, "Consensus on Transaction Commit", 2006, §3). */
 import type { Protocol } from "lockstep";
 import { workload } from "./application.ts";
 import { contract } from "./contract.ts";

@@ -1,9 +1,15 @@
-/** Two-phase commit as release 0f38c42 ran it: the records of its journals, and its commands. Only `cluster` and `node` load this. */
+/**
+ * Compatibility with the two-phase commit of release 0f38c42: its journal records and its commands. Only `cluster` and
+ * `node` load this file.
+ */
 
 const decisions = ["Committed", "Aborted"];
 const votes: readonly unknown[] = ["Working", "Prepared", ...decisions];
 
-/** The coordinator wrote `{ decision: "Committed" }` and nothing else; a participant wrote each of its votes. */
+/**
+ * Converts an old journal to the current disk state. The coordinator wrote only `{ decision: "Committed" }`, and a
+ * participant wrote each of its votes.
+ */
 function restore(records: readonly unknown[]) {
   let disk = {};
   for (const record of records) {
@@ -15,7 +21,7 @@ function restore(records: readonly unknown[]) {
   return disk;
 }
 
-/** The variable `committed` was not logged. */
+/** Adds the variable `committed` to an old log line, which did not record it. */
 function convertLine(line: { readonly set?: { readonly decision?: string } }): object {
   const { set } = line;
   return set?.decision === undefined ? line : { ...line, set: { committed: set.decision === "Committed", ...set } };
@@ -30,7 +36,8 @@ function commandOf(words: readonly string[], all: readonly string[]) {
   const line = words.join(" ");
   if (line === "prepare") return ask("prepare", participants);
   if (line === "outcome") return ask("outcome", [coordinator]);
-  // A participant that has not prepared never asks for the decision, and may have missed the abort. So the client passes it on.
+  // A participant that has not prepared never asks for the decision, and may have missed the abort, so the client
+  // forwards it.
   const typeFor = (node: string, [decision]: readonly unknown[]) =>
     decision === "Aborted" && node !== coordinator ? "chooseToAbort" : "outcome";
   if (line === "wait") return { ...ask("outcome", all), typeFor, until: decisions, replacement: "run" };
@@ -39,8 +46,9 @@ function commandOf(words: readonly string[], all: readonly string[]) {
 }
 
 /**
- * The coordinator waited a minute for the votes, so a script that prepares every participant committed. Any other script can only
- * end with an abort, which today's shorter timer brings in time for `wait`.
+ * Chooses timeouts that reproduce the old outcome. The old coordinator waited a minute for votes, so a script that
+ * prepares every participant committed. Any other script can only abort, and the current shorter timer makes that
+ * happen in time for `wait`.
  */
 function waitsFor(script: readonly (readonly string[])[], [, ...participants]: readonly string[]) {
   const firstVote = (participant: string) =>

@@ -1,11 +1,14 @@
-/** Mistakes to plant in two-phase commit, by the actions of Gray and Lamport's specification. With a link, an implementation had it. */
+/**
+ * Planted bugs for two-phase commit, organized by the actions of Gray and Lamport's specification. A `link` points to a
+ * real implementation that had the bug.
+ */
 import { effectsOf, type Process, type Step } from "lockstep";
 import { coordinator } from "./coordinator.ts";
 import { manager } from "./resource-manager.ts";
 
 type Given = Parameters<Process["step"]>;
 
-/** The same process, but for what becomes of some inputs: `steps` are those of the right code. */
+/** Wraps a process to alter its response to some inputs. `change` receives the steps of the correct code. */
 const changed = (
   process: object,
   change: (steps: readonly Step[], ...given: Given) => Step | readonly Step[] | undefined,
@@ -22,7 +25,7 @@ const changed = (
 
 const aborted = { state: { vote: "Aborted" }, store: { vote: "Aborted" } };
 
-/** A coordinator that takes so many managers for all of them. */
+/** A coordinator that commits after only `votes` votes. */
 const hasty = (votes: number): Process =>
   changed(coordinator, (steps, state, input, me) => {
     if (input.type !== "Ready") return steps;
@@ -31,7 +34,7 @@ const hasty = (votes: number): Process =>
   });
 
 export const mistakes = {
-  "a manager that waits for long aborts on its own": {
+  "a prepared manager aborts on its own after a timeout": {
     rule: "§3.1, RMPrepare",
     processes: {
       ResourceManager: changed(manager, (steps, { vote }, { type }) =>
@@ -42,18 +45,18 @@ export const mistakes = {
     by: "both",
     seed: 8,
   },
-  "votes are told without being written": {
+  "votes are sent but never written to disk": {
     processes: { ResourceManager: changed(manager, (steps) => steps.map((step) => ({ ...step, store: undefined }))) },
     shows: "r1.vote on disk Working Prepared",
     by: "both",
   },
-  "votes are told before they are written": {
+  "votes are sent before they are written to disk": {
     rule: "§3.1, stable storage",
     processes: { ResourceManager: changed(manager, (steps) => steps.flatMap(({ send, ...step }) => [{ send }, step])) },
-    shows: "r1 tells what it has not written yet",
+    shows: "r1 sends a message before writing to disk",
     by: "both",
   },
-  "a manager that has prepared may still refuse": {
+  "a prepared manager can still choose to abort": {
     rule: "§3.1, RMChooseToAbort",
     processes: {
       ResourceManager: changed(manager, (steps, { vote }, { type }) =>
@@ -63,42 +66,42 @@ export const mistakes = {
     shows: "vote = Working is false",
     by: "both",
   },
-  "a manager prepares when it is asked to refuse": {
+  "a manager prepares when it is asked to abort": {
     processes: {
       ResourceManager: changed(manager, (steps, state, input, me) =>
         input.type === "chooseToAbort" ? (manager as Process).step(state, { ...input, type: "prepare" }, me) : steps,
       ),
     },
-    shows: "r1 is asked to chooseToAbort, and is Prepared",
+    shows: "r1 is asked to chooseToAbort but is Prepared",
     by: "both",
   },
-  "nobody asks for a decision that was lost": {
+  "a manager never asks for a lost decision": {
     processes: { ResourceManager: changed(manager, (steps, _state, { type }) => (type === "inquiry" ? [] : steps)) },
-    shows: "r1 is prepared, and does not say so",
+    shows: "r1 is prepared but does not send its vote",
     lacks: "r1 is still Prepared",
     by: "both",
     seed: 4,
   },
-  "a manager that comes back prepared does not ask": {
+  "a manager that restarts prepared does not ask for the decision": {
     processes: { ResourceManager: changed(manager, (steps, _state, { type }) => (type === "restart" ? [] : steps)) },
     shows: "r1 does not start the timer `inquiry`",
     lacks: "r1 is still Prepared",
     by: "both",
     seed: 7,
   },
-  "who hears of the commit forgets it": {
+  "a manager ignores Commit": {
     rule: "§3.1, RMRcvCommitMsg",
     processes: { ResourceManager: changed(manager, (steps, _state, { type }) => (type === "Commit" ? [] : steps)) },
-    shows: "r1 hears Commit, and is Prepared",
+    shows: "r1 receives Commit but is Prepared",
     lacks: "r1 is still Prepared",
     by: "both",
   },
-  "a decision that is known is written again": {
+  "a known decision is written again": {
     processes: { ResourceManager: changed(manager, (steps, _state, { type }) => (type === "Abort" ? aborted : steps)) },
-    shows: "r1 writes what is written already",
+    shows: "r1 rewrites unchanged state",
     by: "both",
   },
-  "a client is told of a vote before it is written": {
+  "a vote is reported to the client before it is written to disk": {
     processes: {
       ResourceManager: changed(manager, (steps, { vote }, { type, from }) =>
         type === "prepare" && vote === "Working"
@@ -106,10 +109,10 @@ export const mistakes = {
           : steps,
       ),
     },
-    shows: "r1 tells what it has not written yet",
+    shows: "r1 sends a message before writing to disk",
     by: "both",
   },
-  "a message is sent that the model does not know": {
+  "a manager sends a message that is not in the model": {
     processes: {
       ResourceManager: changed(manager, (steps) =>
         steps.map((step) => ({
@@ -122,7 +125,7 @@ export const mistakes = {
     by: "both",
     seed: 4,
   },
-  "a step has a name that the model does not know": {
+  "a step names an action that is not in the model": {
     processes: {
       ResourceManager: changed(manager, (steps, _state, { type }) =>
         type === "chooseToAbort" ? steps.map((step) => ({ ...step, action: "giveUp" })) : steps,
@@ -139,14 +142,14 @@ export const mistakes = {
     search: 1,
     by: "both",
   },
-  "the commit is not written": {
+  "the commit is not written to disk": {
     rule: "§3.1, stable storage",
     processes: { Coordinator: changed(coordinator, (steps) => steps.map((step) => ({ ...step, store: undefined }))) },
     shows: "coordinator.committed on disk False True",
     by: "both",
     seed: 4,
   },
-  "the coordinator loses patience after it has committed": {
+  "the coordinator times out and aborts after it has committed": {
     rule: "§3.1, TMAbort",
     processes: {
       Coordinator: changed(coordinator, (steps, state, input, me) =>
@@ -156,7 +159,7 @@ export const mistakes = {
     shows: "decision = Open is false",
     by: "both",
   },
-  "a coordinator that comes back collects votes again": {
+  "a restarted coordinator collects votes again": {
     processes: { Coordinator: changed(coordinator, (steps, _state, { type }) => (type === "restart" ? [] : steps)) },
     shows: "coordinator.decision Open Aborted",
     by: "both",
@@ -167,52 +170,52 @@ export const mistakes = {
         steps.map((step) => (step.store ? { state: { ...step.state, committed: false, decision: "Open" } } : step)),
       ),
     },
-    shows: "coordinator has all votes, and does not decide",
+    shows: "coordinator has all votes but does not decide",
     by: "both",
   },
-  "who asks for a decision hears nothing": {
+  "the coordinator ignores votes after its decision": {
     processes: {
       Coordinator: changed(coordinator, (steps, { decision }, { type }) =>
         type === "Ready" && decision !== "Open" ? [] : steps,
       ),
     },
-    shows: "coordinator has decided, and does not tell r1, who asks",
+    shows: "coordinator has decided but does not send the decision to r1",
     lacks: "r1 is still Prepared",
     by: "both",
   },
-  "a coordinator waits for ever": {
+  "the coordinator never times out": {
     processes: { Coordinator: changed(coordinator, (steps, _state, { type }) => (type === "start" ? [] : steps)) },
     shows: "coordinator does not start the timer `patience`",
     lacks: "coordinator is still Open",
     by: "both",
   },
-  "a client is told of another outcome": {
+  "the coordinator reports the wrong outcome to the client": {
     processes: {
       Coordinator: changed(coordinator, (steps, _state, { type, from }) =>
         type === "outcome" ? { send: { type, to: from, outcome: "Committed" } } : steps,
       ),
     },
-    shows: "application is told Committed, and coordinator knows Open",
+    shows: "coordinator replies Committed to application, but its state is Open",
     by: "both",
   },
-  "a vote that comes twice counts twice": {
+  "a duplicate vote is counted twice": {
     rule: "§3.1, TMRcvPrepared",
     edits: [["coordinator.ts", "[...new Set([...state.prepared, input.from])]", "[...state.prepared, input.from]"]],
     shows: "coordinator.decision Committed",
   },
 
-  "abort is presumed of a transaction that is still open (Citus)": {
+  "abort is presumed for a transaction that is still open (Citus)": {
     link: "https://github.com/citusdata/citus/issues/1030",
     edits: [["coordinator.ts", "if (!isOpen) return", "if (!isOpen || state.prepared.includes(input.from)) return"]],
     shows: "coordinator→r1 Abort",
   },
-  "an abort that comes before the vote leaves no trace (Seata)": {
+  "an abort that arrives before the vote is not recorded (Seata)": {
     rule: "§3.1, RMRcvAbortMsg",
     link: "https://github.com/apache/incubator-seata/issues/4073",
     edits: [["resource-manager.ts", 'vote === "Aborted" ? undefined', 'vote !== "Prepared" ? undefined']],
-    shows: "r1 hears Abort, and is Working",
+    shows: "r1 receives Abort but is Working",
   },
-  "who has committed comes back prepared (Greenplum)": {
+  "a committed manager restarts as prepared (Greenplum)": {
     link: "https://github.com/greenplum-db/gpdb/pull/10987",
     edits: [["resource-manager.ts", "=> ({ vote }),", '=> ({ vote: vote === "Committed" ? "Prepared" : vote }),']],
     shows: "r1.vote on disk Prepared Committed",

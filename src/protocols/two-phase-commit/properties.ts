@@ -1,6 +1,6 @@
-/** What holds of all nodes together, by the names of the theory of transactions (`spec/transactions.spec`). */
+/** Global safety properties, named as in the theory of transactions (`spec/transactions.spec`). */
 
-/** A coordinator has a decision, a manager a vote. */
+/** The coordinator has a `decision`, and a manager has a `vote`. */
 interface Outcome {
   readonly decision?: string;
   readonly vote?: string;
@@ -11,37 +11,37 @@ const outcomeOf = ({ decision, vote }: Outcome): string => decision ?? vote ?? "
 const isFinal = (outcome: string): boolean => outcome === "Committed" || outcome === "Aborted";
 
 export const properties = () => {
-  /** Who has decided what: it outlasts all crashes. */
+  /** The final outcome of each node that has decided. It is kept across crashes. */
   const decided = new Map<string, string>();
 
   return {
-    /** Whoever has decided stays with it. */
+    /** A node never changes its final outcome. */
     Durability(states: States) {
       for (const [name, state] of states) {
         const [was, is] = [decided.get(name), outcomeOf(state)];
-        if (was !== undefined && is !== was) return `${name} was ${was}, and is ${is}`;
+        if (was !== undefined && is !== was) return `${name} was ${was} but is now ${is}`;
         if (isFinal(is)) decided.set(name, is);
       }
       return undefined;
     },
 
-    /** Nobody commits when somebody else aborts. */
+    /** No node commits if another aborts. */
     Atomicity() {
       const [[name, outcome] = [], ...others] = decided;
       const other = others.find(([, theirs]) => theirs !== outcome);
-      return other && `${name} is ${outcome}, and ${other[0]} is ${other[1]}`;
+      return other && `${name} is ${outcome} but ${other[0]} is ${other[1]}`;
     },
 
-    /** Nobody commits before everybody is prepared. */
+    /** No node commits until every manager is prepared. */
     Consent(states: States) {
       const [committed] = [...decided].find(([, outcome]) => outcome === "Committed") ?? [];
       const [working] = [...states].find(([, { vote }]) => vote === "Working") ?? [];
-      return committed && working && `${committed} is committed, and ${working} is not prepared`;
+      return committed && working && `${committed} is committed but ${working} is not prepared`;
     },
   };
 };
 
-/** What it comes to when nothing fails any more: everybody has decided, and the same. */
+/** The goal once faults have stopped: every node has reached the same final outcome. Returns what is still missing. */
 export function missing(states: States): string | undefined {
   const [open] = [...states].filter(([, state]) => !isFinal(outcomeOf(state)));
   if (open) return `${open[0]} is still ${outcomeOf(open[1])}`;

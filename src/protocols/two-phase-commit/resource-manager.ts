@@ -1,6 +1,6 @@
 /**
- * A resource manager prepares or refuses when the application asks it to, and once it is prepared waits for the decision, for
- * which it asks again and again. Each vote is on its disk before anybody hears of it.
+ * A resource manager prepares or aborts when the application asks it to. Once prepared, it waits for the decision and
+ * asks for it periodically. Each vote is written to disk before it is sent.
  */
 import type { Process } from "lockstep";
 import type { Answer, Vote } from "./application.ts";
@@ -23,21 +23,21 @@ export const manager: Process<ResourceManager, Own> = {
     const isWorking = vote === "Working";
     const answer = (outcome: Vote) => ({ type: "outcome", to: from, outcome }) as const;
     switch (type) {
-      // §3.1: from here on it can commit, and can no longer abort on its own.
+      // §3.1: once prepared, a manager can commit, and can no longer abort on its own.
       case "prepare":
         return isWorking
           ? { ...become("Prepared"), send: [ready, answer("Prepared")], later: inquiry }
           : { send: answer(vote) };
 
-      // §3.1: before that, it may refuse.
+      // §3.1: until it is prepared, a manager may abort.
       case "chooseToAbort":
         return isWorking ? { ...become("Aborted"), send: answer("Aborted") } : { send: answer(vote) };
 
-      // Its vote or the decision may be lost, and a second vote brings the decision again.
+      // The vote or the decision may have been lost. Voting again makes the coordinator resend the decision.
       case "inquiry":
         return vote === "Prepared" ? { send: ready, later: inquiry } : undefined;
 
-      // One that comes back prepared is in doubt.
+      // A manager that restarts prepared is in doubt.
       case "restart":
         return vote === "Prepared" ? { later: inquiry } : undefined;
 

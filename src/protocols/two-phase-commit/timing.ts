@@ -1,23 +1,24 @@
 /**
- * How long timers run, and what that promises: the coordinator aborts no sooner than its patience ends, and a manager in doubt
- * does not ask all the time. The model knows no time; that somebody acts when a timer ends is in the contract.
+ * Timer durations and the timing rules that follow from them: the coordinator does not abort before its timeout, and a
+ * manager in doubt does not ask too often. The model is untimed. The contract requires that nodes act when a timer
+ * fires.
  */
 import { type Call, effectsOf } from "lockstep";
 
 export const waits = {
-  /** For all votes. */
+  /** How long the coordinator waits for all votes. */
   patience: [100, 800],
-  /** For the decision. */
+  /** How long a prepared manager waits for the decision. */
   inquiry: [40, 120],
 } as const;
 
 export const timing = (now: () => number) => {
-  /** When each of them began to wait. */
+  /** The time at which each node started waiting. */
   const since = new Map<string, number>();
   const waited = (name: string) => now() - (since.get(name) ?? Number.NEGATIVE_INFINITY);
 
   return {
-    "a coordinator waits for the votes before it aborts": ({ me, before, input, after }: Call) => {
+    "the coordinator waits for the votes before it aborts": ({ me, before, input, after }: Call) => {
       if (after.decision === undefined) return undefined;
       if (input?.type === "start") since.set(me.name, now());
       const isAborting = before?.decision === "Open" && after.decision === "Aborted" && input.type !== "restart";

@@ -1,7 +1,7 @@
-/** What a site owes beside its model, which knows neither contents nor clients nor timers. */
+/** Postconditions for a site. They cover what the model omits: file contents, clients and timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
-/** Whether the client has read what it wants to replace. */
+/** Whether the request is based on the version that it would replace. */
 function isCurrent({ me, before: { file, rival }, input: { type, base } }: Call): boolean {
   const other = type === "update" ? file : rival;
   const isRead = (site: string) => (base?.[site] ?? 0) === Math.max(file.version[site], other.version[site]);
@@ -16,10 +16,10 @@ function orderOf({ me, before, input }: Call): string | null {
 }
 
 export const contract = {
-  "the journal has every event": ({ me, after: { journal, clock } }: Call) =>
-    journal.length < clock[me.name] ? `${me.name} can't say when its latest event was` : undefined,
+  "the journal records every event": ({ me, after: { journal, clock } }: Call) =>
+    journal.length < clock[me.name] ? `${me.name} has no journal entry for its latest event` : undefined,
 
-  "a change is made if its base is current, and the client is told what is held": (call: Call) => {
+  "a change is applied if its base is current, and the reply has the stored copies": (call: Call) => {
     const { me, before, input, after, steps } = call;
     if (!["read", "update", "reconcile"].includes(input?.type)) return undefined;
     const isMade = input.type !== "read" && isCurrent(call);
@@ -29,22 +29,22 @@ export const contract = {
     const due = { type: isMade || input.type === "read" ? "holds" : "stale", to: input.from, file, rival, clock };
     return steps.length === 1 && isSame(effectsOf(call).sent, [due])
       ? undefined
-      : `${me.name} does not end by answering ${due.type}`;
+      : `${me.name} does not end the step with the reply ${due.type}`;
   },
 
-  "events are ordered by their times": (call: Call) =>
+  "events are ordered by their vector timestamps": (call: Call) =>
     call.input?.type === "order" &&
     !isSame(effectsOf(call).sent, [{ type: "ordered", to: call.input.from, order: orderOf(call) }])
       ? `${call.me.name} does not answer ${orderOf(call)}`
       : undefined,
 
-  "peers are sent the file again and again": (call: Call) => {
+  "the file is sent to each peer periodically": (call: Call) => {
     const { me, input } = call;
     const { sent, timers } = effectsOf(call);
-    if (input?.type === "send" && sent.length !== 1) return `${me.name} does not send its copy once`;
+    if (input?.type === "send" && sent.length !== 1) return `${me.name} does not send its copy exactly once`;
     const due = input?.type === "send" ? [input.peer] : input?.type.endsWith("start") ? me.peers : [];
     return `${timers.map(({ peer }) => peer)}` === `${due}`
       ? undefined
-      : `${me.name} does not start the timers of [${due}]`;
+      : `${me.name} does not start the timers for [${due}]`;
   },
 };

@@ -9,7 +9,7 @@ import { missing, properties } from "./properties.ts";
 import { type Copy, type State, site } from "./site.ts";
 import { workload } from "./workload.ts";
 
-/** For lock-step: clients who have read one of the first versions. */
+/** The inputs for the lock-step check, including clients that have read one of the first versions. */
 const inputs = ({ name, peers }: Me) => [
   ...[{}, { n1: 1 }].map((base) => ({ type: "update", from: "client", base, content: name })),
   { type: "reconcile", from: "client", base: { n1: 1, n2: 1 }, content: "both" },

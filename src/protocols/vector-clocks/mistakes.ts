@@ -1,4 +1,4 @@
-/** Mistakes that people make with vector clocks and version vectors. */
+/** Planted bugs that are common in implementations of vector clocks and version vectors. */
 
 export const mistakes = {
   "an event does not advance the clock": {
@@ -6,8 +6,8 @@ export const mistakes = {
     edits: [["site.ts", "increment(following.clock, turn.me.name)", "following.clock"]],
     shows: "n1.clock",
   },
-  "a message carries the time before its sending": {
-    rule: "Mattern: a message has the time of its send event",
+  "a message carries the timestamp from before its send event": {
+    rule: "Mattern: a message carries the timestamp of its send event",
     edits: [
       [
         "site.ts",
@@ -17,23 +17,23 @@ export const mistakes = {
     ],
     shows: "messages in flight",
   },
-  "a receiver takes over the message's time": {
-    rule: "Mattern: the receiver takes the greater of each entry",
+  "a receiver overwrites its clock with the message's timestamp": {
+    rule: "Mattern: the receiver takes the maximum of each entry",
     edits: [["site.ts", "join(turn.state.clock, clock)", "clock"]],
     shows: "n1.clock",
   },
-  "an update does not count": {
+  "an update does not increment the version": {
     rule: "Parker: an update increments its site's entry",
     edits: [["site.ts", "increment(replaced, turn.me.name)", "replaced"]],
     shows: "n1.version",
   },
-  "a copy gives way to one that is in conflict with it": {
+  "a copy is overwritten by a conflicting one": {
     rule: "Parker: vectors conflict unless one dominates",
     edits: [["site.ts", 'order === "after"', 'order !== "before"']],
     shows: "n2.version",
     search: 1,
   },
-  "a reconciliation is no update": {
+  "a reconciliation does not count as an update": {
     rule: "Parker: the site that reconciles increments its entry",
     edits: [
       [
@@ -45,19 +45,19 @@ export const mistakes = {
     shows: "n2.version",
     search: 1,
   },
-  "sites that only one vector has are not compared": {
+  "sites that appear in only one vector are not compared": {
     link: "https://github.com/DistributedClocks/GoVector/issues/68",
     edits: [["vector.ts", "(site) => countOf(one, site) >", "(site) => site in other && countOf(one, site) >"]],
     shows: "n1 writes",
   },
-  "an entry of 0 differs from one that is left out": {
+  "an entry of 0 differs from a missing entry": {
     link: "https://github.com/hetu-project/Setu/issues/39",
     edits: [
       ["vector.ts", ': "equal";', ': Object.keys(one).length === Object.keys(other).length ? "equal" : "concurrent";'],
     ],
     shows: "n1 does not write",
   },
-  "equal versions are a conflict": {
+  "equal versions are treated as a conflict": {
     link: "https://github.com/Eshajha19/agri/issues/913",
     edits: [["site.ts", 'order === "concurrent"', 'order !== "before"']],
     shows: "n2.rival",

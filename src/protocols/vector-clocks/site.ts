@@ -1,6 +1,6 @@
 /**
- * A site has a copy of a file, with its version vector (Parker et al.), and a journal of its events, each with its vector time
- * (Mattern). The clock is the time of the last one.
+ * A site holds a copy of a file with its version vector (Parker et al.), and a journal of its events, each with a
+ * vector timestamp (Mattern). The site's clock is the timestamp of its latest event.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Site } from "./model.ts";
@@ -13,13 +13,13 @@ interface File {
 
 export interface Event {
   readonly clock: Vector;
-  /** Of a receipt: the site and the number of the event that has sent it. */
+  /** For a receive event: the site and number of the send event. */
   readonly cause?: readonly [site: string, event: number];
 }
 
 interface Files {
   readonly file: File;
-  /** A copy that is in conflict with it, until somebody reconciles the two. */
+  /** A conflicting copy, kept until a client reconciles the two. */
   readonly rival: File | null;
 }
 
@@ -37,14 +37,17 @@ export type Answer =
   | (Files & { readonly type: "holds" | "stale"; readonly clock: Vector })
   | { readonly type: "ordered"; readonly order: Order | null };
 
-/** `base`: the version that the client has read; to reconcile, the join of both. */
+/**
+ * A request to change the file. `base` is the version that the client read, or for `reconcile`, the join of both
+ * versions.
+ */
 interface Change {
   readonly type: "update" | "reconcile";
   readonly base?: Vector;
   readonly content: unknown;
 }
 
-/** Copies have contents here, which the model's have not. */
+/** The model's types without its messages, which are redefined below because a `Copy` also carries content here. */
 type Names = Omit<Site, "inputs" | "sends"> & { readonly inputs: never; readonly sends: never };
 
 interface Own {
@@ -76,7 +79,7 @@ export const site: Omit<Process<Names, Own>, "shows"> = {
   step: rules<Names, Own>({
     read: (turn, { from }) => answer(turn, from, "holds"),
 
-    /** Whether the n-th event of this site has happened before an event of any site, of which the client has the time. */
+    /** Compares the n-th event of this site with an event of any site, whose timestamp the client supplies. */
     order({ state, send }, { from, event, clock = {} }) {
       const own = state.journal[event - 1];
       send({ type: "ordered", to: from, order: own ? compare(own.clock, clock) : null });
@@ -84,21 +87,26 @@ export const site: Omit<Process<Names, Own>, "shows"> = {
 
     update: (turn, request) => change(turn, request, turn.state.file.version, turn.state.rival),
 
-    /** Parker: the result dominates both copies, and is an update of its own, since two sites may reconcile differently. */
+    /**
+     * Parker: the result dominates both copies. It also counts as an update, because two sites may reconcile
+     * differently.
+     */
     reconcile(turn, request) {
       const { file, rival } = turn.state;
       if (rival) change(turn, request, join(file.version, rival.version), null);
       else answer(turn, request.from, "stale");
     },
 
-    /** The event is on the disk before anybody hears of it: otherwise its time could be given out again. */
+    /**
+     * The event is written to disk before the message is sent. Otherwise its timestamp could be reused after a crash.
+     */
     send(turn, { peer }) {
       record(turn, { clock: turn.state.clock });
       turn.send({ type: "Copy", to: peer, clock: turn.state.clock, ...turn.state.file });
       turn.later({ type: "send", peer, after: "gossip" });
     },
 
-    /** A receipt is an event, and no update. */
+    /** Receiving a copy is an event, but not an update. */
     Copy(turn, { from, clock, version, content }) {
       const { file, rival } = turn.state;
       const order = compare(version, file.version);
@@ -118,7 +126,10 @@ function meetPeers({ me, later }: Turning): void {
   for (const peer of me.peers) later({ type: "send", peer, after: "gossip" });
 }
 
-/** Only who has read a version may replace it. So a request that comes twice is carried out once. */
+/**
+ * Applies a change only if the client has read the version that it replaces. A duplicated request is therefore applied
+ * only once.
+ */
 function change(turn: Turning, request: Change & { from: string }, replaced: Vector, rival: File | null): void {
   const { from, base = {}, content } = request;
   const isCurrent = compare(base, replaced) === "equal";
@@ -129,7 +140,7 @@ function change(turn: Turning, request: Change & { from: string }, replaced: Vec
   answer(turn, from, isCurrent ? "holds" : "stale");
 }
 
-/** Mattern: each event advances its site's own entry, beyond all that it follows. */
+/** Mattern: each event increments its own site's entry, so that it is later than everything that precedes it. */
 function record(turn: Turning, following: Event): void {
   const event = { ...following, clock: increment(following.clock, turn.me.name) };
   turn.update({ clock: event.clock, journal: [...turn.state.journal, event] });

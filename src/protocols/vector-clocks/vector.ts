@@ -1,6 +1,9 @@
-/** A count for each site. Vector clocks and version vectors have the same algebra, and differ in what they count. */
+/**
+ * Vectors with one counter per site. Vector clocks and version vectors share these operations, and differ only in what
+ * they count.
+ */
 
-/** A site that is left out counts 0. */
+/** A missing site has the count 0. */
 export type Vector = { readonly [site: string]: number | undefined };
 
 export type Order = "before" | "after" | "equal" | "concurrent";
@@ -10,7 +13,7 @@ const countOf = (vector: Vector, site: string): number => vector[site] ?? 0;
 const isAhead = (one: Vector, other: Vector): boolean =>
   Object.keys(one).some((site) => countOf(one, site) > countOf(other, site));
 
-/** Where the first stands, seen from the second. */
+/** Compares two vectors. For example, `before` means that `one` is before `other`. */
 export function compare(one: Vector, other: Vector): Order {
   if (isAhead(one, other)) return isAhead(other, one) ? "concurrent" : "after";
   return isAhead(other, one) ? "before" : "equal";

@@ -1,4 +1,7 @@
-/** A client that adds lines to the file at any site, and reconciles copies by keeping the lines of both. */
+/**
+ * A client that appends lines to the file at random sites, and reconciles conflicting copies by keeping the lines of
+ * both.
+ */
 import type { Client } from "lockstep";
 import type { Answer } from "./site.ts";
 import { join } from "./vector.ts";
@@ -15,7 +18,7 @@ export function* workload(_operation: unknown, { name, nodes, random }: Client) 
     const lines = new Set([file, rival].flatMap((copy) => (copy?.content ? String(copy.content).split("\n") : [])));
     const base = join(file.version, rival?.version ?? {});
     const updates = Object.values(base).reduce((sum: number, count = 0) => sum + count, 0);
-    if (lines.size !== updates) throw new Error(`${name} finds ${lines.size} lines of ${updates} updates`);
+    if (lines.size !== updates) throw new Error(`${name} finds ${lines.size} lines after ${updates} updates`);
     const content = [...lines, `${name}/${visit}`].join("\n");
     yield { to, request: { type: rival ? "reconcile" : "update", base, content }, within: 300 };
     yield { within: Math.ceil(random() * 500) };

@@ -1,14 +1,14 @@
 /**
- * Phase 3, broadcast: the primary proposes the commands of clients, and what a quorum has on disk is delivered, in order.
- * The paper's channels lose nothing as long as they last. Ours go on after a break, so a follower looks for gaps itself, and takes
- * one as the end of its connection.
+ * Phase 3, broadcast. The primary proposes client commands, and each is delivered in order once a quorum has it on
+ * disk. The paper assumes channels that lose nothing until they close. These channels continue after a loss, so a
+ * follower checks for gaps itself, and treats a gap as a closed connection.
  */
 import { lookForLeader, trust } from "./election.ts";
 import { including, isQuorum, leadershipOf, note, othersOf } from "./state.ts";
 import { execute, resultOf } from "./store.ts";
 import type { History, Name, Rules, State, Turn } from "./types.ts";
 
-/** §III: a zxid is an epoch, and a counter that begins anew in each. */
+/** §III: a zxid consists of an epoch and a counter that restarts in each epoch. */
 function nextCounter({ history, currentEpoch }: State): number {
   const last = history.at(-1);
   return last?.epoch === currentEpoch ? last.counter + 1 : 1;
@@ -22,7 +22,10 @@ function accept({ state, update, append }: Turn, transaction: History[number]): 
   append({ history: [transaction] });
 }
 
-/** A server has so much of the leader's history: whether a quorum has. */
+/**
+ * Records that `server` has the first `upTo` transactions of the leader's history, and returns whether a quorum has
+ * them.
+ */
 export function acknowledge(turn: Turn, server: Name, upTo: number): boolean {
   const { accepted } = note(turn, { accepted: { ...turn.state.leadership!.accepted, [server]: upTo } });
   const enough = Object.values(accepted).filter((length) => length >= upTo);
@@ -35,7 +38,10 @@ export function commit(turn: Turn, upTo: number): void {
   deliver(turn, upTo);
 }
 
-/** A primary answers what it has proposed. Clients of earlier epochs ask again. */
+/**
+ * Delivers the history up to `upTo`. A primary replies only for commands that it proposed; clients of earlier epochs
+ * retry.
+ */
 export function deliver({ state, update, send }: Turn, upTo: number): void {
   let { store } = state;
   for (const { epoch, value } of state.history.slice(state.delivered, upTo)) {
@@ -47,7 +53,7 @@ export function deliver({ state, update, send }: Turn, upTo: number): void {
   update({ phase: "Broadcast", store, delivered: Math.max(state.delivered, upTo) });
 }
 
-/** §IV: a leader stays as long as it hears from a quorum. */
+/** §IV: a leader remains in office as long as it keeps hearing from a quorum. */
 function hear(turn: Turn, follower: Name): void {
   const { alive } = note(turn, { alive: including(turn.state.leadership!.alive, follower) });
   if (!isQuorum(turn, [turn.me.name, ...alive])) return;
@@ -56,14 +62,17 @@ function hear(turn: Turn, follower: Name): void {
 }
 
 export const broadcast: Rules = {
-  /** l.3.1: the primary proposes with the next zxid. Reads, too: it may have been replaced without knowing. */
+  /**
+   * l.3.1: the primary proposes with the next zxid. Reads are proposed too, because it may have been replaced without
+   * knowing.
+   */
   propose(turn, { value }) {
     const { state, me, send } = turn;
     const { leader, leadership, currentEpoch: epoch } = state;
     const { client: to, sequence } = value;
     const result = resultOf(state.store, value);
     if (result) return send({ type: "done", to, sequence, result });
-    // §III, primary integrity: not before it has delivered the initial history.
+    // §III, primary integrity: do not propose until the initial history has been delivered.
     if (!leadership || state.phase !== "Broadcast") return send({ type: "notPrimary", to, sequence, leader });
     const transaction = { epoch, counter: nextCounter(state), primary: me.name, value };
     accept(turn, transaction);
@@ -71,7 +80,7 @@ export const broadcast: Rules = {
     send({ type: "Propose", to: othersOf(turn, leadership.followers), epoch, transaction });
   },
 
-  /** f.3.1: a follower accepts proposals in their order. */
+  /** f.3.1: a follower accepts proposals in order. */
   Propose(turn, { from, epoch, transaction }) {
     if (!isSynchronized(turn.state, from, epoch)) return;
     if (transaction.counter !== nextCounter(turn.state)) return lookForLeader(turn);
@@ -79,14 +88,14 @@ export const broadcast: Rules = {
     turn.send({ type: "Ack", to: from, epoch, upTo: turn.state.history.length });
   },
 
-  /** l.3.2: what a quorum has accepted is committed. */
+  /** l.3.2: a proposal is committed once a quorum has accepted it. */
   Ack(turn, { from, epoch, upTo }) {
     if (leadershipOf(turn.state, epoch)?.accepted[from] === undefined) return;
     hear(turn, from);
     if (acknowledge(turn, from, upTo) && upTo > turn.state.delivered) commit(turn, upTo);
   },
 
-  /** f.2.2, f.3.2: what is committed is delivered, after all that comes before it. */
+  /** f.2.2, f.3.2: a committed transaction is delivered after all that precede it. */
   Commit(turn, { from, epoch, upTo }) {
     if (!isSynchronized(turn.state, from, epoch)) return;
     if (upTo > turn.state.history.length) lookForLeader(turn);

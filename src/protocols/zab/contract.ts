@@ -1,4 +1,7 @@
-/** What a step owes where the model leaves it free: to give up for a reason only, timers, and answers to clients. */
+/**
+ * Postconditions for what the model leaves open: when a server may abandon its leader, its timers, and its replies to
+ * clients.
+ */
 import { type Call, effectsOf } from "lockstep";
 import type { Command } from "./store.ts";
 import type { Process, State } from "./types.ts";
@@ -9,31 +12,33 @@ interface Step extends Call, ReturnType<typeof effectsOf> {
   readonly after: State;
 }
 
-/** All rules are asked about one call after the other: its effects are gathered once. */
+/** All rules are checked on one call before the next, so the effects of the latest call are cached. */
 let last: { readonly call: Call; readonly step: Step } | undefined;
 
-/** A rule that says what a step has done, and what was due. */
+/**
+ * Builds a rule that compares what a step did with what was expected. `does` is the verb phrase of its error message.
+ */
 const owes = (does: string, compare: (step: Step) => readonly [done: unknown, due: unknown]) => (call: Call) => {
   if (!call.input) return undefined;
   if (last?.call !== call) last = { call, step: Object.assign(effectsOf(call), call) as Step };
   const [done, due] = compare(last.step);
-  return String(done) === String(due) ? undefined : `${call.me.name} ${does} [${done}], where [${due}] is due`;
+  return String(done) === String(due) ? undefined : `${call.me.name} ${does} [${done}], expected [${due}]`;
 };
 
 export const contract = {
-  "§IV: a server takes a leader, and leaves it for a reason": owes("follows", (step) => {
+  "§IV: a server adopts a leader, and abandons it only for a valid reason": owes("follows", (step) => {
     const { me, before, input, after } = step;
     if (before.leader) return [after.leader, isOver(step) ? null : before.leader];
     if (input.type === "follow" && input.other !== me.name) return [after.leader, input.other];
     return [after.leader, input.type === "lead" ? me.name : input.type === "Ping" ? input.from : null];
   }),
 
-  "§IV: a leader's heartbeat goes to everybody": owes("sends heartbeats to", (step) => [
+  "§IV: a leader sends its heartbeat to every peer": owes("sends heartbeats to", (step) => [
     step.sent.flatMap(({ type, to }) => (type === "Ping" ? to : [])),
     step.input.type === "heartbeat" && step.before.leadership ? step.me.peers : [],
   ]),
 
-  "§IV: each wait has its timer": owes("starts the timers", (step) => {
+  "§IV: every wait has a timer": owes("starts the timers", (step) => {
     const { before, input, after, sent, timers } = step;
     const isNew = before.leader !== after.leader || input.type.endsWith("start");
     const isHeard = input.type === "Ping" ? sent.length > 0 : hearsQuorum(step);
@@ -45,40 +50,42 @@ export const contract = {
     return [timers.map(({ type, after }) => `${type} ${after}`).sort(), due.filter(Boolean)];
   }),
 
-  "l.1.1, l.2.1: a leader proposes its epoch, and itself, to a quorum": owes("counts, with itself,", (step) =>
-    step.after.leadership && getsOn(step)
-      ? [step.sent.length + 1, Math.floor(step.me.nodes.Server.length / 2) + 1]
-      : [0, 0],
+  "l.1.1, l.2.1: a leader proposes its epoch, and itself, to a quorum": owes(
+    "counts a group (including itself) of size",
+    (step) =>
+      step.after.leadership && getsOn(step)
+        ? [step.sent.length + 1, Math.floor(step.me.nodes.Server.length / 2) + 1]
+        : [0, 0],
   ),
 
-  "§IV: a leader needs a whole quorum each time": owes("has heard from", (step) => [
+  "§IV: a leader must hear from a new quorum to renew its timeout": owes("has heard from", (step) => [
     step.after.leadership?.alive ?? [],
     step.after.leadership && !hearsQuorum(step) ? aliveIn(step) : [],
   ]),
 
-  "a client is told the result, or who leads, or its command is proposed": owes("answers", (step) => [
+  "a client gets its result or a redirect to the leader, or its command is proposed": owes("answers", (step) => [
     step.sent.flatMap(({ type, to, sequence, leader }) => (sequence ? [[type, to, sequence, leader]] : [])),
     answersDue(step),
   ]),
 
-  "who is done is told what came of it": owes("keeps the result from", ({ sent }) => [
+  "a `done` reply includes the result": owes("omits the result in its reply to", ({ sent }) => [
     sent.flatMap(({ type, to, result }) => (type === "done" && !result ? to : [])),
     [],
   ]),
 
-  "l.3.1: a primary proposes a new command once": owes("lengthens its history by", ({ before, input, after }) =>
+  "l.3.1: a primary proposes a new command exactly once": owes("extends its history by", ({ before, input, after }) =>
     input.type === "propose"
       ? [after.history.length - before.history.length, Number(isPrimary(before) && !isDone(before, input.value))]
       : [0, 0],
   ),
 
-  "§IV: persistent state is one write, before any message": owes("writes", (step) => [
+  "§IV: persistent state is saved in one write, before any message is sent": owes("writes", (step) => [
     step.steps.flatMap(({ store, append }, at) => (store || append ? (at === 0 ? "first" : "later") : [])),
     getsOn(step) || step.before.history.length !== step.after.history.length ? ["first"] : [],
   ]),
 };
 
-/** It promises an epoch, or accepts its leader. */
+/** Whether the step promises an epoch or accepts a leader. */
 const getsOn = ({ before, after }: Step) =>
   before.acceptedEpoch !== after.acceptedEpoch || (before.phase === "Discovery" && after.phase === "Synchronization");
 const isPrimary = ({ leadership, phase }: State) => leadership !== null && phase === "Broadcast";
@@ -109,7 +116,8 @@ function answersDue({ before, input, after }: Step): readonly unknown[] {
     if (isDone(before, value)) return [done(value)];
     return isPrimary(before) ? [] : [["notPrimary", value.client, value.sequence, before.leader]];
   }
-  // Of what it has proposed and now delivers, unless the client has gone on.
+  // The primary replies for each command that it proposed and now delivers, unless the client has already issued a
+  // later one.
   return (isPrimary(before) ? after.history.slice(before.delivered, after.delivered) : []).flatMap(({ value }, at) => {
     const earlier = after.history.slice(0, before.delivered + at).map((one) => one.value);
     return earlier.some(({ client, sequence }) => client === value.client && sequence > value.sequence)

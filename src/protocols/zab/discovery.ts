@@ -1,4 +1,4 @@
-/** Phase 1, discovery: a quorum promises a new epoch, and the leader finds the history in which it begins. */
+/** Phase 1, discovery. A quorum promises a new epoch, and the leader selects the initial history of that epoch. */
 import { lookForLeader, trust } from "./election.ts";
 import { including, isQuorum, leadershipOf, note, othersOf } from "./state.ts";
 import { admit, synchronize } from "./synchronization.ts";
@@ -9,7 +9,9 @@ function promise(turn: Turn, epoch: number): void {
   trust(turn);
 }
 
-/** l.1.1: with the last promises of a quorum, the leader proposes a later epoch, and is the first to promise it. */
+/**
+ * l.1.1: once it has the last promises of a quorum, the leader proposes a later epoch, and promises it first itself.
+ */
 function gatherPromise(turn: Turn, follower: Name, last: number): void {
   const { leadership, currentEpoch, history } = turn.state;
   const { promises } = note(turn, { promises: { ...leadership!.promises, [follower]: last } });
@@ -25,14 +27,14 @@ export const discovery: Rules = {
     const { leadership, acceptedEpoch, phase } = turn.state;
     if (!leadership) return;
     if (!leadership.best) gatherPromise(turn, from, epoch);
-    // l.3.3: who comes late is told the epoch, or, having promised it before, the history.
+    // l.3.3: a late follower is sent the epoch or, if it has already promised that epoch, the history.
     else if (epoch < acceptedEpoch) turn.send({ type: "NewEpoch", to: from, epoch: acceptedEpoch });
-    // This one could never follow: it takes a later epoch to get it back.
+    // This server has promised a later epoch and could never follow. Step down, so that a later epoch can include it.
     else if (epoch > acceptedEpoch) lookForLeader(turn);
     else if (phase !== "Discovery") admit(turn, from);
   },
 
-  /** f.1.2: a follower promises an epoch once, and tells what it has accepted. */
+  /** f.1.2: a follower promises an epoch at most once, and reports what it has accepted. */
   NewEpoch(turn, { from, epoch }) {
     const { leader, phase, acceptedEpoch, currentEpoch, history } = turn.state;
     if (from !== leader || phase !== "Discovery" || epoch <= acceptedEpoch) return;
@@ -40,7 +42,7 @@ export const discovery: Rules = {
     turn.send({ type: "AckEpoch", to: from, epoch, currentEpoch, history });
   },
 
-  /** l.1.2: of a quorum's histories, the leader takes that of the latest epoch, and of those the longest. */
+  /** l.1.2: among a quorum's histories, the leader selects the longest one of the latest epoch. */
   AckEpoch(turn, { from, epoch, currentEpoch, history }) {
     const leadership = leadershipOf(turn.state, epoch);
     if (!leadership) return;

@@ -1,7 +1,7 @@
 /**
- * Phase 0, the oracle of §IV: a server follows the first leader that it hears (`heartbeats.ts`), and leads if it hears none. It
- * may be wrong in any way, since discovery lets one leader have an epoch, and brings it the history. So an operator may
- * ask for each of these, too.
+ * Phase 0, the leader oracle of §IV. A server follows the first leader that it hears from (`heartbeats.ts`), and
+ * becomes a leader if it hears from none. The oracle may be arbitrarily wrong, because discovery gives each epoch to
+ * only one leader and supplies it with the history. An operator may therefore also trigger each of these actions.
  */
 import type { Name, Rules, Turn } from "./types.ts";
 
@@ -10,10 +10,13 @@ export function lookForLeader({ update, later }: Turn): void {
   later({ type: "lead", after: "election" });
 }
 
-/** It stays with its leader, or its followers, for another while: with each step of the handshake, and then with heartbeats. */
+/**
+ * Restarts the timeout after which a server abandons its leader or followers. It is called on each step of the
+ * handshake, and then on heartbeats.
+ */
 export const trust = ({ later }: Turn): void => later({ type: "giveUp", after: "silence" });
 
-/** f.1.1: a follower tells the prospective leader its last promise. */
+/** f.1.1: a follower sends its last promised epoch to the prospective leader. */
 export function follow(turn: Turn, leader: Name): void {
   turn.update({ phase: "Discovery", leader });
   turn.send({ type: "CEpoch", to: leader, epoch: turn.state.acceptedEpoch });

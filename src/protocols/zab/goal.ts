@@ -1,11 +1,17 @@
-/** What it comes to when nothing fails any more: all follow one primary and have delivered its history, and a client is served. */
+/**
+ * The goal once faults have stopped: all servers follow one primary and have delivered its history, and a client gets
+ * correct replies.
+ */
 import type { Operation, Result } from "./store.ts";
 import type { Answer, State } from "./types.ts";
 
 const key = "goal";
 const swap: Operation = { kind: "cas", key, expected: "one", value: "two" };
 const write: Operation = { kind: "put", key, value: "one" };
-/** The first command comes again when its client has gone on: nobody answers it, and it must not be executed. */
+/**
+ * The first command is repeated after the client has issued a later one. It gets no reply, and must not be executed
+ * again.
+ */
 const script: readonly (readonly [sequence: number, Operation, Result?])[] = [
   [1, write, { kind: "written" }],
   [2, swap, { kind: "swapped", swapped: true }],

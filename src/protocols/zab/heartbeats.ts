@@ -1,6 +1,7 @@
 /**
- * §IV: leader and followers exchange heartbeats. These say how far each side is, and so they make up for a COMMIT or an ACK that
- * was lost, and show a gap behind which no proposal has come. Nothing else is sent again: who lacks it begins anew.
+ * §IV: the leader and its followers exchange heartbeats. These carry each side's progress, so they compensate for a
+ * lost COMMIT or ACK, and reveal a gap at the end of the history. Nothing else is retransmitted: a follower that misses
+ * a proposal rejoins from the start.
  */
 import { deliver } from "./broadcast.ts";
 import { follow, lookForLeader, trust } from "./election.ts";
@@ -9,7 +10,7 @@ import type { Rules } from "./types.ts";
 export const heartbeats: Rules = {
   heartbeat({ state, me, send, later }) {
     if (!state.leadership) return;
-    // A prospective leader must not keep those who followed it in an earlier epoch.
+    // A prospective leader sends epoch 0, so that its followers from an earlier epoch leave.
     const [epoch, committed] = state.phase === "Broadcast" ? [state.currentEpoch, state.delivered] : [0, 0];
     send({ type: "Ping", to: me.peers, epoch, proposed: state.history.length, committed });
     later({ type: "heartbeat", after: "heartbeat" });

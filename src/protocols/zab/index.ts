@@ -11,7 +11,9 @@ import { server } from "./server.ts";
 import type { Command } from "./store.ts";
 import { workload } from "./workload.ts";
 
-/** What the model's n-th value stands for. Executed a second time, it would not give the same. */
+/**
+ * The command for the model's n-th value. It is not idempotent, so executing it twice would give a different result.
+ */
 const command = (n: number): Command => ({
   client: `c${n}`,
   sequence: 1,
@@ -30,7 +32,10 @@ const zab: Protocol = {
   goal,
   workload,
   object: "kv",
-  /** Who looks for a leader waits for longer than a heartbeat, and seldom two as long as each other. */
+  /**
+   * The election timeout is longer than a heartbeat interval, and randomized so that two servers rarely time out
+   * together.
+   */
   waits: { heartbeat: [150, 150], election: [200, 500], silence: [600, 900] },
   properties,
 };

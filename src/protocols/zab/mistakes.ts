@@ -1,13 +1,13 @@
-/** Mistakes to plant in Zab, by the steps of §IV. With a link, an implementation had it. */
+/** Planted bugs for Zab, organized by the steps of §IV. A `link` points to a real implementation that had the bug. */
 const acceptance = "turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });";
 
 export const mistakes = {
-  "the new epoch is no later than what was promised": {
+  "the new epoch is not later than the promised ones": {
     rule: "l.1.1",
     edits: [["discovery.ts", "Object.values(promises)) + 1", "Object.values(promises))"]],
     shows: "s2.acceptedEpoch 0 1",
   },
-  "a follower tells the epoch that it has accepted, not its last promise": {
+  "a follower reports its current epoch instead of its last promise": {
     rule: "f.1.1",
     edits: [["election.ts", "epoch: turn.state.acceptedEpoch", "epoch: turn.state.currentEpoch"]],
     shows: "CEpoch[0] s2→s1 CEpoch[1]",
@@ -16,28 +16,28 @@ export const mistakes = {
   "an epoch is promised twice": {
     rule: "f.1.2",
     edits: [["discovery.ts", "epoch <= acceptedEpoch", "epoch < acceptedEpoch"]],
-    shows: "s1 starts the timers [giveUp silence], where [] is due",
+    shows: "s1 starts the timers [giveUp silence], expected []",
     search: 1,
   },
-  "the leader keeps its history, though a follower has more of the same epoch": {
+  "the leader keeps its history although a follower has a longer one of the same epoch": {
     rule: "l.1.2",
     edits: [["discovery.ts", " || history.length - best.history.length", ""]],
     shows: "s1.bestHistory []",
     search: 3,
   },
-  "the longest history is taken, whatever its epoch": {
+  "the longest history is selected regardless of its epoch": {
     rule: "l.1.2",
     edits: [["discovery.ts", "currentEpoch - best.currentEpoch || ", ""]],
     shows: "s1.bestEpoch 0 1",
     search: 3,
   },
-  "the leader proposes its own history, not the one that it has chosen": {
+  "the leader proposes its own history instead of the selected one": {
     rule: "l.2.1",
     edits: [["synchronization.ts", "acceptLeader(turn, best!.history)", "acceptLeader(turn, turn.state.history)"]],
     shows: "NewLeader[2, []]",
     search: 3,
   },
-  "a follower accepts the leader, and keeps its own history": {
+  "a follower accepts the leader but keeps its own history": {
     rule: "f.2.1",
     edits: [["synchronization.ts", "acceptLeader(turn, history);", "acceptLeader(turn, turn.state.history);"]],
     shows: "s1.history []",
@@ -58,13 +58,13 @@ export const mistakes = {
     shows: "s1.delivered 0 1",
     search: 1,
   },
-  "two proposals have one zxid": {
+  "two proposals have the same zxid": {
     rule: "l.3.1",
     edits: [["broadcast.ts", "last.counter + 1", "last.counter"]],
     shows: "s2.history [{counter: 1",
     search: 2,
   },
-  "the primary commits what it alone has": {
+  "the primary commits a proposal that only it has": {
     rule: "l.3.2",
     edits: [
       [
@@ -80,7 +80,7 @@ export const mistakes = {
     edits: [["broadcast.ts", 'state.phase !== "Broadcast"', 'state.phase === "Discovery"']],
     shows: "s2→s1 Propose[1,",
   },
-  "a follower accepts a proposal behind a gap": {
+  "a follower accepts a proposal after a gap": {
     rule: "f.3.1",
     edits: [["broadcast.ts", "transaction.counter !== nextCounter", "transaction.counter < nextCounter"]],
     shows: "s1.history [{counter: 2",
@@ -92,7 +92,7 @@ export const mistakes = {
     shows: "s1.delivered 2 1",
     search: 2,
   },
-  "who comes late is sent only the initial history": {
+  "a late follower is sent only the initial history": {
     rule: "l.3.3",
     edits: [
       [
@@ -104,7 +104,7 @@ export const mistakes = {
     shows: "– s2 ─NewLeader{epoch: 1, history: []}",
     search: 1,
   },
-  "who comes late is not told what is committed": {
+  "a late follower is not sent the commit position": {
     rule: "l.3.4",
     edits: [["synchronization.ts", 'else if (phase === "Broadcast")', "else if (false)"]],
     shows: "no others s2→s1 Commit[1, 0]",
@@ -112,7 +112,7 @@ export const mistakes = {
   },
   "a command that is in the history twice is executed twice": {
     edits: [["store.ts", "sequence <= session.sequence", "sequence < session.sequence"]],
-    shows: "clients do not see one key–value store",
+    shows: "the client history is not linearizable as a key–value store",
     by: "simulation",
   },
 
@@ -126,7 +126,7 @@ export const mistakes = {
   },
   "the epoch is written before its history (ZOOKEEPER-4643)": {
     link: "https://github.com/apache/zookeeper/pull/2028",
-    // To append nothing ends the first write.
+    // An empty append ends the first write.
     edits: [
       [
         "synchronization.ts",
@@ -136,7 +136,7 @@ export const mistakes = {
     ],
     shows: "s2 writes [first,later]",
   },
-  "a promise is in memory, and not on disk (ZOOKEEPER-2307)": {
+  "a promise is kept in memory but not on disk (ZOOKEEPER-2307)": {
     link: "https://github.com/apache/zookeeper/pull/1145",
     edits: [["discovery.ts", "turn.keep({ acceptedEpoch: epoch });", "turn.update({ acceptedEpoch: epoch });"]],
     shows: "s2.acceptedEpoch on disk 0 1",

@@ -1,4 +1,4 @@
-/** §III and §IV, of all servers together, in runs of any length. */
+/** The global properties of §III and §IV, checked over all servers in runs of any length. */
 import type { History, State } from "./types.ts";
 
 type Transaction = History[number];
@@ -8,9 +8,9 @@ const textOf = (one: Transaction | undefined) =>
 
 export const properties = () => {
   const primaries = new Map<number, string>();
-  /** What anybody has ever delivered. */
+  /** Every transaction that any server has delivered, in order. */
   const order: Transaction[] = [];
-  /** Also of those who are down. */
+  /** The history of each server, including those that are down. */
   const disks = new Map<string, History>();
 
   return {
@@ -18,21 +18,21 @@ export const properties = () => {
       if (!leadership || phase === "Discovery") return undefined;
       const first = primaries.get(currentEpoch) ?? name;
       primaries.set(currentEpoch, first);
-      return first === name ? undefined : `${first} and ${name} lead epoch ${currentEpoch}`;
+      return first === name ? undefined : `${first} and ${name} both lead epoch ${currentEpoch}`;
     }),
 
-    /** With agreement: all deliver beginnings of one sequence. */
+    /** Total order and agreement: every server delivers a prefix of the same sequence. */
     TotalOrder: ofEach((name, { history, delivered }, before) => {
       for (let at = before?.delivered ?? 0; at < delivered; at++) {
-        if (!history[at]) return `${name} delivers what it does not have`;
+        if (!history[at]) return `${name} delivers a transaction that is not in its history`;
         order[at] ??= history[at]!;
         const [own, first] = [history[at], order[at]].map(textOf);
-        if (own !== first) return `${name} delivers ${own} in place of ${first}`;
+        if (own !== first) return `${name} delivers ${own} instead of ${first}`;
       }
       return undefined;
     }),
 
-    /** Local and global: epoch after epoch, each without gaps. */
+    /** Local and global primary order: a history is sorted by epoch, with no gaps within an epoch. */
     PrimaryOrder: ofEach((name, { history }, before) => {
       if (history === before?.history) return undefined;
       const stray = history.find(({ epoch, counter }, at) => {
@@ -42,10 +42,10 @@ export const properties = () => {
       return stray && `${name} has ${textOf(stray)} out of order`;
     }),
 
-    /** A primary has delivered what was delivered of earlier epochs. */
+    /** A primary has delivered everything that was delivered in earlier epochs. */
     PrimaryIntegrity: ofEach((name, { leadership, phase, currentEpoch, delivered }) =>
       leadership && phase === "Broadcast" && (order[delivered]?.epoch ?? currentEpoch) < currentEpoch
-        ? `${name} is primary without ${textOf(order[delivered])}`
+        ? `${name} is primary but has not delivered ${textOf(order[delivered])}`
         : undefined,
     ),
 
@@ -58,7 +58,7 @@ export const properties = () => {
   };
 };
 
-/** Asks about each server whose state has changed. */
+/** Turns a per-server check into a property that runs it on each server whose state has changed. */
 function ofEach(check: (name: string, state: State, before: State | undefined) => string | undefined) {
   const known = new Map<string, State>();
   return (states: ReadonlyMap<string, State>) => {

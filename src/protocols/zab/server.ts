@@ -1,4 +1,4 @@
-/** A server of Zab: what it knows when it begins, its phases, and what the model calls the things that a leader knows. */
+/** A Zab server: its recovery, its phases, and the mapping from the leader's state to the model's variables. */
 import { rules } from "lockstep";
 import { broadcast } from "./broadcast.ts";
 import { discovery } from "./discovery.ts";
@@ -9,7 +9,10 @@ import { synchronization } from "./synchronization.ts";
 import type { Process } from "./types.ts";
 
 export const server: Process = {
-  /** Its history may end in proposals that nobody commits, so it delivers nothing before a leader says so. */
+  /**
+   * The history may end in proposals that are never committed, so a restarted server delivers nothing until a leader
+   * commits it.
+   */
   recover: ({ acceptedEpoch = 0, currentEpoch = 0, history = [] }, { nodes }) => ({
     acceptedEpoch,
     currentEpoch,

@@ -1,14 +1,17 @@
-/** What the phases share: quorums, and whose messages count. */
+/** Helpers shared by the phases, for quorums and the leader's state. */
 import type { Leadership, Name, State, Turn } from "./types.ts";
 
-/** Changes what a leader knows. */
+/** Updates the leader's state, and returns the new value. */
 export function note({ state, update }: Turn, changes: Partial<Leadership>): Leadership {
   const leadership = { ...state.leadership!, ...changes };
   update({ leadership });
   return leadership;
 }
 
-/** What it knows as the leader who has proposed this epoch. Its own promise does not tell: that may be from an earlier life. */
+/**
+ * Returns the leader's state if this server proposed `epoch` in its current term of leadership. Having promised the
+ * epoch is not enough, because that may predate a restart.
+ */
 export const leadershipOf = ({ leadership, acceptedEpoch }: State, epoch: number): Leadership | null =>
   leadership?.best && epoch === acceptedEpoch ? leadership : null;
 

@@ -1,6 +1,6 @@
 /**
- * What transactions are delivered to: keys with values, and a session for each client. A client numbers its commands and waits for
- * each; one that it repeats may be in the history twice, and is executed once.
+ * The state machine that transactions are delivered to: a key–value store with one session per client. A client numbers
+ * its commands and waits for each. A retried command may appear in the history twice, but is executed once.
  */
 import { type PersistentMap, persistentMap } from "lockstep";
 
@@ -23,7 +23,7 @@ export type Result =
 
 export interface Store {
   readonly values: PersistentMap<string, string>;
-  /** By client: its last command. */
+  /** The last command of each client, with its result. */
   readonly sessions: PersistentMap<string, { readonly sequence: number; readonly result: Result }>;
 }
 
@@ -44,7 +44,7 @@ export function execute(store: Store, { client, sequence, operation }: Command):
   return gives({ kind: "swapped", swapped }, swapped ? written : store.values);
 }
 
-/** Nothing, unless it is the last command of its client that was executed. */
+/** Returns the result of a command if it is the last one executed for its client, and otherwise undefined. */
 export function resultOf({ sessions }: Store, { client, sequence }: Command): Result | undefined {
   const session = sessions.get(client);
   return session?.sequence === sequence ? session.result : undefined;

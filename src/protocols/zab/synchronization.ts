@@ -1,10 +1,16 @@
-/** Phase 2, synchronization: a quorum has the initial history on disk before anything of it is delivered, or anything new proposed. */
+/**
+ * Phase 2, synchronization. A quorum must have the initial history on disk before any of it is delivered, or anything
+ * new is proposed.
+ */
 import { acknowledge, commit } from "./broadcast.ts";
 import { trust } from "./election.ts";
 import { including, leadershipOf, note, othersOf } from "./state.ts";
 import type { History, Name, Rules, Turn } from "./types.ts";
 
-/** f.2.1, in one write: with the new epoch and its old history, a server would win the next discovery, and lose transactions. */
+/**
+ * f.2.1: the epoch and the history are saved in one write. A server with the new epoch but its old history would win
+ * the next discovery and lose transactions.
+ */
 function acceptLeader(turn: Turn, history: History): void {
   turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });
   turn.update({ phase: "Synchronization" });
@@ -19,7 +25,7 @@ export function synchronize(turn: Turn): void {
   for (const follower of othersOf(turn, followers)) admit(turn, follower);
 }
 
-/** l.3.3: a follower is sent all that has been proposed so far, and from now on each proposal. */
+/** l.3.3: sends a follower everything proposed so far, and adds it to the recipients of future proposals. */
 export function admit(turn: Turn, follower: Name): void {
   const { leadership, currentEpoch: epoch, history } = turn.state;
   note(turn, { followers: including(leadership!.followers, follower) });
@@ -27,7 +33,9 @@ export function admit(turn: Turn, follower: Name): void {
 }
 
 export const synchronization: Rules = {
-  /** f.2.1: a follower accepts the leader of the epoch that it has promised, and that one's history in place of its own. */
+  /**
+   * f.2.1: a follower accepts the leader of the epoch that it promised, and replaces its own history with the leader's.
+   */
   NewLeader(turn, { from, epoch, history }) {
     const { leader, phase, acceptedEpoch } = turn.state;
     if (from !== leader || phase !== "Discovery" || epoch !== acceptedEpoch) return;
@@ -35,7 +43,9 @@ export const synchronization: Rules = {
     turn.send({ type: "AckLeader", to: from, epoch, upTo: history.length });
   },
 
-  /** l.2.2: a quorum commits the initial history. l.3.4: who accepts it later is told what is committed. */
+  /**
+   * l.2.2: a quorum commits the initial history. l.3.4: a follower that accepts it later is sent the commit position.
+   */
   AckLeader(turn, { from, epoch, upTo }) {
     const { phase, delivered } = turn.state;
     if (!leadershipOf(turn.state, epoch)) return;

@@ -1,4 +1,7 @@
-/** What a server keeps, and what it has beside the model (`model.ts`): commands for its values, a store, answers to clients. */
+/**
+ * The state of a server, and the types that it adds to the model (`model.ts`): commands as values, a store, and replies
+ * to clients.
+ */
 import type * as lockstep from "lockstep";
 import type { Server } from "./model.ts";
 import type { Command, Result, Store } from "./store.ts";
@@ -6,36 +9,42 @@ import type { Command, Result, Store } from "./store.ts";
 export type Name = Server["name"];
 type Numbers = { readonly [server in Name]: number };
 
-/** §IV: f.p, the last epoch that it has promised; f.a, the last whose leader it has accepted; and its history. */
+/**
+ * The persistent state of §IV: f.p, the last promised epoch; f.a, the last epoch whose leader was accepted; and the
+ * history.
+ */
 export type Disk = Server<Command>["disk"];
 export type History = Disk["history"];
 
 export interface State extends Disk {
   readonly ensemble: readonly Name[];
   readonly phase: Server["state"]["phase"];
-  /** Itself, if it leads. */
+  /** The server's own name if it is the leader. */
   readonly leader: Name | null;
-  /** So much of the history has made the store. */
+  /** The number of transactions of the history that have been applied to the store. */
   readonly delivered: number;
   readonly store: Store;
   readonly leadership: Leadership | null;
 }
 
-/** What a leader has heard from its followers, of whom it is one. */
+/** What a leader has received from its followers, which include the leader itself. */
 export interface Leadership {
-  /** CEPOCH: their last promises, until these are a quorum's. */
+  /** CEPOCH: each follower's last promised epoch, collected until there is a quorum. */
   readonly promises: Numbers;
-  /** ACK-E: Q, to whom it sends its history and its proposals. */
+  /** ACK-E: the set Q, to which the leader sends its history and proposals. */
   readonly followers: readonly Name[];
-  /** The best of their histories; none before it has proposed an epoch. */
+  /** The best history received so far. Null until the leader has proposed an epoch. */
   readonly best: Omit<Disk, "acceptedEpoch"> | null;
-  /** ACK-LD and ACK: how much of its history they have on their disks. */
+  /** ACK-LD and ACK: the length of the leader's history that each follower has on disk. */
   readonly accepted: Numbers;
-  /** Who has answered since a quorum last had. */
+  /** The followers that have responded since the last complete quorum. */
   readonly alive: readonly Name[];
 }
 
-/** The sequence says what is answered: an answer may come late, to a client that has gone on. */
+/**
+ * A reply to a client. `sequence` identifies the command, because a reply may arrive after the client has issued
+ * another.
+ */
 export type Answer = { readonly to: string; readonly sequence: number } & (
   | { readonly type: "done"; readonly result: Result }
   | { readonly type: "notPrimary"; readonly leader: Name | null }

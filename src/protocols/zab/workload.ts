@@ -1,9 +1,12 @@
-/** A client: it asks whom it is told to, or anybody, always with the same number. When it gives up, the command may still happen. */
+/**
+ * A client that sends its command to the server that it was redirected to, or else to a random one. Retries reuse the
+ * sequence number. If the client gives up, the command may still take effect.
+ */
 import type { Client } from "lockstep";
 import type { Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 
-/** Milliseconds. */
+/** Durations in milliseconds. */
 const [patience, forAnswer, forElection] = [60_000, 500, 50];
 
 export function* workload(operation: Operation, { name: client, operation: sequence, nodes, random }: Client) {
@@ -13,10 +16,10 @@ export function* workload(operation: Operation, { name: client, operation: seque
   for (let waited = 0; waited < patience; ) {
     const to: string = leader ?? servers[Math.floor(random() * servers.length)]!;
     let answer: Answer | undefined = yield { to, request, within: forAnswer };
-    // To ask again for each late answer would make ever more of them.
+    // Skip late replies. Retrying on each one would multiply them.
     while (answer && answer.sequence !== sequence) answer = yield { within: forAnswer };
     waited += answer ? forElection : forAnswer;
-    // Not from one to the next: who was named and refuses is amidst an election.
+    // Follow only one redirect in a row. If the named leader also refuses, an election is in progress.
     leader = answer?.type === "notPrimary" && !leader ? answer.leader : null;
     if (answer?.type === "notPrimary" && !leader) answer = yield { within: forElection };
     if (answer?.type === "done" && answer.sequence === sequence) return answer.result;

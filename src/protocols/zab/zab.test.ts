@@ -1,4 +1,7 @@
-/** A server that has promised a later epoch than its leader's: too far for small searches, and rare in simulated runs. */
+/**
+ * Tests a server that has promised a later epoch than its leader's. Small searches do not reach this case, and it is
+ * rare in simulated runs.
+ */
 import { effectsOf, type Me, type Process } from "lockstep";
 import { expect, it } from "vitest";
 import { server } from "./server.ts";
@@ -6,7 +9,7 @@ import { server } from "./server.ts";
 const { recover, step } = server as Process;
 const me: Me = { name: "s1", peers: ["s2", "s3"], nodes: { Server: ["s1", "s2", "s3"] }, names: {}, parameters: {} };
 
-/** The state of s1 after these inputs, and what it has sent with the last. */
+/** Returns the state of s1 after these inputs, and the messages that it sent for the last one. */
 function after(disk: object, ...inputs: readonly object[]) {
   let state = recover(disk, me);
   let sent: readonly object[] = [];
@@ -18,14 +21,14 @@ function after(disk: object, ...inputs: readonly object[]) {
   return { ...state, sent };
 }
 
-it("does not accept that leader", () => {
+it("rejects a leader whose epoch is older than its promise", () => {
   const offered = (epoch: number) =>
     after({ acceptedEpoch: 2 }, { type: "follow", other: "s2" }, { type: "NewLeader", from: "s2", epoch, history: [] });
   expect(offered(1)).toMatchObject({ phase: "Discovery", currentEpoch: 0, sent: [] });
   expect(offered(2)).toMatchObject({ currentEpoch: 2, sent: [{ type: "AckLeader" }] });
 });
 
-it("makes it give up, for an epoch that both can have", () => {
+it("makes the leader step down and propose a later epoch", () => {
   const [lead, ahead] = [{ type: "lead" }, { type: "CEpoch", from: "s3", epoch: 2 }];
   const first = [lead, { type: "CEpoch", from: "s2", epoch: 0 }, ahead];
   expect(after({}, ...first)).toMatchObject({ phase: "Election", acceptedEpoch: 1 });
