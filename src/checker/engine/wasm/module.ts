@@ -1,6 +1,6 @@
 /**
- * Writes WebAssembly modules: functions, globals and one imported memory, in; the bytes of a binary module, out. It knows
- * just what the engine needs (WebAssembly Core 2.0 §5.5).
+ * Encodes a WebAssembly binary module from functions, globals and one imported memory. It supports only what the engine
+ * needs (WebAssembly Core 2.0 §5.5).
  */
 
 import { type Code, signed, unsigned, type ValueType, valueType } from "./instructions.ts";
@@ -11,10 +11,10 @@ interface FunctionType {
   readonly results: readonly ValueType[];
 }
 
-/** A function while its code is generated: its parameters are its first locals. */
+/** A function under construction. Its parameters are its first locals. */
 export class FunctionBuilder {
   readonly name: string;
-  /** For `call`. */
+  /** The function index, for `call`. */
   readonly index: number;
   readonly type: FunctionType;
   /** Set once, when the code is complete. */
@@ -27,7 +27,7 @@ export class FunctionBuilder {
     this.type = type;
   }
 
-  /** A fresh local, 0 at first; for `local.get` and `local.set`. */
+  /** Adds a zero-initialized local and returns its index. */
   local(type: ValueType): number {
     this.#locals.push(type);
     return this.type.parameters.length + this.#locals.length - 1;
@@ -41,7 +41,7 @@ export class FunctionBuilder {
 interface MemoryImport {
   readonly module: string;
   readonly name: string;
-  /** In pages of 64 KiB. */
+  /** The initial and maximum sizes, in 64 KiB pages. */
   readonly initial: number;
   readonly maximum: number;
   readonly shared: boolean;
@@ -59,19 +59,19 @@ export class ModuleBuilder {
     this.#memory = memory;
   }
 
-  /** Imported functions come before all others: import them first. */
+  /** Imports a function. Imports take the lowest indices, so they must precede all declared functions. */
   importFunction(
     module: string,
     name: string,
     parameters: readonly ValueType[],
     results: readonly ValueType[],
   ): number {
-    if (this.#functions.length > 0) throw new Error("imports come before functions");
+    if (this.#functions.length > 0) throw new Error("functions must be imported before any are declared");
     this.#imports.push({ module, name, type: this.#typeIndex({ parameters, results }) });
     return this.#imports.length - 1;
   }
 
-  /** Declares a function; its body can be set later, so that functions may call each other in any order. */
+  /** Declares a function. Its body can be set later, so functions may call each other in any order. */
   function(
     name: string,
     parameters: readonly ValueType[] = [],
@@ -84,7 +84,7 @@ export class ModuleBuilder {
     return builder;
   }
 
-  /** A mutable global of the instance. */
+  /** Adds a mutable global and returns its index. */
   global(type: ValueType, initial: number | bigint = 0, exportedAs?: string): number {
     this.#globals.push({ type, initial });
     const index = this.#globals.length - 1;
@@ -109,7 +109,7 @@ export class ModuleBuilder {
     return known >= 0 ? known : this.#types.push(type) - 1;
   }
 
-  /** The binary module. */
+  /** Encodes the module. */
   bytes(): Uint8Array<ArrayBuffer> {
     const typeIndices = this.#functions.map((builder) => this.#typeIndex(builder.type));
     const sections: Code = [
@@ -183,7 +183,7 @@ const text = (value: string): Code => {
   return [unsigned(bytes.length), bytes];
 };
 
-/** Locals as runs of one type. */
+/** Encodes a function's locals as runs of the same type. */
 function localsOf(builder: FunctionBuilder): Code {
   const runs: { type: ValueType; count: number }[] = [];
   for (const type of builder.locals) {

@@ -1,4 +1,4 @@
-/** What WebAssembly is like, wherever it runs. */
+/** Constants that the WebAssembly specification fixes. */
 
-/** Bytes in a page of memory. */
+/** The size of a memory page, in bytes. */
 export const pageBytes = 65536;

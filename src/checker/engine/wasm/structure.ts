@@ -1,14 +1,14 @@
 /**
- * Blocks, loops and jumps with labels that are objects. WebAssembly counts the blocks between a jump and its target;
- * code here is built from the inside out, where nobody knows yet how deep it will lie, so jumps name their label and
- * `resolve` counts when the function is complete. A piece of code may stand in several places.
+ * Structured control flow with symbolic labels. A WebAssembly branch identifies its target by nesting depth, but code
+ * here is built from the inside out, before the depth is known. So a branch names a `Label`, and `resolve` computes the
+ * depths when the function is complete. The same fragment may be used in several positions.
  */
 import { assert } from "../../../base/source/index.ts";
 import { ByteWriter } from "./bytes.ts";
 import type { Code, Labelled, ValueType } from "./instructions.ts";
 import { unsigned, valueType } from "./instructions.ts";
 
-/** What can be jumped to: the end of a block or `when`, the start of a loop. */
+/** A branch target: the end of a block, or the start of a loop. */
 export class Label {
   readonly name: string;
   constructor(name: string) {
@@ -21,7 +21,7 @@ const resultOf = (result: ValueType | undefined): number => (result ? valueType(
 
 const region = (label: Label | undefined, body?: Code): Labelled => ({ label, body });
 
-/** A jump to `label` leaves the block. */
+/** A block. A jump to `label` exits it. */
 export const block = (label: Label, body: Code, result?: ValueType): Code => [
   0x02,
   resultOf(result),
@@ -29,7 +29,7 @@ export const block = (label: Label, body: Code, result?: ValueType): Code => [
   0x0b,
 ];
 
-/** A jump to `label` starts the body again; reaching its end leaves it. */
+/** A loop. A jump to `label` starts the next iteration, and reaching the end of the body exits. */
 export const loop = (label: Label, body: Code): Code => [0x03, noResult, region(label, body), 0x0b];
 
 export const when = (condition: Code, then: Code, otherwise?: Code, result?: ValueType): Code => [
@@ -44,10 +44,10 @@ export const when = (condition: Code, then: Code, otherwise?: Code, result?: Val
 export const jump = (label: Label): Code => [0x0c, region(label)];
 export const jumpIf = (condition: Code, label: Label): Code => [condition, 0x0d, region(label)];
 
-/** The body of a function: all jumps with their depths. */
+/** Resolves all labels in a function body to branch depths. */
 export const resolve = (body: Code): Code => [flatten(body)];
 
-/** All bytes of a piece of code, in order. */
+/** Flattens code to bytes, resolving its labels. */
 export function flatten(code: Code): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter();
   write(code, writer, []);
@@ -72,6 +72,6 @@ function writeLabelled({ label, body }: Labelled, writer: ByteWriter, enclosing:
     return;
   }
   const at = enclosing.lastIndexOf(label);
-  assert(at >= 0, `a jump to ${label?.name}, which is not around it`);
+  assert(at >= 0, `the jump to ${label?.name} is inside that label's block`);
   write(unsigned(enclosing.length - 1 - at), writer, enclosing);
 }
