@@ -1,6 +1,6 @@
 /**
- * The predicates that formulas about behaviours mention, each once: what is written twice is one predicate, and so is its
- * negation, so that formulas which contradict each other are known to.
+ * Interns the state predicates (atoms) of temporal formulas. Identical predicates, and their negations, share one atom,
+ * so that contradictory formulas can be recognized.
  */
 import type { Formula } from "../model/behaviours.ts";
 import { mentionedLocals, mentionsSelf } from "../model/mentions.ts";
@@ -8,7 +8,7 @@ import type { Define, Expr, Local } from "../model/model.ts";
 import { constantText } from "../model/type-values.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 
-/** What names stand for: constants. */
+/** The constant values of the locals in scope and of `self`. */
 export interface Substitution {
   readonly locals: ReadonlyMap<number, Expr>;
   readonly bound: readonly Local[];
@@ -26,7 +26,10 @@ export class Atoms {
     this.#newId = newId;
   }
 
-  /** A predicate of one state, with the names in it given their values: an application of a define made for it. */
+  /**
+   * Interns a state predicate. Its free variables become the arguments of a generated definition, applied to their
+   * values in `names`.
+   */
   formula(expr: Expr, names: Substitution): Formula {
     if (expr.kind === "literal") return { kind: "constant", value: expr.value === true };
     const positive = positiveOf(expr);
@@ -64,14 +67,14 @@ export class Atoms {
   }
 }
 
-/** What is negated here. */
+/** If `expr` is a negation (`not`, `!=` or `notin`), returns its positive form. */
 function positiveOf(expr: Expr): Expr | undefined {
   if (expr.kind === "not") return expr.operand;
   if (expr.kind === "compare" && expr.operator === "!=") return { ...expr, operator: "=" };
   return expr.kind === "setOperation" && expr.operator === "notin" ? { ...expr, operator: "in" } : undefined;
 }
 
-/** Equal for expressions that say the same of their parameters, wherever they stand and however names are called. */
+/** A key that is equal for expressions that differ only in source location and in the names of locals. */
 function structureOf(expr: Expr, parameters: readonly Local[], newId: () => number): string {
   const locals = new Map<number, number>();
   const numberOf = ({ id }: Local): number => {
@@ -82,7 +85,7 @@ function structureOf(expr: Expr, parameters: readonly Local[], newId: () => numb
   const text = (value: unknown): string =>
     JSON.stringify(value, (key, part: unknown) => {
       if (key === "span" || key === "doc") return undefined;
-      // Which actions are meant is known later: nothing is the same as this.
+      // Action references are not resolved yet, so make the key unique.
       if (typeof part === "function") return `function ${newId()}`;
       if (typeof part !== "object" || part === null) return part;
       if (key === "local") return [numberOf(part as Local), (part as Local).type];

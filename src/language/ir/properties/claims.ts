@@ -1,4 +1,4 @@
-/** What a unit claims: properties, theories that it satisfies, fairness and refinements. */
+/** Lowers a unit's properties, `satisfies` and `refines` declarations, and fairness conditions. */
 import type { Span } from "../../../base/source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
@@ -11,7 +11,7 @@ import { fairTime, lowerFairness } from "./fairness.ts";
 import { type Claims, lowerProperty, lowerSatisfies } from "./properties.ts";
 import { type LowerModel, lowerRefinement } from "./refinement.ts";
 
-/** Everything that `unit` claims, beyond what its code means. */
+/** Lowers these declarations into `claims`, and checks that property names are unique. */
 export function lowerClaims(
   context: Context,
   program: Program,
@@ -25,7 +25,9 @@ export function lowerClaims(
   for (const node of unit.declarations) {
     if (node.kind === "property") {
       if (node.form === "axiom" && unit.kind === "model")
-        context.report("property-form", node.span, "axioms stand in theories", { expected: "`invariant`" });
+        context.report("property-form", node.span, "an `axiom` can be declared only in a theory", {
+          expected: "`invariant`",
+        });
       lowerProperty(context, names, node, claims, unit.cites);
     } else if (node.kind === "satisfies") {
       lowerSatisfies(context, program, names, node, claims);
@@ -47,14 +49,14 @@ export function lowerClaims(
     if (claim.name === "deadlock") context.deprecate(propertyCalledDeadlock(unit, claim.span));
     const first = seen.get(claim.name);
     if (first)
-      context.report("duplicate-name", claim.span, `there are two properties \`${claim.name}\``, {
-        related: [{ span: first.span, message: "first here" }],
+      context.report("duplicate-name", claim.span, `the property \`${claim.name}\` is declared twice`, {
+        related: [{ span: first.span, message: "first declared here" }],
       });
     seen.set(claim.name, claim);
   }
 }
 
-/** What `unit` says is fair, and that time goes on. */
+/** The unit's declared fairness conditions, plus the implicit fairness of time. */
 export function lowerFairnessOf(context: Context, unit: Unit, names: Names): readonly Fairness[] {
   for (const warning of ambiguousFairTargets(unit)) context.deprecate(warning);
   const own = unit.declarations.flatMap((node) => (node.kind === "fair" ? lowerFairness(context, names, node) : []));

@@ -1,6 +1,6 @@
 /**
- * What is fair: each `fair` declaration becomes conditions on steps, one for every process whose action it names and, with
- * `for each`, for every value. Time is weakly fair without being asked.
+ * Lowers `fair` declarations to fairness conditions: one for each member that can take the named actions and, with
+ * `for each`, for each value. Time is weakly fair by default.
  */
 
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
@@ -23,9 +23,12 @@ const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
   resume: "resume",
   round: "round",
 };
-/** What nobody owes. */
+/** Fault actions, which are never required to happen. */
 const misfortunes = new Set<Action["kind"]>(["crash", "loss", "duplication", "partition", "pause", "drift"]);
-/** A restart is owed after a crash. Where it is a fault of its own, the crash is a part of it: that is no mistake, for crashes may be left out. */
+/**
+ * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
+ * naming it is not an error, because the crash fault may be disabled in this configuration.
+ */
 const isOwed = ({ kind, repairs }: Action): boolean =>
   !misfortunes.has(kind) && (kind !== "restart" || repairs === true);
 
@@ -38,7 +41,7 @@ export function lowerFairness(context: Context, names: Names, node: FairDeclarat
   return conditions;
 }
 
-/** Time goes on by itself, unless something is said about it. */
+/** The implicit weak fairness of `tick`, unless the model declares fairness for it. */
 export function fairTime(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
   const ticks = names.actions.filter(({ kind }) => kind === "tick");
   const isSaid = declared.some(
@@ -51,7 +54,7 @@ export function fairTime(names: Names, declared: readonly Fairness[]): readonly 
   ];
 }
 
-/** `model` is the whole model, unless a process or an action has that (deprecated) name. */
+/** Whether `atom` is the keyword `model`. A process or action with that name takes precedence, which is deprecated. */
 const isModel = (names: Names, atom: FairAtom): boolean =>
   atom.kind === "name" &&
   !atom.process &&
@@ -68,7 +71,8 @@ function conditionsOf(context: Context, names: Names, node: FairDeclaration, tar
   if (target.atoms.some((atom) => isModel(names, atom)))
     return instancesOf(context, node, target.span, actions, undefined, name).map((one) => ({ ...one, ofModel: true }));
   const kinds = [...new Set(actions.map(({ process }) => process))];
-  // A group of steps of one kind of process is a condition for each of its members; of several kinds, one for all.
+  // Steps of a single process type give one condition per member. A group that spans several types gives one condition
+  // in total.
   const groups =
     kinds.length === 1 || target.grouped || isDelivery
       ? [actions]
@@ -81,7 +85,7 @@ function conditionsOf(context: Context, names: Names, node: FairDeclaration, tar
   });
 }
 
-/** A way to choose: which member, which values. */
+/** One instance of a fairness condition, for a particular member and parameter values. */
 interface Choice {
   readonly shown: string;
   readonly patterns: readonly StepPattern[];
@@ -115,7 +119,7 @@ function instancesOf(
   });
 }
 
-/** One choice for every value of the parameter `each`. */
+/** Splits `choice` into one instance for each value of the parameter `each`. */
 function valuesFor(context: Context, each: Name, choice: Choice): readonly Choice[] | undefined {
   const [first] = choice.patterns;
   if (!first) return [];
@@ -138,19 +142,19 @@ function valuesFor(context: Context, each: Name, choice: Choice): readonly Choic
     });
     return undefined;
   }
-  // In a group, the parameter may have other values in each action.
+  // In a group, the parameter may have a different type in each action.
   const types = (locals as readonly Local[]).map(({ type }) => type);
   if (
     !types.every((type) => compatible(type, local.type) || (type.kind === "process" && local.type.kind === "process"))
   ) {
     context.report("type-mismatch", each.span, `\`${each.text}\` has different types in these actions`, {
-      hint: "be fair to each action by itself",
+      hint: "declare fairness for each action separately",
     });
     return undefined;
   }
   const values = valuesOf(types.reduce(join), each.span);
   if (!values) {
-    context.report("temporal-size", each.span, `\`${each.text}\` has too many values to be fair to each`);
+    context.report("temporal-size", each.span, `\`${each.text}\` has too many values for \`for each\``);
     return undefined;
   }
   return values.map((value: Expr) => ({
@@ -178,7 +182,7 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     if (isModel(names, atom))
       return names.actions.filter((one) => ownKinds.has(one.kind) || one.kind === "tick" || one.kind === "round");
     if (kind) return names.actions.filter((candidate) => candidate.process === kind && ownKinds.has(candidate.kind));
-    // Where the environment has such steps, no action has their name.
+    // If the environment has such steps, their names are reserved, so no action can have this name.
     const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];
     if (environment) return names.actions.filter((candidate) => candidate.kind === environment && isOwed(candidate));
   }
@@ -194,12 +198,17 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
       "model",
     ]);
     const advice = didYouMean(near, name.span);
-    context.report("unknown-action", name.span, `there is no action \`${wanted}\` to be fair to`, advice);
+    context.report("unknown-action", name.span, `unknown action \`${wanted}\` in a fairness declaration`, advice);
   }
   if (found.some(({ kind }) => misfortunes.has(kind))) {
-    context.report("unfair", name.span, `\`${wanted}\` is a fault: nothing says that it must happen`, {
-      expected: "an action, a process, `tick`, `restart`, `heal`, `resume` or `deliver M`",
-    });
+    context.report(
+      "unfair",
+      name.span,
+      `\`${wanted}\` is a fault, which is never required to happen, so it cannot be fair`,
+      {
+        expected: "an action, a process, `tick`, `restart`, `heal`, `resume` or `deliver M`",
+      },
+    );
     return [];
   }
   return found.filter(isOwed);

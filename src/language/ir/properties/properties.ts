@@ -1,4 +1,4 @@
-/** What a model claims: its invariants, its goals, and the axioms of the theories that it satisfies. */
+/** Lowers a model's properties, including the axioms of the theories that it satisfies. */
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Cites, Expression, MappingDeclaration, PropertyDeclaration, Unit } from "../../syntax/tree.ts";
@@ -20,7 +20,7 @@ import type { Collection } from "./temporal.ts";
 
 export interface Claims {
   readonly properties: Property[];
-  /** What is said about behaviours. */
+  /** The temporal properties. */
   readonly temporal: Collection;
   readonly fairness: Fairness[];
 }
@@ -51,18 +51,18 @@ export function lowerProperty(
   const whole = (formula: Expr) => (theory ? theory.wrap(formula) : formula);
   const { form, modifier, span } = node;
   if (modifier === "step" && form !== "invariant" && form !== "axiom")
-    context.report("property-form", span, `there is no \`step ${form}\``, {
+    context.report("property-form", span, `\`step\` cannot be combined with \`${form}\``, {
       expected: "`step invariant` or `step axiom`",
     });
   const mistakes = context.diagnostics.length;
-  // An axiom speaks of states or of behaviours: its formula shows it.
+  // An axiom may be a state formula or a temporal formula, depending on the operators that it uses.
   const isOpen = form === "axiom" && modifier === undefined;
   const isAboutBehaviours = form === "property" || form === "possible";
   const own = propertyScope(names, modifier ?? (isOpen || isAboutBehaviours ? "behaviour" : "state"));
   const mayReach = modifier !== "step" && form !== "reachable";
   const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
   if (isAboutBehaviours || (isOpen && temporal)) {
-    // What is not understood is not taken apart.
+    // Do not translate a formula that has errors.
     const understood = context.diagnostics.length > mistakes ? literalOf(true, span) : whole(formula);
     behaviour(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, understood);
   } else if (reaching && context.diagnostics.length === mistakes) {
@@ -85,9 +85,9 @@ function behaviour(claims: Claims, property: Omit<TemporalProperty, "formula" | 
   claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula), written: () => formula });
 }
 
-// ----------------------------------------------------------------------------------------------------- satisfaction
+// Theory satisfaction
 
-/** The axioms of a theory as properties of the model that satisfies it. */
+/** Adds the axioms of a theory as properties of the model that satisfies it. */
 export function lowerSatisfies(
   context: Context,
   program: Program,
@@ -99,9 +99,9 @@ export function lowerSatisfies(
   if (earlier) context.deprecate(earlier.warning);
   const theory = earlier?.theory ?? program.theories.get(node.target.text);
   if (!theory) {
-    context.report("unknown-name", node.target.span, `there is no theory \`${node.target.text}\``, {
-      expected: [...program.theories.keys()].join(", ") || "a theory from a file that is used",
-      hint: '`use "lockstep/consensus"` brings a theory in',
+    context.report("unknown-name", node.target.span, `unknown theory \`${node.target.text}\``, {
+      expected: [...program.theories.keys()].join(", ") || "a theory imported with `use`",
+      hint: 'import a theory with `use`, such as `use "lockstep/consensus"`',
     });
     return;
   }
@@ -138,7 +138,7 @@ export function lowerSatisfies(
 const quantified = (binders: readonly Binder[], body: Expr, span: Span): Expr =>
   binders.length === 0 ? body : { kind: "quantifier", quantifier: "forall", binders, body, type: bool, span };
 
-/** The theory's own tables, in which its types are the model's and its state symbols are the model's expressions. */
+/** Builds the theory's symbol tables, with its types and state symbols bound to the model's types and expressions. */
 function mapSymbols(
   context: Context,
   theory: Unit,
@@ -180,7 +180,7 @@ function mapSymbols(
       continue;
     }
     const type = resolveType(context, names, item.type, text);
-    const value = typed(context, scope, entry.value, type, `what \`${text}\` is`);
+    const value = typed(context, scope, entry.value, type, `the mapping of \`${text}\``);
     names.symbols.set(text, {
       define: symbolDefine(context, text, value, entry.value.span, binders),
       arguments: binders.map((binder) => binder.local),
@@ -190,17 +190,17 @@ function mapSymbols(
 }
 
 export function missing(context: Context, node: MappingDeclaration, theory: Unit, name: string): void {
-  context.report("missing-symbol", node.span, `\`with\` does not say what \`${name}\` of ${theory.name.text} is`, {
+  context.report("missing-symbol", node.span, `\`with\` has no mapping for \`${name}\` of ${theory.name.text}`, {
     expected: `${name} = …`,
   });
 }
 
-/** A symbol is a function of the binders of `for (…)`: their locals are its parameters. */
+/** Represents a mapped symbol as a definition whose parameters are the binders of `for (…)`. */
 function symbolDefine(context: Context, name: string, body: Expr, span: Span, binders: readonly Binder[]): Define {
   return { id: context.number(), name, parameters: binders.map((binder) => binder.local), body, span };
 }
 
-/** What a theory's type is in the model: the name of a type or of a process, or a range. */
+/** Resolves the right side of a type mapping, which must be a type name, a process name or a range. */
 export function mappedType(context: Context, names: Names, node: Expression): Type {
   if (node.kind === "paren") return mappedType(context, names, node.inner);
   if (node.kind === "name") {
@@ -211,7 +211,7 @@ export function mappedType(context: Context, names: Names, node: Expression): Ty
     const range = constantRange(context, names, node, "the type");
     if (range) return integer(range.low, range.high);
   }
-  context.report("unknown-name", node.span, "this is no type of the model", {
+  context.report("unknown-name", node.span, "this is not a type of the model", {
     expected: [...names.typeNames()].join(", "),
   });
   return { kind: "never" };

@@ -1,7 +1,7 @@
 /**
- * `refines Other with { … }`: the other model is lowered with this model's types in place of its own, and the mapping becomes
- * one expression, a tuple with the value of every variable of the other model. What `with` does not say stands for what
- * has the same name here, as in TLA+: types, processes and parameters; variables are always said.
+ * Lowers `refines Other with { … }`. The abstract model is lowered with this model's types substituted for its own, and
+ * the mapping becomes a single tuple with the value of each abstract variable. As in TLA+, types, processes and
+ * parameters that `with` omits are mapped to those with the same name. Variables must always be mapped explicitly.
  */
 import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } from "../../../base/source/index.ts";
 import type { Expression, MappingDeclaration, Setting, TypeNode, Unit } from "../../syntax/tree.ts";
@@ -18,12 +18,12 @@ import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
 import { type Claims, mappedType, missing } from "./properties.ts";
 
-/** Lowers a model under settings, with another model's types. */
+/** Lowers a model under `settings`, with types substituted from another model. */
 export type LowerModel = (unit: Unit, settings: readonly Setting[], given: Given) => Phase<Model>;
 
 type Entry = MappingDeclaration["mapping"][number];
 
-/** The property that this model refines the other one. */
+/** Adds the property that this model refines the abstract model. */
 export function lowerRefinement(
   context: Context,
   program: Program,
@@ -35,8 +35,8 @@ export function lowerRefinement(
   const unit = program.models.get(node.target.text);
   if (!unit) {
     const near = closest(node.target.text, [...program.models.keys()]);
-    context.report("unknown-name", node.target.span, `there is no model \`${node.target.text}\``, {
-      hint: "`use` brings in the models of another file",
+    context.report("unknown-name", node.target.span, `unknown model \`${node.target.text}\``, {
+      hint: "import the models of another file with `use`",
       ...didYouMean(near, node.target.span),
     });
     return;
@@ -50,14 +50,14 @@ export function lowerRefinement(
   const lowered = lowerModel(unit, settings, given);
   for (const diagnostic of lowered.diagnostics) report(context, diagnostic);
   if (!lowered.value || refusal(context, node, lowered.value)) return;
-  // The same processes in the same order, so that a member is the same thing in both.
+  // Use the same process list in both models, so that members are represented identically.
   const model: Model = { ...lowered.value, processes: [...names.kinds.values()] };
   const formula = mapping.image(model);
   const { text: name } = node.target;
   claims.properties.push({ name, kind: "refinement", formula, abstraction: { model }, cites: [], span: node.span });
 }
 
-/** What only theories know. */
+/** Rejects the clauses that are valid only for `satisfies`. */
 function refuseParts(context: Context, { only, binders, except, span }: MappingDeclaration): void {
   const [exception] = except;
   const [first] = only ?? [];
@@ -67,14 +67,19 @@ function refuseParts(context: Context, { only, binders, except, span }: MappingD
     ["except", exception?.axiom.span],
   ];
   for (const [word, at] of found)
-    if (at) context.report("refinement", at, `\`refines\` takes no \`${word}\`: a model is refined as a whole`);
+    if (at)
+      context.report(
+        "refinement",
+        at,
+        `\`refines\` does not support \`${word}\`, because a model is refined as a whole`,
+      );
 }
 
 function report(context: Context, { rule, span, message, ...more }: Diagnostic): void {
   if (span) context.report(rule, span, message, more);
 }
 
-/** The mapping gives values to variables that people wrote; for messages and faults it has no words. */
+/** Reports and returns true if the abstract model has networks or hidden variables, which a mapping cannot name. */
 function refusal(context: Context, node: MappingDeclaration, model: Model): boolean {
   const [network] = model.networks;
   const hidden = model.variables.find(({ role }) => role !== "field" && role !== "timer");
@@ -83,14 +88,14 @@ function refusal(context: Context, node: MappingDeclaration, model: Model): bool
     ? "sends messages"
     : hidden?.role === "control"
       ? "has tasks"
-      : "has faults, rounds or a history, whose variables have no names";
-  context.report("refinement", node.target.span, `${model.name} can't be refined: it ${has}`, {
-    hint: "what is refined has states and actions only: say in a `state` or a `shared` field what the messages tell",
+      : "has faults, rounds or a history, whose hidden variables cannot be mapped";
+  context.report("refinement", node.target.span, `${model.name} cannot be refined, because it ${has}`, {
+    hint: "an abstract model can have only variables and actions; represent its messages with a `state` or `shared` variable",
   });
   return true;
 }
 
-/** What `with` says, in the words of both models. */
+/** Resolves the `with` clause of a refinement against both models. */
 class Mapping {
   readonly #context: Context;
   readonly #names: Names;
@@ -106,7 +111,7 @@ class Mapping {
     this.#unit = unit;
   }
 
-  /** The types and processes that stand for those of the other model. */
+  /** The types and processes that replace those of the abstract model. */
   given(): Given {
     const types = new Map<string, Type>();
     const kinds = new Map<string, { readonly kind: ProcessKind; readonly span: Span }>();
@@ -124,7 +129,7 @@ class Mapping {
       const kind = type?.kind === "process" && type.kinds.length === 1 ? type.kinds[0] : undefined;
       if (kind && [...this.#kinds.values()].includes(kind)) {
         const { span } = entry?.value ?? this.#node.target;
-        this.#context.report("refinement", span, `${kind.name} can't stand for two kinds of process at once`);
+        this.#context.report("refinement", span, `two process types cannot both be mapped to ${kind.name}`);
       } else if (kind) {
         this.#kinds.set(text, kind);
         kinds.set(text, { kind, span: entry?.value.span ?? this.#node.target.span });
@@ -133,7 +138,7 @@ class Mapping {
         this.#context.report(
           "missing-symbol",
           entry?.value.span ?? this.#node.span,
-          `\`with\` does not say which process \`${text}\` of ${this.#unit.name.text} is`,
+          `\`with\` does not map \`${text}\` of ${this.#unit.name.text} to a process`,
           { expected },
         );
       }
@@ -141,7 +146,7 @@ class Mapping {
     return { types, kinds };
   }
 
-  /** Parameters of the other model: constants of this one. */
+  /** The abstract model's parameter settings, evaluated as constants in this model. */
   settings(): readonly Setting[] {
     return this.#unit.declarations.flatMap((item): Setting[] => {
       if (item.kind !== "param") return [];
@@ -150,9 +155,14 @@ class Mapping {
       const own = this.#names.constants.get(item.name.text);
       const value = entry ? evaluateConstant(entry.value, this.#names) : own;
       if (entry && value === undefined)
-        this.#context.report("constant-expected", span, `the parameter \`${item.name.text}\` needs a constant`, {
-          expected: "an integer or a boolean, or arithmetic over parameters",
-        });
+        this.#context.report(
+          "constant-expected",
+          span,
+          `the parameter \`${item.name.text}\` must be mapped to a constant`,
+          {
+            expected: "an integer, a boolean, or arithmetic on parameters",
+          },
+        );
       if (value === undefined) return [];
       if (!entry) this.#context.listener?.namesake(this.#node, item.name);
       const literal: Expression =
@@ -161,7 +171,7 @@ class Mapping {
     });
   }
 
-  /** The abstract state as a tuple; each value has to fit the variable's type. */
+  /** The abstract state as a tuple. Each value is checked against its variable's type. */
   image(model: Model): Expr {
     const items = model.variables.flatMap((variable): readonly Expr[] => {
       const { process } = variable;
@@ -200,10 +210,10 @@ class Mapping {
   }
 
   #value(variable: Variable, { value }: Entry, scope: Scope): Expr {
-    const what = `what \`${variable.name}\` is`;
+    const what = `the mapping of \`${variable.name}\``;
     const result = typed(this.#context, scope, value, variable.type, what);
     const fitting = coerce(this.#context, result, variable.type, what, includes(variable.type, result.type));
-    // A value of a part of the type is one of the whole type: the other model's layout decides how it lies in memory.
+    // Always convert to the variable's exact type, because the abstract model's type determines the memory layout.
     return fitting.kind === "checked"
       ? fitting
       : { kind: "checked", operand: fitting, type: variable.type, span: fitting.span };
@@ -239,7 +249,10 @@ class Mapping {
   }
 }
 
-/** Whether a type may stand for one of the same name that was written so: members for members, cases for the same cases. */
+/**
+ * Whether `type` can implicitly replace an abstract type of the same name that is declared as `written`. Both must be
+ * member types, or variants with the same cases.
+ */
 function agrees(written: TypeNode | undefined, type: Type): boolean {
   switch (written?.kind) {
     case "memberType":

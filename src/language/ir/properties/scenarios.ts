@@ -1,4 +1,4 @@
-/** `run` scenarios: which actions a line means, for which member, with which values. */
+/** Lowers `run` scenarios, resolving each step to its actions, member and argument values. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { RunDeclaration, RunTarget as TargetNode } from "../../syntax/tree.ts";
 import { condition, expression, typed } from "../expressions/expected.ts";
@@ -53,7 +53,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
       unknown(
         context,
         node.process.span,
-        `there is no process \`${node.process.text}\``,
+        `unknown process \`${node.process.text}\``,
         node.process.text,
         scope.names.members.keys(),
       );
@@ -93,7 +93,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
     context.report(
       "argument-count",
       node.span,
-      `\`${name}\` takes ${first.parameters.length} arguments, not ${values.length}`,
+      `\`${name}\` takes ${first.parameters.length} arguments, but got ${values.length}`,
     );
   }
   return { actions: candidates, self, arguments: values };
@@ -124,7 +124,7 @@ function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode,
       "unknown-action",
       node.span,
       delivers
-        ? `nobody has a handler for ${message.name}`
+        ? `no process has a handler for ${message.name}`
         : `the model has no fault that could ${node.verb} ${message.name}`,
       {
         ...(delivers ? {} : { hint: `declare \`fault ${node.verb === "lose" ? "loss" : "duplication"}\`` }),
@@ -147,13 +147,13 @@ const nouns = {
 function environmentTarget(context: Context, scope: Scope, node: Extract<TargetNode, { kind: "environment" }>): Parts {
   const { verb } = node;
   const actions = scope.names.actions.filter((action) => action.kind === verb);
-  // A fault whose budget is 0 is known, and impossible: the scenario says so when it runs.
+  // A fault with a budget of 0 is valid here but never enabled, which the scenario reports when it runs.
   if (actions.length === 0 && verb in nouns && scope.names.faults.has(nouns[verb as keyof typeof nouns]))
     return { actions, arguments: [] };
   if (actions.length === 0) {
     const missing =
       verb === "tick" ? "no timers" : verb === "round" ? "no synchronous network" : `no \`fault ${nouns[verb]}\``;
-    context.report("unknown-action", node.span, `there is no \`${verb}\`: the model has ${missing}`);
+    context.report("unknown-action", node.span, `\`${verb}\` is not available, because the model has ${missing}`);
     return { actions: [], arguments: [] };
   }
   if (!node.subject) return { actions, arguments: [] };

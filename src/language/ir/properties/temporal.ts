@@ -1,7 +1,7 @@
 /**
- * Formulas about behaviours, taken apart: from typed expressions to `Formula`. What is inside of no temporal operator
- * becomes an atom, a closed predicate of one state. Quantifiers over temporal formulas are written out for every value of
- * the bound names; a name keeps its value for ever, as in mathematics, whatever happens to the state that it came from.
+ * Translates typed temporal expressions to `Formula`. Each non-temporal subexpression becomes an atom, which is a
+ * closed state predicate. Quantifiers over temporal formulas are expanded for every value of their variables. Bound
+ * variables are rigid: they keep their values throughout the behaviour, even if their domain depends on the state.
  */
 import type { Span } from "../../../base/source/index.ts";
 import { isOfSystem, timeIsBlocked } from "../environment/timelock.ts";
@@ -15,8 +15,9 @@ import type { Context } from "../names/context.ts";
 import { Atoms, type Substitution } from "./atoms.ts";
 
 /**
- * Where a formula stands: `taken` may be said where one step more or less that changes nothing makes no difference. That
- * is directly under ◇ or right of `until` where it makes the formula true, and under □ or left of `until` where it makes it false.
+ * The position of a subformula, which determines whether `taken` is invariant under stuttering there. It is allowed
+ * with positive polarity directly under ◇ or on the right of `until`, and with negative polarity directly under □ or on
+ * the left of `until`.
  */
 interface Position {
   readonly under: "nothing" | "eventually" | "always";
@@ -25,17 +26,17 @@ interface Position {
 
 const bare: Substitution = { locals: new Map(), bound: [] };
 
-/** Collects what the formulas of one model share. */
+/** Translates a model's temporal formulas, and collects the atoms, events and goals that they share. */
 export class Collection {
   readonly properties: TemporalProperty[] = [];
   readonly events: (readonly StepPattern[])[] = [];
   readonly #goals: Formula[] = [];
-  /** Of the formula that is being lowered, by place. */
+  /** The antecedents of the current formula, keyed by source location. */
   #antecedents = new Map<
     string,
     { readonly formulas: Formula[]; readonly fixed: readonly Expr[]; readonly span: Span }
   >();
-  /** Conditions over parameters that stand before what is being lowered. */
+  /** The parameter-only conditions that guard the current subformula. */
   #fixed: readonly Expr[] = [];
   readonly #context: Context;
   readonly #atoms: Atoms;
@@ -68,7 +69,7 @@ export class Collection {
     return { timelock: { blocked: atom.atom, except: event.event } };
   }
 
-  /** The formula that a typed expression means, and what its implications are about. */
+  /** Translates `expr`, and returns the formula with the antecedents of its implications. */
   formula(expr: Expr): { readonly formula: Formula; readonly antecedents: readonly Antecedent[] } {
     this.#antecedents = new Map();
     const formula = this.#lower(expr, bare, { under: "nothing", positive: true });
@@ -108,8 +109,8 @@ export class Collection {
   }
 
   #misplaced(span: Span): Formula {
-    this.#context.report("temporal", span, "a temporal formula can't stand inside of this", {
-      expected: "temporal operators under logic, quantifiers, `if` and definitions",
+    this.#context.report("temporal", span, "a temporal formula cannot be nested in this expression", {
+      expected: "temporal operators only inside logical operators, quantifiers, `if` and definitions",
     });
     return constant(true);
   }
@@ -144,7 +145,8 @@ export class Collection {
       case "until": {
         const [before, at] = [under(left, "always"), under(right, "eventually")];
         const paused = atPause(at);
-        // φ until (φ ∧ taken(a)): the behaviour may pause before the step, and then φ has to be true where it is taken.
+        // In φ until (φ ∧ taken(a)), the behaviour may stutter before the step, so φ must also hold in the state where
+        // the step is taken.
         const then = paused === at ? at : disjunction([paused, conjunction([before, at])]);
         return { kind: "until", left: before, right: then };
       }
@@ -159,7 +161,7 @@ export class Collection {
     }
   }
 
-  /** `negated`: of what stands left. Remembers what an implication is about. */
+  /** Builds an implication and records its antecedent. `negated` is the negation of `left`, already translated. */
   #implication(left: Expr, negated: Formula, right: () => Formula): Formula {
     const { span } = left;
     if (isTemporal(left) || readsState(left)) {
@@ -182,7 +184,7 @@ export class Collection {
     return { kind: "canReach", goal: known < 0 ? this.#goals.push(goal) - 1 : known };
   }
 
-  /** ∀ x ∈ S: φ is ⋀ (x ∈ S → φ) over all values that x can have. */
+  /** Expands ∀ x ∈ S: φ to the conjunction of (x ∈ S → φ) over all values of x's type, and ∃ to the dual. */
   #quantifier(
     quantifier: "forall" | "exists",
     binders: readonly Binder[],
@@ -195,9 +197,14 @@ export class Collection {
     const { local, domain } = binder;
     const values = valuesOf(local.type, domain.span);
     if (!values) {
-      this.#context.report("temporal-size", domain.span, `\`${local.name}\` has too many values to say this of each`, {
-        expected: "members, a small range, or a variant",
-      });
+      this.#context.report(
+        "temporal-size",
+        domain.span,
+        `\`${local.name}\` has too many values to quantify over in a temporal formula`,
+        {
+          expected: "members, a small range, or a variant",
+        },
+      );
       return constant(true);
     }
     const all = quantifier === "forall";
@@ -211,7 +218,7 @@ export class Collection {
     return all ? conjunction(parts) : disjunction(parts);
   }
 
-  /** A define that is about behaviours is put in place; its arguments are values of this moment. */
+  /** Inlines a temporal definition. Its arguments are evaluated in the current state and keep those values. */
   #apply(expr: Extract<Expr, { kind: "apply" }>, names: Substitution, position: Position): Formula {
     const { define } = expr;
     let inner: Substitution = { locals: names.locals, bound: names.bound, self: names.self };
@@ -255,7 +262,7 @@ export class Collection {
     return this.#atoms.formula({ kind: "compare", operator: "=", left, right, type: bool, span: left.span }, names);
   }
 
-  /** A constant, or a name for one. */
+  /** The value of `expr`, if it is a constant or a variable bound to one. */
   #constant(expr: Expr, names: Substitution): Expr | undefined {
     if (expr.kind === "literal" || expr.kind === "member") return expr;
     if (expr.kind === "checked") return this.#constant(expr.operand, names);
@@ -269,7 +276,7 @@ export class Collection {
       this.#context.report(
         "taken-position",
         span,
-        "`taken` can't be said here: a step that changes nothing would make a difference",
+        "`taken` is not allowed here, because a stuttering step could change the result",
         {
           expected: "`◇ (taken(a) ∧ …)`, `□ (taken(a) → …)`, or the right side of `until`",
         },
@@ -331,7 +338,10 @@ function joined(kind: "and" | "or", operands: readonly Formula[]): Formula {
 const conjunction = (operands: readonly Formula[]): Formula => joined("and", operands);
 const disjunction = (operands: readonly Formula[]): Formula => joined("or", operands);
 
-/** The formula where the step from here changes nothing and is of nobody; the same object where that makes no difference. */
+/**
+ * Specializes a formula to a stuttering step, in which every `taken` is false. Returns the same object if nothing
+ * changes.
+ */
 function atPause(formula: Formula): Formula {
   switch (formula.kind) {
     case "taken":
