@@ -1,6 +1,6 @@
 /**
- * Code that does not come to its goal, for people: the last of its steps since nothing fails any more, and why there are no others
- * that would help. It may be far beyond the model's bounds, so the code's own names and values are shown.
+ * Formats a fault-free run that fails to reach the goal: its last steps, and why no further step helps. The run may be
+ * far beyond the model's bounds, so the implementation's own names and values are shown.
  */
 import { dataText, isRecord } from "../protocol/runtime/index.ts";
 import { answerText } from "./code/node.ts";
@@ -8,34 +8,34 @@ import type { CalmStep, Standstill } from "./goal/calm.ts";
 import { inputText, type StepRow } from "./story.ts";
 
 export interface CalmStory {
-  /** From where on nothing fails any more. */
+  /** The line that marks the start of the fault-free phase. */
   readonly start: string;
   /** The last steps. */
   readonly rows: readonly StepRow[];
-  /** Why there are no others. */
+  /** The line that explains why the run ends. */
   readonly end: string;
 }
 
 const mostRows = 6;
-/** Of a value: what goes on for ever may also grow for ever. */
+/** The maximum displayed length of a value, which can grow without bound in an endless run. */
 const mostLetters = 80;
 
 const endings: Readonly<Record<Standstill["ending"], string>> = {
-  rest: "nothing is on its way, and no timer runs",
-  round: "everything is as it was before, and goes round for ever",
-  endless: "the run was given up; `maxSteps` of the goal allows more",
-  breach: "the last one does not keep the contract",
-  complaint: "there the code fails",
+  rest: "no message is in flight and no timer is running",
+  round: "the state repeats, so the run cycles forever",
+  endless: "the run was abandoned; raise the goal's `maxSteps` to allow more",
+  breach: "the last step violates the contract",
+  complaint: "the code fails in the next step",
 };
 
-/** `before`: how many steps led to the pair. */
+/** `before` is the number of steps that led to the product state where the run starts. */
 export function calmStory({ steps, silence, ending }: Standstill, before: number, most = mostRows): CalmStory {
   const first = Math.max(0, steps.length - most);
   const lost =
-    silence > 0 ? "; but what was on its way is lost, and so is what is sent before timers have run out twice" : "";
-  const left = first > 0 ? `; steps ${before + 1} to ${before + first} are left out` : "";
+    silence > 0 ? "; but in-flight messages are lost, and so is everything sent until timers have expired twice" : "";
+  const left = first > 0 ? `; steps ${before + 1} to ${before + first} are omitted` : "";
   return {
-    start: `from here on nothing fails any more${lost}${left}`,
+    start: `no more faults from here on${lost}${left}`,
     rows: steps.slice(first).map((step, at) => rowOf(before + first + at + 1, step)),
     end: `after ${steps.length === 1 ? "1 step" : `${steps.length} steps`} without faults: ${endings[ending]}`,
   };
@@ -46,11 +46,11 @@ function rowOf(number: number, { before: { node, memory }, input, call }: CalmSt
   const what = {
     [node.name]:
       input.type === "restart"
-        ? "comes back"
+        ? "restarts"
         : input.type === "start"
           ? "starts"
           : `timer ${inputText(input).replace(/^input /, "")}`,
-    client: `is asked: ${inputText(input).replace(/^input /, "")}`,
+    client: `receives request ${inputText(input).replace(/^input /, "")}`,
   };
   return {
     number,

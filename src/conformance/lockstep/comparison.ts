@@ -1,4 +1,7 @@
-/** Code beside its model, from the definition to what came of it: whoever asks has only to read the model and to tell the result. */
+/**
+ * The entry point of lock-step: compares a protocol's implementation with its model. The caller only has to load the
+ * model and report the result.
+ */
 
 import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
@@ -21,33 +24,33 @@ import { type Compared, type Exploration, explorePairs } from "./search.ts";
 export interface CodeAndModel extends Pick<Exploration, "runner" | "legacy"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
-  /** One way to take, and no other. */
+  /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
-  /** The same with more room in everything that only bounds its exploration. */
+  /** Returns the model with larger values for everything that only bounds exploration. */
   readonly larger: () => Model;
 }
 
 export interface ComparisonOutcome extends Compared {
-  /** Whether `within` has kept the search from something. */
+  /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
-  /** Where the two part. */
+  /** The explanation of the divergence, if there is one. */
   readonly account?: PartingAccount;
   readonly scene?: PartingScene;
-  /** Of `goal.givenUp`, unless there is a violation. */
+  /** The explanation of `goal.givenUp`, unless there is a violation. */
   readonly givenUpAccount?: PartingAccount;
-  /** What has happened until then, to be replayed; nothing, when it shows only in many calls. */
+  /** The path to the divergence, for replay. Undefined if the problem shows only across many calls. */
   readonly way?: readonly string[] | undefined;
 }
 
 const standardPairs = 100_000;
 
-/** Only a `Stop` when a limit is reached before the search can begin. */
+/** Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin. */
 export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
   const guard = guardProtocol(question.protocol, { inspects: true });
   try {
     const run = () => compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
     let outcome = await run();
-    // A promise from the code may use a turn only now; the second search fails at its first call.
+    // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {

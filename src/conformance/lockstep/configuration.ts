@@ -1,14 +1,17 @@
-/** Whether code can be held against a model as it stands: what would not be compared is refused, and never passed over. */
+/**
+ * Validates that an implementation can be checked against a model. Anything that would not be compared is rejected
+ * rather than silently skipped.
+ */
 
 import { closest } from "../../base/source/index.ts";
 import type { Fault, Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
 import { optionalParts } from "../protocol/definition/index.ts";
 
-/** What befalls a node, and so all of its processes. */
+/** The faults that affect a whole node, and so all of its processes at once. */
 const together: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);
 
-/** Why not, in one sentence; or nothing. */
+/** Returns an error message if the implementation cannot be compared with the model. */
 export function problemWithPlay(model: Model, processes: Processes, goal?: Goal): string | undefined {
   const problem = problemWithCode(model, processes);
   if (problem !== undefined) return problem;
@@ -19,13 +22,16 @@ export function problemWithPlay(model: Model, processes: Processes, goal?: Goal)
   const played = new Set(Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]));
   const without = model.processes.find(({ name }) => !played.has(name))?.name;
   if (goal && without !== undefined)
-    return `only code can come to a \`goal\`, and ${without} has none: give it some, or leave the goal out`;
+    return `a \`goal\` needs code for every process, but ${without} has none: implement it, or remove the goal`;
   if (goal && model.networks.some(({ discipline }) => discipline === "synchronous"))
-    return "a `goal` is come to in time, and synchronous rounds have none: leave it out, and say in the model what must be reached";
+    return "a `goal` needs time to pass, but synchronous rounds have no time: remove the goal, and state in the model what must be reached";
   return undefined;
 }
 
-/** Only between nodes can a message hold more than the model's, and not in the inbox of a round. */
+/**
+ * Validates `messages`. A message can have more fields than in the model only between implemented nodes, and not in
+ * synchronous rounds.
+ */
 export function problemWithMessages(model: Model, { processes, messages = {} }: Protocol): string | undefined {
   const played = Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]);
   const possible = model.messages.filter(
@@ -34,16 +40,19 @@ export function problemWithMessages(model: Model, { processes, messages = {} }: 
       model.networks[network]?.discipline !== "synchronous",
   );
   const strange = Object.keys(messages).find((type) => !possible.some(({ name }) => name === type));
-  return strange && `\`messages\`: ${model.name} has no message ${strange} from code to code, outside of rounds`;
+  return (
+    strange &&
+    `\`messages\`: ${model.name} has no message ${strange} that is sent between implemented processes outside synchronous rounds`
+  );
 }
 
-/** Why this can't be the code of processes of the model, whatever is done with it. */
+/** Returns an error message if this is not a valid implementation of the model's processes for any command. */
 export function problemWithCode(model: Model, processes: Processes): string | undefined {
   if (model.networks.some(({ handshake }) => handshake))
-    return `${model.name} has a network of \`capacity 0\`, and code takes the steps of one node at a time: give it a capacity of 1 or more`;
+    return `${model.name} has a network of \`capacity 0\`, but code takes the steps of one node at a time: give it a capacity of 1 or more`;
   const kinds = model.processes.map(({ name }) => name);
   const names = Object.keys(processes);
-  if (names.length === 0) return `there is no code: name a process of ${model.name}, { ${kinds[0]}: … }`;
+  if (names.length === 0) return `no code was given: implement a process of ${model.name}, as in { ${kinds[0]}: … }`;
   const played = new Map<string, string>();
   for (const name of names) {
     const process = processes[name] as Partial<Processes[string]>;
@@ -52,7 +61,7 @@ export function problemWithCode(model: Model, processes: Processes): string | un
       if (!kinds.includes(kind))
         return `${model.name} has no process ${kind}; ${near ? `did you mean ${near}?` : `it has ${kinds.join(", ")}`}`;
       const other = played.get(kind);
-      if (other !== undefined) return `${kind} has code twice: that of ${other}, and that of ${name}`;
+      if (other !== undefined) return `${kind} is implemented twice, by the code of ${other} and of ${name}`;
       played.set(kind, name);
     }
     for (const part of ["recover", "step"] as const)
@@ -60,7 +69,7 @@ export function problemWithCode(model: Model, processes: Processes): string | un
     const global = model.variables.filter((variable) => !variable.process && variable.role === "field");
     const unknown = process.uses?.find((used) => !global.some((variable) => variable.name === used));
     if (unknown !== undefined)
-      return `the code of ${name} uses ${unknown}, which is no variable of the whole model; there are ${global.map((variable) => variable.name).join(", ") || "none"}`;
+      return `the code of ${name} uses ${unknown}, which is not a global variable of the model (global variables: ${global.map((variable) => variable.name).join(", ") || "none"})`;
     const strange = Object.keys(process).find(
       (part) => part !== "recover" && part !== "step" && !optionalParts.includes(part),
     );
@@ -70,30 +79,30 @@ export function problemWithCode(model: Model, processes: Processes): string | un
 }
 
 /**
- * A crash of a node is one of each of its processes, and so is a pause: where the model allows fewer, there would be none, and
- * nobody would notice that nothing has been looked at.
+ * Validates the fault budgets for a node with several processes. A crash or pause of the node affects all of them, so
+ * with a smaller budget the fault would silently never be explored.
  */
 function problemWithBudgets(model: Model, all: readonly string[]): string | undefined {
   if (all.length === 1) return undefined;
-  const node = `${all.join(", ")} are one node`;
+  const node = `${all.join(", ")} form one node`;
   for (const { kind, of, total = Infinity, atOnce = Infinity } of model.faults) {
-    // A node has one clock, whichever of its processes look at it.
+    // A node has one clock, shared by those of its processes that have timers.
     const kinds = kind === "drift" ? all.filter((name) => hasTimer(model, name)) : together.has(kind) ? all : [];
     const spared = kinds.filter((name) => !of.includes(name));
     if (spared.length === kinds.length) continue;
-    const without = `leave it out with { set: { "${kind}.${kind === "byzantine" ? "atOnce" : "total"}": 0 } }`;
+    const without = `disable it with { set: { "${kind}.${kind === "byzantine" ? "atOnce" : "total"}": 0 } }`;
     if (spared.length > 0)
-      return `${node}, and \`fault ${kind}\` does not befall ${spared.join(", ")}: let it befall all of them, or ${without}`;
+      return `${node}, but \`fault ${kind}\` does not apply to ${spared.join(", ")}: apply it to all of them, or ${without}`;
     const scarce = total < kinds.length ? "total" : atOnce < kinds.length ? "atOnce" : undefined;
     if (scarce)
-      return `${node}: \`fault ${kind}\` befalls all of its processes together, and takes \`${kind}.${scarce}\` of ${kinds.length} or more; say { set: { "${kind}.${scarce}": ${kinds.length} } }, or ${without}`;
+      return `${node}, so \`fault ${kind}\` affects them together and needs \`${kind}.${scarce}\` of at least ${kinds.length}: use { set: { "${kind}.${scarce}": ${kinds.length} } }, or ${without}`;
   }
   const twice = model.messages.find(
     ({ network, to }) =>
       model.networks[network]?.discipline === "synchronous" &&
       to.kinds.filter(({ name }) => all.includes(name)).length > 1,
   );
-  return twice && `${node}, and would have two inboxes for ${twice.name}: let only one of them receive it`;
+  return twice && `${node}, which would have two inboxes for ${twice.name}: let only one of them receive it`;
 }
 
 const hasTimer = ({ variables }: Model, kind: string): boolean =>

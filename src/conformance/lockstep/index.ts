@@ -1,4 +1,4 @@
-/** Anybody's code beside anybody's model, in every state that the two can be in together. */
+/** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
 export { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
 export { isActiveStep } from "./activity.ts";

@@ -8,23 +8,23 @@ import type { StatePair } from "./pairs.ts";
 export interface LegacyOptions {
   /** Also count the steps of the model that the code does not take. */
   readonly leftOut?: boolean;
-  /** Check the goal from every n-th pair only; 0 for none. */
+  /** Check the goal from every n-th product state only; 0 for none. */
   readonly progress?: number;
 }
 
 export interface LegacyFigures {
   /** Steps of the code in which the model takes no action. */
   readonly stutters: number;
-  /** Steps of the code with a crash in their middle. */
+  /** Steps of the code that a crash interrupts. */
   readonly interrupted: number;
-  /** Of the farthest pair; the first has depth 1. */
+  /** The depth of the deepest product state; initial ones have depth 1. */
   readonly depth: number;
   readonly actions: readonly {
-    /** `Server.timeout`, `lose`. */
+    /** For example `Server.timeout` or `lose`. */
     readonly name: string;
     /** How often the action was part of a step. */
     readonly taken: number;
-    /** With `leftOut`: its steps from the states of all pairs, and how many of these are not taken. */
+    /** With `leftOut`: the action's steps from all product states, and how many of these are not taken. */
     readonly possible?: number;
     readonly left?: number;
   }[];
@@ -36,7 +36,7 @@ export class LegacyStatistics {
   private readonly taken = new Map<Action, number>();
   private readonly possible = new Map<Action, number>();
   private readonly left = new Map<Action, number>();
-  /** The steps that were taken from the pair that is being expanded. */
+  /** The steps taken from the product state that is being expanded. */
   private readonly takenHere = new Set<string>();
   private stutters = 0;
   private interrupted = 0;
@@ -76,7 +76,7 @@ export class LegacyStatistics {
     return { stutters: this.stutters, interrupted: this.interrupted, depth: (pairs.at(-1)?.depth ?? 0) + 1, actions };
   }
 
-  /** Not by the target: a step that the search has from its cache leads to the target of an earlier, similar state. */
+  /** Identifies a step without its target, because a cached step may carry the target of an earlier, similar state. */
   private identity({ label: { action, self, parameters, envelope } }: Step): string {
     const { show } = this.machine;
     const message = envelope && [

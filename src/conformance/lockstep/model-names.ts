@@ -1,4 +1,7 @@
-/** The names that a model has for what the nodes of a kind do: for the traces of simulated runs and processes. */
+/**
+ * Collects the model's names for a node's processes, variables and messages, for the traces of simulated runs and
+ * clusters.
+ */
 import type { Model } from "../../language/ir/index.ts";
 import type { Me } from "../protocol/definition/index.ts";
 import type { ModelNames } from "../protocol/runtime/index.ts";
@@ -18,7 +21,7 @@ export const modelNamesOf = (model: Model, { names }: Me, views?: ModelNames["vi
   processes: new Set(model.processes.flatMap(({ members }) => members)),
 });
 
-/** Of a node that is several processes: by message, which of them sends it. */
+/** For a node that implements several processes: which of them sends each message type. */
 export function sendersOf({ messages }: Model, { names }: Me): ReadonlyMap<string, string> {
   const own: readonly string[] = Object.values(names);
   return new Map(

@@ -1,6 +1,7 @@
 /**
- * The model beside the code: how it follows a step of a node that has code. Nobody names its actions: it takes the message by a
- * handler, and up to three more actions of the same node, so that it comes to where the code is.
+ * The model's side of lock-step: finds the model steps that match a step of an implemented node. The code does not name
+ * actions, so the model handles the received message and then takes up to three more actions of the same node to reach
+ * the code's state.
  */
 
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
@@ -17,18 +18,18 @@ import { SharedVariables, type Writes } from "./model/shared-variables.ts";
 import { Sight } from "./model/sight.ts";
 import { Synchrony } from "./model/synchrony.ts";
 
-/** How the model's side of a step has to begin: with a message that comes, or with a restart. */
+/** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */
 export type Opening = { readonly envelope: Envelope } | "restart" | undefined;
 
-/** One thing in which the two differ. */
+/** One difference between the code and the model. */
 export interface Disagreement {
   readonly what: string;
   readonly code: string;
   readonly model: string;
-  /** Without one, it is what is in flight. */
+  /** Undefined if the difference is in the in-flight messages. */
   readonly variable?: Variable;
   readonly isOnDisk?: boolean;
-  /** It is what the action was asked for, and what the model had to choose. */
+  /** True if the difference is between a requested parameter and the value that the model needed. */
   readonly isParameter?: boolean;
 }
 
@@ -38,17 +39,17 @@ interface Expected {
   readonly before: State;
   readonly asked: Deed["asked"];
   readonly writes: Writes;
-  /** Names of the code's timers. */
+  /** The timers that the code has started, by name. */
   readonly started: Deed["started"];
   readonly running: ReadonlySet<string>;
 }
 
-/** How a node goes down: until it is back, or only for the moment of `fault restart`. */
+/** How a node goes down: until it restarts (`crash`), or only momentarily (`fault restart`). */
 export type Outage = "crash" | "restart";
 const failures: readonly Outage[] = ["crash", "restart"];
 
 const mostActions = 3;
-/** What a node answers itself is no action of its own, but has to come to an end. */
+/** Handling a node's messages to itself does not count toward `maxActions`, so this limit ensures termination. */
 const mostSteps = 12;
 
 export class ModelSide {
@@ -62,7 +63,10 @@ export class ModelSide {
   private readonly known: KnownSteps;
   private readonly isOneEnough: boolean;
 
-  /** `nodes`: whom the code plays. `isOneEnough`: it is only asked whether it can follow, not in which ways. */
+  /**
+   * `nodes` are the implemented nodes. `isOneEnough` stops at the shortest match, for callers that only need to know
+   * whether the model can follow.
+   */
   constructor(machine: Machine, nodes: readonly Actor[], isOneEnough = false) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
@@ -79,15 +83,15 @@ export class ModelSide {
     this.isOneEnough = isOneEnough || this.sight.isClear;
   }
 
-  // ------------------------------------------------------------------------------------------------ without code
+  // ------------------------------------------------------------------------------------------------ adversary steps
 
-  /** What the model does by itself, from any of these states; `cut`: what only its bounds keep it from. */
+  /** Returns the adversary's steps from any of these states. `cut` counts the steps that only the bounds prevent. */
   moves(states: readonly State[]): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
     const { found, cut } = this.adversary.moves(states);
     return { groups: this.sight.grouped(found), cut };
   }
 
-  /** Messages that may arrive now, each once. */
+  /** Returns the distinct messages that may be delivered now. */
   deliverable = (state: State, { parts }: Actor): readonly Envelope[] =>
     this.mail.deliverable(
       state,
@@ -101,9 +105,9 @@ export class ModelSide {
     });
   }
 
-  // ---------------------------------------------------------------------------------------------- beside the code
+  // ------------------------------------------------------------------------------------------- implementation steps
 
-  /** How the model comes to where the code is; nowhere when it can't. */
+  /** Returns the ways in which the model can match a step of the code, or none if it cannot. */
   follow(states: readonly State[], actor: Actor, opening: Opening, deed: Deed): readonly Explained[] {
     const expected = this.expected(states[0]!, opening, deed);
     return this.explore(states, actor, opening, deed, (explained) => {
@@ -113,8 +117,9 @@ export class ModelSide {
   }
 
   /**
-   * The same when the node fails at the end of what is left of the step. What the model has sent by then and the code has not is lost;
-   * a set keeps it, as if it were late. `unsent`: it would have to be lost, and the model has no such fault.
+   * Like `follow`, for a step that a crash interrupts after `part`. Messages that the model has sent but the code has
+   * not are lost, except that a `set` network keeps them as if they were delayed. `unsent` is true if a message would
+   * have to be lost but the model has no such fault.
    */
   followFailure(
     failure: Outage,
@@ -145,10 +150,12 @@ export class ModelSide {
       return without;
     };
     const isExplained = this.explore(states, actor, opening, whole, finish).length > 0 || unsent;
-    // If the code has only written what the model does not have, the model may lose the message instead of handling it.
+    // If the code has only written data that the model does not have, the model may lose the message instead of
+    // handling it.
     if (!isExplained && typeof opening === "object" && this.machine.model.actions.some(({ kind }) => kind === "loss"))
       for (const state of states) finish({ state, steps: [], origin: state });
-    // Where several messages may be late, the fewest are. What a network has dropped is nobody's choice: each way counts.
+    // If several sets of messages could be delayed, choose the smallest. Drops by a full network are not a choice, so
+    // every such outcome counts.
     const found = [...bySettled.values()].flatMap((list) => this.sight.grouped(list)[0] ?? []);
     return { found, unsent };
   }
@@ -156,7 +163,7 @@ export class ModelSide {
   crash = (explained: Explained, actor: Actor): readonly Explained[] =>
     this.adversary.befall(explained, actor, "crash");
 
-  /** How the node may fail once a step has begun that opens like this: it has to be up. */
+  /** Returns the outages that are possible during a step with this opening. The node must be up. */
   failuresOf(states: readonly State[], actor: Actor, opening?: Opening): readonly Outage[] {
     const up =
       opening === "restart"
@@ -166,8 +173,9 @@ export class ModelSide {
   }
 
   /**
-   * What a failure makes of the model where it agrees with what the disk will make of the code. A restart is one step in the model,
-   * which is taken when the node is back; until then, only what is durable can agree.
+   * Applies an outage to the model, keeping the results that agree with what the code will recover from disk. A
+   * `restart` fault is a single model step, taken when the node is back; until then only durable variables are
+   * compared.
    */
   failed = (failure: Outage, explained: Explained, actor: Actor, after: Deed["after"]): readonly Explained[] =>
     this.fail(failure, explained, actor).filter((one) => this.isRecoverable(failure, one, actor, after));
@@ -187,7 +195,7 @@ export class ModelSide {
     });
   }
 
-  /** Whether a message may stay where it is, because no handler takes it now. */
+  /** Whether a message may remain in flight because no handler is enabled for it. */
   mayWait(states: readonly State[], actor: Actor, opening: Opening): boolean {
     return states.some((state) => {
       const attempts = this.openings(state, actor, opening);
@@ -204,7 +212,7 @@ export class ModelSide {
       ),
     );
 
-  /** All that the rest of the world may begin with, each with the ways in which the code's processes may. */
+  /** Groups the initial states by the state of the environment. */
   worlds(initial: readonly State[]): readonly (readonly State[])[] {
     return this.sight.worlds(initial.filter((state) => this.adversary.isOfNodes(state)));
   }
@@ -218,7 +226,10 @@ export class ModelSide {
         parts.some(({ name, kind }) => variable.process?.name === kind.name && state.get(variable, name) === true),
     );
 
-  /** Where the model could go, whatever the code has done: to say what comes nearest. */
+  /**
+   * Returns every state that the model could reach in this step, regardless of the code. Used to report the closest
+   * one.
+   */
   reachable(states: readonly State[], actor: Actor, opening: Opening): readonly Explained[] {
     const all: Explained[] = [];
     this.explore(states, actor, opening, undefined, (explained) => {
@@ -239,7 +250,7 @@ export class ModelSide {
   ): Generator<Disagreement> {
     const { state, steps } = explained;
     const show = (value: Parameters<Machine["show"]>[0] | undefined) =>
-      value === undefined ? "no value of its type" : this.machine.show(value);
+      value === undefined ? "not a value of its type" : this.machine.show(value);
     for (const [at, { variable, owner }] of comparedFields(this.machine.model, actor).entries()) {
       const value = state.get(variable, owner);
       const [shown, kept] = [after.shown[at], after.kept[at]];
@@ -264,27 +275,32 @@ export class ModelSide {
       yield { what: "messages in flight", code: onlyIn(wanted, found), model: onlyIn(found, wanted) };
     if (expected.asked)
       for (const { what, asked, taken } of otherParameters(steps, expected.asked))
-        yield { what, code: `${show(taken)}, and is asked for ${show(asked)}`, model: show(asked), isParameter: true };
+        yield {
+          what,
+          code: `${show(taken)}, although the input requests ${show(asked)}`,
+          model: show(asked),
+          isParameter: true,
+        };
     if (after.up) yield* this.clocks.differences(explained, actor, expected);
   }
 
-  /** What must be outside of the node after a step of its code. */
+  /** Returns what the model must have outside the node's variables after a step of its code. */
   expected(before: State, opening: Opening, { sent, writes, started, asked, after }: Deed): Expected {
     const messages = this.mail.after(before, typeof opening === "object" ? [opening.envelope] : [], sent);
     const running = new Set((after.timers as readonly Input[]).map(({ type }) => type));
     return { messages, sent, before, writes, started, asked, running };
   }
 
-  /** Whether the network is the same after the message was received. */
+  /** Whether receiving the message leaves the network unchanged. */
   isUnmoved = (state: State, envelope: Envelope): boolean => this.mail.isUnmoved(state, envelope);
 
-  /** The model plays it: what it does shows only in what it sends. */
+  /** The model simulates Byzantine nodes; their behaviour shows only in what they send. */
   isByzantine = (state: State, actor: Actor): boolean => this.adversary.isByzantine(state, actor);
 
-  /** The state of another machine, whose model has the same variables with other bounds. */
+  /** Converts a state from another machine, whose model has the same variables with different bounds. */
   adopted = (state: State, { model }: Machine): State => widenedState(this.machine, state, model);
 
-  /** The same of a step of the code. */
+  /** Converts the effects of a step in the same way. */
   adoptedDeed = (actor: Actor, deed: Deed): Deed => widenedDeed(this.machine.model, actor, deed);
 
   adoptedOpening = (opening: Opening): Opening =>
@@ -292,7 +308,7 @@ export class ModelSide {
       ? { ...opening, envelope: widenedEnvelope(this.machine.model, opening.envelope) }
       : opening;
 
-  // ------------------------------------------------------------------------------------------------------- inside
+  // ------------------------------------------------------------------------------------------------------ internals
 
   private explore(
     states: readonly State[],
@@ -312,7 +328,7 @@ export class ModelSide {
       const find = () => this.openings(one.state, actor, { envelope }).flatMap(({ steps }) => steps);
       return goOn(one, this.known.of(one.state, actor, this.mail.textOf(envelope), isSent, find));
     };
-    /** The same, and what comes of it when the node answers itself at once. */
+    /** Extends the list with the states reached when the node immediately handles its messages to itself. */
     const answered = (list: readonly Explained[]): readonly Explained[] => {
       const all = [...list];
       for (const one of all)
@@ -329,7 +345,7 @@ export class ModelSide {
         : opening
           ? start.flatMap((one) => take(one, opening.envelope))
           : [];
-    // What stays in its network may have come without any effect.
+    // A message that stays in its network may have been delivered without any effect.
     const isOptional = opening === undefined || (opening !== "restart" && this.isUnmoved(states[0]!, opening.envelope));
     let layer = this.sight.distinct([...(isOptional ? start : []), ...answered(opened)]);
     const found: Explained[] = [];
@@ -364,7 +380,10 @@ export class ModelSide {
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
     this.adversary.actionsOf(kind, what);
 
-  /** What the model has a node tell itself, and the code keeps to itself: it has to be answered within the step. */
+  /**
+   * Returns the messages that the node sends to itself in the model but not in the code. They must be handled within
+   * the step.
+   */
   private unanswered({ steps }: Explained, actor: Actor, sends: ReadonlySet<string> | undefined): readonly Envelope[] {
     const received = steps.flatMap(({ label }) => (label.envelope ? [this.mail.textOf(label.envelope)] : []));
     return steps
@@ -377,7 +396,7 @@ export class ModelSide {
       });
   }
 
-  /** Without these messages, where a network does not keep them; nowhere when the model loses none. */
+  /** Loses these messages, except on networks that retain them. Returns no state if the model cannot lose one. */
   lose(from: Explained, lost: readonly string[]): readonly Explained[] {
     const [loss] = this.machine.model.actions.filter(({ kind }) => kind === "loss");
     let { state, steps } = from;
@@ -395,7 +414,7 @@ export class ModelSide {
   }
 }
 
-/** From one of a node's processes to another one, or to itself. */
+/** Whether a message stays within the node: from one of its processes to another, or to itself. */
 const isInner =
   ({ parts }: Actor) =>
   ({ from, to }: Envelope): boolean =>

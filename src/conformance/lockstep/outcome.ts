@@ -1,4 +1,4 @@
-/** What comes of something that happens in a pair: another pair, the end of what the model allows, or where the two part. */
+/** The possible outcomes of an event in a product state: a successor, a cut at the model's bounds, or a divergence. */
 import type { State } from "../../checker/interpreter/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { Complaint, complaintOf } from "../protocol/runtime/index.ts";
@@ -14,7 +14,7 @@ import type { Happening, Parting, StatePair } from "./pairs.ts";
 export interface Sides {
   readonly nodes: readonly CodeNode[];
   readonly model: ModelSide;
-  /** The model with larger bounds; asked only when the model can't follow. */
+  /** The model with larger bounds, consulted only when the model cannot follow. */
   readonly unbounded: () => ModelSide | undefined;
   readonly values: Values;
   readonly calls: Calls;
@@ -23,7 +23,7 @@ export interface Sides {
   readonly within?: Protocol["within"];
 }
 
-/** Whether the definition wants the pair looked at when one node has moved. */
+/** Evaluates the definition's `within` on the product state after one node has moved. */
 export function standingOf(
   { within, nodes, model }: Sides,
   pair: StatePair,
@@ -41,14 +41,14 @@ export function standingOf(
   }
 }
 
-/** What the code sees of the variables that others may change. */
+/** Returns the shared memory as the code sees it. */
 export const sharedIn = (
   { model, values }: Sides,
   { states: [state] }: Pick<StatePair, "states">,
 ): object | undefined => model.memory.shown(state!, (type, value) => values.write(type, value));
 
 export type Successor =
-  /** `ways`: all those in which the model can follow. */
+  /** A successor state, with every way in which the model can follow. */
   | {
       readonly kind: "pair";
       readonly pair: StatePair;
@@ -57,18 +57,18 @@ export type Successor =
     }
   /** An input without any effect. */
   | { readonly kind: "nothing"; readonly happening: Happening }
-  /** So many steps lead beyond the bounds of the model. */
+  /** `count` steps exceed the model's bounds. */
   | {
       readonly kind: "cut";
       readonly count: number;
       readonly happening?: Happening;
       readonly ways?: readonly Explained[];
     }
-  /** A message would have to be lost, and the model has no such fault. */
+  /** A message would have to be lost, but the model has no such fault. */
   | { readonly kind: "unsent"; readonly happening: Happening }
   | { readonly kind: "parting"; readonly parting: Parting };
 
-/** What becomes of a step that the model does not follow. */
+/** The classification of a step that the model does not follow. */
 export type Unfollowed = "nothing" | "unsent" | "cut" | "parting";
 
 export function leftOf(pair: StatePair, happening: Happening, why: Unfollowed): Successor {
@@ -76,7 +76,7 @@ export function leftOf(pair: StatePair, happening: Happening, why: Unfollowed): 
   return why === "cut" ? { kind: why, count: 1, happening } : { kind: why, happening };
 }
 
-/** Where the model is afterwards; beyond its constraints, it is not looked at any further. */
+/** Builds the successor product state. Model states that violate a constraint are not explored further. */
 export function reachedBy(
   model: ModelSide,
   pair: StatePair,
@@ -97,7 +97,7 @@ export function reachedBy(
 
 export const still = (state: State): Explained => ({ state, steps: [] });
 
-/** What the code does wrong by itself is told with the way that led there. */
+/** Returns an `ImplementationError`, so that it can be reported with the path to it, and rethrows any other error. */
 export function complaintIn(problem: unknown): Complaint {
   if (problem instanceof Complaint) return problem;
   throw problem;

@@ -1,6 +1,6 @@
 /**
- * What comes to a node from outside: why it can't be what the model calls so. Bounds of the model are not looked at, as in a log,
- * and its interchangeable values may be anything.
+ * Validates the inputs that a node receives from outside against the model's messages and actions. As in a log, the
+ * model's bounds are not checked, and a symmetric type accepts any value.
  */
 
 import { closest } from "../../base/source/index.ts";
@@ -8,14 +8,14 @@ import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
 import { type Meanings, Misread, readFields } from "../logs/index.ts";
 import { Complaint, fieldsSeen, type Projections, type TypedData } from "../protocol/runtime/index.ts";
 
-/** What the code of a node says that may come at any moment. */
+/** The inputs that a node's code declares as always available. */
 export interface OwnInputs {
-  /** Its name, and those that it has as other processes. */
+  /** The node's name, and the names of its other processes. */
   readonly names: readonly string[];
   readonly types: ReadonlySet<string>;
 }
 
-/** Who has no code, and sends messages to those who have. */
+/** Returns the process types that have no code and send messages to types that do. */
 export function askersOf({ messages }: Model, hasCode: (kind: ProcessKind) => boolean): readonly ProcessKind[] {
   const sent = messages.filter(({ to }) => to.kinds.some(hasCode));
   const senders = new Set(sent.flatMap(({ from }) => from.kinds));
@@ -29,7 +29,7 @@ export class OutsideInputs {
   private readonly views: Projections | undefined;
   private readonly meanings: Meanings;
 
-  /** Whose code is not in `own` takes the actions of the model. */
+  /** Nodes that are not in `own` take the model's actions as inputs. */
   constructor(model: Model, codeKinds: ReadonlySet<string>, own: readonly OwnInputs[], views?: Projections) {
     this.views = views;
     this.model = model;
@@ -47,7 +47,7 @@ export class OutsideInputs {
 
   isMessage = (type: string): boolean => this.model.messages.some(({ name }) => name === type);
 
-  /** What was probably meant, if neither model nor code know anything that is called so. */
+  /** Suggests a correction if neither the model nor the code has an input with this name. */
   misspelt(type: string): string | undefined {
     const { messages, actions } = this.model;
     const known = [...messages, ...actions].map(({ name }) => name).concat(...this.own.map(({ types }) => [...types]));
@@ -56,7 +56,10 @@ export class OutsideInputs {
 
   askers = (): readonly ProcessKind[] => askersOf(this.model, this.hasCode);
 
-  /** Who sends a message without having code, and which nodes it may go to; for an action of the model, whose it is. */
+  /**
+   * Returns the processes without code that may send a message, and the nodes that may receive it. For a model action,
+   * the receivers are the nodes that have it.
+   */
   correspondents(type: string): { readonly senders: readonly string[]; readonly receivers: readonly string[] } {
     const { messages, actions } = this.model;
     const membersOf = (kinds: readonly ProcessKind[]) => kinds.flatMap(({ members }) => members);
@@ -73,7 +76,7 @@ export class OutsideInputs {
     return { senders: [], receivers: [...silent, ...others] };
   }
 
-  /** Everything that nodes may be asked for, as people write it: `c1: Request server`. */
+  /** Returns an example of each possible request in the syntax that users type, such as `c1: Request server`. */
   examples(): readonly string[] {
     const messages = this.model.messages.map(({ name, fields }) => ({ name, fields }));
     const own = this.model.actions.filter(({ kind }) => kind === "action");
@@ -89,28 +92,28 @@ export class OutsideInputs {
     });
   }
 
-  /** Of a message of another node to one of these kinds. */
+  /** Validates a message from another node to a node with these process types. */
   problemWithMessage(kinds: readonly string[], { type, from, ...given }: TypedData): string | undefined {
     const { to, ...fields } = kinds.length > 1 ? given : { ...given, to: undefined };
     const message = this.model.messages.find(({ name }) => name === type);
     if (!message) return `the model has no message ${type}`;
     if (!message.from.kinds.some(({ members }) => members.includes(String(from))))
-      return `${type} does not come from ${from}`;
+      return `${type} cannot be sent by ${from}`;
     const receivers = message.to.kinds.filter(({ name }) => kinds.includes(name));
-    if (receivers.length === 0) return `${type} is not sent to ${kinds.join(", ")}`;
+    if (receivers.length === 0) return `${type} cannot be sent to ${kinds.join(", ")}`;
     if (kinds.length > 1 && !receivers.some(({ members }) => members.includes(String(to))))
-      return `${type} is not sent to ${to}`;
+      return `${type} cannot be sent to ${to}`;
     return this.problemWithFields(message.fields, fields, type);
   }
 
-  /** Of what a client asks. What the model does not have is for the code to understand. */
+  /** Validates a client request. Requests that the model does not have are left to the code. */
   problemWithRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
-    if (type === "start" || type === "restart") return `nobody asks for a ${type}`;
+    if (type === "start" || type === "restart") return `a client cannot request a ${type}`;
     const message = this.model.messages.find(({ name }) => name === type);
     if (message) {
-      if (message.from.kinds.every(this.hasCode)) return `${type} comes from nodes, and not from clients`;
+      if (message.from.kinds.every(this.hasCode)) return `${type} is sent by nodes, not by clients`;
       if (!message.to.kinds.some(({ name }) => kinds.includes(name)))
-        return `${type} is not sent to ${kinds.join(", ")}`;
+        return `${type} cannot be sent to ${kinds.join(", ")}`;
       return this.problemWithFields(message.fields, fields, type);
     }
     const action = this.model.actions.find(
@@ -126,7 +129,7 @@ export class OutsideInputs {
       readFields(fields, fieldsSeen(this.views, type, given), this.meanings);
       return undefined;
     } catch (problem) {
-      if (problem instanceof Misread || problem instanceof Complaint) return `of ${type}: ${problem.message}`;
+      if (problem instanceof Misread || problem instanceof Complaint) return `invalid ${type}: ${problem.message}`;
       throw problem;
     }
   }

@@ -1,4 +1,7 @@
-/** What the search goes through: the code in one of its states, with every state that the model may be in at the same time. */
+/**
+ * The product states that the search explores: one state of the code, with every state that the model may be in at the
+ * same time.
+ */
 import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import type { Complaint } from "../protocol/runtime/index.ts";
@@ -13,13 +16,13 @@ export interface StatePair {
   readonly nodes: readonly NodeState[];
   readonly states: readonly State[];
   readonly cargo?: Cargo;
-  /** Nodes that have not started yet, by place, of those that do something then. */
+  /** The indexes of the nodes that have not started yet, among those whose start has an effect. */
   readonly waiting: readonly number[];
   readonly from?: { readonly pair: StatePair; readonly happening: Happening; readonly steps: readonly Step[] };
   readonly depth: number;
 }
 
-/** What happens next: a step of the model's part, or one of a node with code. */
+/** An event: a step of the adversary, a crash, a synchronous round, or a step of an implemented node. */
 export type Happening =
   | { readonly kind: "model" }
   | { readonly kind: "crash"; readonly node: CodeNode }
@@ -33,7 +36,7 @@ export type Happening =
       readonly deed?: Deed;
     };
 
-/** What a node has done in a synchronous round, and whether it has failed then. */
+/** A node's part in a synchronous round, and the outage that interrupted it, if any. */
 export interface Share {
   readonly node: CodeNode;
   readonly input: Input;
@@ -41,18 +44,18 @@ export interface Share {
   readonly failure?: Outage;
 }
 
-/** Where the two part, or where the code does what it must not whatever the model allows. */
+/** A divergence between the code and the model, or a failure of the code that does not depend on the model. */
 export interface Parting {
   readonly pair: StatePair;
   readonly happening?: Happening;
-  /** Of code that does not even get as far as the model. */
+  /** Set if the code failed before it could be compared with the model. */
   readonly complaint?: Complaint;
-  /** What a node does not do, while the model lets no time pass before it is done. */
+  /** Set if a node fails to take an urgent action, which the model requires before time passes. */
   readonly overdue?: { readonly node: CodeNode; readonly action: Action };
-  /** Of a step that the model can follow. */
+  /** Set if the model can follow the step, but the step violates the contract. */
   readonly breach?: Breach;
-  /** From the pair on, the code never comes to its goal. */
+  /** Set if the code never reaches its goal from this product state. */
   readonly standstill?: Standstill;
-  /** Of a way that is replayed: what can't happen here any more, and what can. */
+  /** Set if a replayed step is no longer possible: that step, and those that are. */
   readonly lost?: { readonly text: string; readonly possible: readonly string[] };
 }

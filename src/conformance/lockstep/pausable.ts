@@ -1,6 +1,7 @@
 /**
- * Long work that a time limit or an interrupt can end. The work is a generator that yields wherever it can stop cleanly. A `Runner`
- * drives it, and may also end it between two yields, for example inside user code that never returns.
+ * Long-running work that a time limit or an interrupt can cancel. The work is a generator that yields wherever it can
+ * stop cleanly. A `Runner` drives it, and may also terminate it between two yields, for example inside user code that
+ * never returns.
  */
 
 export type Pausable<T> = Generator<void, T, void>;

@@ -1,6 +1,7 @@
 /**
- * Some calls before anything is explored: all that may come to a node, whether it can come now or not, and again in the states that
- * this leads to. Whoever keeps something outside of the state is told so first, and not of differences that come from it.
+ * Makes some trial calls before the search: every input that a node could ever receive, whether or not it is possible
+ * yet, and again in the resulting states. Code that keeps data outside its state is thus reported as impure first,
+ * rather than through the divergences that this causes.
  */
 import { Complaint, NoFunction } from "../protocol/runtime/index.ts";
 import type { Core } from "./code/core.ts";
@@ -11,7 +12,7 @@ import type { Sides } from "./outcome.ts";
 const mostCalls = 100;
 
 export function rehearse(node: CodeNode, { model, values }: Pick<Sides, "model" | "values">): void {
-  // One that ends when it is asked what can't come would have to be started time and again.
+  // Skip external programs: one that exits on an impossible input would have to be restarted repeatedly.
   if (node.isProgram) return;
   const [state] = model.machine.initialStates().states;
   const names = node.parts.map(({ name }) => name);
@@ -25,7 +26,7 @@ export function rehearse(node: CodeNode, { model, values }: Pick<Sides, "model" 
   for (const memory of memories)
     for (const input of inputs) if (calls++ < mostCalls) memories.push(...memoriesAfter(core, memory, input));
   core.repeat();
-  // The calls that started the node were made before these, and may answer differently now.
+  // The calls that started the node were made before these, and may return different results now.
   node.repeat();
 }
 
@@ -33,7 +34,7 @@ function memoriesAfter(core: Core, memory: unknown, input: Input): readonly unkn
   try {
     return core.partsOf(core.steps(memory, input)).flatMap((effect) => (effect.kind === "state" ? [effect.state] : []));
   } catch (problem) {
-    // What can't come may be too much for it.
+    // The code may legitimately fail on an input that cannot occur.
     if (problem instanceof NoFunction || !(problem instanceof Complaint)) throw problem;
     return [];
   }

@@ -1,6 +1,6 @@
 /**
- * Which of the two a person has to change, and where: the code, if the model is right; the variable, the message or the action of
- * the model, if the code is.
+ * Builds the two hints for a divergence: what to change in the code if the model is right, and which variable, message
+ * or action to change in the model if the code is right.
  */
 
 import { positionAt, type Span } from "../../base/source/index.ts";
@@ -17,18 +17,18 @@ export interface Repairs {
 
 export interface Contention {
   readonly happening: Happening | undefined;
-  /** The kind of process, as the model calls it. */
+  /** The process type's name in the model. */
   readonly kind: string;
   readonly difference?: Disagreement | undefined;
-  /** The last action that the model would take in its place. */
+  /** The last action that the model would take instead. */
   readonly action?: { readonly name: string; readonly span: Span } | undefined;
-  /** A message that the code takes without any effect, and the model not at all. */
+  /** True if the code receives the message without any effect, and the model cannot receive it at all. */
   readonly isIgnored?: boolean;
-  /** The condition of the model that is in the way. */
+  /** The model condition that blocks the step. */
   readonly refusal?: { readonly action: string; readonly span: Span } | undefined;
 }
 
-/** The hints for a crash between two writes that leaves a disk which the model cannot have. */
+/** The hints for a crash between two writes that leaves a disk state which the model does not allow. */
 export function splitWriteRepairs(
   split: SplitWrite,
   differences: readonly Disagreement[],
@@ -40,8 +40,8 @@ export function splitWriteRepairs(
   return {
     code: `${oneWriteText(split, differing)}: \`step\` of ${kind} makes separate writes, and the crash falls between them`,
     model: action
-      ? `${action.name} has to be split into one action for each write (${lineOf(action.span, model)})`
-      : `${kind} needs one action for each write`,
+      ? `${action.name} must be split into one action per write (${lineOf(action.span, model)})`
+      : `${kind} needs one action per write`,
   };
 }
 
@@ -54,63 +54,63 @@ export function repairsOf(
   const isStep = happening?.kind === "code" || happening?.kind === "round";
   const isInterrupted = happening?.kind === "code" && happening.deed?.interrupted !== undefined;
   const step = `\`step\` of ${kind}`;
-  const forbids = refusal && `${refusal.action} has to be possible here (${line(refusal.span)})`;
+  const forbids = refusal && `${refusal.action} must be enabled here (${line(refusal.span)})`;
   if (isIgnored && !difference)
     return {
-      code: `${input} can't stay in its queue, whatever ${step} does: others come after it`,
-      model: `on ${input} has to say what becomes of it here, if only \`on ${input} when … { }\``,
+      code: `no change to ${step} helps: ${input} cannot stay in its queue, because other messages are behind it`,
+      model: `on ${input} must handle the message here, even if only with \`on ${input} when … { }\``,
     };
-  if (!difference)
-    return { code: `${step} has to leave everything as it is with ${input} here`, model: forbids ?? missing(kind) };
+  if (!difference) return { code: `${step} must ignore ${input} here`, model: forbids ?? missing(kind) };
   const { what, variable, isOnDisk, isParameter } = difference;
   if (isParameter)
-    return { code: `${step} has to do what ${input} asks for: ${what} is ${difference.model}`, model: missing(kind) };
+    return { code: `${step} must do what ${input} requests: ${what} is ${difference.model}`, model: missing(kind) };
   if (!variable)
     return {
-      code: `${step} has to send with ${input} what the model does`,
+      code: `${step} must send the same messages as the model on ${input}`,
       model:
-        forbids ?? (action ? `${action.name} has to send what the code does (${line(action.span)})` : missing(kind)),
+        forbids ??
+        (action ? `${action.name} must send the same messages as the code (${line(action.span)})` : missing(kind)),
     };
   if (variable.role === "timer") {
-    const does = difference.model === "starts" ? `start ${variable.name}` : `let ${variable.name} run on`;
+    const does = difference.model === "starts" ? `start ${variable.name}` : `keep ${variable.name} running`;
     return {
-      code: `${step} has to ${does} with ${input} (\`later\`)`,
-      model: `${action?.name ?? kind} has to do with ${variable.name} what the code does (${line((action ?? variable).span)})`,
+      code: `${step} must ${does} on ${input} (\`later\`)`,
+      model: `${action?.name ?? kind} must treat ${variable.name} as the code does (${line((action ?? variable).span)})`,
     };
   }
   const declared = `\`${variable.storage} ${variable.name}\` (${line(variable.span)})`;
-  const forgotten = `${variable.name} need not survive a crash: \`volatile\` in place of ${declared}`;
-  const begins = `begin as ${difference.code}: ${declared}`;
+  const forgotten = `if ${variable.name} need not survive a crash, declare it \`volatile\` instead of ${declared}`;
+  const begins = `start as ${difference.code}: ${declared}`;
   const recovered: Repairs = {
-    code: `\`recover\` of ${kind} has to make ${variable.name} ${difference.model} of what is on the disk`,
+    code: `\`recover\` of ${kind} must set ${variable.name} to ${difference.model} given the disk's contents`,
     model: !happening
-      ? `${variable.name} has to ${begins}`
+      ? `${variable.name} must ${begins}`
       : variable.storage === "durable"
         ? forgotten
-        : `${variable.name} has to survive a crash, or to ${begins}`,
+        : `${variable.name} must survive a crash, or ${begins}`,
   };
   if (!isStep || (isOnDisk ? isStored(happening, variable.name) : isRestart(happening))) return recovered;
   if (isOnDisk || (isInterrupted && variable.storage === "durable"))
     return {
-      code: `${step} has to \`store\` ${variable.name} with ${input}, before anything is sent`,
+      code: `${step} must \`store\` ${variable.name} on ${input}, before sending anything`,
       model: forgotten,
     };
   if (isInterrupted) return recovered;
-  const becomes = action ? `make ${what} ${difference.model}` : `leave ${what} as it is`;
+  const becomes = action ? `set ${what} to ${difference.model}` : `leave ${what} unchanged`;
   return {
-    code: `${step} has to ${becomes} with ${input}`,
+    code: `${step} must ${becomes} on ${input}`,
     model:
-      forbids ?? (action ? `${action.name} has to make it ${difference.code} (${line(action.span)})` : missing(kind)),
+      forbids ?? (action ? `${action.name} must set it to ${difference.code} (${line(action.span)})` : missing(kind)),
   };
 }
 
-/** Whether the node has come back, and does nothing with its memory then: it is as `recover` has made it. */
+/** Whether the node restarted without changing its state, which is therefore exactly what `recover` returned. */
 const isRestart = (happening: Happening | undefined): boolean =>
   happening?.kind === "code" &&
   happening.opening === "restart" &&
   happening.deed?.steps.every(({ state }) => state === undefined) === true;
 
-/** Whether what the node knows is on its disk, so that only `recover` can have lost it. */
+/** Whether the variable's in-memory value is on disk, so that only `recover` can have lost it. */
 function isStored(happening: Happening | undefined, name: string): boolean {
   const after = happening?.kind === "code" ? happening.deed?.after : undefined;
   if (!after || !isRecord(after.memory) || !isRecord(after.disk) || !Object.hasOwn(after.disk, name)) return false;

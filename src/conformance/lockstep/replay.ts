@@ -1,6 +1,7 @@
 /**
- * One way through the pairs, as texts: one for each thing that happens. It is written when code and model part, and taken again by a
- * saved test. What does not say who the code is remains the same while it is repaired: inputs, messages and the model's actions.
+ * Serializes a path through the product states as one label per event, and replays it. A path is saved at a divergence
+ * and replayed by a saved test. Labels mention only inputs, messages and model actions, so they stay valid while the
+ * code is being fixed. They are stored in users' tests: see `replayVersion` before changing them.
  */
 
 import { messageText, shower } from "../../checker/counterexample/index.ts";
@@ -10,7 +11,9 @@ import type { Successor } from "./outcome.ts";
 import type { Happening, Parting, StatePair } from "./pairs.ts";
 import type { Successors } from "./successors.ts";
 
-/** How it came to a parting, what happens there included; nothing, when it shows only in many calls. */
+/**
+ * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.
+ */
 export function wayOf({ pair, happening, complaint, lost }: Parting, machine: Machine): readonly string[] | undefined {
   if (complaint && !happening && pair.nodes.length > 0) return undefined;
   const way: string[] = [];
@@ -56,8 +59,8 @@ const textOfSuccessor = (successor: Successor, machine: Machine): string | undef
 };
 
 /**
- * Takes a way again. Where a text fits several things, all of them: the model may do the same with different outcomes. `pairs`:
- * where it ends, the last ones only.
+ * Replays a path. If a label matches several events, all are followed, because one model action may have several
+ * outcomes. Returns only the final product states.
  */
 export function retrace(
   way: readonly string[],
@@ -77,11 +80,11 @@ export function retrace(
         if (found !== text) continue;
         if (successor.kind === "parting") return { pairs, parting: successor.parting };
         if (successor.kind === "pair") next.push(successor.pair);
-        // It has no effect any more: then everything else can go on.
+        // The event no longer has any effect, so the replay continues from the same state.
         else if (successor.kind === "nothing") next.push(pair);
         else isBeyond = true;
       }
-    // What the model can only do with larger bounds is not wrong.
+    // A step that the model allows only with larger bounds is not an error.
     if (next.length === 0 && isBeyond) return { pairs };
     if (next.length === 0)
       return { pairs, parting: { pair: pairs[0]!, lost: { text, possible: [...possible].sort() } } };

@@ -1,6 +1,6 @@
 /**
- * A synchronous round: all nodes take their steps at once, each with what was sent to it in the round before, and the model runs
- * the same round once for all of them. A node may fail in the middle of its part.
+ * Computes the successors for a synchronous round. All nodes step at once, each with the messages sent to it in the
+ * previous round, and the model runs the same round as a single step. A node may crash in the middle of its part.
  */
 import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
 import type { CodeNode, Input } from "./code/node.ts";
@@ -52,7 +52,7 @@ export function* roundsOf(sides: Sides, pair: StatePair): Generator<Successor> {
   }
 }
 
-/** All nodes' shares in a round, beside each way in which the model runs it. */
+/** Matches the nodes' parts in a round against each way in which the model can run it. */
 function* together(
   { model, nodes, unbounded }: Sides,
   pair: StatePair,
@@ -76,7 +76,10 @@ function* together(
   yield leftOf(pair, happening, unsent ? "unsent" : side && isBeyond(side) ? "cut" : "parting");
 }
 
-/** Where the model is when all nodes have done their shares. `isPossible`: so many may fail at once. */
+/**
+ * Returns the model states that match all nodes' parts. `isPossible` is false if the model does not allow this many
+ * simultaneous failures.
+ */
 function follow(model: ModelSide, before: State, ways: readonly Explained[], shares: readonly Share[]) {
   const writes = new Map(shares.flatMap(({ deed }) => [...deed.writes]));
   const found: Explained[] = [];
@@ -102,7 +105,10 @@ function follow(model: ModelSide, before: State, ways: readonly Explained[], sha
   return { found, unsent, isPossible };
 }
 
-/** What the model has sent for nodes that have failed before they did; undefined when the two differ in anything else. */
+/**
+ * Returns the messages that the model sent for nodes that crashed before sending them, or undefined if the messages
+ * differ in any other way.
+ */
 function lostIn(
   { mail, synchrony }: ModelSide,
   before: State,
@@ -125,7 +131,7 @@ function lostIn(
   return lost.every((text) => late.includes(text)) ? lost : undefined;
 }
 
-/** How the nodes differ from the model where it has run the round most like them. */
+/** Returns the differences between the nodes and the model's closest run of the round. */
 export function nearestRound(
   model: ModelSide,
   { states: [state] }: StatePair,
@@ -158,7 +164,7 @@ export function nearestRound(
 
 type RoundHappening = Happening & { readonly kind: "round" };
 
-/** `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`. */
+/** Builds a round input, such as `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`. */
 function inputOf({ model, values }: Sides, pair: StatePair, node: CodeNode, received: readonly Envelope[]): Input {
   const inbox: { [message: string]: { [from: string]: object } } = {};
   for (const { message, from, to, fields } of received)
@@ -169,7 +175,7 @@ function inputOf({ model, values }: Sides, pair: StatePair, node: CodeNode, rece
   return { type: "round", from: node.name, round: model.synchrony.next(pair.states[0]!), inbox };
 }
 
-/** One of each list. */
+/** The Cartesian product of the lists. */
 const combinations = <Item>(lists: readonly (readonly Item[])[]): readonly (readonly Item[])[] =>
   lists.reduce<readonly (readonly Item[])[]>(
     (rows, list) => rows.flatMap((row) => list.map((item) => [...row, item])),

@@ -1,7 +1,7 @@
 /**
- * Which timers run in a pair: those that were started on the way on which it was reached first and have not fired since, on nodes
- * that have not crashed since. The search need not know it of timers that the model has as actions, since these may come at any
- * moment there; whoever asks what the code does on its own must.
+ * Computes the running timers of a product state: those started on the path that first reached it, and not since fired
+ * or cleared by a crash. The search does not track timers that are model actions, since those are always available, but
+ * the fault-free run needs them.
  */
 
 import { cached } from "../../base/source/index.ts";
@@ -14,7 +14,7 @@ type Running = readonly (readonly RunningTimer[])[];
 
 export class RunningTimers {
   private readonly nodes: readonly CodeNode[];
-  /** What runs when all nodes have begun that do nothing else then. */
+  /** The timers that run initially, after starting all nodes whose start only sets timers. */
   private readonly first: Running;
   private readonly known = new WeakMap<StatePair, Running>();
   private readonly timers = new Map<Deed, readonly RunningTimer[]>();
@@ -25,7 +25,7 @@ export class RunningTimers {
   }
 
   in(pair: StatePair): Running {
-    // From the last pair of which it is known.
+    // Walk back to the nearest product state with a cached result.
     const way: StatePair[] = [];
     for (let at: StatePair | undefined = pair; at && !this.known.has(at); at = at.from?.pair) way.push(at);
     for (const one of way.toReversed()) this.known.set(one, this.after(one));

@@ -1,17 +1,17 @@
 /**
- * A parting as a test of the user's own project: the same call of `lockstep`, which takes one way only. It runs under vitest and
- * `node --test`, takes milliseconds, and is red until the code is repaired.
+ * Generates a regression test for a divergence, for the user's own project. It calls `lockstep` with a single path to
+ * replay, runs under vitest or `node --test` in milliseconds, and fails until the code is fixed.
  */
 import type { Options } from "../protocol/definition/index.ts";
 
 export interface SavedTest {
   readonly runner: "vitest" | "node:test";
   readonly title: string;
-  /** The card, without colours: it becomes a comment. */
+  /** The counterexample report without colours, which becomes a comment. */
   readonly card: string;
-  /** The definition, as the test imports it; and a model, in place of its own or of a definition. */
+  /** The import path of the definition, and a model that overrides the definition's or is used without one. */
   readonly code: { readonly definition: string; readonly model?: string } | { readonly model: string };
-  /** By kind of process, commands of programs that play it. */
+  /** For each process type, the command of the program that implements it. */
   readonly programs?: { readonly [kind: string]: string };
   readonly options: Pick<Options, "config" | "set">;
   readonly way: readonly string[];
@@ -21,7 +21,7 @@ export interface SavedTest {
 const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
 
-/** Why a saved test with this `replayFormat` cannot be run. */
+/** Returns an error message if a saved test with this `replayFormat` cannot be run. */
 export function problemWithReplayFormat(format: unknown = replayFormat): string | undefined {
   const version = typeof format === "string" ? /^lockstep\/replay\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
   if (version === undefined)
@@ -38,7 +38,7 @@ export function savedTestText({ runner, title, card, code, programs = {}, option
   const played = Object.entries(programs).map(([kind, command]) => `${kind}: program(${text(command)})`);
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   return `/**
- * Saved by \`check lockstep\`. It is red until the code is repaired:
+ * Saved by \`check lockstep\`. This test fails until the code is fixed:
  *
 ${card
   .replaceAll("*/", "* /")

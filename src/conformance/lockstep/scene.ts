@@ -1,4 +1,7 @@
-/** Where code and model part, for programs that look for the cause: the model's places, and the calls of the code that led there. */
+/**
+ * The context of a divergence, for tools that look for its cause: the relevant source locations in the model, and the
+ * calls of the code that led to it.
+ */
 import type { Span } from "../../base/source/index.ts";
 import { nearestTo, refusalsOf } from "./account.ts";
 import type { CodeNode } from "./code/node.ts";
@@ -7,20 +10,20 @@ import type { Parting } from "./pairs.ts";
 
 export interface PartingScene {
   readonly places: readonly { readonly role: string; readonly span: Span }[];
-  /** Those that the model would have taken. */
+  /** The actions that the model would have taken. */
   readonly actions: readonly string[];
-  /** The last first. `code`: its name among the definition's `processes`. */
+  /** Most recent first. `code` is the key in the definition's `processes`. */
   readonly calls: readonly {
     readonly role: string;
     readonly code: string;
     readonly name: "step" | "recover";
     readonly given: readonly unknown[];
   }[];
-  /** Nothing is wrong but that a replayed way can't be taken. */
+  /** True if the only problem is that a replayed path is no longer possible. */
   readonly isLost: boolean;
 }
 
-/** `codes`: in the order of `nodes`; `differing`: what the account calls the fields that differ. */
+/** `codes` is in the order of `nodes`. `differing` holds the explanation's names for the fields that differ. */
 export function sceneOfParting(
   parting: Parting,
   nodes: readonly CodeNode[],

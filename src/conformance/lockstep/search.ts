@@ -1,6 +1,6 @@
 /**
- * Breadth first through all pairs of a state of the code and the states that the model may be in with it. The first step of the
- * code that none of them can follow, or that does not keep the contract, ends the search; the way there is a shortest one.
+ * Breadth-first search over product states. It ends at the first step of the code that no model state can follow or
+ * that violates the contract, so the path to that step is a shortest one.
  */
 
 import type { Protocol, Report } from "../protocol/definition/index.ts";
@@ -22,7 +22,7 @@ import { Successors } from "./successors.ts";
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
   readonly mostPairs: number;
-  /** This one way only. */
+  /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
   readonly runner: Runner;
   readonly legacy?: LegacyOptions | undefined;
@@ -30,19 +30,22 @@ export interface Exploration extends Omit<Sides, "calls"> {
 
 /** How far the goal check got. */
 export interface GoalProgress {
-  /** The number of pairs from which the goal is reached, and the most steps that this takes. */
+  /** The number of product states from which the goal is reached, and the most steps that this takes. */
   readonly reached: number;
   readonly longest: number;
-  /** Whether every pair that was asked for has been tried. */
+  /** Whether every requested product state has been tried. */
   readonly isFinished: boolean;
-  /** The first run that was given up at `Goal.maxSteps`. */
+  /** The first run that was abandoned at `Goal.maxSteps`. */
   readonly givenUp?: Parting | undefined;
 }
 
 export interface Compared extends Report {
-  /** Whether there are no further pairs. */
+  /** Whether all product states were explored. */
   readonly isComplete: boolean;
-  /** Whether the search and the repetition of all calls have ended, at the last pair or at `mostPairs`, without a violation. */
+  /**
+   * Whether the search and the repetition of all calls ended without a violation, either completely or at the product
+   * state limit.
+   */
   readonly isSearched: boolean;
   /** Whether the code has done anything but start, restart and set timers. */
   readonly isActive: boolean;
@@ -68,7 +71,10 @@ const nothingFound = (): Found => ({
   goal: { reached: 0, longest: 0, isFinished: false },
 });
 
-/** After a run of the goal check was given up, later pairs may still show a violation. Each such run is expensive. */
+/**
+ * After a run of the goal check was abandoned, later product states may still show a violation. Each such run is
+ * expensive.
+ */
 const maxRunsGivenUp = 10;
 
 export async function explorePairs(exploration: Exploration): Promise<Compared> {
@@ -88,9 +94,9 @@ class PairSearch {
   private unsent = 0;
   private found = nothingFound();
   private legacy: LegacyStatistics;
-  /** `lessons()` at the start of this pass. */
+  /** The value of `restartCauses()` at the start of this pass. */
   private learnt = 0;
-  /** The pair that is being expanded. */
+  /** The product state that is being expanded. */
   private current: StatePair | undefined;
 
   constructor(search: Exploration) {
@@ -98,14 +104,14 @@ class PairSearch {
     this.legacy = new LegacyStatistics(search.model.machine, search.legacy);
   }
 
-  /** Again, when the code can tell apart what was taken for the same. */
+  /** Runs the search, restarting it whenever the code turns out to distinguish states that were merged. */
   *run(): Pausable<void> {
     for (;;) {
       this.learnt = this.lessons();
       try {
         yield* this.explore();
       } catch (complaint) {
-        // From a function of the definition that is no part of a step, such as `inputs`.
+        // Thrown by a function of the definition that is not part of a step, such as `inputs`.
         if (!(complaint instanceof Complaint) || !this.current) throw complaint;
         this.found.parting = { pair: this.current, complaint };
       }
@@ -117,7 +123,7 @@ class PairSearch {
       this.taken.clear();
       [this.steps, this.cut, this.unsent] = [0, 0, 0];
     }
-    // Of a program that has printed too much, nobody knows which answer was which.
+    // If a program printed extra output, its answers cannot be matched to the calls, so that error takes precedence.
     this.found.parting = this.complaintAbout((node) => node.end(), this.found.parting?.pair) ?? this.found.parting;
   }
 
@@ -166,12 +172,12 @@ class PairSearch {
     found.isComplete = at === pairs.length;
   }
 
-  /** All calls once more, to find what is no function: then whatever else was found may be wrong. */
+  /** Repeats all calls to detect impurity, which would invalidate any other finding. */
   private impurity(found?: Parting): Parting | undefined {
     return found?.complaint ? undefined : this.complaintAbout((node) => node.repeat(), this.pairs[0] ?? found?.pair);
   }
 
-  /** One way only. */
+  /** Replays a single path. */
   private again(way: readonly string[], first: readonly StatePair[], sides: Sides, successors: Successors): void {
     const { pairs, parting } = retrace(way, first, successors, sides.model.machine);
     this.pairs.push(...pairs);
@@ -179,7 +185,7 @@ class PairSearch {
     this.found.isComplete = true;
   }
 
-  /** Looks for the first pair from which the code does not reach its goal. */
+  /** Finds the first product state from which the code does not reach its goal. */
   private *checkGoal(sides: Sides, successors: Successors): Pausable<void> {
     const { protocol, legacy } = this.search;
     const { found, pairs } = this;
@@ -211,7 +217,8 @@ class PairSearch {
     const own = ["action", "step", "handler"] as const;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind)));
     const actions = [...kinds].flatMap((kind) => own.flatMap((one) => model.actionsOf(kind, one)));
-    // One that only writes ghosts or a history, as a query does, has no body here, and leaves nothing to be seen.
+    // Skip actions that only write ghosts or a history, such as queries: they have no body here and no observable
+    // effect.
     const visible = actions.filter(({ kind, body }) => kind !== "action" || body.length > 0);
     const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !this.taken.has(name));
     const { steps, cut, unsent } = this;

@@ -1,4 +1,4 @@
-/** Recognizes a crash that falls between two writes of one step, and names the fields on both sides of it. */
+/** Detects a crash between two writes of one step, and names the fields written before and after it. */
 import { diskAfter, isSame, partsOfStep, type StepPart } from "../protocol/runtime/index.ts";
 import type { CodeNode, Deed, NodeState } from "./code/node.ts";
 import type { Happening, StatePair } from "./pairs.ts";
@@ -11,7 +11,10 @@ export interface SplitWrite {
   readonly pending: readonly string[];
 }
 
-/** The split write of `happening`, which starts in `pair`. `nodes` are in the order of the pair's nodes. */
+/**
+ * Returns the split write of an event that starts in the given product state. `nodes` are in the order of that state's
+ * nodes.
+ */
 export function splitWriteIn(
   happening: Happening | undefined,
   pair: StatePair,
@@ -31,7 +34,7 @@ function splitWriteOf(node: CodeNode, deed: Deed | undefined, before: NodeState 
   return written.length > 0 && pending.length > 0 ? { node, written, pending } : undefined;
 }
 
-/** One entry for each effect that `Deed.interrupted` counts: the fields of the disk that it changes. */
+/** For each effect that `StepEffects.interrupted` counts, returns the disk fields that it changes. */
 function changedFields(effects: readonly StepPart[], first: NodeState["disk"]): readonly (readonly string[])[] {
   let disk = first;
   return effects.flatMap((effect): readonly (readonly string[])[] => {
@@ -47,11 +50,14 @@ function changedFields(effects: readonly StepPart[], first: NodeState["disk"]): 
   });
 }
 
-/** "`total` and `seen` have to be one write". `differing`: the variables in which the code differs from the model. */
+/**
+ * Formats a hint such as "`total` and `seen` must be written atomically". `differing` holds the variables in which the
+ * code differs from the model.
+ */
 export function oneWriteText({ written, pending }: SplitWrite, differing: readonly string[] = []): string {
   // Of three writes, the last one may be unrelated.
   const related = pending.filter((field) => differing.includes(field));
   const fields = [...new Set([...written, ...(related.length > 0 ? related : pending)])].map((field) => `\`${field}\``);
-  if (fields.length === 1) return `${fields[0]} has to be written once`;
-  return `${fields.slice(0, -1).join(", ")} and ${fields.at(-1)} have to be one write`;
+  if (fields.length === 1) return `${fields[0]} must be written only once`;
+  return `${fields.slice(0, -1).join(", ")} and ${fields.at(-1)} must be written atomically`;
 }
