@@ -1,7 +1,8 @@
 /**
- * Whether the code comes to its goal: from pairs that the search has reached, by its one continuation when nothing fails any more.
- * What is known to get done is kept, so that continuations that meet others end there. One that comes back to where it was, or
- * comes to rest before its goal, never gets done. One that takes more than `Goal.maxSteps` steps is given up, and decides nothing.
+ * Checks that the code reaches its goal from each explored product state, by following its single fault-free
+ * continuation. States known to reach the goal are cached, so a run stops as soon as it meets one. A run that cycles,
+ * or becomes quiescent before the goal, is a livelock. A run that exceeds `Goal.maxSteps` is abandoned and is
+ * inconclusive.
  */
 
 import { cached } from "../../base/source/index.ts";
@@ -19,7 +20,7 @@ import { RunningTimers } from "./running.ts";
 import { restartOf, type Successors, startOf } from "./successors.ts";
 
 const defaultMaxSteps = 3000;
-/** How often time passes before messages arrive again, where the network may lose any. */
+/** On a lossy network, the number of times that time advances before messages are delivered again. */
 const silentTurns = 2;
 
 export class Standstills {
@@ -30,9 +31,9 @@ export class Standstills {
   private readonly silences: readonly number[];
   private readonly arrivals: ArrivingInputs;
   private readonly letters = new Map<Input, Letter>();
-  /** From where it is known to get done, and in how many steps. */
+  /** For each state known to reach the goal, the number of steps that this takes. */
   private readonly done = new Map<string, number>();
-  /** The most steps that it has taken to get done. */
+  /** The most steps that any run has needed to reach the goal. */
   longest = 0;
 
   constructor(sides: Sides, successors: Successors, goal: Goal, waits: Protocol["waits"]) {
@@ -45,14 +46,14 @@ export class Standstills {
       successors.isStarting(at) ? [] : timersOf(node, calls.take(node, node.first(), startOf(node)).whole.steps),
     );
     this.running = new RunningTimers(nodes, begun);
-    // What lies in a set was delivered, or is lost. A bag without losses gives everything to somebody.
+    // Messages in a `set` network were either delivered or lost. A lossless network delivers everything.
     const { networks, faults } = model.machine.model;
     const isSet = networks.some(({ discipline }) => discipline === "set");
     const isLossy = faults.some(({ kind, total }) => kind === "loss" && total === undefined);
     this.silences = isSet ? [silentTurns] : isLossy ? [0, silentTurns] : [0];
   }
 
-  /** Why the code does not get done from here; nothing when it does. */
+  /** Returns the run that fails to reach the goal from this product state, if there is one. */
   from(pair: StatePair): Standstill | undefined {
     for (const silence of this.silences) {
       const stuck = this.follow(this.start(pair, silence));
@@ -64,7 +65,7 @@ export class Standstills {
   private start(pair: StatePair, silence: number): CalmStart {
     const { nodes, model } = this.sides;
     const [state] = pair.states;
-    // What is in flight does not outlast a silence.
+    // If the run starts with a period of message loss, all in-flight messages are lost.
     const envelopes = (silence > 0 ? [] : model.machine.model.networks).flatMap(({ id }) =>
       state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
@@ -131,7 +132,7 @@ export class Standstills {
     return undefined;
   }
 
-  /** The same again, to be told. */
+  /** Replays a run to collect its steps for the report. */
   private stepsOf(calm: Calm, count: number): readonly CalmStep[] {
     const steps: CalmStep[] = [];
     while (steps.length < count) {

@@ -1,4 +1,7 @@
-/** What has happened, a row for each step: who did what, which actions of the model that was, what it has changed and sent. */
+/**
+ * Formats a trace as one row per step: which node did what, the corresponding model actions, and what changed and was
+ * sent.
+ */
 
 import { arrow, differences, messageText, shower } from "../../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
@@ -8,13 +11,13 @@ import type { CodeNode, Deed, NodeState } from "./code/node.ts";
 import type { Happening, StatePair } from "./pairs.ts";
 
 export interface StepRow {
-  /** From 1. */
+  /** The step number, starting at 1. */
   readonly number: number;
   /** The node, or the network. */
   readonly who: string;
-  /** `receives Request from c1`, `crashes`. */
+  /** For example `receives Request from c1` or `crashes`. */
   readonly what: string;
-  /** The model's. */
+  /** The model actions that the step corresponds to. */
   readonly actions: readonly string[];
   readonly changes: readonly string[];
   readonly sent: readonly string[];
@@ -22,7 +25,7 @@ export interface StepRow {
 
 export type CodeHappening = Happening & { readonly kind: "code" };
 
-/** All steps that led to a pair. */
+/** Returns the rows for all steps that led to a product state. */
 export function rowsTo(pair: StatePair, machine: Machine): readonly StepRow[] {
   const rows: StepRow[] = [];
   for (let at = pair; at.from; at = at.from.pair) {
@@ -43,7 +46,10 @@ export function rowOf(
   const row = { number, actions: actionTexts(steps, machine), changes };
   if (happening.kind === "round") {
     const failed = happening.shares.filter(({ failure }) => failure).map(({ node }) => node.name);
-    const what = failed.length === 0 ? "take a round" : `take a round, and ${failed.join(", ")} crash in the middle`;
+    const what =
+      failed.length === 0
+        ? "run a round"
+        : `run a round, and ${failed.join(", ")} ${failed.length === 1 ? "crashes" : "crash"} during it`;
     return { ...row, who: "all", what, sent: happening.shares.flatMap(({ deed }) => sentByCode(deed, machine)) };
   }
   if (happening.kind === "crash") return { ...row, who: happening.node.name, what: "crashes", sent: [] };
@@ -62,7 +68,7 @@ export function rowOf(
   const what =
     action.kind === "handler"
       ? `receives ${message} from ${envelope?.from}`
-      : ({ pause: "is paused", resume: "goes on" }[action.kind as string] ?? "by itself");
+      : ({ pause: "is paused", resume: "resumes" }[action.kind as string] ?? "takes a step");
   const isNetwork = self === undefined && envelope !== undefined;
   return {
     ...row,
@@ -84,10 +90,10 @@ function codeText(happening: CodeHappening, steps: readonly Step[], machine: Mac
   const { received, opening, input } = happening;
   const forged = steps[0]?.label.forged === true ? "forged " : "";
   if (received) return `receives ${forged}${messageText(received, shower(machine))} from ${received.from}${end}`;
-  return `${opening === "restart" ? "comes back" : inputText(input)}${end}`;
+  return `${opening === "restart" ? "restarts" : inputText(input)}${end}`;
 }
 
-/** `input write { value: "v1" }`. */
+/** Formats an input, such as `input write { value: "v1" }`. */
 export function inputText({ type, from: _somebody, ...rest }: CodeHappening["input"]): string {
   if (type === "start") return "starts";
   return `input ${type}${Object.keys(rest).length === 0 ? "" : ` ${dataText(rest, type)}`}`;
@@ -104,7 +110,7 @@ export const sentByModel = (steps: readonly Step[], machine: Machine): readonly 
     machine,
   );
 
-/** Receivers of the same message share an arrow. */
+/** Formats sent messages, with one arrow for all recipients of the same message. */
 export function arrows(sent: readonly Envelope[], machine: Machine): readonly string[] {
   const groups = new Map<string, Envelope[]>();
   for (const envelope of sent) {
@@ -120,7 +126,7 @@ export function arrows(sent: readonly Envelope[], machine: Machine): readonly st
   );
 }
 
-/** What a step of the model, or one that it followed, has changed in all processes. */
+/** Formats the changes to all processes between two model states. */
 export function changesOfModel(machine: Machine, before: State, after: State): readonly string[] {
   return machine.model.variables.flatMap((variable) => {
     const { name, type, process, role, storage } = variable;

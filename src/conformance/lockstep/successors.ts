@@ -1,6 +1,6 @@
 /**
- * What may happen in a pair, and where it leads: a step of the model's part; an input of each node with code, carried out to its
- * end and with each crash in its middle; a crash between two steps.
+ * Computes the successors of a product state: each adversary step; each input of each implemented node, both run to
+ * completion and interrupted by a crash at every point; and each crash between two steps.
  */
 
 import { cached } from "../../base/source/index.ts";
@@ -30,12 +30,12 @@ import { roundsOf } from "./rounds.ts";
 export class Successors {
   private readonly sides: Sides;
   private readonly precedents: Precedents;
-  /** In the model with larger bounds. */
+  /** The transition cache for the model with larger bounds. */
   private further: Precedents | undefined;
   private readonly hasUrgent: boolean;
   private readonly arrivals: ArrivingInputs;
   private readonly timers = new Map<NodeState, readonly Input[]>();
-  /** Nodes that do something when they start for the first time, by place. */
+  /** The indexes of the nodes whose first start has an effect. */
   private starting: readonly number[] = [];
 
   constructor(sides: Sides) {
@@ -46,7 +46,10 @@ export class Successors {
     this.hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
   }
 
-  /** Each node as it recovers from an empty disk must be as the model begins. */
+  /**
+   * Returns the initial product states. Each node, recovered from an empty disk, must match an initial state of the
+   * model.
+   */
   first(): readonly StatePair[] | Parting {
     const { nodes, model, calls } = this.sides;
     const all = model.machine.initialStates().states;
@@ -55,7 +58,7 @@ export class Successors {
       const first = nodes.map((node) => node.first());
       const pair: StatePair = { ...none, nodes: first };
       const agreeing: State[] = [];
-      // Whatever the rest of the world begins with, the code has to agree with some way in which the model does.
+      // For every initial state of the environment, the code must agree with at least one initial state of the model.
       for (const states of model.worlds(all)) {
         const found = states.filter((state) =>
           nodes.every(
@@ -83,14 +86,14 @@ export class Successors {
     }
   }
 
-  /** Whether a node does something when it starts for the first time. */
+  /** Whether a node's first start has an effect. */
   isStarting = (at: number): boolean => this.starting.includes(at);
 
   *of(pair: StatePair): Generator<Successor> {
     const { nodes, model, values } = this.sides;
     const [state] = pair.states;
     const [first] = pair.waiting;
-    // The first round is everybody's.
+    // With synchronous rounds, all nodes start before the first round.
     if (first !== undefined && model.synchrony.next(state!) !== undefined) {
       yield* this.start(pair, first);
       return;
@@ -125,7 +128,7 @@ export class Successors {
         continue;
       }
       for (const envelope of model.deliverable(state!, node)) {
-        // What the model has it tell itself, and the code has not sent.
+        // Skip messages that the node sent to itself only in the model.
         if (node.isCalled(envelope.from) && model.isUnmoved(state!, envelope) && !hasTold(own, envelope)) continue;
         const isMadeUp = liars.has(envelope.from) && envelope.message.name in values.views;
         const source = (isMadeUp && this.sides.forgeries) || this.arrivals;
@@ -148,7 +151,7 @@ export class Successors {
     yield* this.overdue(pair, active);
   }
 
-  /** A node starts at any moment: what the others do until then may make a difference. */
+  /** Starts a node. This may happen at any time, because what the others do first may matter. */
   private *start(pair: StatePair, at: number): Generator<Successor> {
     const { nodes, model } = this.sides;
     const after = startedIn(pair, at);
@@ -161,7 +164,7 @@ export class Successors {
     if (found.length === 0) yield* this.of(after);
   }
 
-  /** Whether a node does something when it starts, if its memory is shared as in this state. */
+  /** Whether a node's start has an effect, given the shared memory of this state. */
   private doesStart(at: number, state: State): boolean {
     const { nodes, calls } = this.sides;
     const node = nodes[at]!;
@@ -169,7 +172,7 @@ export class Successors {
     return !isIdle || breach !== undefined;
   }
 
-  /** What a node does when it starts may depend on what the others have written by then. */
+  /** Detects nodes whose start has an effect only after others have written to shared memory. */
   private lookForStarts(state: State): void {
     const { nodes, model } = this.sides;
     if (model.memory.places.length === 0) return;
@@ -178,8 +181,9 @@ export class Successors {
   }
 
   /**
-   * The model lets no time pass before an urgent action. The code does, unless something makes it act now: it would be later than the
-   * search believes, which would look no further.
+   * Reports a node that fails to take an urgent action. The model lets no time pass before such an action, but the code
+   * does unless something triggers it now. It would then act later than the search assumes, and those states would
+   * never be explored.
    */
   private *overdue(pair: StatePair, active: ReadonlySet<CodeNode>): Generator<Successor> {
     const { nodes, model } = this.sides;
@@ -196,9 +200,9 @@ export class Successors {
     if (overdue) yield { kind: "parting", parting: { pair, overdue } };
   }
 
-  // ------------------------------------------------------------------------------------------------------- the code
+  // ------------------------------------------------------------------------------------------- implementation steps
 
-  /** As inputs, which are the same objects whenever the node is in this state. */
+  /** Returns a node's timers as inputs, cached so that each state always yields the same objects. */
   private timersOf(state: NodeState, { name }: CodeNode): readonly Input[] {
     return cached(this.timers, state, () => state.timers.map((timer) => ({ ...timer, from: name }) as Input));
   }
@@ -211,7 +215,7 @@ export class Successors {
     try {
       const taken = this.sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.sides, pair));
       const whole = this.whole(pair, at, happening, taken);
-      // An input without effect has no middle.
+      // An input without any effect cannot be interrupted.
       const isNothing = whole.every(({ kind }) => kind === "nothing");
       if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "parting")) return whole;
       found.push(...whole);
@@ -226,7 +230,7 @@ export class Successors {
     return found;
   }
 
-  /** The step, carried out to its end. */
+  /** Returns the successors for a step that runs to completion. */
   private whole(
     pair: StatePair,
     at: number,
@@ -235,7 +239,7 @@ export class Successors {
   ): readonly Successor[] {
     const { model } = this.sides;
     const { kind, node, input, opening, received } = plain;
-    // Spelled out, because it is made for each message in each pair, and spreading is slow.
+    // Avoid spreading: this runs for every message in every product state.
     const happening = { deed: whole, kind, node, input, opening, received };
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.isUnmoved(pair.states[0]!, received))) return [{ kind: "nothing", happening }];
@@ -249,7 +253,7 @@ export class Successors {
       if (followed.length > 0) return { found: followed };
       if (isIdle && model.mayWait(pair.states, node, opening)) {
         if (!received || !model.mail.isAhead(received)) return { found: [], why: "nothing" };
-        // The code has taken it from its queue all the same, and the next one may come: for the model, it is lost.
+        // The code has still removed the message from its queue, unblocking the next one, so the model must lose it.
         const text = model.mail.textOf(received);
         const lost = pair.states.flatMap((state) => model.lose(still(state), [text]));
         return lost.length > 0 ? { found: lost } : { found: [], why: "parting" };
@@ -268,7 +272,7 @@ export class Successors {
     return this.ruled(pair, at, happening, ruling);
   }
 
-  /** The step with a crash at each boundary inside it. */
+  /** Returns the successors for a crash at each boundary inside a step. */
   private *interrupted(
     pair: StatePair,
     at: number,
@@ -303,7 +307,9 @@ export class Successors {
       }
   }
 
-  /** A crash between two steps: what the disk will make of the node has to be what the model makes of its own. */
+  /**
+   * A crash between two steps. The state that the code recovers from disk must match the model's state after the crash.
+   */
   private *crash(pair: StatePair, at: number): Generator<Successor> {
     const { nodes, model } = this.sides;
     const node = nodes[at]!;
@@ -327,9 +333,9 @@ export class Successors {
     }
   }
 
-  // ------------------------------------------------------------------------------------------------------ the model
+  // ---------------------------------------------------------------------------------------------------- model steps
 
-  /** Whether the model can follow when its bounds are larger. */
+  /** Whether the model can follow with larger bounds. */
   private isBeyond(
     about: Deed,
     query: Query,
@@ -344,7 +350,7 @@ export class Successors {
     return this.further.once(about, query, states, () => follows(side, states));
   }
 
-  /** Several where a network has no room for all messages, and drops any of them. */
+  /** Converts a match result to successors. There are several if a full network can drop different messages. */
   private ruled(
     pair: StatePair,
     at: number,
@@ -360,8 +366,8 @@ export class Successors {
 }
 
 /**
- * Whether the node does what is urgent, or gets on because a timer of the model has run out: anything else may come as well when
- * time has passed. One that only starts the same timer again gets nowhere.
+ * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
+ * equally arrive after time has passed. Merely restarting the same timer is not progress.
  */
 function isActive(successor: Successor, at: number, before: NodeState, isForced: boolean): boolean {
   if (successor.kind !== "pair" && successor.kind !== "cut") return false;
@@ -379,7 +385,10 @@ const startedIn = (pair: StatePair, at: number): StatePair => ({
 
 export const startOf = ({ name }: CodeNode): Input => ({ type: "start", from: name });
 
-/** What became of a step that opens like this. Of a node that is down for a moment only, the model has the memory still. */
+/**
+ * The cache query for a step with this opening. For a node that is down only momentarily, the model still has its
+ * memory.
+ */
 const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =>
   opening === "restart"
     ? { node, text: opening, on: isUp() ? "memory" : "faults" }
@@ -387,13 +396,15 @@ const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =
 
 export const restartOf = ({ name }: CodeNode): Input => ({ type: "restart", from: name });
 
-/** Where the code says which actions of the model its step was, its logs will say so, too. */
+/**
+ * If the code names the model actions of its step, checks that they are correct, because they also appear in its logs.
+ */
 function checkNames({ name }: CodeNode, { steps }: Deed, found: readonly Explained[]): void {
   const said = steps.flatMap(({ action }) => action ?? []);
   const ways = found.map((one) => one.steps.map(({ label }) => label.action.name));
   if (said.length === 0 || ways.length === 0 || ways.some((way) => said.every((action) => way.includes(action))))
     return;
   throw new Complaint(
-    `${name} says that its step is ${said.join(", ")}, and in the model it is ${ways[0]!.join(", ") || "none"}`,
+    `${name} labels its step as ${said.join(", ")}, but the matching model actions are: ${ways[0]!.join(", ") || "none"}`,
   );
 }

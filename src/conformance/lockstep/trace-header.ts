@@ -1,11 +1,14 @@
-/** How a trace begins that is to be held against a model: what it is about, and what its lines always tell. */
+/**
+ * Builds the header of a trace that will be checked against a model: the model's name and constants, and what the lines
+ * always record.
+ */
 
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
 import { constantOf } from "./code/membership.ts";
 
-/** `bounding`: parameters that only bound an exploration. A run knows no such bounds, and has none. */
+/** `bounding` holds the parameters that only bound exploration. A run has no such bounds, so they are omitted. */
 export function traceHeaderOf(
   model: Model,
   bounding: ReadonlySet<string>,

@@ -1,15 +1,15 @@
 /**
- * The names of a model in TypeScript, for code that is held against it: an interface for each kind of process, with its variables,
- * the messages that it gets and sends, and its actions; and the model, which knows them all. Code that names what the model does
- * not have does not compile.
+ * Generates TypeScript types from a model for the code that implements it: an interface per process type with its
+ * variables, messages and actions, and a constant for the model. Code that uses a name that the model does not have
+ * then fails to compile.
  */
 import type { Field, Model, ProcessKind, Type } from "../../language/ir/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
 
-/** `path`: that of the model's file, from where it is looked for. */
+/** `path` is the path by which the model file will be loaded. */
 export function kindTypes(model: Model, path: string): string {
   const taken = new Set([model.name, ...model.processes.map(({ name }) => name)]);
-  /** What is imported is called otherwise where the model has that name itself. */
+  /** Imports are renamed if the model itself uses their name. */
   const called = (name: string) => (taken.has(name) ? `${name}Of` : name);
   const imported = (name: string) => (taken.has(name) ? `${name} as ${called(name)}` : name);
   const some = called("Some");
@@ -17,7 +17,7 @@ export function kindTypes(model: Model, path: string): string {
   const texts = kinds.map((kind) => kind.text()).join("\n");
   const names = texts.includes(` ${some}<`) ? ["Model", "Some"] : ["Model"];
   const played = kinds.map((kind) => kind.played()).join("; ");
-  // A line break in the name of a file would end the comment.
+  // A line break in the file name would end the generated comment.
   const shown = path.replace(commanding, "·");
   const file = quoted(path).replace(commanding, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
   return `// The names of the model ${model.name} (${shown}), for code. Written by \`check types\`: do not edit.
@@ -29,15 +29,15 @@ export const ${model.name}: ${called("Model")}<{ ${played} }> = { file: ${file} 
 `;
 }
 
-/** What a terminal or an editor would obey. */
+/** Control characters that a terminal or an editor would interpret. */
 const commanding = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 class KindWriter {
   private readonly model: Model;
   private readonly kind: ProcessKind;
-  /** What the type `Some` is called. */
+  /** The local name of the imported type `Some`. */
   private readonly some: string;
-  /** Interchangeable types of the model that are mentioned: what their values are, the code says. */
+  /** The symmetric types that are used. They become type parameters, because the code chooses their values. */
   private readonly open = new Set<string>();
 
   constructor(model: Model, kind: ProcessKind, some: string) {
@@ -91,14 +91,14 @@ class KindWriter {
     return `export interface ${name}${parameters} {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
   }
 
-  /** As a part of the model: whatever the values of open types are, code for it fits. */
+  /** The entry in the model's type. It accepts code with any values for the symmetric types. */
   played(): string {
     const { name } = this.kind;
     const given = [...this.open].map(() => "never").join(", ");
     return `${name}: ${name}${given === "" ? "" : `<${given}>`}`;
   }
 
-  /** What follows its name where it is declared, and what it is called inside. */
+  /** Returns the interface's type parameter list, and its own name with those parameters applied. */
   private generic(): readonly [parameters: string, itself: string] {
     const types = [...this.open];
     if (types.length === 0) return ["", this.kind.name];
@@ -109,12 +109,12 @@ class KindWriter {
     return { type: quoted(type), rest: [`readonly ${who}`, ...this.fields(fields, isWritten)].join("; ") };
   }
 
-  /** Where code writes a value, nothing may be left out. */
+  /** In values that the code writes, option fields may be omitted. */
   private fields(fields: readonly Field[], isWritten: boolean): readonly string[] {
     return fields.map(({ name, type }) => property(name, this.typeOf(type), isWritten && type.kind === "option"));
   }
 
-  /** As `Values` writes and reads them. */
+  /** Returns the TypeScript type for a model type, matching the representation of `Values`. */
   private typeOf(type: Type): string {
     switch (type.kind) {
       case "bool":
@@ -154,7 +154,7 @@ class KindWriter {
     }
   }
 
-  /** An object where keys are names or numbers, and a list of pairs otherwise. */
+  /** A map is an object if its keys are names or numbers, and a list of pairs otherwise. */
   private map(key: Type, value: Type): string {
     const [from, to] = [this.typeOf(key), this.typeOf(value)];
     const pairs = `{ readonly "#map"?: readonly (readonly [${from}, ${to}])[] }`;
@@ -182,7 +182,7 @@ interface Message {
   readonly rest: string;
 }
 
-/** Those with the same fields are one. */
+/** Merges messages with the same fields into one union member. */
 function grouped(messages: readonly Message[]): readonly string[] {
   const groups = new Map<string, string[]>();
   for (const { type, rest } of messages) groups.set(rest, [...(groups.get(rest) ?? []), type]);
