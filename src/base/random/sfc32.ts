@@ -1,6 +1,7 @@
 /**
- * Chris Doty-Humphrey's "small fast counting" generator, sfc32. It has 128 bits of state, passes PractRand, and uses only
- * 32-bit integer arithmetic, so every JavaScript engine produces the same sequence. It is not cryptographically secure.
+ * Chris Doty-Humphrey's "small fast counting" generator, sfc32. It has 128 bits of state, passes PractRand, and uses
+ * only 32-bit integer arithmetic, so every JavaScript engine produces the same sequence. It is not cryptographically
+ * secure.
  *
  * Users record seeds in order to replay failures, so neither the step function nor a caller's seeding may change.
  */
@@ -8,7 +9,8 @@
 /**
  * Creates a generator of unsigned 32-bit integers.
  *
- * @param seed The three data words of the initial state, each taken modulo 2³². The fourth word is a counter that starts at 1.
+ * @param seed The three data words of the initial state, each taken modulo 2³². The fourth word is a counter that
+ * starts at 1.
  * @param warmUp The number of initial outputs to discard, so that similar seeds give unrelated sequences.
  */
 export function sfc32(seed: readonly [number, number, number], warmUp: number): () => number {

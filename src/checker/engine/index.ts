@@ -8,7 +8,7 @@
  * | `layout` | assigns memory to every part of a state |
  * | `code` | infrastructure for generating a function |
  * | `values`, `network`, `expressions`, `actions` | generate code for the parts of a model |
- * | `remembered` | caches the results of properties and definitions |
+ * | `memo` | caches the results of properties and definitions |
  * | `symmetry` | computes orbit representatives |
  * | `search` | fingerprints and stores states |
  *

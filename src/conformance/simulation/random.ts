@@ -9,7 +9,10 @@ export interface Random {
   between(low: number, high: number): number;
   chance(probability: number): boolean;
   pick<Item>(items: readonly Item[]): Item;
-  /** Derives a separate generator. Each part of a simulation has its own, so an extra draw in one part does not affect the others. */
+  /**
+   * Derives a separate generator. Each part of a simulation has its own, so an extra draw in one part does not affect
+   * the others.
+   */
   fork(): Random;
 }
 

@@ -29,7 +29,7 @@ interface MarkPlace {
   readonly offset: number;
 }
 
-/** An expensive definition, compiled as a memoized function (see `remembered/definitions.ts`). */
+/** An expensive definition, compiled as a memoized function (see `memo/definitions.ts`). */
 export interface DefinitionFunction {
   /** (state, past, self, one cell or address per argument) → 1 if evaluation fails, otherwise 0. */
   readonly index: number;

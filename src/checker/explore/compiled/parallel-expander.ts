@@ -1,6 +1,6 @@
 /**
- * Expands one level of the breadth-first search on a worker pool. Each worker claims chunks of the frontier until none are
- * left, and then reports. The main thread expands nothing, so it stays responsive and can stop all workers at once.
+ * Expands one level of the breadth-first search on a worker pool. Each worker claims chunks of the frontier until none
+ * are left, and then reports. The main thread expands nothing, so it stays responsive and can stop all workers at once.
  */
 import type { Limit } from "../search/outcome.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
@@ -14,7 +14,9 @@ import type { LevelShare } from "./share.ts";
 /** The data that a search worker starts with. It survives structured cloning. */
 export interface Assignment extends Preparation {
   readonly stopAtViolation: boolean;
-  /** The worker's counters, one float64 per entry of `tallyNames`. Shared, so that progress can be shown during a level. */
+  /**
+   * The worker's counters, one float64 per entry of `tallyNames`. Shared, so that progress can be shown during a level.
+   */
   readonly tally: SharedArrayBuffer;
 }
 
@@ -96,8 +98,8 @@ export class ParallelExpander {
   }
 
   /**
-   * Expands the level in `queue`, numbering new states from `first`. `pause` is called repeatedly with a promise for the end
-   * of the level, and returns a limit to stop the search. Returns the limit that cut the level short, if any.
+   * Expands the level in `queue`, numbering new states from `first`. `pause` is called repeatedly with a promise for
+   * the end of the level, and returns a limit to stop the search. Returns the limit that cut the level short, if any.
    */
   async expand(
     queue: 0 | 1,

@@ -6,7 +6,10 @@ import { InternalError } from "../../../base/source/index.ts";
 import { Ended } from "./stretches.ts";
 import type { Worker } from "./worker.ts";
 
-/** How many polls a broadcast waits for workers that were asked to stop. A worker stuck in one long step never sees the request. */
+/**
+ * How many polls a broadcast waits for workers that were asked to stop. A worker stuck in one long step never sees the
+ * request.
+ */
 const maxPollsWhileStopping = 10;
 
 /**
@@ -24,8 +27,8 @@ export interface Broadcast<Request, Response> {
   /** Called with each response as it arrives. */
   onResponse(response: Response, index: number): void;
   /**
-   * Called at least once, and then repeatedly until every worker has responded. It sets the pace, typically by racing `done`
-   * against a timer. `done` resolves after the last response and rejects if a worker exits.
+   * Called at least once, and then repeatedly until every worker has responded. It sets the pace, typically by racing
+   * `done` against a timer. `done` resolves after the last response and rejects if a worker exits.
    */
   poll(done: Promise<unknown>): Promise<PollResult>;
 }
@@ -41,8 +44,8 @@ export class WorkerPool<Request, Response> {
   #failure: Error | undefined;
 
   /**
-   * Starts `size` workers. If one exits unexpectedly, its pending requests and all later requests to the pool reject with an
-   * `InternalError`, whose message comes from `describeExit`.
+   * Starts `size` workers. If one exits unexpectedly, its pending requests and all later requests to the pool reject
+   * with an `InternalError`, whose message comes from `describeExit`.
    */
   constructor(
     size: number,
@@ -70,7 +73,7 @@ export class WorkerPool<Request, Response> {
   /**
    * Sends one request to every worker and polls until all have responded, or until `poll` returns `terminate`.
    *
-   * @throws Ended if workers still have not responded after `maxPollsWhileStopping` polls that returned `stopping`.
+   * @throws Cancelled if workers still have not responded after `maxPollsWhileStopping` polls that returned `stopping`.
    */
   async broadcast({ request, onResponse, poll }: Broadcast<Request, Response>): Promise<void> {
     let isPending = true;

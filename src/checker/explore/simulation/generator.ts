@@ -1,6 +1,6 @@
 /**
- * Seeds the random numbers of a walk. They depend only on the seed and the walk's number, so a walk is the same whichever
- * worker runs it.
+ * Seeds the random numbers of a walk. They depend only on the seed and the walk's number, so a walk is the same
+ * whichever worker runs it.
  */
 import { sfc32 } from "../../../base/random/index.ts";
 

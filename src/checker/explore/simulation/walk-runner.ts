@@ -1,6 +1,6 @@
 /**
- * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin), so
- * the results do not depend on timing.
+ * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
+ * so the results do not depend on timing.
  */
 import { type Endable, untilItEnds } from "../search/stretches.ts";
 import type { StartWorkerFor } from "../search/worker.ts";

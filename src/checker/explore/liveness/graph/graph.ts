@@ -2,9 +2,9 @@
  * The state graph, in compressed sparse row form:
  *
  *     offsets    | 0 | start of state 1 | start of state 2 | ... | end |   uint32 per state
- *     steps      | target << shift | label | ...                          uint32 per step
- *     wide       | label | ...              uint16 per step, only if labels do not fit in `steps`
- *     valuation  | 0 | index for state 1 | ...                             uint8, 16 or 32 per state
+ *     steps      | (target << shift) + label | ...                         uint32 per step
+ *     wide       | label | ...                                             uint16 per step, if labels do not fit above
+ *     valuation  | 0 | index for state 1 | ...                             uint8, uint16 or uint32 per state
  *     valuations   the distinct bit vectors of atom values
  *
  * States are numbered from 1 in breadth-first order. Number 0 (`outside`) stands for all unexplored states: a step to
