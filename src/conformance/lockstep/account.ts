@@ -1,6 +1,6 @@
 /**
- * Where the code and the model part, for people: the steps that led there, what the code did, what the model could have done
- * instead, and which of the two they have to change. Or the rule of the contract that is broken, or how the code waits for ever.
+ * Explains a divergence between code and model: the steps that lead to it, what the code did, what the model could have
+ * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
  */
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import { isDeclared } from "./activity.ts";
@@ -24,26 +24,29 @@ import {
   sentByModel,
 } from "./story.ts";
 
-/** A line with a word in front of it that says what it is about. */
+/** A labelled line of the report. */
 export interface Note {
   readonly label: string;
   readonly text: string;
 }
 
 export interface PartingAccount {
-  /** What is wrong: the model can't do it, the contract is broken, it does not come to its goal, or a call is none of a function. */
+  /**
+   * `model`: the model does not allow the step. `contract`: a postcondition fails. `goal`: the code does not reach its
+   * goal. `call`: a call into the code failed or was not pure.
+   */
   readonly kind: "model" | "contract" | "goal" | "call";
   readonly title: string;
-  /** The last one is where they part, unless there is a `calm`. */
+  /** The last row is the divergence, unless a fault-free phase follows. */
   readonly rows: readonly StepRow[];
-  /** What the code does on its own after that. */
+  /** The steps that the code takes afterwards, in the fault-free phase. */
   readonly calm?: CalmStory;
   readonly notes: readonly Note[];
-  /** Lines about a call that are to be copied as they are. */
+  /** Lines about a call, to be printed verbatim. */
   readonly details?: readonly string[] | undefined;
   readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
   readonly repairs?: Repairs;
-  /** What the rows are made of, for pictures. A function, so that it is no part of JSON. */
+  /** The data behind the rows, for the web UI. It is a function so that it is omitted from JSON. */
   readonly course?: () => { readonly parting: Parting; readonly machine: Machine; readonly lastSteps: readonly Step[] };
 }
 
@@ -58,7 +61,10 @@ export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], m
   };
 }
 
-/** The account without a search for what the model could have done instead, for when a limit leaves no time for that. */
+/**
+ * Builds the explanation without searching for what the model could have done instead. Used when a limit leaves no time
+ * for that search.
+ */
 export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
   const { pair, happening, complaint, breach } = parting;
   const { machine } = model;
@@ -67,7 +73,7 @@ export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode
   const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, happening, [], [], machine)];
   if (breach) return { ...brokenRule(breach), rows, course };
   const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
-  const title = complaint?.message ?? "the code does what the model can't";
+  const title = complaint?.message ?? "the code takes a step that the model does not allow";
   return {
     kind: complaint ? "call" : "model",
     title,
@@ -79,7 +85,10 @@ export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode
   };
 }
 
-/** The model may not see one of two writes. Then the crash between them shows only in a later step. */
+/**
+ * Notes an earlier crash between two writes. If the model cannot see one of the writes, the divergence appears only in
+ * a later step.
+ */
 function earlierSplitWrite(pair: StatePair, nodes: readonly CodeNode[]): readonly Note[] {
   for (let at = pair; at.from; at = at.from.pair) {
     const split = splitWriteIn(at.from.happening, at.from.pair, nodes);
@@ -97,20 +106,20 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
     const { missing, breach: broken, complaint: failed } = standstill;
     const calm = calmStory(standstill, rows.length);
     if (broken) return { ...brokenRule(broken), rows, calm };
-    const lapse = standstill.ending === "endless" ? "has not reached its goal yet" : "does not come to its goal";
+    const lapse = standstill.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
     const title = failed?.message ?? `the code ${lapse}${missing === "" ? "" : `: ${missing}`}`;
     return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
   }
   if (lost)
     return {
       kind: "call",
-      title: `what a saved way needs next can't happen any more: ${lost.text}`,
+      title: `the next step of the saved trace is no longer possible: ${lost.text}`,
       rows,
       notes: [
         { label: "could", text: lost.possible.join(" · ") },
         {
           label: "do",
-          text: "the code or the model has changed: look for partings anew, and remove this way if there are none",
+          text: "this saved trace no longer applies because the code or the model changed; rerun the full check, and delete this test if it passes",
         },
       ],
       differences: [],
@@ -138,10 +147,10 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
   return {
     kind: "model",
     title: round
-      ? "the code does what the model can't"
+      ? "the code takes a step that the model does not allow"
       : happening
-        ? "the code does not recover as the model does"
-        : "the code does not start as the model does",
+        ? "the code recovers to a state that the model does not allow"
+        : "the code starts in a state that the model does not allow",
     rows: [...rows, ...last],
     notes: [],
     differences: differences.map(told),
@@ -158,26 +167,26 @@ function lateness(
   const where = lineOf(action.span, machine.model);
   return {
     kind: "model",
-    title: `${node.name} lets time pass, and in the model it has to act before`,
-    notes: [{ label: "urgent", text: `${action.name} is possible here (${where})` }],
+    title: `${node.name} lets time pass, but the model requires it to act first`,
+    notes: [{ label: "urgent", text: `${action.name} is enabled here (${where})` }],
     differences: [],
     repairs: {
-      code: `\`step\` of ${action.process?.name} has to do what ${action.name} does, with a timer that runs out now`,
-      model: `${action.name} need not be \`urgent\` (${where})`,
+      code: `make \`step\` of ${action.process?.name} perform ${action.name}, using a timer that fires immediately`,
+      model: `remove \`urgent\` from ${action.name} (${where})`,
     },
   };
 }
 
 const brokenRule = ({ rule, why }: Breach): Omit<PartingAccount, "rows"> => ({
   kind: "contract",
-  title: `the code does not keep its contract: ${why}`,
+  title: `the code violates its contract: ${why}`,
   notes: [{ label: "rule", text: rule }],
   differences: [],
 });
 
 const told = ({ what, code, model }: Disagreement) => ({ what, code, model });
 
-/** At the start, and after a crash between two steps. */
+/** Yields the differences in the initial state, or after a crash between two steps. */
 function* differencesWithout(
   { pair, happening }: Parting,
   nodes: readonly CodeNode[],
@@ -192,7 +201,7 @@ function* differencesWithout(
   }
 }
 
-/** What the model would have done in the step at which they part. */
+/** Returns the model's steps that come closest to the diverging step. */
 function lastSteps({ pair, happening, complaint, breach }: Parting, model: ModelSide): readonly Step[] {
   if (happening?.kind === "round") return nearestRound(model, pair, happening).steps;
   if (happening?.kind === "crash")
@@ -213,7 +222,7 @@ function lastRow(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
   return rowOf(pair.depth + 1, happening!, lastSteps(parting, model), changes, machine);
 }
 
-// ------------------------------------------------------------------------------------ the code does what the model can't
+// ------------------------------------------------------------------------------- steps that the model does not allow
 
 function partedByCode(
   happening: CodeHappening,
@@ -234,7 +243,7 @@ function partedByCode(
   const isIgnored = received !== undefined && deed?.sent.length === 0 && deed.after === pair.nodes[nodes.indexOf(node)];
   return {
     kind: "model",
-    title: "the code does what the model can't",
+    title: "the code takes a step that the model does not allow",
     notes: [
       ...(nearest ? insteadOf(nearest, happening, pair, nodes, model) : []),
       ...refusals.slice(0, mostRefusals).map(({ label, reason, span, values }): Note => {
@@ -271,7 +280,10 @@ interface Nearest {
   readonly changes: readonly string[];
 }
 
-/** How the code's state differs from those that the model could be in now: the most alike first, and who has done the most. */
+/**
+ * Compares the code's state with each state that the model could have reached. The closest comes first, and ties go to
+ * the one with more steps.
+ */
 export function nearestTo(
   { node, opening, deed }: CodeHappening,
   { states }: StatePair,
@@ -281,7 +293,7 @@ export function nearestTo(
   const expected = model.expected(states[0]!, opening, deed);
   const reached = model.reachable(states, node, opening);
   const ends = deed.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
-  // One that comes to the same in fewer steps says the same with less.
+  // Keep only the shortest path to each state.
   const shortest = new Map<string, (typeof ends)[number]>();
   for (const one of ends) {
     const key = model.machine.key(one.state);
@@ -289,7 +301,7 @@ export function nearestTo(
   }
   return [...shortest.values()]
     .map((one) => {
-      // What a crash has kept from being sent may be late, or lost.
+      // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
       const own = deed.interrupted ? [...model.differences(one, node, deed)] : [];
       return {
         steps: one.steps,
@@ -301,11 +313,11 @@ export function nearestTo(
     .sort((a, b) => weight(a) - weight(b) || b.steps.length - a.steps.length);
 }
 
-/** What is only on the disk otherwise is the smaller difference. */
+/** A difference that exists only on disk weighs less than any other. */
 const weight = ({ differences }: Pick<Nearest, "differences">): number =>
   differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
 
-/** What the model could have done, where that looks different. */
+/** Describes what the model could have done, if that differs from what the code did. */
 function insteadOf(
   { steps, changes }: Nearest,
   { node, deed }: CodeHappening,
@@ -322,7 +334,10 @@ function insteadOf(
   return [{ label: "could", text: `${actionTexts(steps, machine).join(" · ")}: ${effects}` }];
 }
 
-/** Why the model can't take the message; or, when there is none, do any of the node's actions. `asked`: the input names it. */
+/**
+ * Explains why the model cannot receive the message or, if there is no message, take any of the node's actions. `asked`
+ * is true if the input identifies the action.
+ */
 export function refusalsOf(
   { node, opening, input }: CodeHappening,
   { states }: StatePair,
@@ -336,7 +351,7 @@ export function refusalsOf(
   const attempts = opening
     ? model.openings(state!, node, opening, true)
     : (named.length > 0 ? named : own).map((wanted) => model.machine.take(state!, wanted));
-  // One way to take the message is enough: then it is the outcome that differs.
+  // If any handler can receive the message, the difference is in the outcome and not in a guard.
   const refused = opening && attempts.some(({ steps }) => steps.length > 0) ? [] : attempts;
   return { asked: opening !== undefined || named.length > 0, refusals: refused.flatMap(({ refusals }) => refusals) };
 }

@@ -1,4 +1,7 @@
-/** Tells steps in which the code does something from steps in which it is merely called. A check without the former proves nothing. */
+/**
+ * Distinguishes steps in which the code does something from steps in which it is only called. A check with no active
+ * step proves nothing.
+ */
 import type { Action } from "../../language/ir/index.ts";
 import { isSame } from "../protocol/runtime/index.ts";
 import type { CodeNode } from "./code/node.ts";
@@ -7,7 +10,10 @@ import type { Successor } from "./outcome.ts";
 /** Whether a process declares the action, as opposed to a fault or the clock. */
 export const isDeclared = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
 
-/** False for a node that only starts, restarts or sets a timer. `nodes` are in the order of the pair's nodes. */
+/**
+ * Whether the code does more in this step than start, restart or set a timer. `nodes` must be in the order of the
+ * product state's nodes.
+ */
 export function isActiveStep(
   { happening, ways, pair }: Successor & { readonly kind: "pair" },
   nodes: readonly CodeNode[],

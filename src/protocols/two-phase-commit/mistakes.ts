@@ -121,7 +121,7 @@ export const mistakes = {
         })),
       ),
     },
-    shows: "r1 sends Prepared to coordinator, and the model has no such message",
+    shows: "r1 sends Prepared to coordinator, but the model has no such message",
     by: "both",
     seed: 4,
   },

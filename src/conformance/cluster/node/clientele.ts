@@ -1,7 +1,9 @@
-/** Clients of a node, by the names under which they ask. The answers go to where one has asked last. */
+/** Routes a node's replies to its clients. A reply goes to the connection on which that client name was last used. */
 import type { Answer } from "../network/entrance.ts";
 
-/** Clients give up names and take others, and the names that were used last are the ones that count. */
+/**
+ * The maximum number of client names to remember. Clients switch to new names, so the least recently used are evicted.
+ */
 const most = 10_000;
 
 export class Clientele {
@@ -19,13 +21,16 @@ export class Clientele {
     if (oldest !== undefined && this.answers.size > most) this.answers.delete(oldest);
   }
 
-  /** Nobody is there any more who could take them. */
+  /** Removes a connection that has closed. */
   forget(answer: Answer): void {
     this.programs.delete(answer);
     for (const [client, known] of this.answers) if (known === answer) this.answers.delete(client);
   }
 
-  /** A client that has only asked other nodes may be in any of the programs, which drop what is for none of theirs. */
+  /**
+   * Sends a reply. A client that has only contacted other nodes could be behind any connection, so its reply goes to
+   * all of them. Each program drops replies for clients that are not its own.
+   */
   answer(client: string, value: object): void {
     const known = this.answers.get(client);
     for (const answer of known ? [known] : this.programs) answer({ client, answer: value });

@@ -1,12 +1,13 @@
 /**
- * A crash at a chosen moment, for tests: between two effects, or an effect and a message. The process kills itself as
- * `kill -9` would, so that nothing is flushed, closed or said. Where several nodes are in one process, `true` ends this one.
+ * Injects a crash for tests, between two effects or between an effect and a message. The process kills itself like
+ * `kill -9`, so nothing is flushed, closed or printed. If several nodes share a process, the crash point returns `true`
+ * to stop only this node.
  */
 export type CrashPoint = () => boolean;
 
 export const never: CrashPoint = () => false;
 
-/** Performs so many effects and messages, and dies before the next one. */
+/** Allows `performed` effects and messages, and kills the process before the next one. */
 export function dieAfter(performed: number): CrashPoint {
   let left = performed;
   return () => {

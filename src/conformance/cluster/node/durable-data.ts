@@ -1,6 +1,6 @@
 /**
- * The disk of a node: fields of data, kept as a log of changes. When the log has grown far beyond what it holds, it is written anew
- * with one record of all fields.
+ * The durable state of a node: named fields, stored as a log of changes. When the log has grown much larger than its
+ * content, it is compacted to a single record of all fields.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -9,14 +9,14 @@ import type { DurableLine, NodeLog } from "../disk/node-log.ts";
 import { either, record, type Shape } from "../outside/shape.ts";
 import type { Codec } from "./encoding.ts";
 
-/** A change, or all that there is. */
+/** A log record: one change, or a snapshot of all fields. */
 export type Written = { readonly change: Json } | { readonly disk: Json };
 type Change = StepPart & { readonly kind: "store" };
 
 const json: Shape<Json> = (value) => value as Json | undefined;
 export const writtenShape: Shape<Written> = either(record({ change: json }), record({ disk: json }));
 
-/** Bytes of a log that is not worth the trouble, and how many times larger than its content another one may be. */
+/** A log is compacted once it exceeds both this many bytes and this multiple of the size of its content. */
 const least = 256 * 1024;
 const mostTimes = 4;
 
@@ -24,10 +24,10 @@ export class DurableData {
   private readonly log: NodeLog<Written>;
   private readonly codec: Codec;
   private disk: DiskData;
-  /** The size at which the log is written anew. */
+  /** The log size that triggers the next compaction. */
   private limit: number;
 
-  /** Throws a complaint when the log holds what makes no sense. */
+  /** Replays the log. Throws an `ImplementationError` if a record cannot be decoded. */
   constructor(log: NodeLog<Written>, codec: Codec) {
     this.log = log;
     this.codec = codec;
@@ -36,8 +36,8 @@ export class DurableData {
       if (isRecord(found) && "disk" in written) return found;
       if (isRecord(found) && isRecord(found.store) && isRecord(found.append))
         return diskAfter(before, { kind: "store", fields: found.store, items: found.append });
-      throw new Complaint(`record ${at + 1} of its log can't be read`, [
-        "was it written with another `encoding`? Then give the node a new folder",
+      throw new Complaint(`record ${at + 1} of its log cannot be decoded`, [
+        "if it was written with a different `encoding`, give the node a new data folder",
       ]);
     }, {});
     this.limit = log.size > least ? mostTimes * JSON.stringify(codec.store(this.disk)).length : least;
@@ -47,10 +47,13 @@ export class DurableData {
     return this.disk;
   }
 
-  /** Returns when the change is durable, and with it what the trace has to tell of it. `disk`: all of it afterwards. */
+  /**
+   * Appends a change and its trace lines, and returns once both are durable. `disk` is the whole state after the
+   * change.
+   */
   write({ fields, items }: Pick<Change, "fields" | "items">, disk: DiskData, lines: readonly DurableLine[]): void {
     const { log, codec } = this;
-    // What earlier records say for the trace is in it by now.
+    // The trace lines of earlier records are already in the trace, so compaction may drop them.
     if (log.size > this.limit) {
       log.condense({ disk: codec.store(this.disk) });
       this.limit = Math.max(least, mostTimes * log.size);

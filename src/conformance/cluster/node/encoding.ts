@@ -1,6 +1,5 @@
 /**
- * How data of code travels and is kept: as JSON, which the code has to make do with, or as the bytes that the protocol's `encoding`
- * makes of it.
+ * Serializes a protocol's data for the network and the disk: as JSON by default, or with the protocol's own `encoding`.
  */
 import type { Json } from "../../../base/log/index.ts";
 import { Complaint, dataText, traceValue } from "../../protocol/runtime/index.ts";
@@ -11,11 +10,11 @@ export interface Encoding {
 }
 
 export interface Codec {
-  /** For the wire. Sets and maps arrive as the model would write them: lists and objects. */
+  /** Encodes a value for the network. In JSON, sets and maps become lists and objects, as in the model's notation. */
   send(value: unknown): Json;
-  /** For the disk: the code must find what it has stored. */
+  /** Encodes a value for the disk, from which the code must get back exactly what it stored. */
   store(value: unknown): Json;
-  /** Nothing, when it makes no sense. */
+  /** Decodes a value. Returns undefined if it is malformed. */
   read(packed: Json): unknown;
 }
 
@@ -52,7 +51,7 @@ function bytesCodec({ encode, decode }: Encoding): Codec {
   };
 }
 
-/** JSON would lose anything else without a word. */
+/** Rejects values that JSON would silently lose. */
 function checkPlain(value: unknown, place: string): void {
   if (value === null || value === undefined || typeof value === "string" || typeof value === "boolean") return;
   if (typeof value === "number" && Number.isFinite(value)) return;
@@ -62,8 +61,8 @@ function checkPlain(value: unknown, place: string): void {
   }
   const kind = typeof value === "object" ? Object.getPrototypeOf(value) : undefined;
   if (kind !== Object.prototype && kind !== null)
-    throw new Complaint(`${place} can't hold ${dataText(value, place)}: JSON has no such value`, [
-      "store lists and objects, or give the protocol an `encoding`",
+    throw new Complaint(`${place} cannot store ${dataText(value, place)}, because JSON cannot represent it`, [
+      "store arrays and plain objects, or give the protocol an `encoding`",
     ]);
   for (const [name, item] of Object.entries(value as object))
     checkPlain(item, place === "the disk" ? name : `${place}.${name}`);

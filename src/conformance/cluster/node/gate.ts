@@ -1,6 +1,6 @@
 /**
- * What may come to the code of a node from a connection. Whoever knows the key is let in, and may still have another version of the
- * code, or make a mistake.
+ * Validates messages and requests before they reach a node's code. Any peer with the key may connect, but it may run
+ * another version of the code, or have a bug.
  */
 import type { VectorClock } from "../../../base/log/index.ts";
 import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
@@ -10,13 +10,13 @@ import type { System, SystemNode } from "./system.ts";
 export interface Heard {
   readonly input: TypedData & { readonly from: string };
   readonly clock?: VectorClock | undefined;
-  /** Who asks wants to know when it is taken. */
+  /** Whether the client wants an acknowledgement when the request has been processed. */
   readonly confirm?: boolean | undefined;
   /** With an id, the client also gets the request's later progress. */
   readonly id?: number | undefined;
 }
 
-/** Characters in the name of a client. */
+/** The maximum length of a client name. */
 const longestName = 200;
 const anything: Shape<unknown> = (value) => value;
 
@@ -32,25 +32,29 @@ export class Gate {
     this.clock = optional(fields(everybody, natural));
   }
 
-  /** What another node sends, as one of its processes, or why it can't be that. */
+  /**
+   * Validates a message from another node, sent as one of that node's processes. Returns the reason if it is invalid.
+   */
   message(value: unknown, node: string): Heard | string {
     const heard = this.read(value);
     if (typeof heard === "string") return heard;
     const { from } = heard.input;
-    if (this.system.nodeCalled(from)?.me.name !== node) return `it says that it comes from ${from}`;
+    if (this.system.nodeCalled(from)?.me.name !== node) return `it claims to come from ${from}`;
     return this.system.outside.problemWithMessage(this.own.kinds, heard.input) ?? heard;
   }
 
-  /** What a client asks, or why nobody can ask that. Nothing when it is no request at all. */
+  /**
+   * Validates a client request. Returns the reason if it is invalid, or undefined if the value is not a request at all.
+   */
   request(value: unknown): Heard | { readonly client: string; readonly problem: string } | undefined {
     const asked = record({ client: shortText(longestName), request: anything })(value);
     if (!asked) return undefined;
     const { client, request } = asked;
-    if (this.system.nodeCalled(client)) return { client, problem: `${client} is a node` };
+    if (this.system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
     const heard = this.read(request);
     const problem =
       typeof heard === "string" || heard.input.from !== client
-        ? "it is no request of this client"
+        ? "it is not a valid request from this client"
         : this.system.outside.problemWithRequest(this.own.kinds, heard.input);
     return problem === undefined ? (heard as Heard) : { client, problem };
   }
@@ -60,7 +64,7 @@ export class Gate {
       value,
     );
     const message = found && this.system.codec.read(found.message as never);
-    if (!isRecord(message) || typeof message.type !== "string") return "it is no message";
+    if (!isRecord(message) || typeof message.type !== "string") return "it is not a valid message";
     return {
       input: { ...message, type: message.type, from: String(message.from) },
       clock: found?.clock,

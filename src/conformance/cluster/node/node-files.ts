@@ -1,6 +1,6 @@
 /**
- * What a node has on the disk: a folder that is its own, the durable log in it, and its trace. Everything that can be wrong with
- * them is found here, before the node says a word to anybody.
+ * Opens a node's files: its exclusive data folder, the durable log in it, and its trace. All problems with them are
+ * detected here, before the node communicates.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { uptime } from "node:os";
@@ -27,26 +27,32 @@ import { NodeTraces } from "../traces/node-traces.ts";
 
 export interface NodePlaces {
   readonly folder: string;
-  /** Without one, it writes no trace. A node that is several processes has a file for each of the others beside it. */
+  /**
+   * The trace file. If absent, no trace is written. A node that implements several processes writes a sibling file for
+   * each of the others.
+   */
   readonly trace?: string | undefined;
-  /** For tests: what a crash loses beyond what the process's death would. */
+  /** For tests: makes a crash also lose unsynced writes, as a power failure would. */
   readonly loseUnsynced?: boolean | undefined;
-  /** With this, files of release 0f38c42 are migrated. */
+  /** If given, files of release 0f38c42 are migrated. */
   readonly legacy?: LegacyProtocol | undefined;
-  /** Takes status lines for the user. */
+  /** Receives status lines for the user. */
   tell(line: string): void;
 }
 
 export interface NodeFiles<R> {
   readonly log: NodeLog<R>;
   readonly trace: NodeTraces | undefined;
-  /** What is noted of this start. */
+  /** The record to write to the log for this start. */
   readonly start: Start;
-  /** Lets the folder go. */
+  /** Releases the lock on the folder. */
   release(): void;
 }
 
-/** The identity in a data folder's log, if it can be read; a failure if the log is from a newer version. Changes nothing. */
+/**
+ * Reads the identity from a data folder's log without changing anything. Returns a failure if the log is from a newer
+ * version, and undefined if it cannot be read.
+ */
 export function storedIdentity(folder: string): Identity | Failure | undefined {
   const path = join(folder, "log");
   const bytes = attempt("data", path, () => (existsSync(path) ? readFileSync(path) : undefined));
@@ -54,7 +60,10 @@ export function storedIdentity(folder: string): Identity | Failure | undefined {
   return bytes === undefined || isFailure(bytes) ? undefined : (refusalOfVersion(bytes, path) ?? identityIn(bytes));
 }
 
-/** `processes`: what the node is in the model, first the one that it is called like. */
+/**
+ * Locks the folder and opens the files. `processes` are the model processes that the node implements, starting with the
+ * one that it is named after.
+ */
 export function openNodeFiles<R>(
   places: NodePlaces,
   identity: Identity,
@@ -116,7 +125,7 @@ function open<R>(
   return { log, trace: new NodeTraces(traces), start };
 }
 
-export const tornText = (torn: number) => (torn === 0 ? "" : `; ${torn} bytes of a write that was torn are cut off`);
+export const tornText = (torn: number) => (torn === 0 ? "" : `; discarded ${torn} bytes of a torn write`);
 
 const tearAnywhere = (length: number) => Math.floor(Math.random() * (length + 1));
 
@@ -126,7 +135,7 @@ function openOrClose<Value>(storage: Storage, work: () => Value | Failure): Valu
   return value;
 }
 
-/** Tells one boot of the machine from another. Where the system does not, the time at which it booted does. */
+/** Identifies the current boot of the machine. If the system has no boot id, the boot time is used instead. */
 function bootOf(): string {
   try {
     return readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();

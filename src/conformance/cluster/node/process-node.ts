@@ -1,6 +1,6 @@
 /**
- * One node in a process of the operating system. What arrives, from the network, timers or clients, becomes an input of its code,
- * one at a time. What a step stores is durable, and told in the trace, before anything leaves the node.
+ * Runs one node in an operating system process. Network messages, timers and client requests become inputs to its code,
+ * one at a time. Whatever a step stores is durable, and recorded in the trace, before any message leaves the node.
  */
 import type { VectorClock } from "../../../base/log/index.ts";
 import {
@@ -30,12 +30,12 @@ import { RequestTracker } from "./request-tracker.ts";
 import type { System, SystemNode } from "./system.ts";
 import { Timers } from "./timers.ts";
 
-/** What a node needs that was opened for it. */
+/** The resources and settings that a node runs with. */
 export interface Equipment {
   readonly system: System;
   readonly own: SystemNode;
   readonly identity: Identity;
-  /** What everybody must know who is to be let in. */
+  /** The shared key that peers and clients need in order to connect. */
   readonly key: Uint8Array;
   readonly addresses: ReadonlyMap<string, Address>;
   readonly log: NodeLog<Written>;
@@ -43,12 +43,12 @@ export interface Equipment {
   readonly start: Start;
   readonly waits: { readonly [name: string]: Wait };
   readonly crashPoint: CrashPoint;
-  /** Takes what people should know, line by line. */
+  /** Receives status lines for the user. */
   tell(line: string): void;
 }
 
 export class ProcessNode implements Ground {
-  /** Resolves when it has stopped, with the reason if it had to. Rejects with a mistake of ours. */
+  /** Resolves when the node has stopped, with the failure that stopped it, if any. Rejects on an internal error. */
   readonly ended: Promise<Failure | undefined>;
   private readonly equipment: Equipment;
   private readonly name: string;
@@ -56,7 +56,7 @@ export class ProcessNode implements Ground {
   private readonly gate: Gate;
   private readonly data: DurableData;
   private readonly timers: Timers;
-  /** What comes when a timer has run out, by its key. */
+  /** The input to deliver when a timer fires, by timer key. */
   private readonly due = new Map<string, TypedData>();
   private readonly entrance: Entrance;
   private readonly links = new Map<string, Link>();
@@ -68,7 +68,7 @@ export class ProcessNode implements Ground {
   private hasBegun = false;
   private stopped = false;
 
-  /** Throws a complaint when its log holds what makes no sense. */
+  /** Throws an `ImplementationError` if the log cannot be decoded. */
   constructor(equipment: Equipment) {
     const { own, identity, key, system, log, trace, tell } = equipment;
     this.equipment = equipment;
@@ -101,7 +101,7 @@ export class ProcessNode implements Ground {
     });
   }
 
-  /** Listens, recovers what its disk holds, and calls the others. */
+  /** Starts listening, recovers the state from disk, and connects to the other nodes. */
   async begin(): Promise<Failure | undefined> {
     const { addresses, log, start, system } = this.equipment;
     const address = addresses.get(this.name);
@@ -110,7 +110,7 @@ export class ProcessNode implements Ground {
     const type = log.starts.length > 0 ? "restart" : "start";
     try {
       this.live.recover(this.data.content);
-      // Who could not even listen, or recover, has not run.
+      // Record the start only now: a node that failed to listen or recover has not run.
       log.begin(start);
       for (const { me } of system.nodes) {
         const other = addresses.get(me.name);
@@ -124,7 +124,7 @@ export class ProcessNode implements Ground {
     }
   }
 
-  /** Stops in order; what is not durable by now is not relied on by anybody. */
+  /** Shuts down cleanly. Nothing needs to be synced, because no message depends on data that is not yet durable. */
   stop(failure?: Failure): void {
     if (this.stopped) return;
     this.silence();
@@ -133,11 +133,11 @@ export class ProcessNode implements Ground {
       this.equipment.log.close();
       this.end(failure);
     } catch (error) {
-      this.end(failure ?? failureOf("trace", `${this.name} can't end its trace`, error));
+      this.end(failure ?? failureOf("trace", `${this.name} cannot finish its trace`, error));
     }
   }
 
-  /** Stops as a process does that is killed: nothing is written or closed in order. */
+  /** Stops as if the process were killed, without writing or closing anything. */
   crash(): void {
     this.silence();
     this.end(undefined);
@@ -155,20 +155,20 @@ export class ProcessNode implements Ground {
     const { protocol, nodes } = identity;
     const hello = { protocol, nodes, from: this.name, to: peer };
     return new Link(address, key, hello, {
-      up: () => tell(`reaches ${peer}`),
+      up: () => tell(`is connected to ${peer}`),
       down: () => {
-        tell(`has lost ${peer}`);
+        tell(`has lost its connection to ${peer}`);
         this.reportFailure(peer);
       },
-      refused: (reason) => tell(`${peer} does not let it in: ${reason}`),
+      refused: (reason) => tell(`was rejected by ${peer}: ${reason}`),
     });
   }
 
-  // ------------------------------------------------------------------------------------------------- what comes
+  // ------------------------------------------------------------------------------------------------------ inputs
 
   private hearPeer(from: string, value: unknown): boolean {
     const heard = this.gate.message(value, from);
-    if (typeof heard === "string") this.tellOnce(`does not take what ${from} sends: ${heard}`);
+    if (typeof heard === "string") this.tellOnce(`rejects a message from ${from}: ${heard}`);
     else this.take(heard, true);
     return typeof heard !== "string";
   }
@@ -184,19 +184,25 @@ export class ProcessNode implements Ground {
     else report({ problem: step() });
   }
 
-  /** A process that dies closes its connections, and one that is slow does not. The one in either direction may be the only one yet. */
+  /**
+   * Notifies the code's failure detector of a closed connection. A dead process closes its connections, whereas a slow
+   * one does not. Either direction counts, because it may be the only one established so far.
+   */
   private reportFailure(peer: string): void {
     const report = this.equipment.own.code.detector?.(peer);
     if (report) this.take({ input: { ...report, from: this.name } }, false);
   }
 
-  /** Before it has begun, it hears nobody. Returns what the code threw, in words. */
+  /**
+   * Delivers an input to the code. Inputs are ignored until the node has started. Returns the error message if the code
+   * threw.
+   */
   private take(
     { input, clock }: Heard | { readonly input: TypedData; readonly clock?: VectorClock },
     isMessage: boolean,
   ): string | undefined {
     if (this.stopped || !this.hasBegun) return undefined;
-    // Who has heard of something comes after it, even if the message changes nothing.
+    // Receiving a message establishes causality, even if it changes nothing.
     if (clock) this.equipment.trace?.hear(clock);
     let call: ReturnType<LiveNode["ask"]> | undefined;
     try {
@@ -205,7 +211,7 @@ export class ProcessNode implements Ground {
       this.live.carryOut(call, isMessage);
     } catch (problem) {
       if (!call && problem instanceof Complaint) {
-        // Nothing has happened: it is as if this had been lost.
+        // The step had no effect, so treat the input as lost.
         this.tellOnce([this.ownWords(problem), ...problem.details].join("; "));
         return this.ownWords(problem);
       }
@@ -214,7 +220,7 @@ export class ProcessNode implements Ground {
     return undefined;
   }
 
-  /** A disk that refuses ends the node at once: it must not go on as if something were durable. */
+  /** Stops the node immediately. After a disk error, it must not continue as if the write were durable. */
   private halt(problem: unknown): void {
     this.silence();
     try {
@@ -228,24 +234,24 @@ export class ProcessNode implements Ground {
     if (problem instanceof Complaint)
       return { about: "protocol", failure: problem.message, hint: problem.details.join("; ") || undefined };
     if (problem instanceof Error && "syscall" in problem)
-      return failureOf("data", `${this.name} can't write its data`, problem);
+      return failureOf("data", `${this.name} cannot write its data`, problem);
     throw problem;
   }
 
-  /** Everybody sees whose words these are. */
+  /** Removes the node's name from the start of a message, because status lines already show it. */
   private ownWords({ message }: Complaint): string {
     const { name } = this;
     const own = [`${name}: `, `${name} `].find((beginning) => message.startsWith(beginning)) ?? "";
     return message.slice(own.length);
   }
 
-  /** Who says the same again and again fills no terminal. */
+  /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */
   private tellOnce(text: string): void {
     if (!this.told.has(text)) this.equipment.tell(text);
     this.told.add(text);
   }
 
-  // ------------------------------------------------------------------------------------------ what its steps do
+  // ------------------------------------------------------------------------------------------------ step effects
 
   isUp(): boolean {
     if (!this.stopped && this.equipment.crashPoint()) this.crash();
@@ -266,7 +272,7 @@ export class ProcessNode implements Ground {
   send({ to, message }: Outgoing): void {
     const { system, trace } = this.equipment;
     const node = system.nodeCalled(to);
-    // Who is several processes hears which of them is meant.
+    // A node that implements several processes needs to know which one is the receiver.
     const told = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = { message: system.codec.send(told), ...(trace ? { clock: trace.clock } : {}) };
     const receiver = node?.me.name;

@@ -5,13 +5,13 @@
 
 /** Sent after the request's step, and again whenever one of its timers has fired or was cancelled. */
 export interface RequestProgress {
-  /** The request has had no effect: no change of state, no write, no message, no timer. */
+  /** The request has had no effect: no state change, write, message or timer. */
   readonly ignored?: boolean;
-  /** A message was sent to a node, which may answer in this one's place. */
+  /** A message was sent to a node, which may reply on this node's behalf. */
   readonly forwarded?: boolean;
   /** The duration in milliseconds of its shortest timer that is still running. */
   readonly timer?: number | undefined;
-  /** The code threw an exception for it. */
+  /** The error message, if the code threw while handling the request. */
   readonly problem?: string | undefined;
 }
 
@@ -25,7 +25,7 @@ interface TrackedRequest {
   forwarded: boolean;
 }
 
-/** Runs one step. Returns what the code threw, in words. */
+/** Runs one step. Returns the error message if the code threw. */
 type Step = () => string | undefined;
 
 export class RequestTracker {

@@ -1,4 +1,4 @@
-/** Starts a node: opens what it has on the disk, and lets it run. */
+/** Starts a node: opens its files and runs it. */
 import { Complaint, type Wait } from "../../protocol/runtime/index.ts";
 import { type Identity, logVersion } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
@@ -12,11 +12,11 @@ import type { System } from "./system.ts";
 export interface StartSettings extends NodePlaces {
   readonly node: string;
   readonly addresses: ReadonlyMap<string, Address>;
-  /** What everybody must know who is to be let in. */
+  /** The shared key that peers and clients need in order to connect. */
   readonly key: Uint8Array;
-  /** In place of those of the protocol. */
+  /** Timer durations that override those of the protocol. */
   readonly waits: { readonly [name: string]: Wait };
-  /** For tests: dies after so many of the things that its steps do. */
+  /** For tests: kills the process after this many effects and messages. */
   readonly dieAfter?: number | undefined;
   readonly crashPoint?: CrashPoint;
 }
@@ -30,7 +30,7 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
-  if (log.starts.length > 0) tell(`comes back with what it has stored${tornText(log.torn)}`);
+  if (log.starts.length > 0) tell(`has recovered its stored state${tornText(log.torn)}`);
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
   const equipment = { system, own, identity, key, addresses, log, trace, start, crashPoint, tell };
   try {

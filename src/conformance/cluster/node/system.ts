@@ -1,4 +1,4 @@
-/** A protocol as processes run it: who the nodes are, what their code is, and what may come to them. */
+/** Describes a protocol as a system of processes: its nodes, their code, and the inputs that they accept. */
 import { randomInt } from "node:crypto";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -18,39 +18,39 @@ import { type Codec, codecOf } from "./encoding.ts";
 export interface SystemNode {
   readonly me: Me;
   readonly code: Code;
-  /** What the model calls what it does, for its trace. */
+  /** Maps the node's steps to the model's names, for its trace. */
   readonly names: ModelNames;
   readonly kinds: readonly string[];
-  /** Of a node that is several processes: by message, which of them sends it. */
+  /** For a node that implements several processes: which of them sends each message type. */
   readonly senders: ReadonlyMap<string, string>;
 }
 
 export interface System {
-  /** That of the model: who runs another one is not let in. */
+  /** The name of the model. Nodes that run a different one are rejected. */
   readonly name: string;
   readonly nodes: readonly SystemNode[];
-  /** Processes of the model without code, by kind: people and programs play them. */
+  /** The model's processes that have no code, by type. Users and client programs act as them. */
   readonly clients: ReadonlyMap<string, readonly string[]>;
-  /** By kind of process: the parameters by which the model has so many of it. */
+  /** For each process type, the parameters that determine its number of members. */
   readonly sizes: ReadonlyMap<string, readonly string[]>;
   readonly waits: { readonly [name: string]: Wait };
   readonly object: ClientObject | undefined;
   readonly codec: Codec;
   readonly outside: OutsideInputs;
-  /** The first line of a trace; `about`: whose it is. */
+  /** Returns the header line of a trace. `about` names the owner of the file. */
   header(about: string): HeaderLine;
-  /** The node that has this name, perhaps as one of several. */
+  /** Returns the node that implements the process with this name. */
   nodeCalled(name: string): SystemNode | undefined;
 }
 
 interface SizedModel extends Pick<System, "sizes"> {
   readonly model: Model;
   readonly specification?: Parameters<typeof clientObjectOf>[1];
-  /** Parameters that only bound its exploration. */
+  /** Parameters that only bound the model's exploration. */
   readonly bounding: ReadonlySet<string>;
 }
 
-/** `liars`: the nodes that are byzantine. */
+/** Builds the system. `byzantineNodes` names the nodes that run the Byzantine implementation. */
 export function systemOf(
   protocol: Protocol,
   { model, bounding, sizes, specification }: SizedModel,
@@ -88,16 +88,18 @@ export function systemOf(
     outside: new OutsideInputs(model, codeKinds, ownInputs, protocol.messages),
     nodeCalled: (name) => called.get(name),
     header(about) {
-      // Nobody sees what the network loses. It doubles nothing: there is a line of each time that it has.
+      // Message loss cannot be observed, so it is not listed. Duplication is listed because the network never
+      // duplicates, so the log is complete for it.
       const faults = ["crash", "restart", "duplication"] as const;
       const header = traceHeaderOf(model, bounding, {
         order: ["vc"],
         faults,
         source: `processes; this file: ${about}`,
       });
-      // Nor what clients have in mind.
+      // The internal state of clients cannot be observed either.
       const variables = Object.entries(header.logged.variables).filter(([node]) => called.has(node));
-      // Time would wait for ever for what is urgent at a node that has ended.
+      // Crashes must be logged if the model has urgent actions, because time would otherwise wait forever for a node
+      // that has stopped.
       const isEndNoticed = nodes.some(({ code }) => code.detector) || model.actions.some(({ urgent }) => urgent);
       const watched = isEndNoticed ? { watched: [...called.keys()] } : {};
       return { ...header, ...told, ...watched, logged: { ...header.logged, variables: Object.fromEntries(variables) } };

@@ -1,4 +1,4 @@
-/** Timers of a node in real time. One that runs already starts anew; all are gone with the process. */
+/** Real-time timers for a node. Starting a running timer restarts it. Timers do not survive the process. */
 export type Range = readonly [number, number];
 
 export class Timers {
@@ -9,7 +9,7 @@ export class Timers {
     this.expire = expire;
   }
 
-  /** It expires after a time in `range`, in milliseconds, drawn at random. */
+  /** Starts a timer with a random duration between `from` and `to` milliseconds. */
   start(timer: string, [from, to]: Range): void {
     this.cancel.get(timer)?.();
     const end = () => {
@@ -17,7 +17,7 @@ export class Timers {
       this.expire(timer);
     };
     if (to === 0) {
-      // At once means: after what has already arrived.
+      // A zero delay fires after the inputs that have already arrived.
       const soon = setImmediate(end);
       this.cancel.set(timer, () => clearImmediate(soon));
     } else {

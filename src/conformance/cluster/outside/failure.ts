@@ -1,13 +1,16 @@
 /**
- * What people can get wrong, and what the world can refuse: said in words, and returned. This room knows no diagnostics;
- * the command line makes them of it.
+ * User errors and operating system errors of a cluster, returned as values. This module does not use diagnostics; the
+ * command line converts failures to them.
  */
 export interface Failure {
-  /** What it is about: an address, a data folder, the key, the code of the protocol, a trace, or what was asked for. */
+  /**
+   * The subject of the failure: an address, a data folder, the key, the protocol's code, a trace, or the command's
+   * usage.
+   */
   readonly about: "address" | "data" | "key" | "protocol" | "trace" | "usage";
   readonly failure: string;
   readonly hint?: string | undefined;
-  /** There is no room left for what has to be written: nobody has made a mistake. */
+  /** Whether a write failed for lack of space, which is not the user's error. */
   readonly isFull?: boolean;
 }
 
@@ -19,22 +22,22 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: "access is denied",
   EPERM: "access is denied",
   EISDIR: "it is a folder",
-  ENOTDIR: "a part of the path is not a folder",
-  EEXIST: "a part of the path is a file",
+  ENOTDIR: "a component of the path is not a folder",
+  EEXIST: "a component of the path is a file",
   ENOSPC: "the disk is full",
-  EFBIG: "the file has the largest size that is allowed",
-  EDQUOT: "the disk quota is used up",
+  EFBIG: "the file has reached the maximum size",
+  EDQUOT: "the disk quota is exceeded",
   EROFS: "the disk is read-only",
-  EIO: "the disk has an error",
+  EIO: "an I/O error occurred",
   EMFILE: "too many files are open",
-  EADDRINUSE: "another program listens there",
+  EADDRINUSE: "the address is already in use",
   EADDRNOTAVAIL: "this machine does not have that address",
-  ENOTFOUND: "nobody knows that name",
-  ECONNREFUSED: "nobody listens there",
-  ECONNRESET: "the connection was cut",
+  ENOTFOUND: "the host name cannot be resolved",
+  ECONNREFUSED: "the connection was refused",
+  ECONNRESET: "the connection was reset",
 };
 
-/** Why the operating system refused, in words. */
+/** Describes an operating system error in words. */
 export function reasonOf(error: unknown): string {
   const code = codeOf(error);
   return reasons[code] ?? (code === "" ? String(error instanceof Error ? error.message : error) : code);
@@ -44,14 +47,14 @@ export const codeOf = (error: unknown): string => (error instanceof Error && "co
 
 const full = new Set(["ENOSPC", "EDQUOT", "EFBIG"]);
 
-/** What the operating system refused. */
+/** Converts an operating system error to a failure. */
 export const failureOf = (about: Failure["about"], what: string, error: unknown): Failure => ({
   about,
   failure: `${what}: ${reasonOf(error)}`,
   ...(full.has(codeOf(error)) ? { isFull: true } : {}),
 });
 
-/** Runs what touches the disk; an error of the operating system becomes a failure. */
+/** Runs a file operation, and converts an operating system error to a failure. */
 export function attempt<Value>(about: Failure["about"], what: string, work: () => Value): Value | Failure {
   try {
     return work();

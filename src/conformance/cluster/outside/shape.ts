@@ -1,6 +1,6 @@
 /**
- * Shapes of data that come from outside, from a connection or a disk: a shape takes any value and gives it back with its
- * type, or undefined if it is not of this shape. What a core gets is what its types say, whoever sent it.
+ * Validators for untrusted data from a connection or a disk. A shape takes any value, and returns it typed if it
+ * matches, or undefined if not. This guarantees that an implementation receives only values of its declared types.
  */
 export type Shape<Value> = (value: unknown) => Value | undefined;
 
@@ -10,14 +10,14 @@ type ObjectOf<F extends Fields> = { readonly [Name in keyof F]: ValueOf<F[Name]>
 
 export const text: Shape<string> = (value) => (typeof value === "string" ? value : undefined);
 export const truth: Shape<boolean> = (value) => (typeof value === "boolean" ? value : undefined);
-/** 0, 1, 2, …, `most` */
+/** An integer from 0 to `max`, inclusive. */
 export const upTo =
   (most: number): Shape<number> =>
   (value) =>
     typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && value <= most ? value : undefined;
 export const natural: Shape<number> = upTo(Number.MAX_SAFE_INTEGER);
 
-/** Not longer than `most` UTF-16 units. */
+/** A string of at most `max` UTF-16 code units. */
 export const shortText =
   (most: number): Shape<string> =>
   (value) =>
@@ -36,7 +36,7 @@ export const list =
     return items.every((one) => one !== undefined) ? (items as Item[]) : undefined;
   };
 
-/** Other fields are left out: what is passed on is what was asked for. */
+/** An object with these fields. Any other fields are dropped. */
 export const record =
   <const F extends Fields>(fields: F): Shape<ObjectOf<F>> =>
   (value) => {
@@ -53,14 +53,14 @@ export const record =
 
 const optionals = new WeakSet<Shape<unknown>>();
 
-/** A field that may be absent: JSON has no undefined. */
+/** A field that may be absent. */
 export function optional<Value>(shape: Shape<Value>): Shape<Value | undefined> {
   const same: Shape<Value | undefined> = (value) => shape(value);
   optionals.add(same);
   return same;
 }
 
-/** The first of these shapes that fits. */
+/** The first of these shapes that matches. */
 export const either =
   <const Shapes extends readonly Shape<unknown>[]>(...shapes: Shapes): Shape<ValueOf<Shapes[number]>> =>
   (value) => {
@@ -71,7 +71,7 @@ export const either =
     return undefined;
   };
 
-/** Values by name, of which each may be absent, and no other is there. */
+/** An object whose keys are a subset of `names`, and whose values all match `item`. */
 export const fields =
   <Value>(names: readonly string[], item: Shape<Value>): Shape<{ readonly [name: string]: Value }> =>
   (value) => {

@@ -1,6 +1,6 @@
 /**
- * What clients leave behind: the history of their operations, and a trace of each process of the model that one of them plays. With
- * holes it is no evidence: who keeps it is told when something can't be written any more.
+ * Records what clients do: the history of their operations, and a trace for each model process that a client acts as.
+ * An incomplete record is not valid evidence, so every write failure is reported through `fail`.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -12,11 +12,11 @@ import { NodeTrace } from "./node-trace.ts";
 
 export interface RecordSettings {
   readonly folder: string;
-  /** Whether the system has run before, and its files go on. */
+  /** Whether the system has run before, so that its files are continued. */
   readonly continues: boolean;
-  /** Processes of the model that clients may play. */
+  /** The model processes that clients may act as. */
   readonly clients: readonly string[];
-  /** The first line of a file; `about`: whose it is. */
+  /** Returns the header line of a file. `about` names the owner of the file. */
   header(about: string): HeaderLine;
   fail(failure: Failure): void;
 }
@@ -44,7 +44,10 @@ export class ClientRecords {
     return ["clients", ...this.old, ...this.traces.keys()].map((name) => this.pathOf(name));
   }
 
-  /** Who has played before, and not since: nodes know of it. */
+  /**
+   * The clients that have a trace from an earlier run but were not active in this one. The nodes' traces still refer to
+   * them.
+   */
   get old(): readonly string[] {
     const { continues, clients } = this.settings;
     return clients.filter((name) => continues && !this.traces.has(name) && existsSync(this.pathOf(name)));
@@ -54,7 +57,7 @@ export class ClientRecords {
     this.guard("clients", () => this.history.add(line));
   }
 
-  /** That of a process which a client plays. */
+  /** Returns the trace of a process that a client acts as, opening it on first use. */
   traceOf(name: string): NodeTrace | undefined {
     const known = this.traces.get(name);
     if (known) return known;

@@ -1,6 +1,6 @@
 /**
- * The operations of clients as a file of their own, in the format of `docs/traces.md`: in the order in which they were. It
- * goes on where it was when the same system is asked again, because what is read then was written before.
+ * Writes client operations to a history file in the order in which they occur, in the format of `docs/traces.md`. When
+ * the same system runs again, the file is continued, because later reads return values that were written earlier.
  */
 import type { HeaderLine, OperationLine } from "../../../base/log/index.ts";
 import { openFile } from "../disk/storage.ts";
@@ -11,7 +11,7 @@ export interface HistoryWriter {
   close(): void;
 }
 
-/** With `continues`, what is there stays; without, the system is new and so is its history. */
+/** Opens the file. With `continues`, its contents are kept; otherwise the system is new, and the file is truncated. */
 export function openHistoryFile(path: string, header: HeaderLine, continues: boolean): HistoryWriter | Failure {
   const storage = openFile(path);
   const put = (line: object) => storage.append(Buffer.from(`${JSON.stringify(line)}\n`, "utf8"));
@@ -21,7 +21,7 @@ export function openHistoryFile(path: string, header: HeaderLine, continues: boo
     const first = known.subarray(0, known.indexOf(0x0a)).toString("utf8");
     if (first !== JSON.stringify(header)) {
       storage.close();
-      return { about: "trace", failure: `\`${path}\` is no history of this system`, hint: "choose another folder" };
+      return { about: "trace", failure: `\`${path}\` is not a history of this system`, hint: "choose another folder" };
     }
     const whole = known.lastIndexOf(0x0a) + 1;
     const ending = Buffer.from(`${JSON.stringify(end)}\n`, "utf8");

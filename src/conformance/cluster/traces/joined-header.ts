@@ -1,60 +1,69 @@
 /**
- * What a trace that is joined from several files can promise: an order of events, and what is always logged, if every file
- * with events promises it. What only some promise is lost to the whole, and is told.
+ * Computes the header of a trace that is merged from several files. The merged trace guarantees an event order, or that
+ * something is always logged, only if every file with events does. Guarantees that only some files make are dropped and
+ * reported.
  */
 import { isDeepStrictEqual } from "node:util";
 import { type HeaderLine, variablesTold } from "../../../base/log/index.ts";
 
-/** One of the files. */
+/** One of the files to merge. */
 export interface Part {
   readonly path: string;
   readonly header: HeaderLine;
-  /** Whose events it holds; a history of clients holds none, and its promises are about nothing. */
+  /**
+   * The node whose events it contains. Absent for a client history, which has no events and whose guarantees are
+   * ignored.
+   */
   readonly node?: string;
 }
 
-/** What makes joining impossible, in words; it never leaves `mergeTraces`. */
+/** Thrown if the files cannot be merged. `mergeTraces` always catches it. */
 export class Unmergeable extends Error {}
 
 export interface Joined {
   readonly header: HeaderLine;
-  /** In sentences. */
+  /** One sentence for each guarantee that was dropped. */
   readonly dropped: readonly string[];
 }
 
 type Logged = HeaderLine["logged"];
 type Order = HeaderLine["order"][number];
 
-const orders: Readonly<Record<Order, string>> = { vc: "vector clocks", ts: "times", lines: "lines in their order" };
+const orders: Readonly<Record<Order, string>> = { vc: "vector clocks", ts: "timestamps", lines: "ordered lines" };
 const parts = { args: "all arguments", msg: "all messages", pre: "all values before a step" } as const;
 
 export function joinHeaders(all: readonly Part[]): Joined {
   const [first, ...others] = all;
-  if (!first) throw new Unmergeable("there is nothing to join");
+  if (!first) throw new Unmergeable("there are no files to merge");
   for (const { path, header } of others)
     for (const field of ["model", "constants", "nodes"] as const)
       if (!isDeepStrictEqual(first.header[field], header[field]))
-        throw new Unmergeable(`\`${path}\` is not of the same system as \`${first.path}\`: their ${field} differ`);
+        throw new Unmergeable(
+          `\`${path}\` and \`${first.path}\` come from different systems: their headers differ in \`${field}\``,
+        );
   const telling = all.filter(({ node }) => node !== undefined);
   const source = `${first.header.source?.split(";")[0] ?? "processes"}; joined from ${all.length} files`;
-  // Only who lies has to know it.
+  // A Byzantine node may be the only one whose header says so.
   const liars = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
   const told = liars.size > 0 ? { byzantine: [...liars] } : {};
   const [only] = telling;
   if (telling.length < 2) return { header: { ...(only ?? first).header, ...told, source }, dropped: [] };
 
   const dropped: string[] = [];
-  /** Whether all promise it. */
+  /** Whether every file with events makes this guarantee. */
   const promised = (what: string, by: (header: HeaderLine) => boolean): boolean => {
     const without = telling.filter(({ header }) => !by(header)).map(({ path }) => `\`${path}\``);
     if (without.length > 0 && without.length < telling.length)
-      dropped.push(`${what} are not promised by ${without.join(", ")}, so the whole does not promise them`);
+      dropped.push(`${what} are not guaranteed by ${without.join(", ")}, so the merged trace does not guarantee them`);
     return without.length === 0;
   };
-  // Lines of different files have no order; those of one file are of one node, and have numbers.
+  // The order `lines` is always dropped. Lines of different files are unordered, and the events within one file are
+  // already numbered.
   const order = (["vc", "ts"] as const).filter((one) => promised(orders[one], (header) => header.order.includes(one)));
   if (order.length === 0)
-    dropped.push("nothing orders events of different files: neither vector clocks nor times are in all of them");
+    dropped.push(
+      "events of different files are unordered, because the files have neither vector clocks nor timestamps in common",
+    );
   const always = (part: keyof typeof parts) => promised(parts[part], ({ logged }) => logged[part]);
   const logged: Logged = {
     variables: joinVariables(telling),
@@ -67,7 +76,7 @@ export function joinHeaders(all: readonly Part[]): Joined {
   return { header: { ...first.header, ...told, logged, order, source }, dropped };
 }
 
-/** One list where all have the same; else each node has its own. */
+/** Returns one list of variables if all nodes log the same ones, and otherwise one list per node. */
 function joinVariables(telling: readonly Part[]): Logged["variables"] {
   const lists = telling.map(({ header, node = "" }) => [node, variablesTold(header, node)] as const);
   const [first] = lists;
@@ -76,7 +85,7 @@ function joinVariables(telling: readonly Part[]): Logged["variables"] {
     : Object.fromEntries(lists);
 }
 
-/** Of `true`, `false` and lists of kinds, what holds for all. */
+/** Intersects the fault guarantees, each of which is `true`, `false` or a list of kinds. */
 function joinFaults(all: readonly Logged["faults"][]): Logged["faults"] {
   const lists = all.filter((faults) => typeof faults !== "boolean");
   if (all.includes(false)) return false;

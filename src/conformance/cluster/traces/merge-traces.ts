@@ -1,7 +1,7 @@
 /**
- * Joins the traces of the nodes of a system, and the history of its clients, into one file. Files are read line by line,
- * so that their size does not matter. Events come after those that happened before them, by their vector clocks or times;
- * what that order means is what the header promises (`joined-header.ts`).
+ * Merges the traces of a system's nodes and the history of its clients into one file. The files are streamed, so their
+ * size does not matter. Events are written in causal order, by vector clock or timestamp. The header says what that
+ * order guarantees (see `joined-header.ts`).
  */
 import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import type { EndLine, HeaderLine, TraceLine } from "../../../base/log/index.ts";
@@ -12,23 +12,26 @@ import { joinHeaders, type Part, Unmergeable } from "./joined-header.ts";
 export interface Merged {
   readonly events: number;
   readonly operations: number;
-  /** Nodes whose files have no end: they were killed and not started again, or they are still running. */
+  /** The nodes whose files have no `end` line, because they were killed and not restarted, or are still running. */
   readonly unfinished: readonly string[];
-  /** What some files promise and the whole can't, in sentences. */
+  /** One sentence for each guarantee that some files make but the merged trace cannot. */
   readonly dropped: readonly string[];
 }
 
-/** A line of one of the files, which the caller has read and checked. */
+/** A line of an input file, already parsed and validated by the caller. */
 export interface SourceLine {
   readonly number: number;
-  /** As JSON on one line. */
+  /** The line as single-line JSON. */
   readonly text: string;
   readonly line: TraceLine;
-  /** When its event began, by `ts`. */
+  /** The start time of its event, from `ts`. */
   readonly begin?: bigint;
 }
 
-/** `lines` starts a new pass at each call. What it throws passes through `mergeTraces`, and nothing is written. */
+/**
+ * An input file. Each call of `lines` starts a new pass. If it throws, `mergeTraces` propagates the error and writes
+ * nothing.
+ */
 export interface TraceSource {
   readonly path: string;
   lines(): Iterable<SourceLine>;
@@ -49,11 +52,12 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
   const parts = sources.map(partOf);
   const inputs = sources.map((source) => new TraceInput(source));
   const { header, dropped } = joinHeaders(parts);
-  // Nobody else's events come between those of a file that is the only one with any.
+  // If only one file has events, it may contain several nodes, because nothing has to be interleaved with it.
   const alone = parts.filter(({ node }) => node !== undefined).length < 2;
   for (const input of inputs) {
     input.isOfMany = alone;
-    // Where silence means something, the order matters beyond the clocks, and `check conform` tries that of the lines first.
+    // If nodes are watched for crashes, real-time order matters beyond causality. Sort by time then, because
+    // `check conform` tries the order of lines first.
     input.clock = header.order.includes("vc") && !header.watched ? "vc" : "ts";
     input.advance();
   }
@@ -88,14 +92,17 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
   };
 }
 
-/** A process tells of its crash when it comes back. Where others notice its end, they may tell of one after which it has not. */
+/**
+ * Adds a final crash for each watched node. A process logs its crash only when it restarts, but other nodes may have
+ * detected a crash from which it never did.
+ */
 const lastCrashes = ({ watched = [] }: HeaderLine, inputs: readonly TraceInput[]): readonly TraceLine[] =>
   watched.flatMap((node) => {
     const last = inputs.find((input) => input.last.has(node))?.last.get(node) ?? { i: 0, isDown: false };
     return last.isDown ? [] : [{ fault: "crash", node, i: last.i }];
   });
 
-/** A file that takes many lines at once. */
+/** Opens a file for buffered line output. */
 function openOutput(path: string) {
   const file = openSync(path, "w");
   let [lines, length] = [[] as string[], 0];
@@ -120,19 +127,24 @@ const earliest = (inputs: readonly TraceInput[]): TraceInput | undefined =>
     undefined,
   );
 
-/** Numbers of events are of one node, and the order of operations is that of one file. */
+/**
+ * Rejects two files for the same node, whose event numbers would clash, and two files with operations, which are
+ * ordered only within a file.
+ */
 function checkOwners(inputs: readonly TraceInput[]): void {
   for (const [place, input] of inputs.entries()) {
     for (const other of inputs.slice(place + 1)) {
       if (input.node !== undefined && input.node === other.node)
-        throw new Unmergeable(`\`${input.path}\` and \`${other.path}\` are both of ${input.node}`);
+        throw new Unmergeable(`\`${input.path}\` and \`${other.path}\` both contain events of ${input.node}`);
       if (input.operations > 0 && other.operations > 0)
-        throw new Unmergeable(`\`${input.path}\` and \`${other.path}\` both hold operations, which nothing orders`);
+        throw new Unmergeable(
+          `\`${input.path}\` and \`${other.path}\` both contain operations, which cannot be ordered across files`,
+        );
     }
   }
 }
 
-/** The header of a file, and the node that it is of, if it is of any: a history of clients is not. */
+/** Reads the header of a file, and finds the node that it belongs to. A client history belongs to none. */
 function partOf(source: TraceSource): Part {
   const input = new TraceInput(source);
   do input.advance();
@@ -141,28 +153,28 @@ function partOf(source: TraceSource): Part {
   return { path, header, ...(node === undefined ? {} : { node }) };
 }
 
-/** One of the files, with the line that comes next. */
+/** A cursor over one input file. */
 class TraceInput {
   readonly path: string;
   readonly header: HeaderLine;
-  /** The next line; empty after the last one. */
+  /** The current line, or empty at the end of the file. */
   text = "";
-  /** Grows along whatever happened before what: the sum of the vector clock, or the time at which an event began. */
+  /** A sort key that increases along causal order: the sum of the vector clock, or the start time of the event. */
   weight: number | bigint = 0;
-  /** What the weight is taken from. */
+  /** The source of `weight`. */
   clock: "vc" | "ts" = "vc";
   /** The node of its first event. */
   node: string | undefined;
-  /** Whether it may hold events of several nodes. */
+  /** Whether the file may contain events of several nodes. */
   isOfMany = false;
-  /** Events of each node. */
+  /** The number of events per node. */
   readonly counts = new Map<string, number>();
-  /** Where the lines of each node end. */
+  /** Each node's last event number, and whether its last line is a crash. */
   readonly last = new Map<string, { readonly i: number; readonly isDown: boolean }>();
   events = 0;
   operations = 0;
   ended = false;
-  /** It has just shown for the first time whose it is. */
+  /** Whether the current line is the first to reveal the file's node, or its first operation. */
   fresh = false;
   private number = 0;
   private readonly lines: Iterator<SourceLine, undefined>;
@@ -171,18 +183,19 @@ class TraceInput {
     this.path = source.path;
     this.lines = source.lines()[Symbol.iterator]();
     const header = this.lines.next().value?.line;
-    if (!header || !("trace" in header)) throw new Unmergeable(`\`${this.path}\` is no trace: it has no header`);
+    if (!header || !("trace" in header))
+      throw new Unmergeable(`\`${this.path}\` is not a trace, because it has no header`);
     this.header = header;
   }
 
-  /** Goes to the next line that belongs into the whole. */
+  /** Moves to the next line to copy to the merged trace. */
   advance(): void {
     const next = this.lines.next().value;
     this.text = "";
     if (!next) return;
     const { line } = next;
     this.number = next.number;
-    if ("trace" in line) throw this.problem("a second header; give each trace as a file of its own");
+    if ("trace" in line) throw this.problem("unexpected second header; put each trace in its own file");
     if ("end" in line) this.finish(line.end);
     else {
       this.text = next.text;
@@ -190,18 +203,20 @@ class TraceInput {
     }
   }
 
-  /** The whole gets a new `end`, which must not hide that lines of this file are missing or left over. */
+  /**
+   * Validates the `end` line. The merged trace gets a new one, which must not hide missing or extra lines in this file.
+   */
   private finish(end: EndLine["end"]): void {
     this.ended = true;
     for (const node of new Set([...Object.keys(end), ...this.counts.keys()])) {
       const [stated, found] = [end[node] ?? 0, this.counts.get(node) ?? 0];
       if (stated !== found && stated !== this.last.get(node)?.i)
-        throw this.problem(`\`end\` counts ${stated} events of ${node}, and the file has ${found}`);
+        throw this.problem(`\`end\` counts ${stated} events of ${node}, but the file has ${found}`);
     }
     const after = this.lines.next().value;
     if (!after) return;
     this.number = after.number;
-    throw this.problem("there is a line after `end`; give each trace as a file of its own");
+    throw this.problem("unexpected line after `end`; put each trace in its own file");
   }
 
   private problem(message: string): Unmergeable {
@@ -226,7 +241,7 @@ class TraceInput {
   private claim(node: string): void {
     if (!this.counts.has(node)) this.counts.set(node, 0);
     if (this.node !== undefined && this.node !== node && !this.isOfMany)
-      throw this.problem(`one file is of one node, this one of ${this.node}`);
+      throw this.problem(`a file may contain only one node, and this one belongs to ${this.node}`);
     this.fresh = this.node === undefined;
     this.node ??= node;
   }

@@ -1,7 +1,7 @@
 /**
- * The trace that one node writes, a file of its own in the format of `docs/traces.md`: its transitions, its crashes and
- * restarts. Lines are written before anything leaves the node, and are not synced: they outlive the process, not the
- * machine. What is missing after a restart is taken from the durable log, or said to be a gap.
+ * Writes the trace of one node, with its transitions, crashes and restarts, in the format of `docs/traces.md`. Lines
+ * are written before any message leaves the node, but are not synced, so they survive a process crash but not a machine
+ * crash. After a restart, missing lines are restored from the durable log, or marked as a gap.
  */
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -17,12 +17,12 @@ import type { DurableLine, RestartLine } from "../disk/node-log.ts";
 import type { Storage } from "../disk/storage.ts";
 import type { Failure } from "../outside/failure.ts";
 
-/** What the durable log knows of the node's past. */
+/** What the durable log records about the node's earlier runs. */
 export interface Past {
   readonly events: readonly DurableLine[];
-  /** Whether it ran before. */
+  /** Whether the node has run before. */
   readonly restarted: boolean;
-  /** Whether all that it wrote into its trace when it ran last must be there. */
+  /** Whether the trace is known to contain everything that the last run wrote. */
   readonly complete: boolean;
 }
 
@@ -35,7 +35,7 @@ export class NodeTrace {
   private i = 0;
   private written = 0;
   private known: VectorClock = {};
-  /** The start of which it has told last. */
+  /** The number of the last start recorded in the trace. */
   private start = 0;
 
   private constructor(node: string, storage: Storage, tellsTime: boolean) {
@@ -44,16 +44,16 @@ export class NodeTrace {
     this.storage = storage;
   }
 
-  /** Continues a trace, or begins one. */
+  /** Continues an existing trace, or starts a new one. */
   static open(storage: Storage, path: string, node: string, header: HeaderLine, past: Past): NodeTrace | Failure {
     const trace = new NodeTrace(node, storage, header.watched !== undefined);
     const lines = trace.readLines();
     const [first, ...rest] = lines ?? [];
     if (!lines || (first && !isDeepStrictEqual(first, header))) {
       const hint = "choose another file, or delete it";
-      return { about: "trace", failure: `\`${path}\` is no trace of this node, or it is damaged`, hint };
+      return { about: "trace", failure: `\`${path}\` is damaged, or is not a trace of this node`, hint };
     }
-    // A node that never ran has told nothing: what is there is from an earlier one, with other data.
+    // If the node has never run, any existing content belongs to an earlier node with different data.
     const begins = !first || !past.restarted;
     if (begins) {
       storage.truncate(0);
@@ -68,7 +68,10 @@ export class NodeTrace {
     return this.known;
   }
 
-  /** Numbers the events of a step; `seen` is the clock of the message that was received. They are not written yet. */
+  /**
+   * Numbers and timestamps the events of a step, without writing them. `seen` is the vector clock of the received
+   * message.
+   */
   place(events: readonly LoggedEvent[], seen: VectorClock | undefined): readonly EventLine[] {
     if (seen) this.known = mergeClocks(this.known, seen);
     // Microseconds, on a clock that all processes of the machine share.
@@ -86,20 +89,20 @@ export class NodeTrace {
     });
   }
 
-  /** Writes what `place` made, in one go. */
+  /** Writes the lines that `stamp` returned, in a single append. */
   write(events: readonly EventLine[]): void {
     if (events.length === 0) return;
     this.written += events.length;
     this.storage.append(Buffer.from(events.map((event) => `${JSON.stringify(event)}\n`).join(""), "utf8"));
   }
 
-  /** The node is back, in its start of this number. */
+  /** Builds the restart line for start number `start`, without writing it. */
   placeRestart({ set, msg, continues }: AfterRestart, start: number): RestartLine {
     const after = { ...(set ? { set } : {}), ...(msg ? { msg } : {}), ...(continues ? { continues } : {}) };
     return { fault: "restart", node: this.node, i: this.i, start, ...after };
   }
 
-  /** The crash is told together with the restart, by the only one who knows of it. */
+  /** Writes the crash together with the restart, because a node can record its crash only afterwards. */
   writeRestart(line: RestartLine): void {
     this.start = line.start;
     this.put({ fault: "crash", node: line.node, i: line.i });
@@ -121,7 +124,7 @@ export class NodeTrace {
     this.put(to === undefined ? { gap: this.node, from } : { gap: this.node, from, to });
   }
 
-  /** What was durable before the process died, and is not told yet. */
+  /** Restores a line that became durable before the process died, if the trace lacks it. */
   private makeUp(line: DurableLine): void {
     if ("fault" in line) {
       if (line.start > this.start) this.writeRestart(line);
@@ -142,7 +145,10 @@ export class NodeTrace {
     this.known = line.vc ?? this.known;
   }
 
-  /** Cuts off a line that was torn, and the end: the trace goes on. Nothing, if this is no JSON Lines. */
+  /**
+   * Reads the existing lines, and truncates a torn last line and the `end` line so that the trace can continue.
+   * Undefined if the file is not JSON Lines.
+   */
   private readLines(): readonly TraceLine[] | undefined {
     const bytes = this.storage.read();
     let whole = bytes.lastIndexOf(0x0a) + 1;

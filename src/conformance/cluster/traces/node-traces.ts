@@ -1,6 +1,6 @@
 /**
- * The traces of a node: a file for each process of the model that it is. What one of them knows of other nodes, all of them know,
- * so that their events have an order.
+ * The traces of a node, with one file for each model process that it implements. The processes share one vector clock,
+ * so that their events are ordered.
  */
 import { type EventLine, mergeClocks, type VectorClock } from "../../../base/log/index.ts";
 import type { TraceNote } from "../../protocol/runtime/index.ts";
@@ -11,7 +11,7 @@ export class NodeTraces {
   private readonly traces: ReadonlyMap<string, NodeTrace>;
   private known: VectorClock = {};
 
-  /** By process. */
+  /** `traces` is keyed by process. */
   constructor(traces: ReadonlyMap<string, NodeTrace>) {
     this.traces = traces;
     for (const { clock } of traces.values()) this.hear(clock);
@@ -21,12 +21,12 @@ export class NodeTraces {
     return this.known;
   }
 
-  /** Who has heard of something comes after it. */
+  /** Merges a received vector clock into the node's. */
   hear(clock: VectorClock): void {
     this.known = mergeClocks(this.known, clock);
   }
 
-  /** Numbers a line, which is not written yet. `start`: which start of the node this is. */
+  /** Numbers a line without writing it. `start` is the number of the node's current start. */
   place(note: TraceNote, start: number): readonly DurableLine[] {
     const trace = this.traces.get(note.node);
     if (!trace) return [];
