@@ -1,4 +1,4 @@
-/** What a server with snapshots owes beside what every server does, and what holds of all of them. */
+/** Postconditions for a server with snapshots, in addition to those of plain Raft, and a cluster-wide invariant. */
 
 import { isSame } from "lockstep";
 import type { Dues, ServerCall } from "../raft/dues.ts";
@@ -36,9 +36,9 @@ export const withSnapshotDues = (raft: Dues): Dues => ({
 });
 
 export const contract = {
-  "§5.1: a snapshot takes the place of all that is applied": ({ me, input, after }: Call) =>
+  "§5.1: a snapshot replaces all applied entries": ({ me, input, after }: Call) =>
     input?.type === "takeSnapshot" && discarded(after) !== after.lastApplied
-      ? `${me.name} has applied ${after.lastApplied} entries, and discarded ${discarded(after)}`
+      ? `${me.name} has applied ${after.lastApplied} entries but discarded ${discarded(after)}`
       : undefined,
 };
 
@@ -48,14 +48,17 @@ const agree = (one: Store[keyof Store], other: Store[keyof Store]): boolean =>
 export const properties = () => {
   const stores = new Map<number, Store>();
   return {
-    /** So many entries make the same values and sessions, whether they came one by one or as a snapshot. */
+    /**
+     * Servers that have applied the same number of entries have the same values and sessions, whether they applied them
+     * individually or installed a snapshot.
+     */
     StoresAgree: changes((name, { store, lastApplied }, before) => {
       if (store === before?.store) return undefined;
       const other = stores.get(lastApplied) ?? store;
       stores.set(lastApplied, other);
       return agree(store.values, other.values) && agree(store.sessions, other.sessions)
         ? undefined
-        : `${name} has another store after ${lastApplied} entries than others had`;
+        : `the store of ${name} after ${lastApplied} entries differs from that of another server`;
     }),
   };
 };

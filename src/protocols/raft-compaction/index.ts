@@ -1,4 +1,7 @@
-/** Raft with snapshots (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 5): a store whose log stays short. */
+/**
+ * Raft with log compaction by snapshots (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 5): a
+ * key-value store whose log stays short.
+ */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
 import { dues as raftDues } from "../raft/dues.ts";
@@ -17,7 +20,7 @@ const inputs = (me: ServerMe) => [...usualInputs(me), { type: "takeSnapshot", fr
 const raftCompaction: Protocol = {
   ...raft,
   model: "models/raft-compaction.spec",
-  /** It takes three servers for one to lag behind what is committed. */
+  /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
   runs: { "restart.total": 1 },
   processes: { Server: { ...serverOf(withSnapshots(core)), shows, inputs } },

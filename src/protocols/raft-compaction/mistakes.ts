@@ -1,47 +1,50 @@
-/** Mistakes to plant in snapshots, by the sections of Ongaro's thesis. With a link, an implementation had it. */
+/**
+ * Planted bugs for Raft snapshots, organized by the sections of Ongaro's thesis. A `link` points to a real
+ * implementation that had the bug.
+ */
 export const mistakes = {
-  "a snapshot leaves the sessions out": {
+  "a snapshot omits the client sessions": {
     rule: "§6.3",
     edits: [["snapshots.ts", "Object.fromEntries(store.sessions)", "{}"]],
     shows: "the store of s1 is not what 1 entries make it",
   },
-  "a snapshot claims what is committed and not yet applied": {
+  "a snapshot covers entries that are committed but not yet applied": {
     rule: "§5.1",
     edits: [
       ["snapshots.ts", "state.lastApplied > discarded(state)", "state.commitIndex > discarded(state)"],
       ["snapshots.ts", "{ lastApplied: lastIndex, store }", "{ commitIndex: lastIndex, store }"],
       ["snapshots.ts", "entriesAfter(state, state.lastApplied)", "entriesAfter(state, state.commitIndex)"],
     ],
-    shows: "s1 has applied 0 entries, and discarded 1",
+    shows: "s1 has applied 0 entries but discarded 1",
   },
   "the term of the last discarded entry is forgotten": {
     rule: "§5.1",
     edits: [["../raft/log.ts", " ?? state.snapshot?.lastTerm", ""]],
     shows: "AppendEntries[1, 1, 0, [], 1]",
   },
-  "a server that comes back begins with an empty store": {
+  "a restarted server starts with an empty store": {
     rule: "§5.1",
     edits: [["snapshots.ts", "...machineOf(snapshot) }", "lastApplied: snapshot.lastIndex }"]],
     shows: "the store of s1 is not what 1 entries make it",
   },
-  "a follower that lacks just the last discarded entry gets no snapshot": {
+  "a follower that is missing only the last discarded entry is not sent a snapshot": {
     rule: "§5.1",
     edits: [["snapshots.ts", "! > snapshot.lastIndex", "! >= snapshot.lastIndex"]],
     shows: "s1→s3 AppendEntries[1, 0, 1, [], 1]",
     search: 1,
   },
-  "the log grows for ever": {
+  "the log grows forever": {
     rule: "§5.1.2",
     edits: [["snapshots.ts", "expansionFactor * sizeOf(state.snapshot)", "Infinity"]],
     shows: "does not start the timer `takeSnapshot`",
   },
-  "the snapshot of a deposed leader is taken": {
+  "a snapshot from a deposed leader is installed": {
     rule: "figure 5.3, rule 1",
     edits: [["snapshots.ts", "if (!follows(turn, term)) return answer(0);", "follows(turn, term);"]],
     shows: "s3.commitIndex 1 0",
     search: 3,
   },
-  "a snapshot that is not newer takes the place of the server's own": {
+  "a snapshot that is not newer replaces the server's own": {
     rule: "figure 5.3, rule 5",
     edits: [["snapshots.ts", "lastIndex <= discarded(state)", "false"]],
     shows: "s3 writes what is written already",
@@ -53,32 +56,32 @@ export const mistakes = {
     shows: "s3.snapshot on disk",
     search: 1,
   },
-  "entries that follow the snapshot are thrown away": {
+  "entries after the snapshot are discarded": {
     rule: "figure 5.3, rule 6",
     edits: [["snapshots.ts", "hasEntry(state, lastIndex, lastTerm)", "false"]],
     shows: "s3.log [] [{term: 1}]",
     search: 2,
   },
-  "a log that conflicts with the snapshot stays (HashiCorp's Raft)": {
+  "a log that conflicts with the snapshot is kept (HashiCorp's Raft)": {
     rule: "figure 5.3, rule 7",
     link: "https://github.com/hashicorp/raft/pull/704",
     edits: [["snapshots.ts", "hasEntry(state, lastIndex, lastTerm)", "true"]],
     shows: "s1.log [{term: 1}] []",
     search: 4,
   },
-  "the store does not go on from the snapshot": {
+  "the store is not restored from an installed snapshot": {
     rule: "figure 5.3, rule 8",
     edits: [["snapshots.ts", "turn.update(machineOf(snapshot))", "turn.update({ lastApplied: lastIndex })"]],
     shows: "the store of s3 is not what 1 entries make it",
     search: 1,
   },
-  "an entry that was discarded counts as a conflict (Openraft)": {
+  "a discarded entry is treated as a conflict (Openraft)": {
     link: "https://github.com/databendlabs/openraft/issues/511",
     edits: [["../raft/log.ts", "index < discarded(state) || (", "index >= discarded(state) && ("]],
     shows: "AppendEntriesResponse[1, False,",
     search: 2,
   },
-  "entries from the log's beginning are appended again behind a snapshot (Redis's Raft)": {
+  "entries from the start of the log are appended again after a snapshot (Redis's Raft)": {
     link: "https://github.com/RedisLabs/raft/issues/49",
     edits: [
       [

@@ -1,6 +1,7 @@
 /**
- * What the model sees. It knows an entry by its index and term, and a state machine by the entries that it was given. Commands,
- * values and sessions are not compared: the contract and the histories of clients are for them.
+ * Maps the implementation's state and messages to the model's. The model identifies an entry by its index and term, and
+ * a state machine by the entries applied to it. Commands, values and sessions are not compared; the contract and the
+ * client histories check those.
  */
 import type { Protocol } from "lockstep";
 import { entriesUpTo } from "../raft/log.ts";

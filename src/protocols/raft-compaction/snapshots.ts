@@ -1,4 +1,7 @@
-/** §5.1 of the thesis and its figure 5.3: snapshots take the place of what is applied, and go to followers that lag behind. */
+/**
+ * Snapshots, from §5.1 and figure 5.3 of the thesis. A snapshot replaces the applied entries, and is sent to followers
+ * that lag behind.
+ */
 import { persistentMap } from "lockstep";
 import { configurationAt, discarded, entriesAfter, entriesUpTo, hasEntry, termAt } from "../raft/log.ts";
 import { leads } from "../raft/replication.ts";
@@ -14,11 +17,14 @@ export interface Compaction {
   readonly sends: Message & { readonly to: ServerName };
 }
 
-/** §5.1.2: how much larger than the last snapshot the log may grow. So snapshots are a fixed part of what is written. */
+/**
+ * §5.1.2: how many times larger than the last snapshot the log may grow. This keeps snapshots a fixed fraction of all
+ * writes.
+ */
 const expansionFactor = 2;
 
 export const withSnapshots = (raft: Core): Core => ({
-  /** A server that comes back goes on from its snapshot. */
+  /** A restarted server resumes from its snapshot. */
   recover(disk, me) {
     const { snapshot } = disk;
     const state = raft.recover(disk, me);
@@ -35,7 +41,10 @@ const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
       turn.later({ type: "takeSnapshot", after: 0 });
   },
 
-  /** Each server by itself. Snapshot and shortened log are one write: a crash leaves no gap between them. */
+  /**
+   * Each server takes snapshots independently. The snapshot and the truncated log are written atomically, so a crash
+   * cannot leave a gap between them.
+   */
   takeSnapshot(turn) {
     const { state } = turn;
     if (state.lastApplied > discarded(state))
@@ -52,7 +61,7 @@ const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
     turn.later({ type: "appendEntries", follower, after: "retry" });
   },
 
-  /** Figure 5.3, the receiver's rules; 2 to 4 are about chunks. */
+  /** The receiver's rules from figure 5.3. Rules 2 to 4 concern chunking, which is not implemented. */
   InstallSnapshot(turn, { from: leader, term, snapshot }) {
     const answer = (matchIndex: number) =>
       turn.send({ type: "InstallSnapshotResponse", to: leader, term: turn.state.currentTerm, matchIndex });
@@ -67,17 +76,17 @@ const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
     answer(lastIndex);
   },
 
-  /** The follower has all that the snapshot stands for, as if it had been sent the entries. */
+  /** The follower now has every entry that the snapshot covers, so treat this as a successful AppendEntries. */
   InstallSnapshotResponse(turn, response) {
     const { from: follower } = response;
     const known = turn.state.matchIndex[follower]!;
     raft.AppendEntriesResponse!(turn, { ...response, success: true });
-    // The rest of the log follows at once: by the next heartbeat, a busy leader would have discarded that, too.
+    // Send the rest of the log immediately. By the next heartbeat, a busy leader would have discarded that too.
     if (turn.state.matchIndex[follower]! > known) turn.later({ type: "appendEntries", follower, after: 0 });
   },
 });
 
-/** With the sessions (§6.3): without them, a command that comes again would be executed again. */
+/** A snapshot includes the client sessions (§6.3). Without them, a retried command would be executed twice. */
 function snapshotOf(state: ServerState): Snapshot {
   const { lastApplied: lastIndex, store } = state;
   const terms = { ...state.snapshot?.terms };
@@ -97,6 +106,6 @@ const machineOf = ({ lastIndex, values, sessions }: Snapshot) => ({
   store: { values: persistentMap(Object.entries(values)), sessions: persistentMap(Object.entries(sessions)) },
 });
 
-/** In items, each about as large as an entry. */
+/** The number of items in the snapshot, each about the size of a log entry. */
 const sizeOf = (snapshot: Snapshot | undefined): number =>
   snapshot ? Object.keys(snapshot.values).length + Object.keys(snapshot.sessions).length : 0;

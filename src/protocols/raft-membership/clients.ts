@@ -1,15 +1,21 @@
-/** Clients whose sessions go on while the members change: in runs, and when nothing fails any more. */
+/**
+ * Clients whose sessions continue across membership changes: the simulation workload, and the goal for the fault-free
+ * phase.
+ */
 import type { Client, Protocol } from "lockstep";
 import { isAnswer, missing, requests } from "../raft/goal.ts";
 import type { Operation } from "../raft/store.ts";
 import { workload as operate } from "../raft/workload.ts";
 
-/** A client asks for other members before every so many of its operations. */
+/** A client requests a membership change once in this many operations. */
 const period = 5;
-/** Of so many, one may fail. */
+/** The smallest cluster that tolerates one failure. */
 const fewestMembers = 3;
 
-/** Asks each server once, and does not wait for the change: commands and other changes are to meet it. */
+/**
+ * Sends the request to each server once, without waiting for the change, so that it overlaps with commands and other
+ * changes.
+ */
 export function* workload(operation: Operation, client: Client) {
   if (client.operation % period === 0) {
     const servers = client.nodes.Server!;
@@ -23,7 +29,7 @@ export function* workload(operation: Operation, client: Client) {
 
 const moveTo = (...members: readonly string[]) => ({ type: "reconfigure", members });
 
-/** Between a command and its repetition, the cluster moves to one server; then it grows again. */
+/** The cluster shrinks to one server between a command and its retry, and then grows again. */
 export const goal: Protocol["goal"] = {
   requests: [requests[0]!, moveTo("s2"), requests[1]!, moveTo("s1", "s2"), requests[2]!],
   isAnswer: (answer, request) => (request.members ? answer.status === "done" : isAnswer(answer, request)),

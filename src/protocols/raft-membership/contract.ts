@@ -1,4 +1,7 @@
-/** What a server owes where the members change, beside what every server does. Which changes are safe, the model says. */
+/**
+ * Postconditions for a server under membership changes, in addition to those of plain Raft. The model checks which
+ * changes are safe.
+ */
 import { belongs, type Dues, type ServerCall } from "../raft/dues.ts";
 import { discarded, lastIndexOf, termAt } from "../raft/log.ts";
 import type { ServerInput, ServerState } from "../raft/types.ts";
@@ -13,7 +16,7 @@ const isChanging = (state: ServerState): boolean =>
 const hearsLeader = ({ input, after }: Call): boolean =>
   (input?.type === "AppendEntries" || input?.type === "InstallSnapshot") && input.term === after.currentTerm;
 
-/** §4.2.2, §4.2.3. */
+/** Whether the server must ignore the input (§4.2.2, §4.2.3). */
 const isDisregarded = ({ me, before, input }: Call): boolean =>
   (input?.type === "timeout" && !belongs(me.name, before!) && !isChanging(before!)) ||
   (input?.type === "RequestVote" && (before!.role === "Leader" || before!.hearsLeader === true));
@@ -39,16 +42,18 @@ export const withMembershipDues = (raft: Dues): Dues => ({
 });
 
 export const contract = {
-  "§4.1: a server goes by the latest configuration in its log": ({ me, before, after }: Call) => {
+  "§4.1: a server uses the latest configuration in its log": ({ me, before, after }: Call) => {
     if (before?.log === after.log && before.snapshot === after.snapshot && before.configuration === after.configuration)
       return undefined;
     const latest = after.log.findLast((entry) => entry.configuration) ?? after.snapshot;
     const due = latest?.configuration ?? [me.nodes.Server.slice(0, me.parameters.Founders)];
     const [wanted, found] = [due, after.configuration].map((sets) => sets?.join(" and "));
-    return found === wanted ? undefined : `${me.name} goes by ${found}, and not by ${wanted}`;
+    return found === wanted ? undefined : `${me.name} uses the configuration ${found} instead of ${wanted}`;
   },
 
-  "§4.1: a leader that is asked for a change makes an entry, unless it waits for one of its own": (call: Call) => {
+  "§4.1: a leader that is asked for a change appends an entry, unless it is waiting for one of its own to commit": (
+    call: Call,
+  ) => {
     const { me, before, input, after } = call;
     if (input?.type !== "reconfigure" || !before || statusDue(call, input.members) !== "changing") return undefined;
     const isOwn = (index: number) => termAt(before, index) === before.currentTerm;
@@ -56,17 +61,19 @@ export const contract = {
     const due = !waits ? "a configuration" : isOwn(lastIndexOf(before)) ? "nothing" : "a blank entry";
     const entry = after.log[before.log.length];
     const found = !entry ? "nothing" : entry.configuration ? "a configuration" : "a blank entry";
-    return found === due ? undefined : `${me.name} appends ${found}, where ${due} is due`;
+    return found === due ? undefined : `${me.name} appends ${found} instead of ${due}`;
   },
 
-  "§4.3: a joint configuration that is committed is left": ({ me, after }: Call) =>
+  "§4.3: a leader leaves the joint configuration once it is committed": ({ me, after }: Call) =>
     after.role === "Leader" && after.configuration!.length > 1 && !isChanging(after)
       ? `${me.name} stays in the joint configuration`
       : undefined,
 
-  "§4.2.3: a leader counts as heard until it has been silent for long": (call: Call) => {
+  "§4.2.3: a server considers its leader alive until the minimum election timeout has passed": (call: Call) => {
     const { me, before, input, after } = call;
     const due = hearsLeader(call) || (input?.type !== "silence" && before?.hearsLeader === true);
-    return after.hearsLeader === due ? undefined : `${me.name} believes that it hears ${due ? "no" : "a"} leader`;
+    return after.hearsLeader === due
+      ? undefined
+      : `${me.name} wrongly believes that it has ${due ? "no" : "a"} current leader`;
   },
 };

@@ -1,6 +1,6 @@
 /**
- * Raft with changes of membership (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4): one server at a time, or
- * through a joint configuration, as the model's `method` says.
+ * Raft with membership changes (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter 4). The model's
+ * `method` parameter selects single-server changes or joint consensus.
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
@@ -16,11 +16,11 @@ import { withMembership } from "./server.ts";
 import { messages, shows } from "./shown.ts";
 
 const dues = withMembershipDues(raftDues);
-/** §4.2.3: the shortest election timeout. */
+/** §4.2.3: the minimum election timeout. */
 const [silence] = raftWaits.election;
 const waits = { ...raftWaits, silence: [silence, silence] } as const;
 
-/** Asked for are all servers, each alone, all but each, and what makes no sense. */
+/** The requested memberships are: all servers, each server alone, all but each server, and two invalid lists. */
 function inputs(me: ServerMe) {
   const all = me.nodes.Server;
   const wishes = [all, ...all.flatMap((one, at) => [[one], all.toSpliced(at, 1)]), [], [me.name, "nobody"]];
@@ -42,7 +42,7 @@ const raftMembership: Protocol = {
   waits,
   timing: timingOf(dues, waits),
   properties(parameters) {
-    // A majority of all servers means nothing here.
+    // This property counts a majority of all servers, which is meaningless when the membership changes.
     const { CommittedEntriesStay: _, ...figure3 } = raft.properties!(parameters);
     return figure3;
   },

@@ -1,15 +1,18 @@
-/** Mistakes to plant in changes of membership, by the sections of Ongaro's thesis. With a link, an implementation had it. */
+/**
+ * Planted bugs for Raft membership changes, organized by the sections of Ongaro's thesis. A `link` points to a real
+ * implementation that had the bug.
+ */
 export const mistakes = {
-  "a leader changes the members before it has committed an entry of its term (Axon Server)": {
+  "a leader changes the membership before committing an entry of its term (Axon Server)": {
     rule: "raft-dev, 2015",
     link: "https://github.com/AxonIQ/axon-server-se/pull/120",
     edits: [["changes.ts", "termAt(state, state.commitIndex) !== state.currentTerm", "false"]],
     shows: "s1.log [{content: Change(Simple({s1})), term: 1}]",
   },
-  "a change waits for ever for a client's entry": {
+  "a change waits forever for a client to supply an entry": {
     rule: "§3.6.2",
     edits: [["changes.ts", "appendToLog(turn, {})", "{}"]],
-    shows: "s1 appends nothing, where a blank entry is due",
+    shows: "s1 appends nothing instead of a blank entry",
   },
   "several servers change at once without a joint configuration": {
     rule: "§4.1",
@@ -19,22 +22,22 @@ export const mistakes = {
     shows: "Change(Simple({s2}))",
     search: 1,
   },
-  "a change begins before the one before is committed": {
+  "a change starts before the previous one is committed": {
     rule: "§4.1",
     edits: [["changes.ts", "!isConfigurationCommitted(state)", "false"]],
     shows: "does not send client the membership that is due",
   },
-  "a follower goes by a configuration only when it is committed": {
+  "a follower uses a configuration only after it is committed": {
     rule: "§4.1",
     edits: [["server.ts", "lastIndexOf(state)", "state.commitIndex"]],
-    shows: "s2 goes by s1,s2, and not by s2",
+    shows: "s2 uses the configuration s1,s2 instead of s2",
   },
-  "a leader that removes itself counts itself": {
+  "a leader that removes itself still counts itself in the majority": {
     rule: "§4.2.2",
     edits: [["../raft/state.ts", "members.filter((one) => servers.includes(one)).length", "servers.length"]],
     shows: "s1.commitIndex 2 1",
   },
-  "a leader that was removed stays": {
+  "a removed leader does not step down": {
     rule: "§4.2.2",
     edits: [["changes.ts", "if (isOutside(turn)) becomeFollower(turn);", ""]],
     shows: "s1.role Leader Follower",
@@ -45,7 +48,7 @@ export const mistakes = {
     edits: [["changes.ts", "if (isOutside(turn))", "if (!isMember(turn, turn.me.name))"]],
     shows: "s1.role Follower Leader",
   },
-  "a follower that hears its leader heeds a candidate": {
+  "a follower with a current leader handles a vote request": {
     rule: "§4.2.3",
     edits: [["server.ts", " && !turn.state.hearsLeader", ""]],
     shows: "s2 sends s1 RequestVoteResponse, for nothing",
@@ -69,7 +72,7 @@ export const mistakes = {
     shows: "s1.commitIndex 2 0",
     search: 2,
   },
-  "a configuration stays in force when its entry is overwritten (Zeebe)": {
+  "a configuration stays in effect after its entry is overwritten (Zeebe)": {
     link: "https://github.com/camunda/camunda/issues/57393",
     edits: [
       [
@@ -78,10 +81,10 @@ export const mistakes = {
         "update({ configuration: configurationAt(state, lastIndexOf(state)) ?? state.configuration",
       ],
     ],
-    shows: "s1 goes by s1,s2,s3 and s3, and not by s1,s2,s3",
+    shows: "s1 uses the configuration s1,s2,s3 and s3 instead of s1,s2,s3",
     search: 4,
   },
-  "a server that comes back overlooks a change that is not committed (jraft)": {
+  "a restarted server ignores an uncommitted configuration (jraft)": {
     link: "https://github.com/andy-yx-chen/jraft/issues/1",
     edits: [
       [
@@ -90,7 +93,7 @@ export const mistakes = {
         "...state, configuration: latestConfiguration({ ...state, log: state.log.slice(0, state.commitIndex) }, me)",
       ],
     ],
-    shows: "s1 goes by s1,s2, and not by s1,s2 and s1",
+    shows: "s1 uses the configuration s1,s2 instead of s1,s2 and s1",
     search: 3,
   },
 } as const;

@@ -1,4 +1,4 @@
-/** §4.1 and §4.2 of the thesis: what every server does where the members change. */
+/** The rules that every server follows under membership changes, from §4.1 and §4.2 of the thesis. */
 import { becomeLeader } from "../raft/election.ts";
 import { configurationAt, lastIndexOf } from "../raft/log.ts";
 import { isMajority } from "../raft/state.ts";
@@ -10,7 +10,10 @@ export interface Membership {
   readonly sends: { readonly type: "membership"; readonly to: string; readonly status: Status };
 }
 
-/** §4.1: committed or not; and the one before it again, when its entry is overwritten. The first servers are the founders. */
+/**
+ * §4.1: the latest configuration in the log, committed or not. If its entry is overwritten, the previous one applies
+ * again. Initially, the members are the first `Founders` servers.
+ */
 const latestConfiguration = (state: ServerState, { nodes, parameters }: ServerMe): Configuration =>
   configurationAt(state, lastIndexOf(state)) ?? [nodes.Server.slice(0, parameters.Founders)];
 
@@ -41,14 +44,17 @@ const membership = (raft: Core["rules"]): Rules<Membership> => ({
     turn.send({ type: "membership", to: from, status: reconfigure(turn, members) });
   },
 
-  /** Who has left, or has not joined yet, waits until a leader calls. The only member needs no other vote. */
+  /** A server that has left or not yet joined waits to be contacted by a leader. A sole member needs no other votes. */
   timeout(turn, input) {
     if (isOutside(turn)) return;
     raft.timeout!(turn, input);
     if (isMajority(turn, turn.state.votesGranted)) becomeLeader(turn);
   },
 
-  /** §4.2.3: who was removed hears no more of the leader, and stands for election. Those who do hear it take no notice. */
+  /**
+   * §4.2.3: a removed server stops receiving heartbeats and starts elections. Servers that have a current leader ignore
+   * it.
+   */
   RequestVote(turn, request) {
     if (turn.state.role !== "Leader" && !turn.state.hearsLeader) raft.RequestVote!(turn, request);
   },

@@ -1,4 +1,7 @@
-/** What the model sees. To it a blank entry is some command, and what is committed is applied at once. */
+/**
+ * Maps the implementation's state and messages to the model's. The model treats a blank entry as an arbitrary command,
+ * and applies entries as soon as they are committed.
+ */
 import type { Protocol } from "lockstep";
 import { command } from "../raft/inputs.ts";
 import type { Entry, ServerState } from "../raft/types.ts";
@@ -10,12 +13,12 @@ const shown = ({ term, value = command(1), configuration }: Entry) => ({
     : { Command: [value] },
 });
 
-/** A trace asks at every step, and most steps leave the log as it is. */
+/** Caches the mapped logs, because tracing maps the state at every step and most steps do not change the log. */
 const logs = new WeakMap<readonly Entry[], readonly object[]>();
 
 export const shows = {
   log: ({ log }: ServerState) => logs.get(log) ?? logs.set(log, log.map(shown)).get(log),
-  /** So the code's own is not compared: the contract is for that. */
+  /** The implementation's own `lastApplied` is therefore not compared; the contract checks it. */
   lastApplied: ({ commitIndex }: ServerState) => commitIndex,
 };
 

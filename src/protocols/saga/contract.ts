@@ -1,4 +1,7 @@
-/** What a step owes beside the model, which has no clients and no timers, and may abort or refuse without a reason. */
+/**
+ * Postconditions for each step. The model does not require them, because it has no clients or timers, and may abort or
+ * refuse for no reason.
+ */
 import { type Call, effectsOf } from "lockstep";
 import type { Ledger } from "./service.ts";
 
@@ -7,7 +10,7 @@ const hasChanged = ({ before, after }: Call): boolean =>
   before !== undefined && JSON.stringify(before) !== JSON.stringify(after);
 
 export const contract = {
-  "a client is told how things stand": (call: Call) => {
+  "a client query is answered with the current state": (call: Call) => {
     const { me, input, after } = call;
     if (input?.type !== "status" && input?.type !== "seat") return undefined;
     const { type, from, saga } = input;
@@ -20,10 +23,10 @@ export const contract = {
       answer[type] === known &&
       !another
       ? undefined
-      : `${me.name} does not tell ${from} the ${type}, once`;
+      : `${me.name} does not send ${from} exactly one correct ${type} response`;
   },
 
-  "§2: a saga is aborted when that is asked for, at its deadline and after a refusal, and only then": ({
+  "§2: a saga is aborted only on request, at its deadline or after a refusal, and always then": ({
     me,
     input,
     before,
@@ -36,7 +39,9 @@ export const contract = {
       : `${me.name} is ${after.status} after ${input.type}`;
   },
 
-  "who waits for a service asks at once and again, and has a deadline": (call: Call) => {
+  "a coordinator that waits for a service sends its request immediately, retries it, and has a deadline": (
+    call: Call,
+  ) => {
     const { me, input, before, after } = call;
     if (!input || !after.status || input.type === "status") return undefined;
     const { sent, timers } = effectsOf(call);
@@ -45,20 +50,20 @@ export const contract = {
     const isFirst = isWaiting(call) && (before.begun === 0 || input.type === "restart");
     const due = isFirst ? "retry,deadline" : isToAsk ? "retry" : "";
     const started = timers.map(({ type, after }) => (type === after ? type : `${type} after ${after}`)).join();
-    return started === due ? undefined : `${me.name} starts the timers [${started}], and not [${due}]`;
+    return started === due ? undefined : `${me.name} starts the timers [${started}] instead of [${due}]`;
   },
 
-  "a service sells each of its seats, and once": ({ me, input, before, after }: Call) => {
+  "a service sells all of its seats, each at most once": ({ me, input, before, after }: Call) => {
     if (input?.type !== "Execute" || before.bookings[input.from]) return undefined;
     const sold = Object.values((before as Ledger).bookings).flatMap((booking) => booking?.seat ?? []);
     const seat = after.bookings[input.from]?.seat;
     const { Places } = me.parameters;
-    if (seat === undefined) return sold.length < Places ? `${me.name} refuses, and has a seat` : undefined;
+    if (seat === undefined) return sold.length < Places ? `${me.name} refuses although it has a free seat` : undefined;
     return sold.includes(seat) || seat < 1 || seat > Places ? `${me.name} has no seat ${seat} to sell` : undefined;
   },
 
-  "a step writes what it changes, once": (call: Call) =>
+  "a step writes to disk only if it changes the state, and only once": (call: Call) =>
     effectsOf(call).written.length > Number(hasChanged(call))
-      ? `${call.me.name} writes what is written already`
+      ? `${call.me.name} makes a redundant write to disk`
       : undefined,
 };

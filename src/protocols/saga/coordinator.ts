@@ -1,7 +1,7 @@
 /**
- * The saga execution component (§4) of one saga. It has T1 … Tn done one after the other; when one is refused, the client cancels
- * or the deadline passes, Cj … C1. What is to be done next follows from the log, so that a lost message and a crash are
- * mended in the same way.
+ * The saga execution component (§4) for one saga. It runs T1 … Tn in order. If a transaction is refused, the client
+ * cancels or the deadline passes, it runs the compensations Cj … C1. The next action is derived from the log, so lost
+ * messages and crashes are handled in the same way.
  */
 import type { Me, Process, Step } from "lockstep";
 import { type Entry, type Progress, replay } from "./log.ts";
@@ -22,24 +22,24 @@ export const coordinator: Process<Coordinator, Own> = {
   step(state, { type, from }, me) {
     const { status, begun: step } = state;
     const isRunning = status === "Running";
-    // Answers to earlier steps come late, and twice.
+    // Responses to earlier steps may arrive late or be duplicated.
     const isAwaited = from === me.nodes.Service[step - 1];
     const log = (...entries: readonly Entry[]) => carryOut(state, entries, me);
     switch (type) {
-      // §2: a client that asks again does not begin it again.
+      // §2: a repeated request does not start the saga again.
       case "beginSaga":
         return isRunning && step === 0 ? { ...log(), later: [retry, deadline] } : undefined;
 
       case "Executed":
         return isRunning && isAwaited ? log({ command: "end-transaction", step }) : undefined;
 
-      // §4: a transaction that has aborted has left nothing to compensate.
+      // §4: an aborted transaction leaves nothing to compensate.
       case "Refuse":
         return isRunning && isAwaited
           ? log({ command: "abort-transaction", step }, { command: "abort-saga" })
           : undefined;
 
-      // §2: nobody knows whether the transaction that is under way has committed, so it is compensated, too.
+      // §2: the transaction in progress may or may not have committed, so it is compensated too.
       case "abortSaga":
       case "deadline":
         return isRunning ? log({ command: "abort-saga" }) : undefined;
@@ -47,11 +47,11 @@ export const coordinator: Process<Coordinator, Own> = {
       case "Undone":
         return isAwaited ? log({ command: "end-compensation", step }) : undefined;
 
-      // §6: a compensation is never given up.
+      // §6: a compensation is retried until it succeeds.
       case "retry":
         return request(state, me);
 
-      // §5: each begin-transaction is a save-point, so a crash is no reason to go back.
+      // §5: each begin-transaction is a save-point, so a crash does not require backward recovery.
       case "restart":
         return isPending(state) ? { later: [retry, deadline] } : undefined;
 
@@ -61,7 +61,7 @@ export const coordinator: Process<Coordinator, Own> = {
   },
 };
 
-/** Logs what has happened together with what follows from it, and then asks for that. */
+/** Logs the given events together with the entries that follow from them, and then sends the next request. */
 function carryOut(before: Progress, happened: readonly Entry[], me: Me<Coordinator>): Step<Coordinator, Own> {
   const log = [...happened, ...sequel(replay(happened, before), me.nodes.Service.length)];
   const state = replay(log, before);
@@ -76,7 +76,7 @@ function sequel({ status, begun }: Progress, steps: number): readonly Entry[] {
 
 const isPending = ({ status, begun }: Progress): boolean => begun > 0 && status !== "Committed";
 
-/** Ti on the way forward, Ci on the way back. */
+/** Requests Ti while the saga is running, and Ci while it is compensating. */
 function request(state: Progress, { nodes }: Me<Coordinator>): Step<Coordinator, Own> | undefined {
   if (!isPending(state)) return undefined;
   const type = state.status === "Running" ? "Execute" : "Compensate";

@@ -1,4 +1,4 @@
-/** Sagas (Garcia-Molina and Salem, 1987): trips that book a seat at each of several services, or at none. */
+/** Sagas (Garcia-Molina and Salem, 1987): a trip books a seat at each of several services, or at none. */
 import type { Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { coordinator } from "./coordinator.ts";
@@ -15,7 +15,8 @@ const saga: Protocol = {
   processes: {
     Coordinator: {
       ...coordinator,
-      // Timers are among them, since they do no harm at any moment: so lock-step need not keep apart which of them run.
+      // Timers are listed as inputs because they are harmless at any time. Lock-step then does not need to track which
+      // are running.
       inputs: () => ["beginSaga", "abortSaga", "status", "retry", "deadline"].map((type) => ({ type, from })),
     },
     Service: { ...service, inputs: () => [{ type: "seat", from, saga: "saga1" }] },

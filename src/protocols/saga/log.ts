@@ -1,15 +1,18 @@
-/** The log of a saga (§4). Each command is written to it before anything is done about it, and it is all that a coordinator knows. */
+/**
+ * The log of a saga (§4). Each command is logged before it is carried out, and the coordinator's state is derived
+ * entirely from the log.
+ */
 import type { Coordinator } from "./model.ts";
 
 export type Entry =
   | { readonly command: "abort-saga" | "end-saga" }
   | {
       readonly command: "begin-transaction" | "end-transaction" | "abort-transaction" | "end-compensation";
-      /** The i of Ti and Ci. */
+      /** The index i of Ti and Ci. */
       readonly step: number;
     };
 
-/** T1 … T`begun` may be in effect; T`ended` is the last one that is known to have committed. */
+/** T1 … T`begun` may be in effect. T`ended` is the last transaction that is known to have committed. */
 export type Progress = Coordinator["state"];
 
 export const replay = (log: readonly Entry[], from: Progress = { status: "Running", begun: 0, ended: 0 }): Progress =>

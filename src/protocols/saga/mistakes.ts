@@ -1,23 +1,26 @@
-/** Mistakes to plant in sagas, by the sections of the paper. With a link, an implementation had it. */
+/**
+ * Planted bugs for sagas, organized by the sections of the paper. A `link` points to a real implementation that had the
+ * bug.
+ */
 export const mistakes = {
   "a saga ends before its last transaction": {
     rule: "§1",
     edits: [["coordinator.ts", "begun === steps ?", "begun === steps - 1 ?"]],
     shows: "saga1.status Committed",
   },
-  "a compensation gives nothing back": {
+  "a compensation does not release the seat": {
     rule: "§1",
     edits: [
       ["service.ts", 'record({ saga, outcome: "Compensated" })', 'record({ ...known, saga, outcome: "Compensated" })'],
     ],
     shows: "t1.free 0 1",
   },
-  "a request that comes again is carried out again": {
+  "a duplicate request is executed again": {
     rule: "§1",
     edits: [["service.ts", "known ?? (seat", "(seat"]],
     shows: "{saga1: Refused} {saga1: Done}",
   },
-  "the answer to an earlier transaction ends this one": {
+  "a response to an earlier transaction ends the current one": {
     rule: "§1",
     edits: [["coordinator.ts", 'isRunning && isAwaited ? log({ command: "end-t', 'isRunning ? log({ command: "end-t']],
     shows: "saga1.ended 2 1",
@@ -28,7 +31,7 @@ export const mistakes = {
     edits: [["coordinator.ts", 'case "abortSaga":', ""]],
     shows: "saga1 is Running after abortSaga",
   },
-  "a request leaves before the log has it": {
+  "a request is sent without being logged first": {
     rule: "§4",
     edits: [
       [
@@ -39,24 +42,24 @@ export const mistakes = {
     ],
     shows: "saga1.begun on disk 0 1",
   },
-  "the transaction that is under way is not compensated": {
+  "the transaction in progress is not compensated": {
     rule: "§4",
     edits: [["log.ts", 'status: "Compensating" }', 'status: "Compensating", begun: progress.ended }']],
     shows: "saga1.status Aborted Compensating",
   },
-  "a saga is not taken up after a crash": {
+  "a saga is not resumed after a crash": {
     rule: "§5",
     edits: [["coordinator.ts", "isPending(state) ? { later: [retry, deadline] } : undefined", "undefined"]],
     shows: "saga1 starts the timers []",
     lacks: "saga1 is still",
   },
-  "a compensation is tried once": {
+  "a compensation is not retried": {
     rule: "§6",
     edits: [["coordinator.ts", "return request(state, me);", "return isRunning ? request(state, me) : undefined;"]],
     shows: "saga1 sends 0 requests",
     lacks: "saga1 is still Compensating",
   },
-  "compensations run in the order of the transactions": {
+  "compensations run in forward order": {
     link: "https://github.com/danielgerlag/workflow-core/issues/191",
     edits: [
       [
@@ -72,7 +75,7 @@ export const mistakes = {
     edits: [["service.ts", 'known?.outcome === "Compensated" ?', 'known?.outcome !== "Done" ?']],
     shows: "{saga1: Unknown} {saga1: Compensated}",
   },
-  "a saga that has committed is rolled back at its deadline": {
+  "a committed saga is rolled back at its deadline": {
     link: "https://github.com/apache/incubator-seata/issues/5688",
     edits: [
       [

@@ -1,10 +1,15 @@
-/** The guarantee of §1, of all nodes together: T1 … Tn, or T1 … Tj and then Cj … C1. */
+/**
+ * The guarantee of §1, as invariants over all nodes: a saga executes either T1 … Tn, or T1 … Tj followed by Cj … C1.
+ */
 import type { Progress } from "./log.ts";
 import type { Ledger } from "./service.ts";
 
 type States = ReadonlyMap<string, Progress | Ledger>;
 
-/** Each saga, with whether its transactions are in effect, in their order. Who is down is left out. */
+/**
+ * Each saga, with a flag for each of its transactions, in order, that says whether it is in effect. Nodes that are down
+ * are omitted.
+ */
 function sagasIn(states: States) {
   const services = [...states]
     .flatMap(([name, state]) => ("bookings" in state ? [{ step: Number(name.slice(1)), ...state }] : []))
@@ -21,12 +26,12 @@ const hasEnded = ({ status }: Progress): boolean => status === "Committed" || st
 export const properties = () => ({
   PrefixInEffect(states: States) {
     const saga = sagasIn(states).find(({ done }) => done.some((isDone, at) => isDone && done[at - 1] === false));
-    return saga && `a transaction of ${saga.name} is in effect, and an earlier one is not`;
+    return saga && `a transaction of ${saga.name} is in effect although an earlier one is not`;
   },
 
   AllOrNothing(states: States) {
     const saga = sagasIn(states).find((one) => hasEnded(one) && one.done.includes(one.status === "Aborted"));
-    return saga && `${saga.name} is ${saga.status}, and not at all services`;
+    return saga && `${saga.name} is ${saga.status}, but not at all services`;
   },
 });
 

@@ -1,7 +1,7 @@
 /**
- * A service with numbered seats, as the flights of §1: its transaction books one, and the compensation cancels that booking. It does
- * not restore an earlier state, since other sagas have booked meanwhile. One record is both the effect of a request and the memory
- * of it, so that no crash can part the two.
+ * A service with numbered seats, like the flights in §1. Its transaction books a seat, and the compensation cancels
+ * that booking. The compensation does not restore an earlier state, because other sagas may have booked in the
+ * meantime. A single record both applies a request and deduplicates it, so a crash cannot separate the two.
  */
 import type { Process } from "lockstep";
 import type { Service } from "./model.ts";
@@ -9,13 +9,13 @@ import type { Service } from "./model.ts";
 interface Booking {
   readonly saga: string;
   readonly outcome: "Done" | "Refused" | "Compensated";
-  /** Which one is not compared with the model. */
+  /** The seat number, which is not compared with the model. */
   readonly seat?: number;
 }
 
 export interface Ledger {
   readonly seats: readonly number[];
-  /** The last record of each saga. */
+  /** The latest record for each saga. */
   readonly bookings: { readonly [saga: string]: Booking | null };
 }
 
@@ -44,7 +44,7 @@ export const service: Process<Service, Own> = {
     const known = ledger.bookings[saga];
     const record = (booking: Booking) => ({ state: enter(ledger, booking), append: { journal: [booking] } });
     switch (input.type) {
-      // Ti. A refusal is final, too: the coordinator will not compensate it.
+      // Ti. A refusal is recorded too, because it must be final: the coordinator will not compensate it.
       case "Execute": {
         const [seat] = vacant(ledger);
         const booking: Booking = known ?? (seat ? { saga, outcome: "Done", seat } : { saga, outcome: "Refused" });
@@ -52,7 +52,7 @@ export const service: Process<Service, Own> = {
         return booking === known ? { send } : { ...record(booking), send };
       }
 
-      // Ci. It may have overtaken Ti, which the record then keeps out.
+      // Ci. It may arrive before Ti, in which case the record prevents Ti from taking effect.
       case "Compensate": {
         const send = { type: "Undone", to: input.from } as const;
         return known?.outcome === "Compensated" ? { send } : { ...record({ saga, outcome: "Compensated" }), send };

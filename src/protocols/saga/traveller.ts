@@ -1,11 +1,12 @@
 /**
- * The client. It begins each saga, now and then cancels one, waits for its end, and asks all services for its seat. It throws when
- * what it has heard is no history of sagas: an end that the services contradict, or a seat that is sold twice.
+ * The client workload. It starts each saga, occasionally cancels one, waits for it to end, and asks every service for
+ * its seat. It throws if the responses are inconsistent: an outcome that a service contradicts, or a seat that is sold
+ * twice.
  */
 import type { Workload } from "lockstep";
 
 const within = 100;
-/** Questions after which it gives up. */
+/** The number of status queries after which the client gives up. */
 const mostTries = 200;
 
 export const workload: Workload = function* (_trip, { nodes: { Coordinator: sagas = [], Service = [] }, random }) {

@@ -1,6 +1,6 @@
 /**
- * The application. Each client writes an account of its own at each site, has the coordinator begin the commit, and asks the sites
- * how it has ended. It throws when what it has heard is no history of one atomic transaction.
+ * The client workload. Each client writes to its own account at each site, asks the coordinator to start the commit,
+ * and queries the sites for the outcome. It throws if the responses are not consistent with one atomic transaction.
  */
 import type { Ask, Workload } from "lockstep";
 import { type Balances, isDecided, type Phase } from "./state.ts";
@@ -14,7 +14,7 @@ export type Answer = { readonly to: string } & (
   | { readonly type: "outcome"; readonly phase: Phase; readonly balances: Balances }
 );
 
-/** So often it asks each site for the outcome. */
+/** The maximum number of times that it asks each site for the outcome. */
 const mostTries = 300;
 
 export const workload: Workload = function* (_transaction, { name: account, nodes: { Site: sites = [] }, random }) {
@@ -24,7 +24,7 @@ export const workload: Workload = function* (_transaction, { name: account, node
   const written = new Set<string>();
   const outcomes = new Map<string, Phase>();
 
-  /** The answer may be a late one, of somebody who was asked before. */
+  /** Sends a request and checks the response, which may be a late one from a site that was asked earlier. */
   function* ask(
     to: string,
     request: { readonly type: string },
@@ -34,13 +34,13 @@ export const workload: Workload = function* (_transaction, { name: account, node
     if (answer?.type !== "outcome" || !isDecided(answer)) return;
     const { from, phase, balances } = answer;
     for (const [site, other] of outcomes)
-      if (other !== phase) throw new Error(`${site} says ${other}, ${from} ${phase}`);
+      if (other !== phase) throw new Error(`${site} reports ${other}, but ${from} reports ${phase}`);
     if (written.has(from) && balances[account] !== (phase === "Committed" ? balance : undefined))
-      throw new Error(`${from} is ${phase}, and has ${balances[account]} where ${balance} was written`);
+      throw new Error(`${from} is ${phase} and has the balance ${balances[account]}, but ${balance} was written`);
     outcomes.set(from, phase);
   }
 
-  // Somebody else may have begun the commit, and then its writes are no part of the transaction.
+  // Another client may already have started the commit, in which case these writes are not part of the transaction.
   for (const site of others) for (let tries = 0; tries < 3 && !written.has(site); tries++) yield* ask(site, write);
   for (let tries = 0; tries < mostTries && outcomes.size === 0; tries++) {
     yield* ask(coordinator!, { type: "begin" });

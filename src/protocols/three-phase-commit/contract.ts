@@ -1,4 +1,7 @@
-/** What a step owes beside the model, which has no data and no clients, loses no message, and may always wait. */
+/**
+ * Postconditions for each step. The model does not require them, because it has no data or clients, loses no messages,
+ * and may always do nothing.
+ */
 import { type Call, effectsOf, isSame } from "lockstep";
 import { rankOf, type State } from "./state.ts";
 
@@ -10,26 +13,26 @@ interface SiteCall extends Call {
 const sentBack = (call: Call) => effectsOf(call).sent.find(({ to }) => to === call.input.from);
 
 export const contract = {
-  "a write is taken until the vote, and refused after it": (call: SiteCall) => {
+  "a write is accepted before the vote and refused after it": (call: SiteCall) => {
     const { me, input, before, after } = call;
     if (input?.type !== "write") return undefined;
     const isOpen = after.phase === "Initial" && me.name !== me.nodes.Site[0];
     const workspace = { ...before!.workspace, ...(isOpen && { [input.account]: input.balance }) };
     return sentBack(call)?.type === (isOpen ? "written" : "refused") && isSame(after.workspace, workspace)
       ? undefined
-      : `${me.name} does not ${isOpen ? "take" : "refuse"} the write`;
+      : `${me.name} does not ${isOpen ? "accept" : "refuse"} the write`;
   },
 
-  "whoever asks is told the phase, and what is committed": (call: SiteCall) => {
+  "an outcome query is answered with the phase and the committed balances": (call: SiteCall) => {
     const { me, input, after } = call;
     if (input?.type !== "outcome") return undefined;
     const answer = sentBack(call);
     return answer?.phase === after.phase && isSame(answer.balances, after.phase === "Committed" ? after.redo : {})
       ? undefined
-      : `${me.name} does not tell ${input.from} how things stand`;
+      : `${me.name} does not send its current outcome to ${input.from}`;
   },
 
-  "a site votes yes unless an account is overdrawn, with the writes on its disk": (call: SiteCall) => {
+  "a site votes yes unless an account is overdrawn, and first persists the writes": (call: SiteCall) => {
     const { me, input, before, after } = call;
     if (input?.type !== "Transaction" || before!.phase === after.phase) return undefined;
     const yes = after.phase === "Waiting";
@@ -39,23 +42,24 @@ export const contract = {
       : undefined;
   },
 
-  "nobody waits for a site that has failed": ({ me, input, after }: SiteCall) => {
+  "a site does not wait for a site that has failed": ({ me, input, after }: SiteCall) => {
     const { recovering, operational, coordinator } = after;
     if (input?.type !== "notice" || recovering) return undefined;
-    if (operational.includes(input.site)) return `${me.name} still counts on ${input.site}`;
+    if (operational.includes(input.site)) return `${me.name} still considers ${input.site} operational`;
     return operational[0] === me.name && rankOf(coordinator, me) < rankOf(me.name, me)
       ? `${me.name} does not take over`
       : undefined;
   },
 
-  "nothing is written, sent or timed for nothing": (call: SiteCall) => {
+  "there are no redundant writes, messages or timers": (call: SiteCall) => {
     const { me, before, after } = call;
     const { written, sent, timers } = effectsOf(call);
     const isNews = (["phase", "coordinator", "recovering"] as const).some((field) => before?.[field] !== after[field]);
-    if (written.length > Number(isNews)) return `${me.name} writes what is written already`;
+    if (written.length > Number(isNews)) return `${me.name} makes a redundant write to disk`;
     if (new Set(sent.map(({ type, to }) => `${type} ${to}`)).size < sent.length)
-      return `${me.name} says something twice`;
-    if (sent.some(({ to }) => after.answers.some((site) => site === to))) return `${me.name} asks who has answered`;
+      return `${me.name} sends the same message twice`;
+    if (sent.some(({ to }) => after.answers.some((site) => site === to)))
+      return `${me.name} sends a request to a site that has already responded`;
     return timers.length > 1 ? `${me.name} starts its timer twice` : undefined;
   },
 };

@@ -1,4 +1,7 @@
-/** Three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981): one transaction, which is decided as long as one site lasts. */
+/**
+ * Three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981): a single transaction, which is decided as long as
+ * one site survives.
+ */
 import type { Me, Protocol } from "lockstep";
 import { workload } from "./application.ts";
 import { contract } from "./contract.ts";
@@ -6,7 +9,10 @@ import { ThreePhase } from "./model.ts";
 import { missing, properties } from "./properties.ts";
 import { site } from "./site.ts";
 
-/** In lock-step, the last site is the one that may have a reason to vote no. Two sites leave room for a write that commits. */
+/**
+ * The inputs for lock-step. Only the last site can get a write that makes it vote no. With two sites, the state space
+ * is small enough to add a write that commits.
+ */
 const inputs = ({ name, nodes }: Me) =>
   [
     { type: "begin" },

@@ -1,6 +1,7 @@
 /**
- * Mistakes to plant in three-phase commit, by Skeen's transitions, termination and recovery. With a link, an implementation had it:
- * the last three a small one of this protocol, the others one of two-phase commit.
+ * Planted bugs for three-phase commit, organized by Skeen's transitions and his termination and recovery protocols. A
+ * `link` points to a real implementation that had the bug: small implementations of this protocol for the last three,
+ * and implementations of two-phase commit for the others.
  */
 export const mistakes = {
   "the coordinator commits without the buffer state": {
@@ -8,12 +9,12 @@ export const mistakes = {
     edits: [["coordinator.ts", '{ ...state, phase: "Prepared", answers: [] }', "decide(state, true)"]],
     shows: "s1.phase Committed Prepared",
   },
-  "the coordinator begins a second time": {
+  "the coordinator starts the commit a second time": {
     rule: "q1 → w1",
     edits: [["site.ts", 'phase === "Initial" && isAsking', "isAsking"]],
     shows: "s1.phase Waiting Prepared",
   },
-  "a vote is not written": {
+  "a vote is not written to disk": {
     rule: "q → w",
     edits: [
       [
@@ -29,7 +30,7 @@ export const mistakes = {
     edits: [["site.ts", "balance >= 0", "balance >= -1"]],
     shows: "s2 votes yes",
   },
-  "a vote against counts like any other": {
+  "a no vote is counted as a yes vote": {
     rule: "w1 → a1",
     edits: [["site.ts", "input.yes ? count", "input.from ? count"]],
     shows: "s1.phase Prepared Aborted",
@@ -44,7 +45,7 @@ export const mistakes = {
     edits: [["coordinator.ts", 'phase: "Prepared", answers: []', 'phase: "Prepared"']],
     shows: "s1.phase Committed Prepared",
   },
-  "a site takes every decision for a commit": {
+  "a site treats every decision as a commit": {
     rule: "w → a",
     edits: [["site.ts", 'input.commit ? "Committed" : "Aborted"', '"Committed"']],
     shows: "phase Committed Aborted",
@@ -58,15 +59,15 @@ export const mistakes = {
         'phase === "Prepared" || phase === "Committed" ? state.redo : {}',
       ],
     ],
-    shows: "s2 does not tell application how things stand",
+    shows: "s2 does not send its current outcome to application",
   },
-  "everybody takes over": {
+  "every site takes over as the backup": {
     rule: "election",
     edits: [["coordinator.ts", "operational[0] === me.name &&", "!operational.includes(state.coordinator) &&"]],
     shows: "s3.coordinator s3 s1",
     search: 1,
   },
-  "a backup decides before the others have its state": {
+  "a backup decides before the other sites have adopted its state": {
     rule: "termination, phase 1",
     edits: [
       [
@@ -84,45 +85,45 @@ export const mistakes = {
     shows: "s2.phase Waiting Initial",
     search: 1,
   },
-  "a backup keeps a decision to itself that it hears": {
+  "a backup does not pass on a decision that it receives": {
     rule: "termination, phase 2",
     edits: [["site.ts", "isDecided(state) || isAsking", "isDecided(state)"]],
     shows: "Align[Aborted]",
     search: 1,
   },
-  "a backup that is prepared aborts": {
+  "a prepared backup aborts": {
     rule: "decision rule",
     edits: [["coordinator.ts", 'decide(state, phase === "Prepared")', "decide(state, false)"]],
     shows: "s2.phase Aborted Committed",
   },
-  "a site that has voted aborts when it comes back": {
+  "a site that has voted aborts when it restarts": {
     rule: "recovery",
     edits: [["site.ts", 'phase === "Initial" ? "Aborted" : phase', 'isDecided(state) ? phase : "Aborted"']],
     shows: "s1.phase Aborted Waiting",
   },
-  "nobody finishes the transaction of a coordinator that has failed": {
+  "no site finishes the transaction of a failed coordinator": {
     link: "https://github.com/atomix/atomix/issues/360",
     edits: [["coordinator.ts", "operational[0] === me.name &&", "false &&"]],
     shows: "s2 does not take over",
   },
-  "the writes that were voted on are in memory only": {
+  "the writes that were voted on are kept only in memory": {
     link: "https://github.com/MartinKalema/horizontal-scaling-convex/issues/101",
     edits: [["site.ts", '"redo", ', ""]],
     shows: "s2 could not redo the writes",
   },
-  "a site that is asked for its vote again denies the transaction": {
+  "a site votes no when it is asked for its vote again": {
     link: "https://github.com/reboot-dev/reboot/pull/162",
     edits: [["site.ts", "!yes ? { send }", "!yes ? { send: { ...send, yes: false } }"]],
     shows: "Vote[False]",
   },
-  "the coordinator waits for the acknowledgement of a site that has failed (tylermcdonnell/3PC)": {
+  "the coordinator waits for an acknowledgement from a failed site (tylermcdonnell/3PC)": {
     link: "https://github.com/tylermcdonnell/3PC/commit/83f801b3e8934add06badf3ec6c104edfacbebcd",
     edits: [
       ["coordinator.ts", "awaited.length === 0 ? decide(state, true)", "silent.length === 0 ? decide(state, true)"],
     ],
     shows: "s1 is still Prepared",
   },
-  "only who has acknowledged is told of the commit (tylermcdonnell/3PC)": {
+  "the commit is sent only to sites that have acknowledged (tylermcdonnell/3PC)": {
     link: "https://github.com/tylermcdonnell/3PC/commit/9270f60741bfc0b359e3349b930a00ea2b39e764",
     edits: [
       ["coordinator.ts", "? decide(state, true)", "? { ...decide(state, true), acknowledged: answers }"],
@@ -130,7 +131,7 @@ export const mistakes = {
     ],
     shows: "no others s1→s2 Decision[True]",
   },
-  "a decision that is heard in recovery is not written (ethanp/three-phase-commit)": {
+  "a decision received during recovery is not written to disk (ethanp/three-phase-commit)": {
     link: "https://github.com/ethanp/three-phase-commit/commit/6e5a8c4624e49ae996f72dc3cc6bf8fc4af764f5",
     edits: [["site.ts", "changed.length > 0 ?", "changed.length > 0 && !state.recovering ?"]],
     shows: "s1.phase on disk Waiting Aborted",

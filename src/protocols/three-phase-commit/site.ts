@@ -1,6 +1,6 @@
 /**
- * A site: it keeps accounts, votes on what the transaction has written to them, and obeys who leads. Skeen's network delivers
- * everything and this one does not, so rounds are repeated, and a question that comes again has the same answer.
+ * A site, which stores accounts, votes on the transaction's writes, and follows the current leader. Skeen assumes a
+ * reliable network and this one is lossy, so rounds are repeated and a duplicate request gets the same response.
  */
 import type { Process, Step } from "lockstep";
 import type { Answer, Request } from "./application.ts";
@@ -38,7 +38,7 @@ export const site: Process<Site, Own> = {
     const obeys = input.from === state.coordinator && !state.recovering;
     const isAsking = leads(state, me) && !isDecided(state);
     switch (input.type) {
-      // The coordinator has no accounts, and so no vote. After a vote, nothing may be added to what was voted on.
+      // The coordinator has no accounts and therefore no vote. Other sites accept no more writes after voting.
       case "write":
         if (phase !== "Initial" || rankOf(me.name, me) === 0) return { send: { type: "refused", to: input.from } };
         return {
@@ -60,12 +60,13 @@ export const site: Process<Site, Own> = {
         const yes = Object.values(workspace).every((balance) => balance >= 0);
         const send = { type: "Vote", to: input.from, yes } as const;
         if (!obeys) return undefined;
-        // Who has voted no still has its reason; who has heard the decision has no workspace, and is not needed.
+        // A site that voted no still has its workspace and votes no again. One that has received the decision need not
+        // respond.
         if (phase !== "Initial") return phase === "Waiting" || !yes ? { send } : undefined;
         return { ...move(state, yes ? { phase: "Waiting", redo: workspace } : { phase: "Aborted" }), send };
       }
 
-      // w1 → a1 with the first vote against.
+      // w1 → a1 on the first no vote.
       case "Vote":
         if (!isAsking || phase !== "Waiting") return undefined;
         return input.yes ? count(state, input.from, me) : lead(state, decide(state, false), me);
@@ -79,12 +80,14 @@ export const site: Process<Site, Own> = {
       case "Aligned":
         return isAsking ? count(state, input.from, me) : undefined;
 
-      // p → c, or → a. A backup finishes its own round instead: it may be the only one whom the failed sender has reached.
+      // p → c, or → a. A backup finishes its own round instead, because it may be the only site that the failed sender
+      // reached.
       case "Decision":
         if (isDecided(state) || isAsking) return undefined;
         return move(state, { phase: input.commit ? "Committed" : "Aborted", workspace: {} });
 
-      // Termination, phase 1: also back from p to w. From now on, what earlier leaders have sent is late.
+      // Termination, phase 1, which may also move a site back from p to w. Messages from earlier leaders are ignored
+      // from now on.
       case "Align":
         if (state.recovering || rankOf(input.from, me) < rankOf(state.coordinator, me)) return undefined;
         return {
@@ -98,7 +101,8 @@ export const site: Process<Site, Own> = {
       case "Recovered":
         return exclude(state, input.from, me);
 
-      // Recovery: before its vote a site may abort, and has to, since the workspace is gone. After it, only others know.
+      // Recovery: a site that has not voted must abort, since its workspace is lost. After voting, it must learn the
+      // outcome from the others.
       case "restart":
         return {
           ...move(state, { recovering: true, phase: phase === "Initial" ? "Aborted" : phase }),
@@ -106,7 +110,8 @@ export const site: Process<Site, Own> = {
           later: repeat,
         };
 
-      // A failure that was over at once may have escaped the others, who would wait for this site.
+      // Repeat `Recovered` too, because the other sites may have missed a brief failure and would keep waiting for this
+      // site.
       case "repeat": {
         const recovered = state.recovering ? [{ type: "Recovered", to: me.peers } as const] : [];
         return { send: [...roundOf(state, me), ...recovered], later: repeat };
@@ -117,14 +122,14 @@ export const site: Process<Site, Own> = {
 
 const stable = ["phase", "coordinator", "recovering", "redo", "announces"] as const;
 
-/** A local state transition is atomic: one write, before anybody hears of it. */
+/** An atomic local state transition: a single write, before any message is sent. */
 function move(state: State, changes: Partial<State>): Transition {
   const next = { ...state, ...changes };
   const changed = stable.filter((field) => next[field] !== state[field]).map((field) => [field, next[field]]);
   return changed.length > 0 ? { state: next, store: Object.fromEntries(changed) } : { state: next };
 }
 
-/** Begins a round, and those after it for which nobody is left to wait. */
+/** Starts a round, and any following rounds that have no site to wait for. */
 function lead(state: State, first: State, me: Self): Transition {
   const rounds = [first];
   for (let next = nextRound(first, me); next; next = nextRound(next, me)) rounds.push(next);
@@ -139,7 +144,7 @@ function proceed(state: State, me: Self): Transition {
 const count = (state: State, from: Name, me: Self): Transition =>
   proceed({ ...state, answers: me.peers.filter((peer) => peer === from || state.answers.includes(peer)) }, me);
 
-/** Who has failed takes no part any more, and never leads. */
+/** Removes a failed site, which no longer participates and never leads. */
 const exclude = (state: State, failed: Name, me: Self): Transition | undefined =>
   state.recovering
     ? undefined

@@ -1,4 +1,7 @@
-/** What a site keeps. Skeen's local states q, w, p, a and c are the phases Initial, Waiting, Prepared, Aborted and Committed. */
+/**
+ * The state of a site. Skeen's local states q, w, p, a and c are the phases Initial, Waiting, Prepared, Aborted and
+ * Committed.
+ */
 import type { Me } from "lockstep";
 import type { Site } from "./model.ts";
 
@@ -7,25 +10,25 @@ export type Phase = Site["state"]["phase"];
 export type Self = Me<Site>;
 export type Balances = { readonly [account: string]: number };
 
-/** The record of the transaction on the disk. */
+/** The transaction record on disk. */
 export interface Stable {
   readonly phase: Phase;
-  /** Whom it obeys: the first site, or the last backup that it has heard of. */
+  /** The leader that it follows: the first site, or the latest backup that it has heard from. */
   readonly coordinator: Name;
-  /** It has been down. The others may have gone on without it, so its phase proves nothing any more. */
+  /** Whether it has crashed. The other sites may have continued without it, so its phase can no longer be relied on. */
   readonly recovering: boolean;
-  /** What a commit makes visible here, written with the vote for it. Not compared with the model. */
+  /** The writes that a commit makes visible, persisted with the yes vote. Not compared with the model. */
   readonly redo: Balances;
-  /** The decision is its own, and it has to spread it. Not compared. */
+  /** Whether this site made the decision and must announce it. Not compared with the model. */
   readonly announces: boolean;
 }
 
 export interface State extends Stable {
-  /** In the order of their rank. */
+  /** The sites believed to be up, in rank order. */
   readonly operational: readonly Name[];
-  /** Who has answered what it has asked for last. */
+  /** The sites that have responded to its latest request. */
   readonly answers: readonly Name[];
-  /** What the transaction has written here before the vote. Not compared. */
+  /** The transaction's writes at this site before the vote. Not compared with the model. */
   readonly workspace: Balances;
 }
 
@@ -33,5 +36,5 @@ export const isDecided = ({ phase }: Pick<State, "phase">): boolean => phase ===
 
 export const leads = ({ coordinator, recovering }: State, me: Self): boolean => coordinator === me.name && !recovering;
 
-/** The coordinator has rank 0, and backups follow each other by rank. */
+/** The coordinator has rank 0, and backups take over in rank order. */
 export const rankOf = (site: Name, me: Self): number => me.nodes.Site.indexOf(site);

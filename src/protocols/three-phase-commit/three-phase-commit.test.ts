@@ -1,15 +1,18 @@
-/** What a partition does: each side takes the other for failed, and ends the transaction by itself. */
+/**
+ * Tests 3PC under a partition, where each side assumes that the other has failed and finishes the transaction on its
+ * own.
+ */
 import { lockstep, simulate } from "lockstep";
 import { expect, it } from "vitest";
 import threePhaseCommit from "./index.ts";
 
 const partitioned = { ...threePhaseCommit, config: "partitioned" };
 
-it("commits on one side of a partition, and aborts on the other", async () => {
+it("commits on one side of a partition and aborts on the other", async () => {
   await expect(simulate(partitioned, { seeds: 1000 })).rejects.toThrow(/has\s+committed,\s+and\s+s\d\s+has\s+aborted/);
 });
 
-it("does only what its model can even then: the protocol is to blame", async () => {
+it("still conforms to its model under a partition, so the flaw is in the protocol", async () => {
   const { goal: _, ...safety } = partitioned;
   await lockstep({ ...safety, set: { Sites: 2 } });
 });
