@@ -1,6 +1,6 @@
 /**
- * Nodes as processes of the operating system, with connections, timers and a disk. This room and the command line are the only
- * ones that touch files, the network and the clock.
+ * Runs nodes as operating system processes, with real connections, timers and disks. This module and the command line
+ * are the only ones that access files, the network and the clock.
  */
 
 export { type Listener, NodeLinks, type Reach } from "./clients/node-links.ts";

@@ -1,6 +1,7 @@
 /**
- * A cluster on this machine: a process of the operating system for each node, which this one starts and watches, but
- * talks to through the network only. The nodes end when this process does, however it ends: their standard input closes.
+ * Manages a cluster on the local machine. This process spawns and monitors one child process per node, and communicates
+ * with the running nodes only over the network. However this process exits, the nodes exit too, because their standard
+ * input closes.
  */
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { join } from "node:path";
@@ -9,45 +10,48 @@ import { type Address, findFreeAddresses, showAddress } from "./network/addresse
 import type { Failure } from "./outside/failure.ts";
 
 export interface ClusterSettings {
-  /** The file of the program, which node runs. */
+  /** The path of the CLI script that each child process runs. */
   readonly program: string;
   readonly protocol: string;
   readonly nodes: readonly string[];
-  /** Each node has a folder in it. */
+  /** The parent of the nodes' data folders. */
   readonly folder: string;
-  /** The file of the key that they share. */
+  /** The path of the shared key file. */
   readonly key: string;
-  /** Where traces go, if they are written. */
+  /** The folder for trace files. If absent, no traces are written. */
   readonly traceFolder?: string;
-  /** What the nodes would each make of the model's file, which is half of their start. It is sent to them. */
+  /**
+   * The preprocessed model, which is sent to each node. Deriving it from the model file would take half of a node's
+   * startup time.
+   */
   readonly model?: object | undefined;
-  /** More options for a node. */
+  /** Additional command-line options for a node. */
   readonly optionsOf?: (node: string) => readonly string[];
-  /** Where `from` finds `to`, if that is not where it listens: a proxy stands between them. */
+  /** The address at which `from` reaches `to`, if there is a proxy between them. */
   readonly route?: (from: string, to: string) => Address | undefined;
-  /** Takes what a node says, line by line, and that it has ended without having been told to. */
+  /** Receives each line of a node's output, and a message if the node exits unexpectedly. */
   hear(node: string, line: string): void;
 }
 
 interface Member {
   readonly address: Address;
   process: ChildProcess | undefined;
-  /** It was told to end. */
+  /** Whether it was asked to stop. */
   dismissed: boolean;
   isPaused: boolean;
-  /** The last lines of its standard error. */
+  /** The lines that it has written to standard error since it was last started. */
   errors: string[];
 }
 
-/** With this code a node says that there was no room for its data. */
+/** The exit code of a node that ran out of disk space. */
 export const fullExit = 3;
 
-/** Milliseconds in which a node has to listen, and in which it has to stop in order. */
+/** The time in milliseconds that a node has to start listening, and to shut down gracefully. */
 const patience = { start: 60_000, stop: 5_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
-  /** Nodes that have ended without being told to, or that failed as they stopped. */
+  /** The nodes that exited unexpectedly or failed during shutdown. */
   readonly failures: { readonly node: string; readonly reason: string }[] = [];
   private readonly settings: ClusterSettings;
   private readonly members: ReadonlyMap<string, Member>;
@@ -63,7 +67,10 @@ export class Cluster {
     );
   }
 
-  /** Starts all nodes, at addresses that are free unless they are given; none of them if `ended` is told before. */
+  /**
+   * Starts all nodes, on the given addresses or on free ones. If any node fails to start, or `ended` is aborted first,
+   * all are stopped.
+   */
   static async start(
     settings: ClusterSettings,
     given?: ReadonlyMap<string, Address>,
@@ -85,7 +92,7 @@ export class Cluster {
     return this.members.get(node)?.process !== undefined;
   }
 
-  /** The number of its process. */
+  /** The process id of a running node. */
   processOf(node: string): number | undefined {
     return this.members.get(node)?.process?.pid;
   }
@@ -95,7 +102,7 @@ export class Cluster {
     return traceFolder === undefined ? undefined : join(traceFolder, `${node}.jsonl`);
   }
 
-  /** Starts a node, for the first time or again, perhaps with other options; resolves when it listens. */
+  /** Starts or restarts a node, optionally with different options. Resolves once it is listening. */
   start(node: string, options = this.settings.optionsOf?.(node) ?? []): Promise<Failure | undefined> {
     const member = this.members.get(node);
     if (!member || member.process) return Promise.resolve(undefined);
@@ -109,7 +116,7 @@ export class Cluster {
     member.dismissed = false;
     member.isPaused = false;
     member.errors = [];
-    child.stdin.on("error", () => {}); // it has died, which its exit tells
+    child.stdin.on("error", () => {}); // The child has died, which the `close` event reports.
     createInterface({ input: child.stderr }).on("line", (line) => member.errors.push(line));
     return new Promise((resolve) => {
       const late = setTimeout(() => child.kill("SIGKILL"), patience.start);
@@ -129,7 +136,7 @@ export class Cluster {
         clearTimeout(late);
         if (member.process === child) member.process = undefined;
         const [said, ...hints] = member.errors;
-        const why = said?.replace(/^error\[[a-z-]+\] /, "") ?? `it ended with ${signal ?? `exit code ${code}`}`;
+        const why = said?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
         if (listens && (!member.dismissed || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))) {
           this.failures.push({ node, reason: why });
           this.settings.hear(node, `has ended: ${why}`);
@@ -140,12 +147,12 @@ export class Cluster {
     });
   }
 
-  /** Ends a node's process as `kill -9` does; resolves when it is gone. */
+  /** Kills a node's process, like `kill -9`. Resolves once it has exited. */
   kill(node: string): Promise<void> {
     return this.end(node, "SIGKILL");
   }
 
-  /** A node takes no steps until it is resumed. Returns why that is not possible. */
+  /** Suspends a node until it is resumed. Returns a failure if that is not possible. */
   pause(node: string): Failure | undefined {
     return this.setPaused(node, true);
   }
@@ -157,7 +164,7 @@ export class Cluster {
   private setPaused(node: string, isPaused: boolean): Failure | undefined {
     const member = this.members.get(node);
     const failure = `cannot ${isPaused ? "pause" : "resume"} ${node}`;
-    if (!member?.process) return { about: "usage", failure: `${failure}: it is down`, hint: `\`start ${node}\`` };
+    if (!member?.process) return { about: "usage", failure: `${failure}: it is down`, hint: `run \`start ${node}\`` };
     if (!isPaused && !member.isPaused) return undefined;
     const signal = isPaused ? "SIGSTOP" : "SIGCONT";
     if (!trySignal(member.process, signal)) {
@@ -168,13 +175,13 @@ export class Cluster {
     return undefined;
   }
 
-  /** Resolves when the node has died of itself. */
+  /** Resolves when the node's process exits. */
   died(node: string): Promise<void> {
     const child = this.members.get(node)?.process;
     return child ? new Promise((resolve) => child.once("close", () => resolve())) : Promise.resolve();
   }
 
-  /** Stops all nodes in order. */
+  /** Stops all nodes gracefully. */
   async stop(): Promise<void> {
     await Promise.all([...this.members.keys()].map((node) => this.end(node, "SIGTERM")));
   }
@@ -185,10 +192,10 @@ export class Cluster {
     if (!child || !member) return;
     member.dismissed = true;
     const gone = new Promise<void>((resolve) => child.once("close", () => resolve()));
-    // On Windows every signal kills at once, so a node stops in order only when its input ends.
+    // On Windows every signal kills immediately, so close the node's input to stop it gracefully.
     if (signal === "SIGTERM" && process.platform === "win32") child.stdin?.end();
     else child.kill(signal);
-    if (member.isPaused) this.resume(node); // one that is paused stops only when it goes on
+    if (member.isPaused) this.resume(node); // A paused process handles the signal only after it is resumed.
     const late = setTimeout(() => child.kill("SIGKILL"), patience.stop);
     await gone;
     clearTimeout(late);
@@ -212,11 +219,11 @@ export class Cluster {
   }
 }
 
-/** Windows has neither SIGSTOP nor SIGCONT. */
+/** Sends the signal, and returns false if it cannot be sent. Windows has neither SIGSTOP nor SIGCONT. */
 function trySignal(child: ChildProcess, signal: "SIGSTOP" | "SIGCONT"): boolean {
   try {
     return process.platform !== "win32" && child.kill(signal);
   } catch {
-    return false; // Node throws for a signal that the system does not have
+    return false; // Node.js throws if the platform does not support the signal.
   }
 }
