@@ -1,6 +1,7 @@
 /**
- * Names for clients. Nodes remember their clients: one that was used before would be taken for whoever had it. Where the model has
- * processes without code that ask nodes, clients are these and nobody else, so that a trace can be explained.
+ * Allocates client names. Nodes remember their clients, so a reused name would be mistaken for its previous owner. If
+ * the model has client processes (processes without code that send requests), only their names are used, so that traces
+ * can be validated.
  */
 import { randomBytes } from "node:crypto";
 import type { System } from "../node/system.ts";
@@ -17,37 +18,37 @@ export class ClientNames {
     this.processes = system.outside.askers().flatMap(({ members }) => members);
   }
 
-  /** Somebody has chosen it. */
+  /** Marks a name as used. */
   take(name: string): void {
     this.taken.add(name);
   }
 
-  /** Nothing when the model has no more clients. */
+  /** Returns an unused name, or undefined if the model has no more clients. */
   next(): string | undefined {
     const free = this.processes.length === 0 ? this.nameless() : this.free[0];
     if (free !== undefined) this.taken.add(free);
     return free;
   }
 
-  /** How many more there can be. */
+  /** The number of names still available. */
   get left(): number {
     return this.processes.length === 0 ? Number.POSITIVE_INFINITY : this.free.length;
   }
 
-  /** What helps where there are too few. */
+  /** A hint for when there are too few clients. */
   get remedy(): string {
     const { name, outside, sizes } = this.system;
     const [size] = outside.askers().flatMap((kind) => sizes.get(kind.name) ?? []);
-    const has = `${name} has ${this.processes.length}`;
-    return size === undefined ? `${has}, whatever is set` : `${has}, and more with \`--set ${size}=…\``;
+    const has = `the number of clients in ${name} is ${this.processes.length}`;
+    return size === undefined ? `${has}, and no parameter changes it` : `${has} (raise it with \`--set ${size}=…\`)`;
   }
 
-  /** For somebody who plays no process of the model. */
+  /** Returns a fresh name for a client that is not a model process. */
   nameless = (): string => `${this.life}-${++this.count}`;
 
   isNameless = (name: string): boolean => name.startsWith(this.life);
 
-  /** In histories, which may go on for several lives of this program. */
+  /** Returns the name to use in histories, which must be unique across runs of this program. */
   inHistory = (name: string): string => (this.isNameless(name) ? name : `${name}-${this.life.slice(-8)}`);
 
   private get free(): readonly string[] {

@@ -1,6 +1,6 @@
 /**
- * What clients and nodes write each other. Clients may play processes of the model that have no code; what these do is told in a
- * trace of each.
+ * Exchanges messages between clients and nodes. A client may act as a model process that has no code, in which case its
+ * sends and receives are written to its own trace.
  */
 
 import type { Json, VectorClock } from "../../../base/log/index.ts";
@@ -11,7 +11,10 @@ import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { NodeLinks, type Reach } from "./node-links.ts";
 
-/** What comes to a client: a message of a node; that its request was taken; or why it can't be. */
+/**
+ * What a client receives: a message from a node, a confirmation of its request, or the reason why the request was
+ * rejected.
+ */
 type NodeAnswer = Written | Confirmation | { readonly problem: string };
 /** A node of an earlier release sends `taken` alone. */
 type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
@@ -25,22 +28,22 @@ const answerShape: Shape<NodeAnswer> = (value) => (isRecord(value) ? (value as N
 export interface CorrespondenceSettings {
   readonly system: System;
   readonly reach: Reach;
-  /** The trace of a process that is played; nothing when there is none. */
+  /** Returns the trace of a client that acts as a model process, if it has one. */
   traceOf(name: string): NodeTrace | undefined;
-  /** Takes every message that comes, of whomever it is for. */
+  /** Receives every incoming message, for any client. */
   hear(outgoing: Outgoing): void;
   /** Milliseconds. A node has at least this long to confirm a request. */
   readonly answerTimeout: number;
 }
 
-/** Milliseconds until a node must have taken a request, and between two looks whether it is there. */
+/** In milliseconds: how long a node has to confirm a request, and the polling interval. */
 const patience = { taking: 10_000, looking: 20 };
 
 export class Correspondence {
   readonly links: NodeLinks<object, NodeAnswer>;
   private readonly settings: CorrespondenceSettings;
   private readonly listening = new Set<string>();
-  /** By client, who waits until its request is taken. */
+  /** For each client, the request that is waiting for confirmation. */
   private readonly waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
   /** By the id of a request, for as long as its progress may be reported. */
   private readonly observers = new Map<number, (progress: RequestProgress) => void>();
@@ -51,7 +54,7 @@ export class Correspondence {
     this.links = new NodeLinks(settings.system.name, settings.reach, answerShape);
   }
 
-  /** Why nobody can ask that, as the node would say: then it is not even sent. */
+  /** Validates a request as the node would, so that an invalid one is never sent. */
   problemWith({ to, message }: Outgoing): string | undefined {
     const { system } = this.settings;
     const read = system.codec.read(system.codec.send(message));
@@ -59,7 +62,10 @@ export class Correspondence {
     return isRecord(read) ? system.outside.problemWithRequest(kinds, { ...read, type: message.type }) : undefined;
   }
 
-  /** Whether it was handed to the network. Otherwise nothing has happened. With an `id`, the node reports its progress. */
+  /**
+   * Returns whether the request was handed to the network; if not, nothing has happened. With an `id`, the node reports
+   * the request's progress.
+   */
   send({ to, message }: Outgoing, id?: number): boolean {
     const { system, traceOf } = this.settings;
     const client = message.from;
@@ -77,13 +83,16 @@ export class Correspondence {
     });
   }
 
-  /** Whether it can be sent in a moment. */
+  /** Reconnects immediately if the node is known to be running. Returns whether a connection is expected shortly. */
   seek = (to: string): boolean => this.links.seek(this.settings.system.nodeCalled(to)?.me.name ?? to);
 
-  /** How often the connection to the node that runs this process was cut. */
+  /** The number of times that the connection to this process's node has been lost. */
   cutsOf = (to: string): number => this.links.cutsOf(this.settings.system.nodeCalled(to)?.me.name ?? to);
 
-  /** Resolves when the node has taken it, and all that it answers at once has come; with the reason if it has not. */
+  /**
+   * Sends a request. Resolves once the node has confirmed it and its immediate answers have arrived, or with the reason
+   * if it was not confirmed.
+   */
   async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
     const { to, message } = outgoing;
     const node = this.settings.system.nodeCalled(to)?.me.name ?? to;
@@ -101,14 +110,14 @@ export class Correspondence {
       observe(progress);
     });
     while (!this.send(outgoing, id)) {
-      if (performance.now() > end || !this.links.living.includes(node)) return "nobody is there";
+      if (performance.now() > end || !this.links.living.includes(node)) return "the node is not reachable";
       this.seek(to);
       await pause();
     }
     const cuts = this.links.cutsOf(node);
     while (!reply && performance.now() < end && this.links.cutsOf(node) === cuts) await pause();
     this.waiting.delete(message.from);
-    return reply ? reply.problem : "nobody knows whether it has";
+    return reply ? reply.problem : "it may or may not have arrived";
   }
 
   close(): void {
@@ -128,11 +137,14 @@ export class Correspondence {
     });
   }
 
-  /** The node runs another version of the code: `problemWith` knows of nothing. */
+  /**
+   * Handles a rejection that `validate` did not predict, which means that the node runs a different version of the
+   * code.
+   */
   private refuse(client: string, node: string, problem: string): void {
     const wait = this.waiting.get(client);
     if (wait) wait.refuse(problem);
-    else this.settings.reach.tell?.(`${node} does not take what ${client} asks: ${problem}`);
+    else this.settings.reach.tell?.(`${node} rejected a request from ${client}: ${problem}`);
   }
 
   private receive(client: string, from: string, { message: packed, clock }: Written): void {

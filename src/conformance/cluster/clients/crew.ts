@@ -1,6 +1,6 @@
 /**
- * Clients that do what the workload says, one after the other or all at once. Who has had no answer does nothing more: what it has
- * asked for may still happen.
+ * A pool of clients that run the workload, sequentially or concurrently. A client whose operation got no answer is
+ * retired, because that operation may still take effect.
  */
 import type { ObjectOperation } from "../../protocol/runtime/index.ts";
 import type { Worker } from "./worker.ts";
@@ -8,10 +8,10 @@ import type { Worker } from "./worker.ts";
 export class Crew {
   private readonly makeWorker: () => Worker | undefined;
   private all: readonly Worker[] = [];
-  /** Who does what somebody wants, and perhaps holds a lock for that. */
+  /** The client that performs the user's own operations, and may hold a lock for the user. */
   private chosen: Worker | undefined;
 
-  /** `makeWorker`: somebody new, as long as there is anybody. */
+  /** `makeWorker` creates a new client, or returns undefined if no name is left. */
   constructor(makeWorker: () => Worker | undefined) {
     this.makeWorker = makeWorker;
   }
@@ -20,19 +20,19 @@ export class Crew {
     return this.all.filter(({ isSpent }) => !isSpent);
   }
 
-  /** Somebody new. */
+  /** Adds a new client. */
   hire(): Worker | undefined {
     const worker = this.makeWorker();
     if (worker) this.all = [...this.workers, worker];
     return worker;
   }
 
-  /** Somebody else speaks in this name: nobody knows what comes of it. */
+  /** Retires a client whose name is now used for typed requests, since its state is no longer known. */
   dismiss(name: string): void {
     this.all = this.workers.filter((worker) => worker.name !== name);
   }
 
-  /** Who can do this: a lock is released by its holder, and wanted by somebody else. */
+  /** Chooses a client for an operation. A lock is released by its holder, and acquired by a different client. */
   oneFor({ kind }: ObjectOperation): Worker | undefined {
     const sorted = [...this.workers].sort((one, other) => Number(other === this.chosen) - Number(one === this.chosen));
     const holder = sorted.find(({ holds }) => holds);
@@ -42,12 +42,12 @@ export class Crew {
     return worker;
   }
 
-  /** Who can do whatever is drawn. A lock that somebody wanted is not given back for that. */
+  /** The clients available for random operations. This excludes one that holds a lock for the user. */
   get free(): readonly Worker[] {
     return this.workers.filter((worker) => worker !== this.chosen || !worker.holds);
   }
 
-  /** So many of them, or fewer where there is nobody else. */
+  /** Returns `count` clients, or fewer if no more can be created. */
   several(count: number): readonly Worker[] {
     while (this.free.length < count && this.hire()) {}
     const found = this.free.slice(0, count);

@@ -1,19 +1,22 @@
-/** Many clients at once, each with operations drawn at random, one after the other. */
+/** Generates load: many concurrent clients, each performing random operations one at a time. */
 import type { Worker } from "./worker.ts";
 
 export interface LoadResult {
   readonly done: number;
-  /** Operations that clients gave up: they may have happened. */
+  /** Operations that timed out. They may have taken effect. */
   readonly unknown: number;
-  /** Operations for which the workload asked nobody. */
+  /** Operations that the workload skipped. */
   readonly passed: number;
-  /** Operations that were not begun. */
+  /** Operations that were never started. */
   readonly left: number;
-  /** Why: nobody has answered for as long as a client waits. Otherwise there were no more clients. */
+  /**
+   * True if they were not started because no operation completed within a client's timeout; false if the clients ran
+   * out.
+   */
   readonly isVain: boolean;
 }
 
-/** `hire`: who goes on for a client that had no answer. */
+/** `addWorker` supplies a replacement for a client that got no answer. */
 export async function runLoad(
   operations: number,
   workers: readonly Worker[],
@@ -35,7 +38,7 @@ export async function runLoad(
   const ends = await Promise.allSettled(
     workers.map((worker) =>
       work(worker).catch((problem) => {
-        // Whatever is wrong with the workload is wrong for all.
+        // An error in the workload affects all clients, so stop them all.
         isVain = true;
         throw problem;
       }),

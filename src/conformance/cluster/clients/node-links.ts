@@ -1,17 +1,17 @@
-/** The connections of a client program to the nodes: one to each, shared by all clients in it, called when it is needed. */
+/** A client program's connections to the nodes: one per node, shared by all its clients and reopened as needed. */
 import { type Address, showAddress } from "../network/addresses.ts";
 import { Link } from "../network/link.ts";
 import { record, type Shape, text } from "../outside/shape.ts";
 
-/** Takes the answers for one client. Everything that is not of the protocol's shape is dropped before. */
+/** Receives the answers for one client. Answers that do not have the expected shape are dropped first. */
 export type Listener<Answer> = (from: string, answer: Answer) => void;
 
-/** The nodes of a system, and how they are reached. */
+/** The nodes of a system, and how to connect to them. */
 export interface Reach {
   readonly addresses: ReadonlyMap<string, Address>;
-  /** What the nodes know of everybody whom they let in. */
+  /** The shared secret that nodes require of every connection. */
   readonly key: Uint8Array;
-  /** Whether a node has a process, if somebody here knows that. */
+  /** Whether a node's process is running, if that is known locally. */
   isRunning?(node: string): boolean;
   tell?(line: string): void;
 }
@@ -34,19 +34,19 @@ export class NodeLinks<Request, Answer> {
     for (const [node, address] of reach.addresses) this.links.set(node, this.call(node, address));
   }
 
-  /** The nodes that may answer: those that have not ended, as far as is known; none when this was closed. */
+  /** The nodes that may answer: those not known to have exited. Empty after `close`. */
   get living(): readonly string[] {
     return this.closed ? [] : this.nodes.filter((node) => this.reach.isRunning?.(node) ?? true);
   }
 
-  /** How often the connection was cut, with whatever was on its way. */
+  /** The number of times that the connection was lost, along with any in-flight data. */
   cutsOf = (node: string): number => this.cuts.get(node) ?? 0;
 
   reaches(node: string): boolean {
     return this.links.get(node)?.isUp ?? false;
   }
 
-  /** Whether it is reached in a moment: it is known to run, and is called at once. */
+  /** Reconnects immediately if the node is known to be running but is not connected. Returns whether it did. */
   seek(node: string): boolean {
     if (this.reaches(node) || !this.reach.isRunning?.(node)) return false;
     this.links.get(node)?.hurry();
@@ -73,7 +73,8 @@ export class NodeLinks<Request, Answer> {
     const hello = { protocol: this.protocol, client: true } as const;
     return new Link(address, this.reach.key, hello, {
       down: () => this.cuts.set(node, this.cutsOf(node) + 1),
-      refused: (reason) => this.reach.tell?.(`${node} at ${showAddress(address)} does not let clients in: ${reason}`),
+      refused: (reason) =>
+        this.reach.tell?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
       frame: (frame) => {
         const found = this.shape(frame);
         if (found) this.listeners.get(found.client)?.(node, found.answer);

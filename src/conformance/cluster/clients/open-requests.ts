@@ -61,7 +61,7 @@ export class OpenRequests {
     });
     if (problem === undefined) await this.waitWhile(() => this.delaysNextCommand(request));
     const failure =
-      problem === undefined ? this.failureOf(request) : `${outgoing.to} does not say that it has taken it: ${problem}`;
+      problem === undefined ? this.failureOf(request) : `${outgoing.to} did not confirm the request: ${problem}`;
     // An answered request stays while its timers run, because they may still fail.
     const isOver = failure !== undefined || (request.isAnswered && request.progress?.timer === undefined);
     if (isOver) this.open = this.open.filter((other) => other !== request);

@@ -1,13 +1,15 @@
-/** Operations of an object as people write them: `put x 1`, `acquire`. */
+/** Parses object operations as users type them: `put x 1`, `acquire`. */
 import type { Json } from "../../../base/log/index.ts";
 import type { ClientObject, ObjectKind, ObjectOperation } from "../../protocol/runtime/index.ts";
 import { valueOfWord } from "./requests.ts";
 
 type Words = readonly (readonly [words: string, what: string])[];
 
-const compares = "writes NEW if the value is OLD; `-` stands for no value";
+const compares = "writes NEW if the value is OLD; `-` means no value";
 
-/** Lower-case words are written as they are, the others are fields of the operation. */
+/**
+ * The syntax of each object's commands. Lower-case words are literal, and upper-case words are fields of the operation.
+ */
 const commands: { readonly [kind in ObjectKind]: Words } = {
   register: [
     ["read", "reads"],
@@ -20,12 +22,12 @@ const commands: { readonly [kind in ObjectKind]: Words } = {
     ["cas KEY OLD NEW", compares],
   ],
   queue: [
-    ["enqueue VALUE", "adds to the end"],
-    ["dequeue", "takes the first"],
+    ["enqueue VALUE", "appends an item"],
+    ["dequeue", "removes the first item"],
   ],
   lock: [
-    ["acquire", "takes the lock"],
-    ["release", "gives it back"],
+    ["acquire", "acquires the lock"],
+    ["release", "releases the lock"],
   ],
   counter: [
     ["add VALUE", "adds a number"],

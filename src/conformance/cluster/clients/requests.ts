@@ -1,6 +1,6 @@
 /**
- * Requests as people write them: `c1: Request server`, `Accept number=3 a2`. Whoever asks, and whom, may be left out where the model
- * leaves no choice.
+ * Parses requests as users type them: `c1: Request server`, `Accept number=3 a2`. The sender and the recipient may be
+ * omitted if the model allows only one.
  */
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
@@ -10,7 +10,7 @@ export interface WrittenRequest {
   readonly message: TypedData & { readonly from: string };
 }
 
-/** Undefined if these words are no request; in words, what is missing. */
+/** Returns the request, an error message if it is incomplete or wrong, or undefined if the words are not a request. */
 export function requestOf(
   words: readonly string[],
   system: System,
@@ -26,24 +26,24 @@ export function requestOf(
   const fields = told.map((word) => /^([\p{L}_][\p{L}\p{N}_]*)=(.*)$/u.exec(word));
   const strange = told.find((_word, at) => !fields[at]);
   const meant = system.outside.misspelt(type);
-  if (strange === undefined && meant !== undefined) return `nobody knows \`${type}\`: did you mean \`${meant}\`?`;
+  if (strange === undefined && meant !== undefined) return `unknown request \`${type}\`: did you mean \`${meant}\`?`;
   const { senders, receivers } = system.outside.correspondents(type);
   if (strange !== undefined && receivers.length === 0) return undefined;
   if (strange !== undefined)
     return strange === last
-      ? `there is no node \`${strange}\`: ${type} goes to ${receivers.join(", ")}`
-      : `\`${strange}\` is no field: they are written \`NAME=VALUE\``;
-  // What the model does not know, only somebody can ask who has a name.
+      ? `there is no node \`${strange}\`: ${type} can be sent to ${receivers.join(", ")}`
+      : `\`${strange}\` is not a field: write fields as \`NAME=VALUE\``;
+  // A request that the model does not have needs an explicit sender and recipient.
   if (receivers.length === 0 && (named === undefined || given === undefined)) return undefined;
   if (named !== undefined && senders.length > 0 && !senders.includes(named))
-    return `there is no \`${named}\` that sends ${type}: it comes from ${senders.join(", ")}`;
+    return `\`${named}\` cannot send ${type}: its senders are ${senders.join(", ")}`;
   const to = given ?? (receivers.length === 1 ? receivers[0] : undefined);
-  if (to === undefined) return `say whom: \`${[...words, receivers[0]].join(" ")}\``;
+  if (to === undefined) return `name the recipient, as in \`${[...words, receivers[0]].join(" ")}\``;
   const values = fields.map((field) => [field?.[1], valueOfWord(field?.[2] ?? "")]);
   return { to, message: { ...Object.fromEntries(values), type, from: named ?? senders[0] ?? somebody } };
 }
 
-/** JSON, or a word; `-` stands for nothing. */
+/** Parses a word as JSON, or else as a string. `-` means `null`. */
 export function valueOfWord(word: string): unknown {
   if (word === "-") return null;
   try {

@@ -1,13 +1,13 @@
-/** What people, and scripts, ask of a system of nodes, in words. Each protocol has a shell of its own. */
+/** The interface through which users and scripts send text commands to a cluster. Each protocol has its own shell. */
 
 import type { OperationLine } from "../../../base/log/index.ts";
 import type { TypedData } from "../../protocol/runtime/index.ts";
 import type { Reach } from "./node-links.ts";
 
 export interface Shell {
-  /** Each command with what it does. */
+  /** Each command's syntax and description. */
   readonly commands: readonly (readonly [string, string])[];
-  /** Undefined if these words are none of its commands. */
+  /** Runs a command. Returns undefined if the words are not one of this shell's commands. */
   perform(words: readonly string[]): Promise<Feedback> | undefined;
   /** Sends a request without fields to a node, and returns the answer that comes at once, without printing it. */
   query(node: string, type: string): Promise<TypedData | undefined>;
@@ -26,15 +26,15 @@ export interface FailedRequest {
 
 export interface Feedback {
   readonly lines: readonly string[];
-  /** It was not answered in time, or a node did not carry it out. */
+  /** The command was not answered in time, or a node did not carry it out. */
   readonly unknown?: boolean;
-  /** It was not asked, because something is missing or wrong in it. */
+  /** The command was not sent, because it is incomplete or invalid. */
   readonly mistaken?: boolean;
-  /** What to do about it. */
+  /** A suggestion for fixing the problem. */
   readonly hint?: string | undefined;
 }
 
 export interface ShellSettings extends Reach {
-  /** Takes the history of what was asked and answered. */
+  /** Receives the history of invocations and completions. */
   log(line: OperationLine): void;
 }

@@ -1,6 +1,6 @@
 /**
- * What people ask of a system of nodes: any message or request that its model has, and with a workload the operations of its object.
- * What comes back is told when it comes.
+ * The shell for any protocol. It accepts every message or request that the model has and, with a workload, the object's
+ * operations. Answers are printed as they arrive.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -19,9 +19,9 @@ import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
 
 export interface SystemShellSettings extends ShellSettings {
-  /** The trace of a process that somebody plays; nothing when there is none. */
+  /** Returns the trace of a client that acts as a model process, if it has one. */
   traceOf(name: string): NodeTrace | undefined;
-  /** Processes that somebody has played before: nobody knows what they wait for. */
+  /** Client processes that were used in an earlier run. Their state is unknown, so they are not reused. */
   readonly played?: readonly string[];
   /** What the model says about a type of request. Without this function, no request needs an answer. */
   kindOf?(type: string): RequestKind;
@@ -44,10 +44,10 @@ class SystemShell implements Shell {
   private readonly correspondence: Correspondence;
   private readonly requests: OpenRequests;
   private readonly names: ClientNames;
-  /** Who has asked by word of mouth: people see what they are answered. */
+  /** The senders of typed requests. Their answers are printed. */
   private readonly askers = new Set<string>();
   private readonly crew = new Crew(() => this.worker());
-  /** One client for each node that `query` asks, and what it was answered last. */
+  /** For each node that `query` has asked: the client used, and the last answer. */
   private readonly queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
   private written = 0;
 
@@ -66,10 +66,10 @@ class SystemShell implements Shell {
     this.commands = [
       ...(workload && object ? commandsOf(object) : []),
       ...(workload && object
-        ? [["load OPERATIONS [CLIENTS]", "so many operations at random, by so many clients at once"] as const]
+        ? [["load OPERATIONS [CLIENTS]", "runs OPERATIONS random operations with CLIENTS concurrent clients"] as const]
         : []),
-      ...(workload && !object ? [["run", "what a client does, from beginning to end"] as const] : []),
-      ...system.outside.examples().map((line) => [line, "what nodes take"] as const),
+      ...(workload && !object ? [["run", "runs one client's workload from start to finish"] as const] : []),
+      ...system.outside.examples().map((line) => [line, "sends this request to a node"] as const),
     ];
   }
 
@@ -122,19 +122,19 @@ class SystemShell implements Shell {
     return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
   }
 
-  /** Without an operation, all that a client does. */
+  /** Performs one operation or, without one, a client's whole workload. */
   private async operate(operation: ObjectOperation | undefined): Promise<Feedback> {
     const worker = operation ? this.crew.oneFor(operation) : this.crew.hire();
     if (!worker) return this.refuse(1, 0);
     const result = await worker.perform(operation);
     if (result === undefined && !worker.isSpent)
-      return { lines: ["the workload passes this operation over: nobody was asked"], mistaken: true };
+      return { lines: ["the workload skips this operation: no request was sent"], mistaken: true };
     return result === undefined
-      ? { lines: ["nobody answered: it may have happened, or not"], unknown: true }
+      ? { lines: ["no answer: the operation may or may not have taken effect"], unknown: true }
       : { lines: [resultText(result)] };
   }
 
-  /** Without a number of clients, as many as are usual, or there are. */
+  /** By default, uses `defaultClients` clients, or as many as are available. */
   private async load(operations: number, clients: number | undefined): Promise<Feedback> {
     const room = this.crew.free.length + this.names.left;
     if (room < (clients ?? 1)) return this.refuse(clients ?? 1, room);
@@ -142,21 +142,21 @@ class SystemShell implements Shell {
     const workers = this.crew.several(clients ?? Math.min(usualClients, room));
     const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.crew.hire());
     const seconds = (performance.now() - from) / 1000;
-    const why = isVain ? "nobody answers any more" : `no client is left: ${this.names.remedy}`;
-    const rest = left === 0 ? "" : `, ${left} not begun because ${why}`;
-    const others = passed === 0 ? "" : `, ${passed} passed over by the workload`;
+    const why = isVain ? "the nodes stopped answering" : `no client is left: ${this.names.remedy}`;
+    const rest = left === 0 ? "" : `, ${left} not started because ${why}`;
+    const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
     const rate = Math.round(done / seconds);
     return {
-      lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} a second`],
+      lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`],
       unknown: unknown > 0 || left > 0 || done === 0,
     };
   }
 
   private refuse(wanted: number, free: number): Feedback {
-    const hint = `${this.names.remedy}; who was asked for by hand, had no answer, holds a lock or has a trace from before is not free`;
+    const hint = `${this.names.remedy}; a client is unavailable if it sent a typed request, got no answer, holds a lock or has a trace from an earlier run`;
     const needs = wanted === 1 ? "a client" : `${wanted} clients`;
     return {
-      lines: [`this needs ${needs}, and ${free === 0 ? "none" : `only ${free}`} can do it`],
+      lines: [`this needs ${needs}, but ${free === 0 ? "none" : `only ${free}`} ${free > 1 ? "are" : "is"} available`],
       hint,
       mistaken: true,
     };
@@ -194,7 +194,7 @@ class SystemShell implements Shell {
     this.settings.tell?.([`${from}:`, type, ...told, ...receiver].join(" "));
   }
 
-  /** What the workload does wrong is told as everything else. */
+  /** Reports errors in the workload as ordinary feedback. */
   private async guarded(work: () => Promise<Feedback>): Promise<Feedback> {
     try {
       return await work();
@@ -205,7 +205,10 @@ class SystemShell implements Shell {
   }
 }
 
-/** `{ kind: "value", value: 3 }` is `3`, `{ kind: "written" }` its kind, `{ kind: "swapped", swapped: false }` `not swapped`. */
+/**
+ * Formats a result: `{ kind: "value", value: 3 }` as `3`, `{ kind: "written" }` as `written`, and
+ * `{ kind: "swapped", swapped: false }` as `not swapped`.
+ */
 function resultText(result: Json): string {
   if (result === null) return "-";
   if (typeof result !== "object" || Array.isArray(result)) return String(result);

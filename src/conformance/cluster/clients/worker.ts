@@ -1,4 +1,4 @@
-/** A client that does what the protocol's workload says, in real time, one operation after the other. */
+/** A client that runs the protocol's workload in real time, one operation at a time. */
 import type { Json, OperationLine } from "../../../base/log/index.ts";
 import {
   type ClientMove,
@@ -11,12 +11,15 @@ import {
 } from "../../protocol/runtime/index.ts";
 import type { Correspondence } from "./correspondence.ts";
 
-/** Milliseconds between two tries to reach a node, and how many there are before patience begins to run. */
+/**
+ * The milliseconds between attempts to reach a node, and the number of attempts after which the answer timeout starts
+ * anyway.
+ */
 const [betweenTries, mostTries] = [20, 50];
 
 export class Worker {
   readonly name: string;
-  /** Nobody knows what has become of its last operation: it does no other. */
+  /** The outcome of its last operation is unknown, so it performs no more. */
   isSpent = false;
   private readonly client: WorkloadClient;
   private readonly draw: OperationDraw | undefined;
@@ -46,12 +49,15 @@ export class Worker {
     this.log = log;
   }
 
-  /** Whether it has the lock, if the object is one. */
+  /** Whether it holds the lock, if the object is a lock. */
   get holds(): boolean {
     return this.draw?.holds ?? false;
   }
 
-  /** This operation, or else what it draws: the result, or nothing when nobody knows whether it has happened. */
+  /**
+   * Performs the given operation, or a random one. Resolves with the result, or with undefined if there is none because
+   * the outcome is unknown or the operation was skipped.
+   */
   perform(wanted?: ObjectOperation): Promise<Json | undefined> {
     this.wanted = wanted;
     return new Promise((resolve, reject) => {
@@ -78,8 +84,8 @@ export class Worker {
   }
 
   /**
-   * As soon as there is a connection: it may just have been cut. Until a node that has begun a moment ago is reached, nobody can be
-   * impatient with its answer.
+   * Sends a request, retrying until there is a connection. The answer timeout does not start while a node that has just
+   * started is still being connected.
    */
   private deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
     const isSent = this.correspondence.send(ask);
@@ -90,7 +96,7 @@ export class Worker {
 
   private wait(within: number | undefined): void {
     if (this.patience !== undefined || within === undefined) return;
-    // Where nobody runs who could answer, there is nothing to wait for.
+    // If no node is running, give up immediately.
     const isVain = this.correspondence.links.living.length === 0;
     this.patience = setTimeout(() => this.act(() => this.client.giveUp()), isVain ? 0 : within);
   }
@@ -100,7 +106,7 @@ export class Worker {
     clearTimeout(this.again);
     this.patience = undefined;
     const problem = ask && this.correspondence.problemWith(ask);
-    if (problem !== undefined) throw new Complaint(`the workload asks ${ask?.to} for what it can't take: ${problem}`);
+    if (problem !== undefined) throw new Complaint(`the workload sent ${ask?.to} an invalid request: ${problem}`);
     for (const line of told) this.log(line);
     this.isSpent ||= told.some(({ operation }) => operation === "info");
     if (ask) this.deliver(ask, within);

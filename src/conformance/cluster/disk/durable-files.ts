@@ -42,7 +42,7 @@ export function replaceFile(path: string, bytes: Uint8Array, mode?: number): voi
   syncFolder(dirname(path));
 }
 
-/** The operating system may take less than it is given. */
+/** Writes all bytes; a single `write` may be partial. */
 export function writeWhole(file: number, bytes: Uint8Array): void {
   for (let written = 0; written < bytes.length; ) written += writeSync(file, bytes, written);
 }

@@ -1,15 +1,16 @@
 /**
- * Keeps two processes from one data folder: the file `lock` holds the number of the process that uses it. A process that was
- * killed leaves the file behind; nobody has that number any more, so the next one takes it over.
- * Who wants the folder says so first, in a file named after its own number, and only then looks who else is there: of two that
- * come together one at least sees the other, so that never both take over what a third has left.
+ * Prevents two processes from using one data folder. The file `lock` holds the owner's process id. A killed process
+ * leaves the file behind, and the next process takes it over because that id is no longer alive.
+ *
+ * A process first announces itself in a file named after its own id, and only then looks for others. Of two concurrent
+ * processes at least one sees the other, so they never both take over a stale lock.
  */
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeOf, type Failure } from "../outside/failure.ts";
 import { makeFolder } from "./make-folder.ts";
 
-/** Gives the function that lets the folder go. */
+/** Locks the folder, and returns a function that unlocks it. */
 export function lockFolder(folder: string): (() => void) | Failure {
   makeFolder(folder);
   const path = join(folder, "lock");
@@ -23,11 +24,11 @@ export function lockFolder(folder: string): (() => void) | Failure {
         return {
           about: "data",
           failure: `\`${folder}\` is in use by process ${owner}`,
-          hint: `stop that node first; if process ${owner} is no node, delete \`${join(folder, other)}\``,
+          hint: `stop that node first; if process ${owner} is not a node, delete \`${join(folder, other)}\``,
         };
       if (other !== "lock") rmSync(join(folder, other), { force: true });
     }
-    // At no moment is it in neither of the two places.
+    // The rename is atomic, so the claim is always visible under one of the two names.
     renameSync(own, path);
     return () => rmSync(path, { force: true });
   } finally {
@@ -40,7 +41,7 @@ function ownerOf(path: string): number | undefined {
     const owner = Number(readFileSync(path, "utf8"));
     return Number.isSafeInteger(owner) && owner > 0 ? owner : undefined;
   } catch {
-    return undefined; // it was let go in this moment
+    return undefined; // the lock was just released
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * The key that the nodes and clients of one system share: the bytes of a file that only its owner can read. Whoever can read
- * it is let in. A file that is not there is made, whole or not at all, so that nodes which start together agree.
+ * The secret key that a system's nodes and clients share: the bytes of a file that only its owner can read. Any process
+ * that can read it can connect. A missing file is created atomically, so that nodes starting together get the same key.
  */
 import { randomBytes } from "node:crypto";
 import {
@@ -46,12 +46,12 @@ function readKey(path: string): Uint8Array | Failure {
     failure: `\`${path}\` ${failure}`,
     hint,
   });
-  // A pipe would keep this waiting.
+  // Open without blocking, in case the path is a pipe.
   const file = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
   try {
     const found = fstatSync(file);
-    const other = "choose a file that is not there yet: it is made";
-    if (!found.isFile()) return refuse("is no file, and so no key", other);
+    const other = "choose a path that does not exist yet, and a key will be created there";
+    if (!found.isFile()) return refuse("is not a regular file, so it cannot be a key", other);
     const start = Buffer.alloc(32);
     const version = versionLine.exec(start.toString("latin1", 0, readSync(file, start, 0, start.length, 0)))?.[1];
     if (version !== undefined && version !== keyVersion)
@@ -62,21 +62,24 @@ function readKey(path: string): Uint8Array | Failure {
     // Windows has no such permissions.
     if (process.platform !== "win32" && (found.mode & 0o077) !== 0)
       return refuse(
-        "is no secret: other users of this machine can read or change it",
-        "let only yourself read it: `chmod 600` does",
+        "is not private: other users of this machine can read or change it",
+        "restrict its permissions with `chmod 600`",
       );
     if (found.size < sizes.least || found.size > sizes.most)
-      return refuse(`is no key: a key has ${sizes.least} to ${sizes.most} bytes, and this has ${found.size}`, other);
+      return refuse(
+        `is not a key: a key has ${sizes.least} to ${sizes.most} bytes, but this file has ${found.size}`,
+        other,
+      );
     return readFileSync(file);
   } finally {
     closeSync(file);
   }
 }
 
-/** Whether nobody else made it in this moment. */
+/** Creates a key file. Returns false if another process created it first. */
 function makeKey(path: string): boolean {
   makeFolder(dirname(path));
-  // Linked, the file is there with its content or not at all.
+  // Linking makes the file appear atomically with its content, and fails if it already exists.
   const own = `${path}.${randomBytes(8).toString("hex")}`;
   try {
     writeNewFile(own, Buffer.concat([Buffer.from(`lockstep ${keyVersion}\n`), randomBytes(sizes.least)]), 0o600);

@@ -1,6 +1,6 @@
 /**
- * Makes a folder and those above it that are not there. Node's own `recursive` never ends below a folder such as `/proc`, where
- * the system says that there is nothing, and that nothing can be made.
+ * Creates a folder and any missing parents. Node's `recursive` option loops forever below a folder such as `/proc`,
+ * where the system reports a missing path but nothing can be created.
  */
 import { mkdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
@@ -13,7 +13,7 @@ export function makeFolder(path: string): void {
   try {
     mkdirSync(path);
   } catch (error) {
-    // Somebody else has made it in this moment.
+    // Another process may have just created it.
     if (codeOf(error) !== "EEXIST" || !statSync(path).isDirectory()) throw error;
   }
 }

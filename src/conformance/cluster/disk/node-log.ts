@@ -1,7 +1,7 @@
 /**
- * The durable log of one node, in its data folder: who it belongs to, when it was started, and the records of its core.
- * Opening it gives what survived. What was torn is cut off; damage to what was durable, or the data of another node, is
- * refused: going on with less than it promised to keep, a node could break the promises of the protocol.
+ * A node's durable log, in its data folder: its owner, its starts, and the implementation's records. Opening the log
+ * returns what survived and truncates a torn write. Corruption of durable data, or another node's data, is rejected: a
+ * node that continued without data it had promised to keep could violate the protocol.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventLine, FaultLine, Json } from "../../../base/log/index.ts";
@@ -14,7 +14,7 @@ import type { Storage } from "./storage.ts";
 export const logVersion = "log/2";
 const readableVersions = ["log/1", logVersion] as const;
 
-/** The first record: whose log this is. */
+/** The first record, which identifies the log's owner. */
 export interface Identity {
   readonly lockstep: (typeof readableVersions)[number];
   readonly protocol: string;
@@ -22,40 +22,43 @@ export interface Identity {
   readonly nodes: readonly string[];
 }
 
-/** A start of the node: on which boot of the machine, and whether it wrote a trace. */
+/** One start of the node: the machine's boot id, and whether the node wrote a trace. */
 export interface Start {
   readonly boot: string;
   readonly traced: boolean;
 }
 
-/** A line of the trace that tells of something durable. */
+/** A trace line that describes a durable change. */
 export type DurableLine = EventLine | RestartLine;
 export type RestartLine = FaultLine & { readonly fault: "restart"; readonly start: number };
 
-/** A record, and the trace's lines of the step that wrote it: the step is in the trace if and only if it is durable. */
+/**
+ * A record, with the trace lines of the step that wrote it. Storing them together means that the step is in the trace
+ * if and only if it is durable.
+ */
 export interface Entry<R> {
   readonly record: R;
   readonly events: readonly DurableLine[];
 }
 
 export interface NodeLog<R> {
-  /** What was there when it was opened. */
+  /** The entries present when the log was opened. */
   readonly entries: readonly Entry<R>[];
   readonly starts: readonly Start[];
-  /** Bytes of a torn write that were cut off. */
+  /** The number of bytes of a torn write that were truncated. */
   readonly torn: number;
   begin(start: Start): void;
   append(entry: Entry<R>): void;
   sync(): void;
-  /** All bytes of it. */
+  /** The size of the log in bytes. */
   readonly size: number;
-  /** Puts one record in the place of all others, whole or not at all. It has to stand for what they say. */
+  /** Atomically replaces all records with one, which must be equivalent to them. */
   condense(record: R): void;
   close(): void;
 }
 
 const startShape = record({ start: record({ boot: text, traced: truth }) });
-/** Who writes a trace line into the log has made it; here it is enough to know whose number it has. */
+/** Trace lines in the log were written by the node itself, so only their node and number are validated. */
 const numbered = either(record({ node: text, i: natural }), record({ fault: literal("restart"), start: natural }));
 const lineShape: Shape<DurableLine> = (value) => (numbered(value) ? (value as DurableLine) : undefined);
 
@@ -84,7 +87,7 @@ export function refusalOfVersion(bytes: Buffer, path: string): Failure | undefin
 interface LogContents<R> extends Pick<NodeLog<R>, "entries" | "starts" | "torn"> {
   /** Undefined for a new log. */
   readonly identity: Identity | undefined;
-  /** The length of its whole records. */
+  /** The total length of its complete records. */
   readonly end: number;
 }
 
@@ -112,15 +115,15 @@ export function readNodeLog<R>(
     return refuse(`is ${ownerOf(first)}`, hintFor(identity));
   if (damagedAt !== undefined)
     return refuse(
-      `is damaged at byte ${damagedAt}: what stands there was durable, and later records rely on it`,
-      "restore the file, or give this node up: with less than it has promised to keep it must not go on",
+      `is corrupt at byte ${damagedAt}: that data was durable, and later records depend on it`,
+      "restore the file, or retire this node: it must not run without data that it promised to keep",
     );
 
   const [entries, starts]: [Entry<R>[], Start[]] = [[], []];
   const known = either(startShape, record({ record: shape, events: list(lineShape) }));
   for (const [place, content] of rest.entries()) {
     const item = known(content);
-    if (!item) return refuse(`holds something else than a record of ${identity.protocol}: its record ${place + 2}`);
+    if (!item) return refuse(`has a record that is not valid for ${identity.protocol}: record ${place + 2}`);
     if ("start" in item) starts.push(item.start);
     else entries.push(item as Entry<R>);
   }
@@ -146,7 +149,7 @@ export function openNodeLog<R>(
     storage.sync();
     synced = length;
   };
-  // What was written and survived may not be synced yet, but from now on others rely on it.
+  // Data that survived may not be synced yet, and from now on other nodes will depend on it.
   if (torn > 0) storage.truncate(end);
   else storage.sync();
   if (found === undefined) write(identity);
@@ -178,9 +181,9 @@ export function openNodeLog<R>(
 function ownerOf(found: Json): string {
   const owner = record({ protocol: text, node: text, nodes: list(text) })(found);
   return owner
-    ? `the log of ${owner.node}, one of ${owner.nodes.join(", ")} of ${owner.protocol}`
-    : "the log of something else";
+    ? `the log of node ${owner.node} of ${owner.protocol} (nodes ${owner.nodes.join(", ")})`
+    : "the log of an unknown owner";
 }
 
 const hintFor = ({ node, nodes, protocol }: Identity) =>
-  `this is ${node}, one of ${nodes.join(", ")} of ${protocol}: give it the folder that it had before, or a new one`;
+  `this is node ${node} of ${protocol} (nodes ${nodes.join(", ")}): use its previous data folder, or a new one`;

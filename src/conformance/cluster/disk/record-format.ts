@@ -1,7 +1,14 @@
 /**
- * The bytes of a durable log. Each record is 16 bytes and its content, JSON: a checksum (CRC-32) of all that follows it,
- * the content's length, and how many bytes of the log were synced when it was written. The last number tells a write that
- * was torn, which nobody can have relied on, from damage to what was durable, which must never be passed over.
+ * The binary format of a durable log. Each record is a 16-byte little-endian header followed by JSON:
+ *
+ *     offset  size  field
+ *     0       4     CRC-32 of the rest of the record
+ *     4       4     length of the content
+ *     8       8     bytes of the log that were synced when this record was written
+ *     16      n     content (UTF-8 JSON)
+ *
+ * The synced length distinguishes a torn write, which nothing can depend on, from corruption of durable data, which
+ * must never be ignored.
  */
 import { crc32 } from "node:zlib";
 import type { Json } from "../../../base/log/index.ts";
@@ -18,7 +25,10 @@ export function encodeRecord(content: unknown, synced: number): Buffer {
   return bytes;
 }
 
-/** A whole log, for a file that is synced before it gets its name: so each record relies on all before it. */
+/**
+ * Encodes a whole log for a file that is synced before it is renamed into place, so each record marks all earlier ones
+ * as synced.
+ */
 export function encodeRecords(contents: readonly unknown[]): Buffer {
   let length = 0;
   const records = contents.map((content) => {
@@ -33,15 +43,15 @@ export const firstRecordOf = (bytes: Buffer): Json | undefined => recordAt(bytes
 
 export interface Scan {
   readonly contents: readonly Json[];
-  /** So many bytes are whole records. */
+  /** The total length of the valid records. */
   readonly end: number;
-  /** Bytes behind them that were never synced, of a write that was torn. */
+  /** The number of bytes after them, left by a torn write that was never synced. */
   readonly torn: number;
-  /** Where a record that was durable is damaged. */
+  /** The offset of a corrupt record that had been durable. */
   readonly damagedAt?: number;
 }
 
-/** All records from the beginning to the first one that is bad. */
+/** Reads records from the start up to the first invalid one. */
 export function scanRecords(bytes: Buffer): Scan {
   const contents: Json[] = [];
   let end = 0;
@@ -68,7 +78,7 @@ function recordAt(bytes: Buffer, at: number) {
   }
 }
 
-/** Whether a later record was written when what stands at `bad` was synced already. */
+/** Whether a later record was written after the data at `bad` had been synced. */
 function relyingRecordAfter(bytes: Buffer, bad: number): boolean {
   for (let at = bad + 1; at + headLength <= bytes.length; at++) {
     const record = recordAt(bytes, at);

@@ -1,6 +1,6 @@
 /**
- * Where bytes are kept: a file that grows at its end. A write may be lost by a crash until `sync` has returned. The second
- * implementation is for tests: it loses what an unlucky machine would lose, although only the process dies.
+ * An append-only file. A crash may lose a write until `sync` has returned. The second implementation is for tests: it
+ * loses what a power failure could, even though only the process is killed.
  */
 import { closeSync, fdatasyncSync, fsyncSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -8,14 +8,14 @@ import { replaceFile, syncFolder, withFile, writeWhole } from "./durable-files.t
 import { makeFolder } from "./make-folder.ts";
 
 export interface Storage {
-  /** All bytes that are there. */
+  /** Returns the whole content. */
   read(): Buffer;
   append(bytes: Uint8Array): void;
-  /** Returns when all that was appended survives a crash. */
+  /** Returns once everything appended is durable. */
   sync(): void;
-  /** Cuts off what is behind the first `length` bytes, and syncs. */
+  /** Truncates to the first `length` bytes, and syncs. */
   truncate(length: number): void;
-  /** Puts these bytes in the place of all that is there, whole or not at all, and syncs. */
+  /** Atomically replaces the whole content, and syncs. */
   replace(bytes: Uint8Array): void;
   close(): void;
 }
@@ -23,7 +23,7 @@ export interface Storage {
 export function openFile(path: string): Storage {
   makeFolder(dirname(path));
   let file = openSync(path, "a+");
-  // A new file is durable only with the folder that names it.
+  // A new file is durable only once its folder is synced.
   syncFolder(dirname(path));
   return {
     read: () => readFileSync(path),
@@ -50,8 +50,8 @@ export function openFile(path: string): Storage {
 }
 
 /**
- * Keeps what is not synced apart, so that a killed process loses it. Of each write, `tear` says how many bytes reach the
- * disk all the same: a write that was torn.
+ * Buffers unsynced writes in memory, so that a killed process loses them. To simulate torn writes, `tear` chooses how
+ * many bytes of a write reach the disk anyway.
  */
 export function createForgetfulStorage(inner: Storage, tear: (length: number) => number): Storage {
   let held: Uint8Array[] = [];
@@ -63,7 +63,7 @@ export function createForgetfulStorage(inner: Storage, tear: (length: number) =>
       held.push(bytes.subarray(reached));
     },
     sync() {
-      // What is torn is on the disk for some time: this is when most kills find it.
+      // Sync the torn prefix first. This takes time, so most kills happen while it is on disk.
       if (held.length > 0) inner.sync();
       for (const bytes of held) inner.append(bytes);
       held = [];

@@ -40,7 +40,7 @@ export function migrateJournal(
   const events = log.entries.flatMap((entry) => entry.events.map(legacy.convertLine));
   const starts = log.starts.map((start) => ({ start }));
   const original = keepOriginal(path);
-  // The starts come last: only damage that a later record follows can be told from a torn write.
+  // The starts come last, because corruption can be distinguished from a torn write only if a later record follows it.
   const records = [identity, { record: { disk }, events }, ...starts];
   replaceFile(path, encodeRecords(records), statSync(path).mode & 0o777);
   return { original, torn: log.torn };

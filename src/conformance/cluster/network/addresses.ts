@@ -1,6 +1,6 @@
 /**
- * Where nodes listen: `127.0.0.1:7001`, `localhost:7001`, `[::1]:7001`, or `:7001` for this machine. Connections are not
- * encrypted, so that only addresses of the machine itself are taken.
+ * Parses node addresses: `127.0.0.1:7001`, `localhost:7001`, `[::1]:7001`, or `:7001` for this machine. Connections are
+ * not encrypted, so only loopback addresses are accepted.
  */
 import { createServer } from "node:net";
 import type { Failure } from "../outside/failure.ts";
@@ -17,12 +17,15 @@ export function parseAddress(given: string): Address | Failure {
   const found = /^(?:\[([\da-f:.]+)\]|([^:\s]*)):(\d{1,5})$/i.exec(given.trim());
   const port = Number(found?.[3]);
   if (!found || port < 1 || port > 65_535)
-    return usage(`\`${given}\` is no address`, "an address is a host and a port from 1 to 65535: `127.0.0.1:7001`");
+    return usage(
+      `\`${given}\` is not a valid address`,
+      "an address is a host and a port from 1 to 65535, such as `127.0.0.1:7001`",
+    );
   const host = found[1] ?? (found[2] || "127.0.0.1");
   if (!/^(localhost|::1|127(\.\d{1,3}){3})$/.test(host))
     return usage(
-      `\`${given}\` is not an address of this machine`,
-      "nodes talk over the loopback only: `127.0.0.1:7001`",
+      `\`${given}\` is not a loopback address`,
+      "nodes communicate only over the loopback interface, such as `127.0.0.1:7001`",
     );
   return { host, port };
 }
@@ -44,13 +47,16 @@ export function parsePeers(given: string): readonly Peer[] | Failure {
   return peers;
 }
 
-/** Each node's address: peers without a name are called as the node in their place. */
+/** Maps nodes to addresses. A peer without a name gets the node name at its position. */
 export function addressesOf(peers: readonly Peer[], names: readonly string[]): ReadonlyMap<string, Address> | Failure {
   const found = new Map<string, Address>();
   const usage = (failure: string, hint?: string): Failure => ({ about: "usage", failure, hint });
   for (const [place, { name = names[place], address }] of peers.entries()) {
     if (name === undefined || !names.includes(name))
-      return usage(`\`${name}\` is not the name of a node`, `${peers.length} nodes are called ${names.join(", ")}`);
+      return usage(
+        `\`${name}\` is not the name of a node`,
+        `with ${peers.length} nodes, the names are ${names.join(", ")}`,
+      );
     if (found.has(name)) return usage(`\`${name}\` has two addresses`);
     const twin = [...found].find(([, other]) => showAddress(other) === showAddress(address));
     if (twin) return usage(`${twin[0]} and ${name} have the same address`);
@@ -62,10 +68,10 @@ export function addressesOf(peers: readonly Peer[], names: readonly string[]): R
 const isPresent = (pair: readonly [string, Address | undefined]): pair is readonly [string, Address] =>
   pair[1] !== undefined;
 
-// Below the ports that systems give to outgoing connections: one of these could take the port of a node that is down.
+// Below the ephemeral port range, so that an outgoing connection cannot take the port of a node that is down.
 const ports = { from: 15_000, to: 32_000 };
 
-/** Addresses of the loopback at which nobody listens at this moment. */
+/** Finds loopback addresses that are currently unused. */
 export async function findFreeAddresses(count: number): Promise<readonly Address[]> {
   const found: Address[] = [];
   while (found.length < count) {

@@ -1,6 +1,6 @@
 /**
- * One end of a connection, whoever called: it proves that it knows the key and wants the same of the other side, and then
- * carries values in both directions. What one side can make the other keep or wait for is limited.
+ * Either end of a connection. It authenticates both sides with the shared key, then carries values in both directions.
+ * The memory and time that one side can make the other spend are limited.
  */
 import { randomBytes } from "node:crypto";
 import type { Socket } from "node:net";
@@ -8,10 +8,10 @@ import type { Json } from "../../../base/log/index.ts";
 import { FrameReader, FrameWriter } from "./frames.ts";
 import { type Role, shakeHands } from "./handshake.ts";
 
-/** Bytes of one value: of a greeting, of what clients ask and are answered, of what nodes send each other. */
+/** The maximum size of one value in bytes: during the greeting, to or from a client, and between nodes. */
 export const longest = { greeting: 16 * 1024, client: 256 * 1024, peer: 64 * 1024 * 1024 };
 
-/** Milliseconds until everybody must have greeted, and until a value that has begun must be whole. */
+/** In milliseconds: the time allowed for the greeting, and for the rest of a value once it has begun. */
 export interface Patience {
   readonly greeting: number;
   readonly value: number;
@@ -19,10 +19,12 @@ export interface Patience {
 export const patience: Patience = { greeting: 5000, value: 30_000 };
 
 export interface ChannelEvents {
-  /** The other side knows the key. */
+  /** The other side has proved that it knows the key. */
   proved(): void;
   value(value: Json): void;
-  /** It speaks something else, does not know the key, or sends what makes no sense. The connection is over. */
+  /**
+   * The other side uses a different protocol, does not know the key, or sent invalid data. The connection has ended.
+   */
   failed(why: "stranger" | "other-key" | "nonsense"): void;
 }
 
@@ -44,20 +46,23 @@ export class Channel {
     this.patience = wait;
     this.hand = { role, key, nonce: randomBytes(32) };
     this.hurry(wait.greeting);
-    socket.on("error", () => {}); // it closes
+    socket.on("error", () => {}); // the socket closes after an error
     socket.on("close", () => clearTimeout(this.late));
     socket.on("data", (piece) => (this.reader ? this.read(piece) : this.greet(piece)));
     this.greet(Buffer.alloc(0));
   }
 
-  /** The greeting is over, and values may be so long from here on. */
+  /** Ends the greeting, and sets the maximum size of later values. */
   welcome(most: number): void {
     this.hurry(undefined);
     this.isWelcome = true;
     if (this.reader) this.reader.longest = most;
   }
 
-  /** Whether it was handed to the network: not if it is too long, or if the other side has not taken `mostWaiting` bytes. */
+  /**
+   * Returns whether the value was handed to the network. It is not if it is too large, or if more than `maxWaiting`
+   * bytes are still unsent.
+   */
   send(value: unknown, most: number, mostWaiting: number): boolean {
     if (!this.writer || this.socket.destroyed || this.socket.writableLength > mostWaiting) return false;
     const frame = this.writer.encode(value, most);
@@ -65,11 +70,11 @@ export class Channel {
     return frame !== undefined;
   }
 
-  /** Says one last thing. Whatever comes is not read any more. */
+  /** Sends a final value and closes. Further input is discarded. */
   end(value: unknown): void {
     this.socket.removeAllListeners("data").resume();
     const frame = this.writer?.encode(value, longest.greeting);
-    // Who goes on sending, or does not take this, has no longer than a greeting.
+    // A peer that keeps sending, or does not read this, gets no more time than a greeting.
     this.hurry(this.patience.greeting);
     this.socket.end(frame ?? Buffer.alloc(0), () => this.socket.destroy());
   }
@@ -111,7 +116,7 @@ export class Channel {
     if (reader.isWaiting && this.late === undefined) this.hurry(this.patience.value);
   }
 
-  /** Without an end to what comes next in so many milliseconds, the connection is cut. */
+  /** Sets or clears a deadline after which the connection is destroyed. */
   private hurry(milliseconds: number | undefined): void {
     clearTimeout(this.late);
     this.late = milliseconds === undefined ? undefined : setTimeout(() => this.socket.destroy(), milliseconds);

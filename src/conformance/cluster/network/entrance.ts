@@ -1,6 +1,7 @@
 /**
- * Where a node is called: it listens at its address, lets in who knows the key, and hands on what peers and clients send. Who
- * sends what makes no sense is told so and cut off. How many may be there, and what each can make this node keep, is limited.
+ * A node's server: it listens at the node's address, admits connections that know the key, and forwards what peers and
+ * clients send. A connection that sends invalid data gets an error and is closed. The number of connections and the
+ * memory per connection are limited.
  */
 import { createServer, type Server, type Socket } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
@@ -10,28 +11,28 @@ import { type Address, showAddress } from "./addresses.ts";
 import { Channel, longest, type Patience, patience } from "./channel.ts";
 import { type Greeted, receiveHello } from "./hello.ts";
 
-/** Where answers to a client go: its connection. */
+/** Sends an answer over a client's connection. */
 export type Answer = (value: unknown) => void;
 
 export interface Visitors {
-  /** False if it is no message. */
+  /** Handles a peer's value. Returns false if it is not a valid message. */
   message(from: string, value: Json): boolean;
-  /** False if it is no request. */
+  /** Handles a client's value. Returns false if it is not a valid request. */
   request(value: Json, answer: Answer): boolean;
-  /** A program of clients was let in, and takes answers from now on. */
+  /** A client program has connected and can receive answers. */
   came?(answer: Answer): void;
-  /** Nobody is there any more who could take these answers. */
+  /** The connection for these answers has closed. */
   left(answer: Answer): void;
-  /** The connection of a peer has ended, and no newer one has taken its place. */
+  /** A peer's connection has closed, and no newer one has replaced it. */
   lost?(peer: string): void;
   tell(text: string): void;
 }
 
 export interface Quotas extends Patience {
-  /** Connections whose caller has not said who it is, and those of clients. Of each peer there is one. */
+  /** The maximum numbers of unidentified connections and of client connections. Each peer has one connection. */
   readonly strangers: number;
   readonly clients: number;
-  /** Bytes of answers that a client has not taken. */
+  /** The maximum bytes of answers that a client has not read. */
   readonly waiting: number;
 }
 const usual: Quotas = { ...patience, strangers: 64, clients: 256, waiting: 1024 * 1024 };
@@ -42,7 +43,7 @@ export class Entrance {
   private readonly visitors: Visitors;
   private readonly limits: Quotas;
   private readonly server: Server;
-  /** In the order in which they came. */
+  /** In order of arrival. */
   private readonly strangers = new Set<Socket>();
   private readonly clients = new Set<Socket>();
   private readonly peers = new Map<string, Socket>();
@@ -59,7 +60,7 @@ export class Entrance {
   listen(address: Address): Promise<Failure | undefined> {
     return new Promise((resolve) => {
       this.server.on("error", (error) =>
-        resolve({ about: "address", failure: `cannot listen at ${showAddress(address)}: ${reasonOf(error)}` }),
+        resolve({ about: "address", failure: `cannot listen on ${showAddress(address)}: ${reasonOf(error)}` }),
       );
       this.server.listen(address.port, address.host, () => resolve(undefined));
     });
@@ -70,20 +71,20 @@ export class Entrance {
     for (const socket of [...this.strangers, ...this.clients, ...this.peers.values()]) socket.destroy();
   }
 
-  /** How many connections there are. */
+  /** The current numbers of connections. */
   get visits(): { readonly strangers: number; readonly clients: number; readonly peers: number } {
     return { strangers: this.strangers.size, clients: this.clients.size, peers: this.peers.size };
   }
 
   private greet(socket: Socket): void {
-    // Who knows the key has proved it within moments: of many who wait, the one that came first does not.
+    // A caller that knows the key proves it quickly, so at the limit, drop the oldest unidentified connection.
     const [first] = this.strangers;
     if (first && this.strangers.size >= this.limits.strangers) this.leave(first);
     this.strangers.add(socket);
     socket.on("close", () => this.leave(socket));
     let caller: Greeted | undefined;
     const answer: Answer = (value) => {
-      // Who does not take its answers is not kept waiting for: it asks again.
+      // Disconnect a client that does not read its answers; it will retry.
       if (!channel.send(value, longest.client, this.limits.waiting)) socket.destroy();
     };
     socket.on("close", () => this.visitors.left(answer));
@@ -98,7 +99,7 @@ export class Entrance {
           else if (!this.handOn(caller, value, answer)) this.cutOff(channel, caller);
         },
         failed: (why) => {
-          if (why === "other-key") this.tellOnce("turns away somebody who does not know its key");
+          if (why === "other-key") this.tellOnce("rejected a connection that does not know the key");
           if (why === "nonsense") this.cutOff(channel, caller);
         },
       },
@@ -111,13 +112,14 @@ export class Entrance {
     const caller = receiveHello(value, this.identity);
     const isFull = "kind" in caller && caller.kind === "client" && this.clients.size >= this.limits.clients;
     if ("refused" in caller || isFull) {
-      channel.end({ refused: "refused" in caller ? caller.refused : `it has ${this.clients.size} clients already` });
+      channel.end({ refused: "refused" in caller ? caller.refused : `it already has ${this.clients.size} clients` });
       return undefined;
     }
     this.strangers.delete(socket);
     if (caller.kind === "client") this.clients.add(socket);
     else {
-      // What is still on its way through an older connection of this peer is lost, instead of coming after newer messages.
+      // Drop the peer's older connection, so that its in-flight messages are lost rather than delivered after newer
+      // ones.
       this.peers.get(caller.name)?.destroy();
       this.peers.set(caller.name, socket);
     }
@@ -133,8 +135,8 @@ export class Entrance {
 
   private cutOff(channel: Channel, caller: Greeted | undefined): void {
     const who = caller?.kind === "peer" ? caller.name : "a client";
-    if (caller) this.visitors.tell(`${who} sent what makes no sense here; cut off`);
-    channel.end({ refused: "this makes no sense here" });
+    if (caller) this.visitors.tell(`${who} sent invalid data; connection closed`);
+    channel.end({ refused: "invalid data" });
   }
 
   private leave(socket: Socket): void {
@@ -148,7 +150,7 @@ export class Entrance {
     socket.destroy();
   }
 
-  /** Who calls again and again fills no terminal. */
+  /** Logs a message only once, so that repeated connection attempts do not flood the terminal. */
   private tellOnce(text: string): void {
     if (!this.told.has(text)) this.visitors.tell(text);
     this.told.add(text);

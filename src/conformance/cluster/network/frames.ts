@@ -1,15 +1,20 @@
 /**
- * How values go through a connection whose ends have proved that they know the key: JSON, each value behind its length in
- * bytes (four of them, the highest first) and a seal, an HMAC over its place in the row and the value. A value that was
- * changed, repeated, left out or brought from elsewhere breaks the seal. Nothing is encrypted.
- * Bytes enter as they come, in pieces of any size; whole values leave.
+ * The framing of values on an authenticated connection:
+ *
+ *     offset  size  field
+ *     0       4     length of the value (big-endian)
+ *     4       32    HMAC-SHA256 of the frame's sequence number and the value
+ *     36      n     value (UTF-8 JSON)
+ *
+ * A value that was modified, replayed, dropped or injected fails the HMAC check. Nothing is encrypted. The reader
+ * accepts chunks of any size and yields complete values.
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Json } from "../../../base/log/index.ts";
 
 const head = 4 + 32;
 
-/** Seals the values of one direction, in their order. */
+/** Computes the HMACs for one direction, in sequence. */
 class Sealer {
   private readonly key: Uint8Array;
   private count = 0n;
@@ -32,7 +37,7 @@ export class FrameWriter {
     this.sealer = new Sealer(key);
   }
 
-  /** Nothing if the value takes more than `longest` bytes: the other side would cut the connection. */
+  /** Returns undefined if the value exceeds the size limit, since the other side would close the connection. */
   encode(value: unknown, longest: number): Buffer | undefined {
     const text = Buffer.from(JSON.stringify(value), "utf8");
     if (text.length > longest) return undefined;
@@ -45,7 +50,7 @@ export class FrameWriter {
 }
 
 export class FrameReader {
-  /** Who announces more bytes than this is not read any further. It may change from one value to the next. */
+  /** The maximum value size; a larger announced length ends reading. It may change between values. */
   longest: number;
   private readonly sealer: Sealer;
   private space = Buffer.alloc(0);
@@ -58,12 +63,12 @@ export class FrameReader {
     this.longest = longest;
   }
 
-  /** Whether a value has begun and is not whole. */
+  /** Whether a value has been partly received. */
   get isWaiting(): boolean {
     return this.to > this.from;
   }
 
-  /** The values that are whole now; `undefined` as the last one when the bytes make no sense from there on. */
+  /** Yields the values completed by this chunk. Yields `undefined` last if the data is invalid. */
   *push(piece: Uint8Array): Generator<Json | undefined, void> {
     if (this.isBroken) return;
     this.take(piece);
@@ -86,7 +91,10 @@ export class FrameReader {
     }
   }
 
-  /** What is kept is at most twice what has arrived, however small the pieces are and whatever was announced. */
+  /**
+   * Buffers a chunk. The buffer is at most twice the size of the received data, regardless of chunk sizes or announced
+   * lengths.
+   */
   private take(piece: Uint8Array): void {
     if (this.to + piece.length > this.space.length) {
       const held = this.space.subarray(this.from, this.to);

@@ -1,14 +1,15 @@
 /**
- * How two programs prove to each other that they know the same key, before either reads anything else. A pure function: who
- * calls and who is called give it their key, a fresh nonce and what they have heard so far, and get what they have to say.
+ * The handshake by which two programs prove that they know the same key before either reads anything else. It is a pure
+ * function: each side passes its key, a fresh nonce and the bytes received so far, and gets the bytes to send.
  *
- *     caller → called   sign, nonce of the caller
- *     called → caller   sign, nonce of the called, its proof
- *     caller → called   the proof of the caller
+ *     caller → called   magic, caller's nonce
+ *     called → caller   magic, called side's nonce, its proof
+ *     caller → called   caller's proof
  *
- * A proof is an HMAC over both nonces, so an old one is worth nothing, and over the role, so nobody's own words convince it.
- * The same nonces give each direction a key of its own, with which everything that follows is sealed (`frames.ts`): also who
- * calls, and whom it means. Whoever stands between the two can pass their words on or cut them off, and nothing else.
+ * A proof is an HMAC over both nonces, which prevents replay, and over the role, which prevents reflection. The nonces
+ * also derive one key per direction, which authenticates all later frames (`frames.ts`), including the hello that names
+ * both ends. A man in the middle can only forward or drop the traffic. The strings passed to `derive` are part of the
+ * wire format.
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 
@@ -17,22 +18,22 @@ export type Role = "caller" | "called";
 export interface Hand {
   readonly role: Role;
   readonly key: Uint8Array;
-  /** Random, and never used before: 32 bytes. */
+  /** 32 random bytes that were never used before. */
   readonly nonce: Uint8Array;
 }
 
-/** Keys of one connection. */
+/** The keys of one connection. */
 export interface Session {
   readonly sending: Buffer;
   readonly receiving: Buffer;
 }
 
 export type Progress =
-  /** `says`: all that this side has to have said by now, from its first byte. */
+  /** `output` is everything that this side should have sent so far, from the first byte. */
   | { readonly kind: "waiting"; readonly says: Buffer }
-  /** Both know the key. What was heard beyond the first `used` bytes belongs to what follows. */
+  /** Both sides know the key. Received bytes after the first `used` belong to the frames that follow. */
   | { readonly kind: "proved"; readonly says: Buffer; readonly session: Session; readonly used: number }
-  /** `stranger`: it speaks something else; `other-key`: it speaks this, and can't prove that it knows the key. */
+  /** `stranger`: the other side uses a different protocol. `other-key`: it uses this one, but does not know the key. */
   | { readonly kind: "refused"; readonly why: "stranger" | "other-key" };
 
 const sign = Buffer.from("lockstep/2 hello", "latin1");
@@ -41,7 +42,7 @@ const hello = sign.length + sizes.nonce;
 
 export function shakeHands({ role, key, nonce }: Hand, heard: Buffer): Progress {
   const own = Buffer.concat([sign, nonce]);
-  // A stranger is known by its first byte.
+  // Reject a different protocol at the first wrong byte.
   const begun = Math.min(heard.length, sign.length);
   if (!heard.subarray(0, begun).equals(sign.subarray(0, begun))) return { kind: "refused", why: "stranger" };
   if (heard.length < hello) return { kind: "waiting", says: role === "caller" ? own : Buffer.alloc(0) };
@@ -55,7 +56,7 @@ export function shakeHands({ role, key, nonce }: Hand, heard: Buffer): Progress 
   };
   const says = Buffer.concat([own, derive(`proof of the ${role}`)]);
   const used = hello + sizes.proof;
-  // The caller proves nothing to somebody who has proved nothing.
+  // The caller sends its proof only after verifying the other side's.
   if (heard.length < used) return { kind: "waiting", says: role === "caller" ? own : says };
 
   const others: Role = role === "caller" ? "called" : "caller";

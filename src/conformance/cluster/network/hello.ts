@@ -1,7 +1,7 @@
 /**
- * The first value on every connection between programs that know the key: who calls, and whom it means. A node that is
- * called answers that it is the one, or why it is not; nothing else is sent before. So a wrong address in somebody's list is
- * noticed, and does no harm.
+ * The hello, which is the first value on every authenticated connection: it names the caller and the node that it
+ * wants. The node accepts or says why not, before anything else is sent. A wrong address in a peer list is thus
+ * detected and harmless.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { Identity } from "../disk/node-log.ts";
@@ -14,7 +14,7 @@ export interface PeerHello {
   readonly to: string;
 }
 
-/** A client says less: it may not know what the nodes are called. */
+/** A client's hello omits node names, which it may not know. */
 export interface ClientHello {
   readonly protocol: string;
   readonly client: true;
@@ -30,18 +30,18 @@ export const welcomeShape = either(record({ welcome: text }), record({ refused: 
 
 export type Greeted = { readonly kind: "peer"; readonly name: string } | { readonly kind: "client" };
 
-/** Who calls, or why nobody is let in. */
+/** Validates a hello. Returns the caller's identity, or the reason for refusing it. */
 export function receiveHello(
   value: unknown,
   { protocol, node, nodes }: Identity,
 ): Greeted | { readonly refused: string } {
   const hello = helloShape(value);
-  if (!hello) return { refused: "who calls did not say who it is" };
+  if (!hello) return { refused: "the caller did not identify itself" };
   if (hello.protocol !== protocol) return { refused: `this node runs ${protocol}, not ${hello.protocol}` };
   if ("client" in hello) return { kind: "client" };
   if (hello.to !== node) return { refused: `this is ${node}, not ${hello.to}` };
   if (!isDeepStrictEqual(hello.nodes, nodes))
     return { refused: `the nodes here are ${nodes.join(", ")}, not ${hello.nodes.join(", ")}` };
-  if (hello.from === node || !nodes.includes(hello.from)) return { refused: `${hello.from} is none of its peers` };
+  if (hello.from === node || !nodes.includes(hello.from)) return { refused: `${hello.from} is not one of its peers` };
   return { kind: "peer", name: hello.from };
 }
