@@ -1,6 +1,6 @@
 /**
- * A connection that calls: to a node, from a peer or a client. It greets, and calls again when it is cut, after a while
- * that grows. What is to be sent while nobody listens is lost; protocols send again what they still need.
+ * An outgoing connection from a peer or client to a node. It performs the handshake and reconnects with exponential
+ * backoff. Messages sent while it is disconnected are dropped; protocols retransmit what they still need.
  */
 import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
@@ -9,23 +9,26 @@ import { Channel, longest } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
 
 export interface LinkEvents {
-  /** The other side has let us in. */
+  /** Called when the remote node has accepted the connection. */
   up?(): void;
   down?(): void;
-  /** Why it has not; told once for each reason. */
+  /** Called with the reason for a failed handshake. Consecutive failures with the same reason are reported once. */
   refused?(reason: string): void;
   frame?(frame: Json): void;
 }
 
-/** Milliseconds between two calls: the first, and the longest. */
+/** The initial and maximum delay between connection attempts, in milliseconds. */
 const waits = { first: 20, longest: 1000 };
-/** Who takes nothing for long gets nothing more: what waits is old by then. */
+/**
+ * The maximum number of buffered bytes. Further messages to a receiver that is not reading are dropped, since they
+ * would be stale.
+ */
 const mostWaiting = 8 * 1024 * 1024;
 
 const failures = {
-  stranger: "who listens there is no node of Lockstep",
-  "other-key": "who listens there has another key",
-  nonsense: "who listens there says what makes no sense",
+  stranger: "the program at that address is not a Lockstep node",
+  "other-key": "the node at that address uses a different key",
+  nonsense: "the node at that address sent an invalid response",
 } as const;
 
 export class Link {
@@ -52,13 +55,13 @@ export class Link {
     return this.open;
   }
 
-  /** Whether it was handed to the network, which does not mean that it arrives. */
+  /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown): boolean {
     const most = "client" in this.hello ? longest.client : longest.peer;
     return this.open && this.channel?.send(frame, most, mostWaiting) === true;
   }
 
-  /** Calls at once, if it waits to call again. */
+  /** Reconnects immediately if a retry is pending. */
   hurry(): void {
     if (this.retry === undefined || this.closed) return;
     clearTimeout(this.retry);
@@ -108,7 +111,7 @@ export class Link {
     this.open = false;
     if (this.closed) return;
     if (was) this.events.down?.();
-    // Somewhat at random, so that nodes that were cut off together do not call together.
+    // Add jitter, so that nodes that were disconnected together do not reconnect together.
     this.retry = setTimeout(() => this.call(), this.wait * (0.5 + Math.random()));
     this.wait = Math.min(waits.longest, this.wait * 2);
   }
