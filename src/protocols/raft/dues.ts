@@ -1,11 +1,11 @@
-/** Whom a server has to tell what in a step, and which timers it has to start: no others, and none is left out. */
+/** Computes the exact set of messages that a server must send in a step, and of timers that it must start. */
 import { type Call, effectsOf, type Step } from "lockstep";
 import { entryAt, lastIndexOf } from "./log.ts";
 import { resultOf } from "./replay.ts";
 import type { Command, Result } from "./store.ts";
 import type { ServerInput, ServerMe, ServerState } from "./types.ts";
 
-/** A step, or how a server recovers: then there is neither `before` nor `input`. */
+/** One call into a server. For a recovery, `before` and `input` are absent. */
 export interface ServerCall<I = ServerInput> {
   readonly me: ServerMe;
   readonly before?: ServerState;
@@ -17,7 +17,7 @@ export interface ServerCall<I = ServerInput> {
 interface MessageDue {
   readonly type: string;
   readonly to: string;
-  /** Of an answer to a client: what is answered. */
+  /** For a reply to a client: the sequence number of the command. */
   readonly sequence?: number;
   readonly result?: Result;
 }
@@ -35,7 +35,7 @@ export interface Dues {
 
 export const dues: Dues = { messages: messagesDue, timers: onceForEachCall(timersDue) };
 
-/** Several rules ask, one after the other. */
+/** Caches the result for the latest call, because several rules ask for it in a row. */
 function onceForEachCall(find: Dues["timers"]): Dues["timers"] {
   let last: { readonly call: Call; readonly due: readonly TimerDue[] } | undefined;
   return (call) => {
@@ -51,30 +51,33 @@ function messagesDue({ me, before, input, after }: ServerCall): MessageDue[] {
   if (!before || !input) return [];
   const done = ({ client: to, sequence }: Command, result: Result) => ({ type: "done", to, sequence, result });
   switch (input.type) {
-    /** §5.1: requests of other servers are answered, whatever the answer is. */
+    /** §5.1: every request from another server gets a response, whether positive or negative. */
     case "RequestVote":
     case "AppendEntries":
       return [{ type: `${input.type}Response`, to: input.from }];
-    /** §5.2: a candidate asks who has not voted for it. */
+    /** §5.2: a candidate requests votes from the members that have not granted one. */
     case "requestVote": {
       const { peer: to } = input;
       return before.role === "Candidate" && !before.votesGranted.includes(to) && belongs(to, before)
         ? [{ type: "RequestVote", to }]
         : [];
     }
-    /** §5.2, §5.3: a leader tells everybody that it leads, and what they lack. */
+    /** §5.2, §5.3: a leader sends AppendEntries to each member, as a heartbeat and to replicate missing entries. */
     case "appendEntries": {
       const { follower: to } = input;
       return before.role === "Leader" && to !== me.name && belongs(to, before) ? [{ type: "AppendEntries", to }] : [];
     }
-    /** §8: who does not lead says so; who has executed the command knows the answer. */
+    /**
+     * §8: a server that has already executed the command replies with its result. Otherwise a non-leader replies
+     * `notLeader`.
+     */
     case "clientRequest": {
       const { client: to, sequence } = input.value;
       const result = resultOf(before, input.value);
       if (result) return [done(input.value, result)];
       return before.role === "Leader" ? [] : [{ type: "notLeader", to, sequence }];
     }
-    /** §5.3: a leader answers the client whose command it applies, unless that has gone on since. */
+    /** §5.3: a leader replies to the client whose command it applies, unless that client has issued a later command. */
     case "apply": {
       const value = entryAt(before, after.lastApplied)?.value;
       if (before.role !== "Leader" || !value || after.lastApplied === before.lastApplied) return [];
@@ -98,23 +101,24 @@ function timersDue(call: ServerCall): readonly TimerDue[] {
       due.push(...others.map((follower) => ({ type: "appendEntries", follower, after: wait })));
   };
 
-  // Figure 2, followers: who begins, hears the leader, gives its vote, or has waited to the end waits for a leader anew.
+  // Figure 2, followers: the election timer restarts when a server starts, hears from the leader, grants a vote or
+  // times out.
   const hearsLeader = input.type === "AppendEntries" && input.term === after.currentTerm;
   const votes = sent.some(({ voteGranted }) => voteGranted);
   if (["start", "restart", "timeout"].includes(input.type) || hearsLeader || votes)
     due.push({ type: "timeout", after: "election" });
 
-  // §5.2, §5.3: a new candidate asks, a new leader tells, and a leader with a new entry sends it at once.
+  // §5.2, §5.3: a new candidate, a new leader, and a leader with a new entry all send immediately.
   const isNew = after.role !== before.role || after.currentTerm !== before.currentTerm;
   if (isNew || lastIndexOf(after) > lastIndexOf(before)) toAll(0);
-  // §5.3: a leader whose entries were refused goes back, and sends again at once.
+  // §5.3: after a rejection, a leader decrements nextIndex and retries immediately.
   if (input.type === "AppendEntriesResponse" && input.term === after.currentTerm && !input.success)
     if (after.role === "Leader") toAll(0, input.from);
-  // §5.1, §5.3: messages may be lost, and are sent again after a while.
+  // §5.1, §5.3: messages may be lost, so they are retransmitted after a timeout.
   if (input.type === "requestVote" || input.type === "appendEntries")
     for (const { to } of messagesDue(call)) toAll("retry", to);
 
-  // Figure 2, all servers: what is committed is applied.
+  // Figure 2, all servers: committed entries are applied.
   const isToApply = input.type === "apply" || after.commitIndex > before.commitIndex;
   if (isToApply && after.lastApplied < after.commitIndex) due.push({ type: "apply", after: 0 });
   return due;

@@ -6,7 +6,7 @@ import { forAll, isMajority, isMember, observeTerm, otherMembers } from "./state
 import type { Rules, Turn } from "./types.ts";
 
 export const election: Rules = {
-  /** §5.2: a follower that hears from no leader, or a candidate whose election came to nothing, starts an election. */
+  /** §5.2: a follower that hears from no leader, or a candidate whose election has no result, starts a new election. */
   timeout(turn) {
     const { state, me, later } = turn;
     if (state.role !== "Leader") {
@@ -17,7 +17,7 @@ export const election: Rules = {
     later({ type: "timeout", after: "election" });
   },
 
-  /** §5.2: a candidate asks the others for their votes, and again while it has not got them. */
+  /** §5.2: a candidate requests a peer's vote, and retries until it is granted. */
   requestVote(turn, { peer }) {
     const { state, send, later } = turn;
     const { role, votesGranted, currentTerm: term } = state;
@@ -27,7 +27,10 @@ export const election: Rules = {
     later({ type: "requestVote", peer, after: "retry" });
   },
 
-  /** §5.2 and §5.4.1: one vote a term, first come first served, and only for a log that is at least as up-to-date. */
+  /**
+   * §5.2 and §5.4.1: a server grants one vote per term, first come first served, and only to a candidate whose log is
+   * at least as up-to-date as its own.
+   */
   RequestVote(turn, { from: candidate, term, lastLogIndex, lastLogTerm }) {
     observeTerm(turn, term);
     const { currentTerm, votedFor } = turn.state;
@@ -40,7 +43,7 @@ export const election: Rules = {
     if (voteGranted) turn.later({ type: "timeout", after: "election" });
   },
 
-  /** §5.2: votes from a majority make a leader. */
+  /** §5.2: a candidate becomes leader once a majority has voted for it. */
   RequestVoteResponse(turn, { from: voter, term, voteGranted }) {
     observeTerm(turn, term);
     const { role, currentTerm, votesGranted } = turn.state;

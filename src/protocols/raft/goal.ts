@@ -1,11 +1,17 @@
-/** What it comes to when nothing fails any more: one server leads, the logs of all members are equal, committed and applied. */
+/**
+ * The goal once faults have stopped: there is one leader, and all members have the same log, fully committed and
+ * applied.
+ */
 import { belongs } from "./dues.ts";
 import { lastIndexOf, termAt } from "./log.ts";
 import { isPrefix } from "./properties.ts";
 import type { Command, Operation } from "./store.ts";
 import type { Answer, ServerState } from "./types.ts";
 
-/** Swaps, asks again, writes, comes too late, fails to swap, and reads: what is executed twice does not give the same. */
+/**
+ * A swap, its retry, a write, a stale retry of the swap, a failing swap and a read. Executing any retry would change
+ * the results.
+ */
 const operations: readonly (readonly [sequence: number, operation: Operation])[] = [
   [1, { kind: "cas", key: "goal", expected: null, value: "one" }],
   [1, { kind: "cas", key: "goal", expected: null, value: "one" }],
@@ -18,11 +24,11 @@ const operations: readonly (readonly [sequence: number, operation: Operation])[]
 export const requests = operations.map(([sequence, operation], at) => ({
   type: "clientRequest",
   value: { client: "somebody", sequence, operation } satisfies Command,
-  /** Nobody answers a command that its client has followed by others. */
+  /** A command gets no reply if its client has already issued a later one. */
   once: operations.slice(0, at).some(([earlier]) => earlier > sequence),
 }));
 
-/** Who does not lead only says so. */
+/** Only `done` counts as an answer; `notLeader` does not. */
 export const isAnswer = (answer: Answer, { value }: (typeof requests)[number]): boolean =>
   answer.type === "done" && answer.sequence === value.sequence;
 
@@ -30,15 +36,17 @@ export function missing(states: ReadonlyMap<string, ServerState>): string | unde
   const leaders = [...states].filter(([, { role }]) => role === "Leader");
   const [leader] = leaders;
   if (!leader || leaders.length > 1)
-    return leader ? `${leaders.map(([name]) => name).join(" and ")} lead` : "nobody leads";
+    return leader
+      ? `${leaders.map(([name]) => name).join(" and ")} are leaders at the same time`
+      : "there is no leader";
   const [leading, led] = leader;
   const last = lastIndexOf(led);
-  // §5.4.2: entries of earlier terms wait for the next command.
+  // §5.4.2: entries of earlier terms are not committed until the next command is.
   const due = termAt(led, last) === led.currentTerm ? last : led.commitIndex;
   for (const [name, state] of states) {
     if (!belongs(name, led)) continue;
     if (lastIndexOf(state) !== last || !isPrefix(led, state))
-      return `the log of ${name} is not that of ${leading}, who leads`;
+      return `the log of ${name} differs from that of ${leading}, the leader`;
     if (state.commitIndex < due) return `${name} has committed ${state.commitIndex} of ${last} entries`;
     if (state.lastApplied < due) return `${name} has applied ${state.lastApplied} of ${last} entries`;
   }

@@ -1,6 +1,6 @@
 /**
- * Raft, without changes of membership and without snapshots (Ongaro and Ousterhout, "In Search of an Understandable Consensus
- * Algorithm", 2014): a replicated key–value store.
+ * A replicated key–value store built on Raft, without membership changes or snapshots (Ongaro and Ousterhout, "In
+ * Search of an Understandable Consensus Algorithm", 2014).
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "./contract.ts";
@@ -15,7 +15,7 @@ import { workload } from "./workload.ts";
 
 const raft: Protocol = {
   model: Raft,
-  /** A leader sends AppendEntries also when it has nothing to say. */
+  /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
   runs: { Servers: 3, "duplication.total": 1 },
   processes: { Server: server },

@@ -1,15 +1,17 @@
-/** What lock-step lets come to a server, and where it stops. */
+/** The inputs that the lock-step check gives a server, and the states that it limits itself to. */
 import type { Command } from "./store.ts";
 import type { ServerInput, ServerMe, ServerState } from "./types.ts";
 
-/** What the model's n-th value stands for. Executed a second time, it would not give the same. */
+/**
+ * The command for the model's n-th value. It is not idempotent, so executing it twice would give a different result.
+ */
 export const command = (n: number): Command => ({
   client: `c${n}`,
   sequence: 1,
   operation: { kind: "cas", key: "x", expected: null, value: `v${n}` },
 });
 
-/** The actions of `raft.spec`, for servers whose model has others. */
+/** The inputs for the actions of `raft.spec`, for use by servers whose model has different actions. */
 export const usualInputs = ({ peers }: ServerMe): readonly ServerInput[] => [
   { type: "timeout", from: "client" },
   { type: "apply", from: "client" },
@@ -20,7 +22,10 @@ export const usualInputs = ({ peers }: ServerMe): readonly ServerInput[] => [
   ]),
 ];
 
-/** Where there is one election among few, it is that of s1, and s3 does not vote in it: the others are much the same under other names. */
+/**
+ * If there are at most three servers and one election, explore only the election of s1 in which s3 does not vote. The
+ * other cases are nearly the same up to renaming.
+ */
 export const within = (
   states: ReadonlyMap<string, ServerState>,
   { MaxElections, Servers }: ServerMe["parameters"],

@@ -1,10 +1,13 @@
-/** Raft as release 0f38c42 ran it: the records of its journals, and a server that runs alone. Only `cluster` and `node` load this. */
+/**
+ * Compatibility with the Raft of release 0f38c42: its journal records, and single-server clusters. Only `cluster` and
+ * `node` load this file.
+ */
 import { advanceCommitIndex } from "./commitment.ts";
 import { becomeLeader } from "./election.ts";
 import { core, serverOf } from "./server.ts";
 import type { Rules } from "./types.ts";
 
-/** What one step wrote: the first `keep` entries of the log stay, and `entries` follow them. */
+/** The record of one step: the first `keep` entries of the log are kept, and `entries` are appended. */
 interface OldRecord {
   readonly currentTerm: number;
   readonly votedFor?: string;
@@ -34,8 +37,9 @@ function restore(records: readonly unknown[]) {
 }
 
 /**
- * `put x 1` stored the string "1", and today stores the number. Without this conversion, `cas x 1 2` would not match an old value.
- * Only words that print the same afterwards are converted, so different values stay different and every old `cas` keeps its result.
+ * The old `put x 1` stored the string "1", whereas the current one stores a number. Without this conversion,
+ * `cas x 1 2` would not match an old value. Only strings that print the same afterwards are converted, so distinct
+ * values stay distinct and every old `cas` keeps its result.
  */
 function convertValues(data: object): object {
   const convert = (name: string, value: unknown): unknown => {
@@ -48,7 +52,7 @@ function convertValues(data: object): object {
   return JSON.parse(JSON.stringify(data), convert);
 }
 
-/** A single server is its own majority: it gets no replies, so it counts its vote and its log at once. */
+/** A single server is its own majority. It gets no responses, so it counts its own vote and log immediately. */
 const alone: Rules = {
   timeout(turn, input) {
     core.rules.timeout!(turn, input);

@@ -1,4 +1,7 @@
-/** Mistakes to plant in Raft, by the rules of the paper. With a link, an implementation had it. */
+/**
+ * Planted bugs for Raft, organized by the rules of the paper. A `link` points to a real implementation that had the
+ * bug.
+ */
 
 import { persistentMap } from "lockstep";
 import { termAt } from "./log.ts";
@@ -8,7 +11,7 @@ import type { Input, ServerInput, ServerMe, ServerProcess, ServerState, ServerSt
 type Steps = readonly ServerStep[];
 type Right<T> = (state: ServerState, input: Input<T>, me?: ServerMe) => Steps;
 
-/** The right server, but for what it does with one kind of input. */
+/** Returns the correct server with its handling of one input type replaced. */
 const wrong = <T extends ServerInput["type"]>(
   type: T,
   step: (right: Right<T>, state: ServerState, input: Input<T>, me: ServerMe) => Steps,
@@ -24,7 +27,7 @@ const wrong = <T extends ServerInput["type"]>(
 const but = (steps: Steps, changes: ServerStep): Steps => steps.map((step) => ({ ...step, ...changes }));
 
 export const mistakes = {
-  "a vote is given without being stored": {
+  "a vote is granted without being stored": {
     rule: "figure 2, persistent state",
     processes: {
       Server: wrong("RequestVote", (right, state, input) =>
@@ -47,7 +50,7 @@ export const mistakes = {
     search: 1,
     by: "both",
   },
-  "votes of an older term count": {
+  "votes from an older term are counted": {
     rule: "§5.1",
     processes: {
       Server: wrong("RequestVoteResponse", (right, state, input) =>
@@ -57,7 +60,7 @@ export const mistakes = {
     shows: "s1.role Leader Candidate",
     search: 1,
   },
-  "one vote is enough": {
+  "a refused vote is counted as granted": {
     rule: "§5.2",
     processes: {
       Server: wrong("RequestVoteResponse", (right, state, input) => right(state, { ...input, voteGranted: true })),
@@ -66,7 +69,7 @@ export const mistakes = {
     by: "both",
     search: 1,
   },
-  "a vote does not ask for an up-to-date log": {
+  "a vote is granted without checking that the log is up to date": {
     rule: "§5.4.1",
     processes: {
       Server: wrong("RequestVote", (right, state, input) =>
@@ -78,7 +81,7 @@ export const mistakes = {
     search: 1,
     seed: 7,
   },
-  "an entry of an older term is committed by counting": {
+  "an entry of an older term is committed by counting replicas": {
     rule: "§5.4.2",
     processes: {
       Server: wrong("AppendEntriesResponse", (right, state, input) =>
@@ -91,19 +94,19 @@ export const mistakes = {
     search: 1,
     by: "both",
   },
-  "entries are accepted after any entry": {
+  "entries are accepted without checking the previous entry's term": {
     rule: "figure 2, AppendEntries 2",
     processes: {
       Server: wrong("AppendEntries", (right, state, input) =>
         right(state, { ...input, prevLogTerm: termAt(state, input.prevLogIndex) }),
       ),
     },
-    shows: "the log of s2 is not that of s1",
+    shows: "the log of s2 differs from that of s1",
     search: 3,
     by: "both",
     seed: 40,
   },
-  "a conflicting entry stays": {
+  "a conflicting entry is kept": {
     rule: "figure 2, AppendEntries 3",
     processes: {
       Server: wrong("AppendEntries", (right, state, input) =>
@@ -118,7 +121,7 @@ export const mistakes = {
     by: "both",
     seed: 9,
   },
-  "entries that match are replaced too, with all that follow": {
+  "matching entries are replaced too, along with all that follow": {
     rule: "figure 2, AppendEntries 4",
     processes: {
       Server: wrong("AppendEntries", (right, state, input) =>
@@ -141,7 +144,7 @@ export const mistakes = {
     shows: "s2.log on disk [] [{term: 1, value: v1}]",
     by: "both",
   },
-  "a leader of an older term is obeyed": {
+  "a server follows the leader of an older term": {
     rule: "figure 2, AppendEntries 1",
     processes: {
       Server: wrong("AppendEntries", (right, state, input) => right(state, { ...input, term: state.currentTerm })),
@@ -150,7 +153,7 @@ export const mistakes = {
     by: "both",
     search: 1,
   },
-  "the leader does not go back after a failure": {
+  "the leader does not decrement nextIndex after a rejection": {
     rule: "§5.3",
     processes: {
       Server: wrong("AppendEntriesResponse", (right, state, input) =>
@@ -165,7 +168,7 @@ export const mistakes = {
     search: 1,
     by: "both",
   },
-  "a server that comes back has forgotten for whom it voted": {
+  "a restarted server forgets its vote": {
     rule: "figure 2, persistent state",
     processes: {
       Server: {
@@ -183,36 +186,36 @@ export const mistakes = {
     shows: "RequestVoteResponse[2, True]",
     search: 4,
   },
-  "a leader overlooks the newer term of an answer": {
+  "a leader ignores a newer term in a response": {
     rule: "figure 2, all servers",
     edits: [["replication.ts", "    observeTerm(turn, term);\n", ""]],
     shows: "s1.currentTerm 1 2",
     search: 1,
   },
-  "a follower takes all that it is sent for committed": {
+  "a follower treats every received entry as committed": {
     rule: "figure 2, AppendEntries 5",
     edits: [["replication.ts", "Math.min(leaderCommit, matchIndex)", "matchIndex"]],
     shows: "s2.commitIndex 1 0",
   },
-  "a vote is forgotten when the leader is heard (Zeebe)": {
+  "a vote is forgotten on hearing from the leader (Zeebe)": {
     link: "https://github.com/camunda/camunda/pull/5368",
     edits: [
       ["state.ts", "  return true;", "  if (turn.state.votedFor) turn.keep({ votedFor: null });\n  return true;"],
     ],
     shows: "s2.votedFor None Some(s1)",
   },
-  "a candidate that asks again is refused the vote it was given (willemt/raft)": {
+  "a repeated request for a granted vote is refused (willemt/raft)": {
     link: "https://github.com/willemt/raft/pull/116",
     edits: [["election.ts", " || votedFor === candidate", ""]],
     shows: "RequestVoteResponse[1, False] s2→s1 RequestVoteResponse[1, True]",
   },
-  "a heartbeat commits nothing (Amino.Run)": {
+  "a heartbeat does not advance the commit index (Amino.Run)": {
     link: "https://github.com/amino-os/Amino.Run/pull/143",
     edits: [["replication.ts", "commitUpTo(turn, Math", "if (entries.length > 0) commitUpTo(turn, Math"]],
     shows: "s2.commitIndex 0 1",
   },
 
-  "a command that comes again is executed again": {
+  "a retried command is executed again": {
     rule: "§8",
     processes: {
       Server: wrong("apply", (right, state, input) =>
@@ -235,7 +238,7 @@ export const mistakes = {
     shows: "s1 sends c1 done, for nothing",
     by: "both",
   },
-  "followers answer clients, too": {
+  "followers also reply to clients": {
     rule: "figure 2, leaders",
     processes: {
       Server: wrong("apply", (right, state, input) =>
@@ -247,7 +250,7 @@ export const mistakes = {
     shows: "s2 sends c1 done, for nothing",
     by: "both",
   },
-  "who does not lead does not say so": {
+  "a non-leader does not reply `notLeader`": {
     rule: "§8",
     processes: {
       Server: wrong("clientRequest", (right, state, input) => (state.role === "Leader" ? right(state, input) : [])),
@@ -255,7 +258,7 @@ export const mistakes = {
     shows: "s1 does not send c1 the notLeader that is due",
     by: "both",
   },
-  "each step writes all again": {
+  "unchanged state is written again": {
     processes: {
       Server: wrong("requestVote", (right, state, input) =>
         but(right(state, input), { store: { currentTerm: state.currentTerm } }),
@@ -264,7 +267,7 @@ export const mistakes = {
     shows: "s1 writes what is written already",
     by: "both",
   },
-  "a new leader is silent until a retry": {
+  "a new leader sends no heartbeat until a retry": {
     rule: "§5.2",
     processes: {
       Server: wrong("RequestVoteResponse", (right, state, input) => but(right(state, input), { later: undefined })),
@@ -272,7 +275,7 @@ export const mistakes = {
     shows: "s1 does not start the timer `appendEntries s2` (now)",
     by: "both",
   },
-  "a leader waits for a retry after a failure": {
+  "a leader waits for the retry timer after a rejection": {
     rule: "§5.3",
     processes: {
       Server: wrong("AppendEntriesResponse", (right, state, input) =>
@@ -286,7 +289,7 @@ export const mistakes = {
     shows: "s1 does not start the timer `appendEntries s2` (now)",
     by: "both",
   },
-  "a leader answers each success with the next message": {
+  "a leader sends another message after every successful response": {
     processes: {
       Server: wrong("AppendEntriesResponse", (right, state, input) => [
         ...right(state, input),
@@ -296,7 +299,7 @@ export const mistakes = {
     shows: "s1 starts the timer `appendEntries s2` (now) for nothing",
     by: "both",
   },
-  "what was lost is not sent again": {
+  "lost messages are not retransmitted": {
     rule: "§5.5",
     processes: {
       Server: wrong("appendEntries", (right, state, input) => but(right(state, input), { later: undefined })),
@@ -304,7 +307,7 @@ export const mistakes = {
     shows: "s1 does not start the timer `appendEntries s2` (retry)",
     by: "both",
   },
-  "an election that comes to nothing is the last": {
+  "a failed election is never retried": {
     rule: "figure 2, candidates",
     processes: {
       Server: wrong("timeout", (right, state, input, { peers }) =>
@@ -312,17 +315,17 @@ export const mistakes = {
       ),
     },
     shows: "s1 does not start the timer `timeout` (election)",
-    lacks: "nobody leads",
+    lacks: "there is no leader",
     by: "both",
   },
-  "a server that begins waits for others": {
+  "a new server never starts its election timer": {
     rule: "figure 2, followers",
     processes: { Server: wrong("start", () => []) },
     shows: "s1 does not start the timer `timeout` (election)",
-    lacks: "nobody leads",
+    lacks: "there is no leader",
     by: "both",
   },
-  "what is committed is not applied by a follower": {
+  "a follower does not apply committed entries": {
     rule: "figure 2, all servers",
     processes: {
       Server: wrong("AppendEntries", (right, state, input) =>

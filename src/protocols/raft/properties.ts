@@ -1,13 +1,13 @@
 /**
- * What holds of all servers together, in runs of any length: figure 3 of the paper, and that no committed entry is ever lost.
- * What a server stores while it is down is what it stored when it went down.
+ * Global properties over all servers, for runs of any length: those of figure 3 of the paper, and that no committed
+ * entry is ever lost. A server that is down is treated as storing what it stored when it crashed.
  */
 import { discarded, entriesUpTo, entryAt, lastIndexOf } from "./log.ts";
 import type { Entry, ServerState } from "./types.ts";
 
 type States = ReadonlyMap<string, ServerState>;
 
-/** An entry that is committed, and the term in which it was for the first time. */
+/** A committed entry, with the term in which it was first committed. */
 interface Committed {
   readonly entry: Entry;
   readonly term: number;
@@ -20,11 +20,11 @@ export const isSameEntry = (one: Entry | undefined, other: Entry | undefined): b
     one.value?.client === other.value?.client &&
     one.value?.sequence === other.value?.sequence);
 
-/** In its log, or as one of those that its snapshot stands for. */
+/** Whether the server has this entry, in its log or covered by its snapshot. */
 export const keeps = (state: ServerState, index: number, entry: Entry): boolean =>
   index <= discarded(state) || isSameEntry(entry, entryAt(state, index));
 
-/** Whether the other server keeps all entries of the one, up to an index. */
+/** Whether `other` has all entries of `one` up to `index`. */
 export const isPrefix = (one: ServerState, other: ServerState, index = lastIndexOf(one)): boolean =>
   one.log === other.log || entriesUpTo(one, index).every((entry, at) => keeps(other, discarded(one) + at + 1, entry));
 
@@ -33,23 +33,25 @@ export const isSameLog = (one: readonly Entry[], other: readonly Entry[]): boole
 
 export const properties = () => {
   const leaders = new Map<number, string>();
-  /** By their places in the log. */
+  /** The committed entries, by log position. */
   const committed: Committed[] = [];
   const stored = new Map<string, ServerState>();
-  /** So many committed entries were found in a majority, and no server has lost any since. */
+  /** The number of committed entries known to be on a majority. It is reset when any server may have lost entries. */
   let safe = 0;
-  /** By leader: what was looked at last. */
+  /** What was last checked for each leader, to avoid checking it again. */
   const complete = new Map<string, Pick<ServerState, "log" | "currentTerm"> & { readonly count: number }>();
-  /** By server and term. */
+  /** The vote of each server in each term. */
   const votes = new Map<string, string>();
 
   return {
-    /** §5.2: each server votes for at most one candidate in a term, whether it has failed since or not. */
+    /** §5.2: each server votes for at most one candidate per term, even across crashes. */
     OneVoteATerm: changes((name, { currentTerm, votedFor }, before) => {
       if (currentTerm === before?.currentTerm && votedFor === before.votedFor) return undefined;
       const vote = votes.get(`${name} ${currentTerm}`) ?? votedFor;
       if (vote !== null) votes.set(`${name} ${currentTerm}`, vote);
-      return vote === votedFor ? undefined : `${name} has voted for ${vote} in term ${currentTerm}, and not any more`;
+      return vote === votedFor
+        ? undefined
+        : `${name} voted for ${vote} in term ${currentTerm}, but has changed or forgotten that vote`;
     }),
 
     /** §5.2: at most one leader can be elected in a term. */
@@ -58,7 +60,7 @@ export const properties = () => {
         if (role !== "Leader") return undefined;
         const leader = leaders.get(currentTerm) ?? name;
         leaders.set(currentTerm, leader);
-        return leader === name ? undefined : `${leader} and ${name} lead in term ${currentTerm}`;
+        return leader === name ? undefined : `${leader} and ${name} are both leaders in term ${currentTerm}`;
       }),
 
     /** §5.3: a leader never overwrites or deletes entries in its log. */
@@ -68,7 +70,7 @@ export const properties = () => {
         : `${name} changes its log as leader of term ${after.currentTerm}`,
     ),
 
-    /** §5.3: logs with an entry of the same index and term are identical up to there. */
+    /** §5.3: if two logs have an entry with the same index and term, they are identical up to that entry. */
     LogMatching: changes((name, own, before, states) => {
       if (own.log === before?.log) return undefined;
       return first(states, (other, others) => {
@@ -76,7 +78,7 @@ export const properties = () => {
         while (common > discarded(own) && entryAt(own, common)!.term !== entryAt(others, common)?.term) common--;
         return isPrefix(own, others, common)
           ? undefined
-          : `${name} and ${other} agree on the term of entry ${common}, and not on all before it`;
+          : `${name} and ${other} agree on the term of entry ${common}, but their logs differ up to that entry`;
       });
     }),
 
@@ -88,12 +90,12 @@ export const properties = () => {
         if (!entry) return `${name} applies entry ${at + 1}, which it does not have`;
         committed[at] ??= { entry, term: currentTerm };
         if (!isSameEntry(committed[at]?.entry, entry))
-          return `${name} applies another entry ${at + 1} than was committed`;
+          return `${name} applies an entry at index ${at + 1} that differs from the committed one`;
       }
       return undefined;
     }),
 
-    /** §5.4: what was committed in a term is in the logs of the leaders of all later terms. */
+    /** §5.4: an entry committed in one term is in the log of every leader of a later term. */
     LeaderCompleteness: (states: States) =>
       first(states, (name, state) => {
         const { role, currentTerm } = state;
@@ -106,7 +108,7 @@ export const properties = () => {
         return at < 0 ? undefined : `${name} leads in term ${currentTerm} without the committed entry ${at + 1}`;
       }),
 
-    /** A majority stores what is committed, at every moment. */
+    /** Every committed entry is stored on a majority at all times. */
     CommittedEntriesStay(states: States) {
       for (const [name, state] of states) {
         const before = stored.get(name);
@@ -116,14 +118,15 @@ export const properties = () => {
       }
       for (; safe < committed.length; safe++) {
         const keepers = [...stored.values()].filter((state) => keeps(state, safe + 1, committed[safe]!.entry));
-        if (2 * keepers.length <= stored.size) return `no majority stores the committed entry ${safe + 1} any more`;
+        if (2 * keepers.length <= stored.size)
+          return `the committed entry ${safe + 1} is no longer stored on a majority`;
       }
       return undefined;
     },
   };
 };
 
-/** The first reason that one of the servers gives. */
+/** Runs a check on each server, and returns the first error message. */
 function first(states: States, check: (name: string, state: ServerState) => string | undefined): string | undefined {
   for (const [name, state] of states) {
     const why = check(name, state);
@@ -132,7 +135,7 @@ function first(states: States, check: (name: string, state: ServerState) => stri
   return undefined;
 }
 
-/** Asks about each server whose state is another one than before. */
+/** Turns a per-server check into a property that runs it on each server whose state has changed. */
 export function changes(
   check: (name: string, after: ServerState, before: ServerState | undefined, states: States) => string | undefined,
 ) {

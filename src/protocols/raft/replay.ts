@@ -1,6 +1,6 @@
 /**
- * What the applied entries make of the empty store, each command executed once however often it comes: written a second time,
- * by other means than the servers', so that a mistake in their store is none here.
+ * An independent reference implementation of the store, so that a bug in the servers' store is not repeated in the
+ * checks. It replays the applied entries from an empty store, executing each command only once.
  */
 import { isSame } from "lockstep";
 import { discarded, entriesUpTo } from "./log.ts";
@@ -9,11 +9,14 @@ import type { Entry, ServerState } from "./types.ts";
 
 interface Replayed {
   readonly values: ReadonlyMap<string, string>;
-  /** By client: its last command, and what that gave. */
+  /** The last command of each client, with its result. */
   readonly last: ReadonlyMap<string, { readonly sequence: number; readonly result: Result }>;
 }
 
-/** What stores were found to be: to replay a long log at each step would take most of the time of a simulated run. */
+/**
+ * Caches the replay of each verified store. Replaying a long log on every step would dominate the time of a simulated
+ * run.
+ */
 const known = new WeakMap<Store, Replayed>();
 
 const fromTheStart = (state: ServerState): Replayed =>
@@ -24,7 +27,7 @@ const fromTheStart = (state: ServerState): Replayed =>
 
 const replayedBy = (state: ServerState): Replayed => known.get(state.store) ?? fromTheStart(state);
 
-/** Whether a server's store is what its entries make it, after its snapshot if it has one. */
+/** Whether a server's store equals the replay of its applied entries, starting from its snapshot if it has one. */
 export function isReplayed(state: ServerState, before?: ServerState): boolean {
   const { store, snapshot, lastApplied } = state;
   const goesOn = before && before.snapshot === snapshot && before.lastApplied <= lastApplied;
@@ -44,7 +47,7 @@ export function isReplayed(state: ServerState, before?: ServerState): boolean {
   return isRight;
 }
 
-/** What a command gave, if it is the last of its client. */
+/** Returns the result of a command, if it is the last one of its client. */
 export function resultOf(state: ServerState, { client, sequence }: Command): Result | undefined {
   const session = replayedBy(state).last.get(client);
   return session?.sequence === sequence ? session.result : undefined;
@@ -55,7 +58,7 @@ function replay(entries: readonly Entry[], start: Replayed): Replayed {
   for (const { value } of entries) {
     if (!value) continue;
     const { client, sequence, operation } = value;
-    // One that its client has followed by others comes too late for anything.
+    // Skip a command if it, or a later one of its client, was already executed.
     if ((last.get(client)?.sequence ?? 0) < sequence)
       last.set(client, { sequence, result: perform(operation, values) });
   }

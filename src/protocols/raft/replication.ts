@@ -1,4 +1,4 @@
-/** §5.3: log replication, from a client's command to the entry in everybody's log. */
+/** §5.3: log replication, from a client's command to an entry in every server's log. */
 import { advanceCommitIndex, commitUpTo } from "./commitment.ts";
 import { entriesAfter, entriesUpTo, hasEntry, termAt } from "./log.ts";
 import { follows, observeTerm, otherMembers } from "./state.ts";
@@ -6,7 +6,10 @@ import { findResult } from "./store.ts";
 import type { Entry, Input, Rules, ServerName, Turn } from "./types.ts";
 
 export const replication: Rules = {
-  /** §5.3: a client's command becomes an entry of the leader's log. One that was applied before has its answer already (§8). */
+  /**
+   * §5.3: the leader appends a client's command to its log. A command that was already applied gets its stored result
+   * (§8).
+   */
   clientRequest(turn, { value }) {
     const { state, send } = turn;
     const { client: to, sequence } = value;
@@ -16,7 +19,10 @@ export const replication: Rules = {
     appendToLog(turn, { value });
   },
 
-  /** §5.3: the leader sends what follows nextIndex, and commitIndex with it; without entries this is a heartbeat. */
+  /**
+   * §5.3: the leader sends the entries from nextIndex on, along with its commitIndex. With no entries, this is a
+   * heartbeat.
+   */
   appendEntries(turn, { follower }) {
     const { state, send, later } = turn;
     if (!leads(turn, follower)) return;
@@ -41,7 +47,10 @@ export const replication: Rules = {
     commitUpTo(turn, Math.min(leaderCommit, matchIndex)); // rule 5
   },
 
-  /** §5.3: a success says how far the follower's log matches; after a failure the leader tries one entry earlier. */
+  /**
+   * §5.3: a success reports how far the follower's log matches. After a failure, the leader retries from one entry
+   * earlier.
+   */
   AppendEntriesResponse(turn, { from: follower, term, success, matchIndex }) {
     observeTerm(turn, term);
     const { role, currentTerm, ...known } = turn.state;
@@ -70,7 +79,10 @@ export function appendToLog(turn: Turn, content: Omit<Entry, "term">): void {
   tellFollowers(turn);
 }
 
-/** Rules 3 and 4: an entry that conflicts goes, with all that follow it; what is not in the log yet is appended. */
+/**
+ * Rules 3 and 4: deletes a conflicting entry and all that follow it, and appends the entries that are not yet in the
+ * log.
+ */
 function storeEntries(turn: Turn, { prevLogIndex, entries }: Input<"AppendEntries">): void {
   const { state } = turn;
   const first = entries.findIndex(({ term }, at) => !hasEntry(state, prevLogIndex + at + 1, term));
@@ -81,7 +93,7 @@ function storeEntries(turn: Turn, { prevLogIndex, entries }: Input<"AppendEntrie
   turn.append({ log: added });
 }
 
-/** Whoever has become the leader, or has a new entry, tells the others at once. */
+/** Schedules an immediate AppendEntries to each follower. It is called on becoming leader and for each new entry. */
 export function tellFollowers(turn: Turn): void {
   for (const follower of otherMembers(turn)) turn.later({ type: "appendEntries", follower, after: 0 });
 }

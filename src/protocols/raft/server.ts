@@ -1,4 +1,4 @@
-/** A server of Raft: what it knows when it begins, and its rules, in the sections of the paper. */
+/** A Raft server: its recovery, and its rules, grouped by the sections of the paper. */
 import { rules } from "lockstep";
 import { commitment } from "./commitment.ts";
 import { election } from "./election.ts";
@@ -7,7 +7,7 @@ import { followerState } from "./state.ts";
 import { emptyStore } from "./store.ts";
 import type { Core, Rules, ServerProcess } from "./types.ts";
 
-/** A server that begins, or comes back, waits for a leader. */
+/** A server that starts or restarts sets its election timer. */
 const beginning: Rules = {
   start: (turn) => turn.later({ type: "timeout", after: "election" }),
   restart: (turn) => turn.later({ type: "timeout", after: "election" }),

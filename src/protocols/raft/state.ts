@@ -1,4 +1,4 @@
-/** What the rules of the paper share: members, majorities, and what a newer term does (§5.1). */
+/** Helpers shared by the rules: membership, majorities, and the handling of a newer term (§5.1). */
 import type { ServerName, ServerState, Turn } from "./types.ts";
 
 const configurationOf = ({ state, me }: Turn) => state.configuration ?? [me.nodes.Server];
@@ -8,18 +8,21 @@ export const isMember = (turn: Turn, server: ServerName): boolean =>
 
 export const otherMembers = (turn: Turn): readonly ServerName[] => turn.me.peers.filter((peer) => isMember(turn, peer));
 
-/** Whether these are enough to elect and to commit. */
+/** Whether these servers form a quorum for elections and commits. */
 export const isMajority = (turn: Turn, servers: readonly ServerName[]): boolean =>
   configurationOf(turn).every((members) => 2 * members.filter((one) => servers.includes(one)).length > members.length);
 
-/** §5.1: whoever sees a newer term takes it over and becomes a follower. */
+/** §5.1: a server that sees a newer term adopts it and becomes a follower. */
 export function observeTerm(turn: Turn, term: number): void {
   if (term <= turn.state.currentTerm) return;
   turn.keep({ currentTerm: term, votedFor: null });
   becomeFollower(turn);
 }
 
-/** §5.1, §5.2: a leader is followed unless its term is over. A candidate that hears it has lost. */
+/**
+ * §5.1, §5.2: follows a leader unless its term is stale, and returns whether it did. A candidate that hears from a
+ * leader steps down.
+ */
 export function follows(turn: Turn, term: number): boolean {
   observeTerm(turn, term);
   if (term < turn.state.currentTerm) return false;
@@ -30,7 +33,7 @@ export function follows(turn: Turn, term: number): boolean {
 
 export const becomeFollower = ({ update, me }: Turn): void => update(followerState(me.nodes.Server));
 
-/** What only candidates and leaders need is as at the start. */
+/** The initial values of the fields that only candidates and leaders use. */
 export const followerState = (servers: readonly string[]) => ({
   role: "Follower" as const,
   votesGranted: [],

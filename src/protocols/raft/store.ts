@@ -1,7 +1,7 @@
 /**
- * The replicated state machine: a key–value store, and for each client what it was answered last. A command that comes again,
- * because its client heard nothing, finds its answer there and changes nothing (Ongaro's dissertation, §6.3). A client numbers
- * its commands 1, 2, … and waits for each before the next.
+ * The replicated state machine: a key–value store, plus the last result of each client. A command that a client retries
+ * gets the stored result and changes nothing (Ongaro's dissertation, §6.3). A client numbers its commands 1, 2, … and
+ * waits for each before sending the next.
  */
 import { type PersistentMap, persistentMap } from "lockstep";
 
@@ -29,13 +29,13 @@ export interface Session {
 
 export interface Store {
   readonly values: PersistentMap<string, string>;
-  /** By client. */
+  /** Keyed by client. */
   readonly sessions: PersistentMap<string, Session>;
 }
 
 export const emptyStore: Store = { values: persistentMap(), sessions: persistentMap() };
 
-/** The store after a command: unchanged if the command, or a later one of its client, was applied before. */
+/** Applies a command. The store is unchanged if this command, or a later one of its client, was already applied. */
 export function applyCommand(store: Store, { client, sequence, operation }: Command): Store {
   const session = store.sessions.get(client);
   if (session && sequence <= session.sequence) return store;
@@ -43,7 +43,7 @@ export function applyCommand(store: Store, { client, sequence, operation }: Comm
   return { values, sessions: store.sessions.set(client, { sequence, result }) };
 }
 
-/** What the client was answered, if this was its last command. */
+/** Returns the stored result, if this is the client's last command. */
 export function findResult(store: Store, { client, sequence }: Command): Result | undefined {
   const session = store.sessions.get(client);
   return session?.sequence === sequence ? session.result : undefined;

@@ -1,25 +1,25 @@
 /**
- * How long timers run, and what that promises: nobody starts an election while a leader can still be heard, and a message is not
- * repeated all the time. That a timer is started when it has to be is in the contract.
+ * Timer durations and the timing rules that follow from them: no server starts an election while it still hears from a
+ * leader, and messages are not retransmitted too often. The contract requires that timers are started when needed.
  */
 import type { Protocol } from "lockstep";
 import type { Dues, ServerCall } from "./dues.ts";
 
-/** Milliseconds. */
+/** Ranges in milliseconds. */
 export const waits = {
   /**
-   * §5.2: drawn anew each time, so that seldom two servers become candidates together. Longer than in the paper: no leader is given
-   * up because its disk took a moment.
+   * §5.2: randomized each time, so that two servers rarely become candidates together. It is longer than in the paper,
+   * so that a slow disk write does not depose a leader.
    */
   election: [500, 1000],
-  /** §5.6: a leader is heard many times in such a time. */
+  /** §5.6: much shorter than the election timeout, so that followers hear from the leader many times within it. */
   retry: [80, 80],
 } as const;
 
 export const timingOf =
   (dues: Dues, times: NonNullable<Protocol["waits"]> = waits) =>
   (now: () => number) => {
-    /** By server, for each timer: the first moment at which it may come. */
+    /** The earliest time at which each timer may fire, by server. */
     const timers: { [server: string]: { type: string; about?: string; earliest: number }[] } = {};
     function timerOf(
       { name }: ServerCall["me"],
@@ -33,14 +33,14 @@ export const timingOf =
     }
 
     return {
-      "§5.2, §5.6: nobody starts an election or sends a message again before its time": (call: ServerCall) => {
+      "§5.2, §5.6: no server starts an election or retransmits before its timeout": (call: ServerCall) => {
         const { me, input } = call;
         const early = input?.from === me.name ? timerOf(me, input).earliest - now() : 0;
         for (const timer of dues.timers(call)) {
           const wait = timer.after === 0 ? 0 : times[timer.after]![0];
           timerOf(me, timer).earliest = now() + wait;
         }
-        return early > 0 ? `it is ${early} ms too early for the ${input?.type} of ${me.name}` : undefined;
+        return early > 0 ? `the ${input?.type} of ${me.name} happens ${early} ms too early` : undefined;
       },
     };
   };

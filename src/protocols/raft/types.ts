@@ -1,6 +1,6 @@
 /**
- * What the code has beside the model (`model.ts`): commands for its values, the store that they make, and answers to clients.
- * What is optional here is there in `../raft-membership` and `../raft-compaction`, which build on these rules.
+ * The types that the code adds to the model (`model.ts`): commands as values, the store, and replies to clients. The
+ * optional fields are used by `../raft-membership` and `../raft-compaction`, which build on these rules.
  */
 import type * as lockstep from "lockstep";
 import type { Server } from "./model.ts";
@@ -8,43 +8,49 @@ import type { Command, Result, Session, Store } from "./store.ts";
 
 export type ServerName = Server["name"];
 
-/** §6: sets of servers, a majority of each of which has to agree: one, or while it is joint the old and the new one. */
+/**
+ * §6: the sets of servers that must each supply a majority. Normally there is one; a joint configuration has the old
+ * and the new set.
+ */
 export type Configuration = readonly (readonly ServerName[])[];
 
-/** A client's command, a configuration (§6), or blank (§8). */
+/** A log entry, which holds a client's command, a configuration (§6), or nothing (§8). */
 export interface Entry {
   readonly term: number;
   readonly value?: Command;
   readonly configuration?: Configuration;
 }
 
-/** §7: what the entries up to `lastIndex` have come to. */
+/** §7: the state that results from the entries up to `lastIndex`. */
 export interface Snapshot {
   readonly lastIndex: number;
   readonly lastTerm: number;
   readonly configuration: Configuration | null;
   readonly values: { readonly [key: string]: string };
   readonly sessions: { readonly [client: string]: Session };
-  /** How many of the entries each term had. No rule needs it: by this the model knows what a snapshot stands for. */
+  /** The number of entries per term. No rule uses it; it tells the model which entries the snapshot replaces. */
   readonly terms: { readonly [term: number]: number };
 }
 
-/** Figure 2, persistent state: updated on stable storage before the server answers. */
+/** Figure 2, persistent state: updated on stable storage before the server responds. */
 export interface PersistentState extends Required<Omit<Server["disk"], "log">> {
   readonly log: readonly Entry[];
   readonly snapshot?: Snapshot;
 }
 
 export interface ServerState extends PersistentState, Omit<Server["state"], keyof PersistentState> {
-  /** What the log up to `lastApplied` makes of the empty store. */
+  /** The result of applying the log up to `lastApplied`. */
   readonly store: Store;
-  /** §6: the latest in the log. Without one, all servers are members. */
+  /** §6: the latest configuration in the log. If there is none, all servers are members. */
   readonly configuration?: Configuration;
-  /** §6: whether a leader was heard within the shortest election timeout. */
+  /** §6: whether the server has heard from a leader within the minimum election timeout. */
   readonly hearsLeader?: boolean;
 }
 
-/** Client and sequence say what is answered: an answer may come late, to one that has gone on. */
+/**
+ * A reply to a client. `to` and `sequence` identify the command, because a reply may arrive after the client has issued
+ * another.
+ */
 export type Answer =
   | { readonly type: "done"; readonly to: string; readonly sequence: number; readonly result: Result }
   | { readonly type: "notLeader"; readonly to: string; readonly sequence: number };
@@ -58,7 +64,7 @@ interface Kind extends Omit<Server, "inputs" | "sends"> {
   readonly sends: WithEntries<Server<Command>["sends"]>;
 }
 
-/** What comes to a server with more rules, and what it sends. */
+/** The additional inputs and messages of an extended server. */
 interface More {
   readonly inputs: { readonly type: string };
   readonly sends: { readonly type: string; readonly to: string };
@@ -77,13 +83,13 @@ export type Turn<M extends More = never> = lockstep.Turn<Kind, Own<M>>;
 export type ServerStep = lockstep.Step<Kind, Own<never>>;
 export type ServerInput<M extends More = never> = Parameters<ServerProcess<M>["step"]>[1];
 export type ServerMe = lockstep.Me<Kind>;
-/** An input of this type. */
+/** The input with this type. */
 export type Input<T> = Extract<ServerInput, { readonly type: T }>;
 
-/** Each addition has inputs and messages of its own. */
+/** Untyped, because each extension has its own inputs and messages. */
 type Anything = lockstep.Call["input"];
 
-/** What a server is made of, for those who add to it. */
+/** The parts of a server, for extensions to build on. */
 export interface Core {
   readonly recover: ServerProcess["recover"];
   readonly rules: { readonly [type: string]: ((turn: Anything, input: Anything) => void) | undefined };

@@ -1,12 +1,13 @@
 /**
- * A client of the replicated store. Who hears nothing, or that this one does not lead, asks the next server, with the same number,
- * so that the command is executed once (§8). Who has asked for long gives up: it may still happen.
+ * A client of the replicated store. After a timeout or a `notLeader` reply, it tries the next server with the same
+ * sequence number, so that the command is executed only once (§8). Eventually it gives up, although the command may
+ * still take effect.
  */
 import type { Client } from "lockstep";
 import type { Command, Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 
-/** Milliseconds. */
+/** How long to keep trying, in milliseconds. */
 const patience = 10_000;
 
 export function* workload(operation: Operation, { name, operation: sequence, nodes, random }: Client) {
@@ -18,7 +19,7 @@ export function* workload(operation: Operation, { name, operation: sequence, nod
     const to = servers[next++ % servers.length]!;
     let within = between(300, 700);
     let answer: Answer | undefined = yield { to, request: { type: "clientRequest", value }, within };
-    // Perhaps nobody leads at the moment.
+    // There may be no leader at the moment, so pause briefly.
     if (answer?.type === "notLeader") {
       within = between(5, 50);
       answer = yield { within };
