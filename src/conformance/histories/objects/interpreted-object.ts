@@ -56,7 +56,7 @@ export function interpretedObject(
       apply(state) {
         const after = perform(state);
         if ("refusal" in after) {
-          if (after.refusal.endsWith("is too large a number")) overflow = `${after.refusal}: ${exactRange}`;
+          if (after.refusal.includes("integer overflow: ")) overflow = `${after.refusal}: ${exactRange}`;
           return undefined;
         }
         const fits = call.answer === undefined || (answer !== undefined && equal(answer, after.result!));
