@@ -84,7 +84,7 @@ export async function decideAbstractFairness(
     const finding: Finding = {
       kind: "liveness",
       property: asTemporal(refinement),
-      owed: { refinement, condition },
+      unmetFairness: { refinement, condition },
       trace,
     };
     return { verdict: { name, verdict: "violated" }, finding };

@@ -104,8 +104,8 @@ export function account(finding: Finding, machine: Machine): Account {
         ...(finding.trace.loop === undefined
           ? { unreached: formulaText(finding.property), isBeginning: finding.property.kind !== "invariant" }
           : { lasso: onLoop(finding.trace, machine) }),
-        ...(finding.owed
-          ? { owed: owedOn(finding.trace, finding.owed.refinement, finding.owed.condition, machine) }
+        ...(finding.unmetFairness
+          ? { owed: owedOn(finding.trace, finding.unmetFairness.refinement, finding.unmetFairness.condition, machine) }
           : {}),
         ...(finding.property.kind === "possible"
           ? {}

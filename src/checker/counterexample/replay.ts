@@ -180,15 +180,15 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
       condition,
       problem: problemWithFairness(lasso, property, condition, machine),
     }));
-    const owed = problems.find(({ problem }) => problem === undefined);
-    if (!owed)
+    const violated = problems.find(({ problem }) => problem === undefined);
+    if (!violated)
       return {
         kind: "stale",
         reason: problems[0]?.problem ?? "the abstract model no longer has fairness conditions",
         trace: lasso,
       };
-    const { condition } = owed;
-    const about = { property: asTemporal(property), owed: { refinement: property, condition } };
+    const { condition } = violated;
+    const about = { property: asTemporal(property), unmetFairness: { refinement: property, condition } };
     return { kind: "confirmed", finding: { kind: "liveness", ...about, trace: lasso } };
   }
   // A trace without steps checks a refinement's initial state. For a step invariant it is treated as a stuttering step.

@@ -60,7 +60,7 @@ export type Finding =
       readonly property: TemporalProperty;
       readonly trace: Trace;
       /** For a refinement: the fairness condition of the abstract model that is violated. */
-      readonly owed?: { readonly refinement: Property; readonly condition: Fairness };
+      readonly unmetFairness?: { readonly refinement: Property; readonly condition: Fairness };
     }
   /** No fair behaviour satisfies this `possible` property. */
   | { readonly kind: "impossible"; readonly property: TemporalProperty }

@@ -131,7 +131,7 @@ export const mistakes = {
         type === "chooseToAbort" ? steps.map((step) => ({ ...step, action: "giveUp" })) : steps,
       ),
     },
-    shows: "r1 says that its step is giveUp, and in the model it is chooseToAbort",
+    shows: "r1 labels its step as giveUp, but the matching model actions are: chooseToAbort",
   },
 
   "one vote is enough": { processes: { Coordinator: hasty(1) }, shows: "coordinator.decision Committed Aborted" },

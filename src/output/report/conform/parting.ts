@@ -69,7 +69,7 @@ export function stepTable(rows: readonly Row[], isLastBad: boolean, paint: Paint
     return [
       { pieces: [String(row.number)], paint: paint.faint },
       { pieces: [row.who] },
-      { pieces: [row.what], paint: paint.strong, most: width < 110 ? 26 : 60 },
+      { pieces: [row.what], paint: paint.strong, maxWidth: width < 110 ? 26 : 60 },
       { pieces: row.actions.length === 0 ? ["–"] : row.actions, paint: isBad ? paint.bad : undefined },
       { pieces: [...row.changes, ...row.sent], stacked: true },
     ];

@@ -22,7 +22,7 @@ export function failureLines(
     ({ at, who, what, changes, sent }): Line => [
       faint(count(Math.round(at))),
       { pieces: [who] },
-      { pieces: [what], paint: paint.strong, most: width < 110 ? 30 : 60 },
+      { pieces: [what], paint: paint.strong, maxWidth: width < 110 ? 30 : 60 },
       { pieces: [...changes, ...sent], stacked: true },
     ],
   );

@@ -9,7 +9,7 @@ export interface Cell {
   /** Puts each piece on its own line. */
   readonly stacked?: boolean;
   /** The maximum width of the cell, in columns. */
-  readonly most?: number;
+  readonly maxWidth?: number;
   readonly paint?: (text: string) => string;
 }
 
@@ -45,7 +45,7 @@ function naturalWidth(cell: Cell | undefined): number {
   const width = cell.stacked
     ? Math.max(0, ...cell.pieces.map(displayWidth))
     : displayWidth(cell.pieces.join(separator));
-  return Math.min(width, cell.most ?? width);
+  return Math.min(width, cell.maxWidth ?? width);
 }
 
 const longestWord = (cell: Cell | undefined) =>

@@ -69,8 +69,8 @@ function steps(story: Story, options: CardOptions): readonly string[] {
     const start: Line = [
       { pieces: [String(row.number)], paint: paint.faint },
       { pieces: [row.process] },
-      { pieces: [row.action], paint: paint.strong, most: width < 110 ? narrowLabelWidth(row.action) : 60 },
-      ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, most: width < 110 ? 20 : 40 }] : []),
+      { pieces: [row.action], paint: paint.strong, maxWidth: width < 110 ? narrowLabelWidth(row.action) : 60 },
+      ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, maxWidth: width < 110 ? 20 : 40 }] : []),
     ];
     return beside
       ? [...start, { pieces: changes }, { pieces: messages, stacked: true, paint: paint.message }]
