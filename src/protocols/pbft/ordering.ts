@@ -1,4 +1,7 @@
-/** §4.2, normal-case operation: pre-prepare, prepare and commit give a request its number, and then it is executed. */
+/**
+ * Normal-case operation (§4.2). The pre-prepare, prepare and commit phases assign a request its sequence number, and
+ * then it is executed.
+ */
 import type { Rules } from "lockstep";
 import { takeCheckpoint } from "./checkpoints.ts";
 import {
@@ -17,7 +20,7 @@ import { isSigned, sign } from "./signatures.ts";
 import type { Duty, Replica, SignedRequest, Turning } from "./types.ts";
 
 export const ordering: Rules<Replica> = {
-  /** §4.1: what has been executed is only answered again. */
+  /** §4.1: for a request that was already executed, only the reply is resent. */
   RequestMessage(turn, { request, signature }) {
     const { service, pending } = turn.state;
     if (!isAuthentic(turn, { request, signature })) return;
@@ -27,7 +30,7 @@ export const ordering: Rules<Replica> = {
       turn.update({ pending: [...pending, { request, signature }] });
   },
 
-  /** The four conditions on which a backup accepts a pre-prepare. */
+  /** Checks the four conditions under which a backup accepts a pre-prepare. */
   PrePrepare(turn, message) {
     const { from, view, sequence, request } = message;
     const { state, me } = turn;
@@ -39,7 +42,7 @@ export const ordering: Rules<Replica> = {
     vote(turn, "Prepare", sequence, request);
   },
 
-  /** Votes may overtake their pre-prepare. What they are for is looked at when they are counted. */
+  /** Votes may arrive before their pre-prepare, so they are matched against it only when they are counted. */
   Prepare(turn, { type, from, view, sequence, signature }) {
     if (view === turn.state.view && !isPrepared(turn, sequence)) logVote(turn, type, sequence, from, signature);
   },
@@ -49,7 +52,7 @@ export const ordering: Rules<Replica> = {
   },
 };
 
-/** The primary gives the next number to the oldest request that has none. */
+/** The primary assigns the next sequence number to the oldest request that has none. */
 export const prePrepare: Duty = (turn) => {
   const { view, active, pending, preprepared, checkpoint } = turn.state;
   if (!active || !isPrimary(turn)) return undefined;
@@ -62,7 +65,7 @@ export const prePrepare: Duty = (turn) => {
   };
 };
 
-/** prepared(m, v, n, i): the pre-prepare, and matching prepares of 2f backups. */
+/** prepared(m, v, n, i): the log has the pre-prepare and matching prepares from 2f backups. */
 export const prepare: Duty = (turn) => {
   const { view, preprepared, prepared } = turn.state;
   const found = certified(
@@ -81,7 +84,7 @@ export const prepare: Duty = (turn) => {
   };
 };
 
-/** committed-local(m, v, n, i): prepared, and 2f + 1 matching commits. */
+/** committed-local(m, v, n, i): the request is prepared, and the log has 2f + 1 matching commits. */
 export const commit: Duty = (turn) => {
   const { view, preprepared, committed } = turn.state;
   const found = certified(turn, "Commit", quorumOf(turn.me), (n) => isPrepared(turn, n) && [view, preprepared[n]!]);
@@ -92,7 +95,7 @@ export const commit: Duty = (turn) => {
   };
 };
 
-/** Requests commit in any order, and are executed in that of their numbers. */
+/** Requests can commit in any order, but are executed in sequence-number order. */
 export const execute: Duty = (turn) => {
   const { state } = turn;
   const executed = state.executed + 1;

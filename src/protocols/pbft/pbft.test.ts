@@ -1,4 +1,4 @@
-/** What lies beyond the searches of lock-step: messages that the model can't forge, and a second change of view. */
+/** Tests cases that lock-step does not reach: messages that the model cannot forge, and a second view change. */
 import { expect, it } from "vitest";
 import { replica } from "./replica.ts";
 import { nullRequest, requestOf } from "./service.ts";
@@ -17,7 +17,7 @@ const requestBy = (client: string) => requestOf({ client, timestamp: 1, operatio
 const after = (...inputs: readonly Replica["inputs"][]): State =>
   inputs.reduce<State>((state, input) => replica.step(state, input, me)?.state ?? state, replica.recover({}));
 
-it("waits for no request that a replica has signed", () => {
+it("ignores a request that is signed by a replica instead of the client", () => {
   const request = requestBy("c1");
   const signedBy = (from: string) => after({ type: "RequestMessage", from, request, signature: sign(from, [request]) });
   expect(signedBy("client").pending).toHaveLength(1);
@@ -27,7 +27,7 @@ it("waits for no request that a replica has signed", () => {
 it.each([
   ["r0", "r3"],
   ["r3", "r0"],
-])("takes the later of two certificates, and fills the gap before it: %s, %s", (early, late) => {
+])("picks the later of two certificates and fills the gap before it: %s, %s", (early, late) => {
   const changeOf = (from: string, view: number) => {
     const request = requestBy(from);
     const proof = me.peers.map((name) => sign(name, ["Prepare", 2, view, request]));

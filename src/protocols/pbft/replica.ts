@@ -1,4 +1,7 @@
-/** A replica: it logs what comes, does what its log then allows, and has all of that on its disk before it says a word. */
+/**
+ * A PBFT replica. It logs each incoming message, takes the actions that its log enables, and persists the result before
+ * it sends anything.
+ */
 import { type Process, type Rules, rules, type Step } from "lockstep";
 import { checkpoints, serviceAt, stabilize } from "./checkpoints.ts";
 import { commit, execute, ordering, prePrepare, prepare } from "./ordering.ts";
@@ -18,7 +21,10 @@ const blank: Disk = {
 const durable = Object.keys(blank) as (keyof Disk)[];
 
 const duties = [prepare, commit, execute, stabilize, follow, startView, prePrepare];
-/** One message may set many duties free. With what the message does itself, the model follows three actions in a step. */
+/**
+ * One message can enable many actions. The model matches at most three actions per step, and handling the message is
+ * one of them.
+ */
 const dutiesAtOnce = 2;
 
 function proceed(turn: Turning, left = dutiesAtOnce): void {
@@ -31,7 +37,10 @@ function proceed(turn: Turning, left = dutiesAtOnce): void {
   }
 }
 
-/** §2: the network may lose anything, and so does a replica that is not ready for it. Checkpoints keep this short. */
+/**
+ * Retransmits the outbox. The network may lose any message (§2), and a replica drops messages that it is not ready for.
+ * Checkpoints keep the outbox short.
+ */
 function resend({ state: { checkpoint, outbox }, me, send, later }: Turning): void {
   if (checkpoint.sequence > 0) send({ type: "StateTransfer", to: me.peers, ...checkpoint });
   for (const message of outbox) send({ to: me.peers, ...message });
@@ -51,7 +60,7 @@ const table: Rules<Replica> = {
 function handle(turn: Turning, input: { readonly type: keyof typeof table; readonly from: string }): void {
   const { state: before, me } = turn;
   table[input.type]!(turn, input as never);
-  // Most messages are repetitions.
+  // Most messages are retransmissions and change nothing.
   if (turn.state === before && input.from !== me.name) return;
   proceed(turn);
   const next = awaited(turn);
@@ -78,7 +87,7 @@ export const replica = {
   },
 
   step(before, input, me) {
-    // No rule writes, so that there is one step, and one write.
+    // The handlers never write to disk themselves, so each input results in one step with at most one write.
     const step = react(before, input, me) as Step<Replica> | undefined;
     const after = step?.state ?? before;
     if (after === before) return step;

@@ -1,8 +1,11 @@
-/** The replicated service: a key–value store, and the last reply to each client, by which nothing is executed twice (§4.1). */
+/**
+ * The replicated service: a key–value store, plus the last reply to each client, which prevents duplicate execution
+ * (§4.1).
+ */
 
 export interface Invocation {
   readonly client: string;
-  /** Grows with each request of the client, who waits for one before the next. */
+  /** Increases with each request. A client has one request outstanding at a time. */
   readonly timestamp: number;
   readonly operation: {
     readonly kind: "get" | "put" | "cas";
@@ -12,9 +15,9 @@ export interface Invocation {
   };
 }
 
-/** An invocation as a text, which stands for its digest, too. */
+/** A serialized invocation. It also serves as its own digest. */
 export type Request = string;
-/** §4.4: it fills a gap, and does nothing. */
+/** §4.4: a no-op that fills a gap in the sequence numbers. */
 export const nullRequest = "NullRequest";
 
 export const requestOf = ({ client, timestamp, operation: { kind, key, value, expected } }: Invocation): Request =>
@@ -27,14 +30,17 @@ export function invocationOf(request: Request): Invocation {
 
 export type Outcome = readonly [request: Request, sequence: number, value: unknown];
 
-/** In lists, so that equal histories give equal snapshots. */
+/** The service state. It uses arrays so that equal histories serialize to equal snapshots. */
 export type Service = readonly [values: Table<unknown>, outcomes: Table<Outcome>];
 type Table<Item> = readonly (readonly [string, Item])[];
 
 const lookUp = <Item>(table: Table<Item>, key: string) => table.find(([other]) => other === key)?.[1];
 const put = <Item>(table: Table<Item>, key: string, item: Item): Table<Item> => [...new Map(table).set(key, item)];
 
-/** Of this request, or of a later one of its client; nothing if it is still to be executed. */
+/**
+ * The outcome of this request or of a later one from the same client. Undefined if the request has not been executed
+ * yet.
+ */
 export function outcomeSince([, outcomes]: Service, request: Request): Outcome | undefined {
   const { client, timestamp } = invocationOf(request);
   const last = lookUp(outcomes, client);

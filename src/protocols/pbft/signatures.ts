@@ -1,15 +1,18 @@
 /**
- * §2: nodes sign what others may have to show to a third. This stands in for a public-key scheme and protects nothing: anybody
- * can compute anybody's signature. No node does, not even a liar, so that a real scheme can take the place of `sign` and `verified`.
+ * Message signatures (§2). This is a placeholder for a public-key scheme and is NOT secure: any node could compute any
+ * other node's signature. None does, not even the Byzantine replica, so a real scheme can replace `sign` and
+ * `verified`.
  */
 
-/** What is signed. */
+/** The data that is signed. */
 export type Statement = readonly (string | number)[];
 
-/** The name, and the FNV-1a hash of the statement. */
+/** A signature is the signer's name and the FNV-1a hash of the statement. */
 export const sign = (name: string, statement: Statement): string => `${name}:${digestOf(statement)}`;
 
-/** Of some signatures those that these nodes have put under the statement, one of each. */
+/**
+ * Returns those of `signatures` that are valid for the statement and come from a node in `names`, at most one per node.
+ */
 export function verified(signatures: readonly unknown[], names: readonly string[], statement: Statement): string[] {
   const digest = `:${digestOf(statement)}`;
   return names.map((name) => name + digest).filter((signature) => signatures.includes(signature));

@@ -1,11 +1,14 @@
-/** What replicas keep and send. Their messages hold more than the model's: signatures, proofs, values, the state of the service. */
+/**
+ * The state and messages of a replica. Unlike the model's, they include signatures, proofs, values and the service
+ * state.
+ */
 import type { Kind, Turn } from "lockstep";
 import type { Request, Service } from "./service.ts";
 
 export type Numbered<Item> = { readonly [sequence: number]: Item };
 export type Named<Item> = { readonly [name: string]: Item };
 
-/** That a request has prepared in a view: the signatures of 2f backups. */
+/** Proof that a request was prepared in a view: the signatures of 2f backups. */
 export interface Certificate {
   readonly view: number;
   readonly request: Request;
@@ -34,7 +37,7 @@ export interface ViewChange {
 export type Vote = "Prepare" | "Commit" | "Checkpoint";
 type Of<Type, Fields> = Readonly<{ type: Type } & Fields>;
 
-/** Between replicas. The signature in a pre-prepare is the client's. */
+/** Messages between replicas. A pre-prepare carries the client's signature. */
 export type Message =
   | Of<"PrePrepare" | "Prepare" | "Commit", { view: number; sequence: number } & SignedRequest>
   | Of<"Checkpoint", { sequence: number; signature: string }>
@@ -45,7 +48,10 @@ export type RequestMessage = Of<"RequestMessage", SignedRequest>;
 /** `result` is the sequence number, as in the model. */
 export type Reply = Of<"Reply", { request: Request; result: number; value: unknown }>;
 
-/** What it has said, or may have to prove: who forgets it counts among the f. */
+/**
+ * The persistent state: everything that the replica has sent or may have to prove. A replica that loses it counts as
+ * one of the f faulty replicas.
+ */
 export interface Disk {
   readonly view: number;
   readonly active: boolean;
@@ -54,19 +60,22 @@ export interface Disk {
   readonly prepared: Numbered<Certificate>;
   readonly committed: Numbered<Request>;
   readonly executed: number;
-  /** Its own messages that others may still need. */
+  /** Sent messages that other replicas may still need. */
   readonly outbox: readonly Message[];
 }
 
 export interface State extends Disk {
   readonly service: Service;
-  /** Requests that it waits for, the oldest first. */
+  /** Requests that have not been executed yet, oldest first. */
   readonly pending: readonly SignedRequest[];
-  /** The last signature of each other replica, while a quorum is missing. */
+  /** The latest signature from each other replica, kept until there is a quorum. */
   readonly votes: { readonly [type in Vote]: Numbered<Named<string>> };
-  /** The latest of each other replica, to views that have not begun here. */
+  /** The latest view-change message from each other replica, for views that have not started here. */
   readonly changes: Named<ViewChange>;
-  /** How often it has given up a view since it executed something, and how often its timer has run out in this wait. */
+  /**
+   * `attempts` counts the views abandoned since the last execution. `waited` counts the timer expiries in the current
+   * wait.
+   */
   readonly attempts: number;
   readonly waited: number;
 }
@@ -83,5 +92,8 @@ export interface Replica extends Node {
 }
 
 export type Turning = Turn<Replica>;
-/** What a replica does as soon as its log allows it: nothing, as long as it does not. */
+/**
+ * An action that a replica takes as soon as its log enables it. Returns a function that performs it, or undefined if it
+ * is not enabled.
+ */
 export type Duty = (turn: Turning) => (() => void) | undefined;

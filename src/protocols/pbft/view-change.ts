@@ -1,4 +1,7 @@
-/** §4.4: replicas that have waited too long go on to the next primary, and whatever may have committed keeps its number. */
+/**
+ * View changes (§4.4). Replicas that time out move to the next primary, and any request that may have committed keeps
+ * its sequence number.
+ */
 import type { Rules } from "lockstep";
 import { above, backupsOf, isPrimary, multicast, numbersOf, primaryOf, quorumOf } from "./log.ts";
 import { vote } from "./ordering.ts";
@@ -7,7 +10,7 @@ import { isSigned, type Statement, sign, verified } from "./signatures.ts";
 import type { Duty, Named, Numbered, Replica, Turning, ViewChange } from "./types.ts";
 
 export const viewChange: Rules<Replica> = {
-  /** §4.5.2: each view that comes to nothing doubles the time that the next one has. */
+  /** §4.5.2: each view that makes no progress doubles the timeout of the next. */
   suspect(turn) {
     const { attempts, waited } = turn.state;
     if (awaited(turn) === undefined) return;
@@ -27,7 +30,7 @@ export const viewChange: Rules<Replica> = {
     if (isNews && isValid(turn, from, change)) turn.update({ changes: { ...state.changes, [from]: change } });
   },
 
-  /** A backup computes the order as the primary should have, and prepares it. */
+  /** A backup verifies the primary's order by recomputing it, and then sends prepares for it. */
   NewView(turn, { from, view, ordered, changes }) {
     const { state, me } = turn;
     if (from !== primaryOf(view, me) || view !== state.view || state.active) return;
@@ -40,13 +43,20 @@ export const viewChange: Rules<Replica> = {
   },
 };
 
-/** What its timer runs for: the oldest request; or the new view, once 2f + 1 want it, so that nobody runs ahead alone (§4.5.2). */
+/**
+ * The event that the view-change timer is waiting for: the oldest request or, during a view change, the new view. The
+ * timer for a new view starts only once 2f + 1 replicas have requested it, so that no replica runs ahead alone
+ * (§4.5.2).
+ */
 export function awaited({ state, me }: Pick<Turning, "state" | "me">): string | undefined {
   if (state.active) return state.pending[0] && `${state.pending[0].request} in view ${state.view}`;
   return viewsWanted(state.changes, state.view) + 1 >= quorumOf(me) ? `view ${state.view}` : undefined;
 }
 
-/** §4.5.2: of f + 1 replicas that have gone on, one is correct. It follows them, a view at a time. */
+/**
+ * §4.5.2: if f + 1 replicas have moved to later views, at least one of them is correct, so this replica follows, one
+ * view at a time.
+ */
 export const follow: Duty = (turn) =>
   viewsWanted(turn.state.changes, turn.state.view + 1) > turn.me.parameters.F ? () => leaveView(turn) : undefined;
 
@@ -99,8 +109,9 @@ const isValid = ({ me }: Turning, name: string, change: ViewChange): boolean =>
   });
 
 /**
- * V: 2f + 1 valid changes to its view. One is silent about all up to its checkpoint, so it counts only when that checkpoint is
- * stable here as well: its proof comes with the state, and not in the view change.
+ * The set V: 2f + 1 valid view-change messages for the current view. A message says nothing about requests up to its
+ * checkpoint, so it counts only if that checkpoint is also stable here. The checkpoint's proof arrives by state
+ * transfer, not in the view-change message.
  */
 function quorumIn(turn: Turning, changes: Named<ViewChange>): Named<ViewChange> | undefined {
   const { state, me } = turn;
@@ -112,7 +123,10 @@ function quorumIn(turn: Turning, changes: Named<ViewChange>): Named<ViewChange> 
   return Object.fromEntries(names.slice(0, quorumOf(me)).map((name) => [name, changes[name]!]));
 }
 
-/** O: up to max-s, each number has (1) the request that has prepared in the latest view, or else (2) the null request. */
+/**
+ * The set O: each sequence number up to max-s gets (1) the request that was prepared in the latest view or, if there is
+ * none, (2) the null request.
+ */
 function orderOf({ state }: Turning, changes: Named<ViewChange>): Numbered<Request> {
   const claims = Object.values(changes).map(({ prepared }) => prepared);
   const last = Math.max(...claims.flatMap(numbersOf));

@@ -1,4 +1,7 @@
-/** What a replica owes beside its model, which knows neither clients nor timers. It does its own sums. */
+/**
+ * Postconditions for a replica. The model does not cover clients or timers. Sums are computed independently of the
+ * implementation.
+ */
 import { type Call, effectsOf } from "lockstep";
 import type { Counter, Vector } from "./counter.ts";
 
@@ -13,7 +16,7 @@ const isNew = ({ before, input }: Call) =>
 const hasNews = ({ before, after }: Call) => before && before !== after && payloadOf(before) !== payloadOf(after);
 
 export const contract = {
-  "an update counts once, or is refused for good": (call: Call) => {
+  "an update is either counted once or permanently refused": (call: Call) => {
     const { me, before, input, after } = call;
     if (!(input?.type in signs)) return undefined;
     if (!isNew(call)) return text(before) === text(after) ? undefined : `${me.name} executes an update again`;
@@ -24,33 +27,33 @@ export const contract = {
     if (balance(after) !== balance(before) + due) return `${me.name} does not change its value by ${due}`;
     const sessions = { ...before.sessions, [from]: { sequence, isRefused } };
     const isKept = [after, effectsOf(call).written[0]].every((place) => text(place?.sessions) === text(sessions));
-    return isKept ? undefined : `${me.name} does not remember the update`;
+    return isKept ? undefined : `${me.name} does not record the update in the session table`;
   },
 
-  "a client that still waits is told the value": (call: Call) => {
+  "a waiting client is sent the value": (call: Call) => {
     const { me, input, after } = call;
     if (input?.type !== "read" && !(input?.type in signs)) return undefined;
     const { sequence, isRefused } = input.type === "read" ? input : after.sessions[input.from];
     const answer = [isRefused ? "refused" : "counted", input.from, sequence, balance(after)];
     const due = sequence === input.sequence ? text([answer]) : "[]";
     const given = text(effectsOf(call).sent.map(({ type, to, sequence, value }) => [type, to, sequence, value]));
-    return given === due ? undefined : `${me.name} answers ${given}, and not ${due}`;
+    return given === due ? undefined : `${me.name} replies with ${given}, expected ${due}`;
   },
 
-  "peers hear news at once, and again until they acknowledge them": (call: Call) => {
+  "changes are sent to peers immediately, and resent until acknowledged": (call: Call) => {
     const { me, input, after } = call;
     const { sent, timers } = effectsOf(call);
     const isOwed = input?.type === "send" && after.acked[input.peer] < total(after.P) + total(after.N);
-    if (isOwed && sent.length !== 1) return `${me.name} does not send its state once`;
+    if (isOwed && sent.length !== 1) return `${me.name} does not send its state exactly once`;
     const atOnce = hasNews(call) || input?.type === "restart" ? me.peers : [];
     const due = isOwed ? [`send ${input.peer} retry`] : atOnce.map((peer) => `send ${peer} 0`);
     const started = timers.map(({ type, peer, after }) => `${type} ${peer} ${after}`);
-    return `${started}` === `${due}` ? undefined : `${me.name} starts the timers [${started}], and not [${due}]`;
+    return `${started}` === `${due}` ? undefined : `${me.name} starts the timers [${started}], expected [${due}]`;
   },
 
-  "only news are written, and before anybody is told": (call: Call) => {
+  "only changed state is written to disk, and before any message is sent": (call: Call) => {
     if (effectsOf(call).written.length === 0) return undefined;
-    if (!isNew(call) && !hasNews(call)) return `${call.me.name} writes what is written already`;
-    return call.steps[0]!.store ? undefined : `${call.me.name} answers before it has written`;
+    if (!isNew(call) && !hasNews(call)) return `${call.me.name} rewrites unchanged state`;
+    return call.steps[0]!.store ? undefined : `${call.me.name} replies before it persists its state`;
   },
 };

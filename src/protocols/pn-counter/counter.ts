@@ -1,12 +1,14 @@
-/** The data type: specification 7 of the report, which is two of its counters that only grow (specification 6). */
+/**
+ * The PN-counter data type (specification 7 of Shapiro et al.), built from two grow-only counters (specification 6).
+ */
 
-/** By replica. */
+/** A count for each replica. */
 export interface Vector {
   readonly [replica: string]: number;
 }
 
 export interface Counter {
-  /** What each replica has added, and what it has taken away. */
+  /** `P` holds each replica's total increments, and `N` its total decrements. */
   readonly P: Vector;
   readonly N: Vector;
 }
@@ -20,7 +22,7 @@ const join = (mine: Vector, theirs: Vector): Vector =>
 
 export const countOf = ({ P, N }: Counter): number => sum(P) - sum(N);
 
-/** Of two states of one replica, the later has the larger version. */
+/** A version number that increases with every change to a replica's state. */
 export const versionOf = ({ P, N }: Counter): number => sum(P) + sum(N);
 
 export const merged = (mine: Counter, theirs: Counter): Counter => ({

@@ -1,6 +1,6 @@
 /**
- * The PN-counter (Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of Convergent and Commutative Replicated Data
- * Types", INRIA RR-7506, 2011): a counter that goes up and down at any replica.
+ * The PN-counter (Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of Convergent and Commutative
+ * Replicated Data Types", INRIA RR-7506, 2011): a counter that can be incremented and decremented at any replica.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -9,7 +9,7 @@ import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { workload } from "./workload.ts";
 
-/** For lock-step: two updates, also late or twice. */
+/** Lock-step inputs: two updates, which may be delayed or duplicated, and a read. */
 const inputs = ({ name, peers }: Me) => [
   { type: "increment", from: "client", sequence: 1, amount: 1 },
   { type: "decrement", from: "client", sequence: 2, amount: 1 },

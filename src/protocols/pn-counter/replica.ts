@@ -1,18 +1,18 @@
 /**
- * A replica of the counter (§2.2.1, §3.1.3). It answers from its own disk, without asking anybody, and sends its state to each
- * peer until that one has acknowledged it.
+ * A replica of the counter (§2.2.1, §3.1.3). It replies from its local state without coordination, and resends its
+ * state to each peer until the peer acknowledges it.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import { type Counter, countOf, merged, type Vector, versionOf, zeros } from "./counter.ts";
 import type { Replica } from "./model.ts";
 
 interface Disk extends Counter {
-  /** By client, its last update here. Merging is idempotent, and updating is not. */
+  /** Each client's last update at this replica, for deduplication. Merging is idempotent, but updating is not. */
   readonly sessions: { readonly [client: string]: { readonly sequence: number; readonly isRefused: boolean } };
 }
 
 export interface State extends Disk {
-  /** By peer, the latest version of this replica that it has acknowledged. */
+  /** The latest version of this replica's state that each peer has acknowledged. */
   readonly acked: Vector;
 }
 
@@ -29,7 +29,7 @@ export interface Answer {
   readonly value: number;
 }
 
-/** Updates have a number here, which the model's have not. */
+/** Overrides the model's inputs, because updates carry a sequence number here. */
 type Names = Omit<Replica, "inputs"> & { readonly inputs: Exclude<Replica["inputs"], Pick<Update, "type">> };
 
 interface Own {
@@ -50,7 +50,9 @@ export const replica: Process<Names, Own> = {
   step: rules<Names, Own>({
     increment: (turn, request) => update(turn, request, "P", true),
 
-    /** §3.1.4: the guard sees only what has come here, so the counter may go below zero all the same. */
+    /**
+     * §3.1.4: the guard sees only the updates that have reached this replica, so the counter can still go below zero.
+     */
     decrement(turn, request) {
       update(turn, request, "N", !turn.me.parameters.Guarded || request.amount <= countOf(turn.state));
     },
@@ -65,7 +67,7 @@ export const replica: Process<Names, Own> = {
       later({ type: "send", peer, after: "retry" });
     },
 
-    /** News are passed on: whoever made them may be gone before it has told everybody. */
+    /** Changes are forwarded, because their origin may fail before it has reached every replica. */
     State(turn, message) {
       const theirs = message as Counter;
       const both = merged(turn.state, theirs);
@@ -88,7 +90,7 @@ function update(turn: Turning, { from, sequence, amount }: Update, side: keyof C
   const { state, me } = turn;
   const last = state.sessions[from]?.sequence;
   if (last === undefined || sequence > last) {
-    // An entry that went down would be undone by the next merge.
+    // Amounts must be positive, because the next merge would undo a decrease of an entry.
     const isRefused = !(isAllowed && Number.isSafeInteger(amount) && amount > 0);
     turn.keep({ sessions: { ...state.sessions, [from]: { sequence, isRefused } } });
     if (!isRefused) {

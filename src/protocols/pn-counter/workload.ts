@@ -1,4 +1,4 @@
-/** A client that counts up and down and reads, at any replica. It returns the sum of its updates that were counted. */
+/** A client that increments, decrements and reads at random replicas. It returns the sum of its accepted updates. */
 import type { Client } from "lockstep";
 import type { Answer } from "./replica.ts";
 
@@ -12,7 +12,7 @@ export function* workload(_operation: unknown, { nodes, random }: Client) {
   for (let sequence = 1; sequence <= operations; sequence++) {
     const [type, sign] = any(Object.entries(signs));
     const request = { type, sequence, amount: any([0, 1, 1, 2, 3]) };
-    // Always the same one: another replica would count it again.
+    // Retry at the same replica, because another one would count the update again.
     const to = any(nodes.Replica!);
     let answer: Answer | undefined;
     for (let tries = 0; answer?.sequence !== sequence; tries++) {

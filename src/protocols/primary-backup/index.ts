@@ -8,7 +8,7 @@ import { type Answer, replica } from "./replica.ts";
 import type { Request } from "./service.ts";
 import { workload } from "./workload.ts";
 
-/** Executed a second time, it would fail. */
+/** A compare-and-set that would fail if it were executed twice. */
 const requestOf = (n: number): Request => ({
   client: `c${n}`,
   sequence: 1,
@@ -19,7 +19,7 @@ const requestOf = (n: number): Request => ({
 });
 const inputOf = (n: number) => ({ type: "request", request: requestOf(n) });
 
-/** In lock-step every request comes to every replica, any number of times. */
+/** Lock-step inputs. Any request can reach any replica, any number of times. */
 const inputs = ({ name, peers, parameters }: Me) => [
   ...Array.from({ length: parameters.Requests }, (_, at) => ({ ...inputOf(at + 1), from: "client" })),
   ...peers.map((peer) => ({ type: "suspect", from: name, peer })),

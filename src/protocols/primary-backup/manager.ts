@@ -1,4 +1,7 @@
-/** The configuration manager (§2.2). It decides between proposals, and knows nothing of data or failures. */
+/**
+ * The configuration manager (§2.2). It arbitrates between proposed configurations, and is not involved in data
+ * replication or failure detection.
+ */
 import { type Me, type Process, rules, type Turn } from "lockstep";
 import type { Manager } from "./model.ts";
 
@@ -27,7 +30,7 @@ export const manager: Process<Manager, Own> = {
   }),
 };
 
-/** Again and again: this is how a replica that comes back learns that it is a candidate. */
+/** Sends the configuration periodically. This is how a restarted replica learns that it is now a candidate. */
 function announce({ state: { config }, me, send, later }: Turn<Manager, Own>): void {
   if (config.version === 0) return;
   send({ type: "Install", to: me.nodes.Replica, config });

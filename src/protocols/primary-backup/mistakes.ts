@@ -1,7 +1,7 @@
-/** Mistakes that people make with primaries and backups. Sections are those of Lin et al. */
+/** Planted bugs for primary–backup replication. Section numbers refer to Lin et al. */
 
 export const mistakes = {
-  "the primary commits without its backups": {
+  "the primary commits without waiting for its backups": {
     rule: "§2.1: commit invariant",
     edits: [["replica.ts", "[...config.backups, ...(proposal", "[...(proposal"]],
     shows: "r1.committed 1 0",
@@ -17,7 +17,7 @@ export const mistakes = {
     ],
     shows: "r2.prepared [q2]",
   },
-  "a backup acknowledges what is not on its disk": {
+  "a backup acknowledges a request that it has not persisted": {
     rule: "§2.1: the prepared list",
     edits: [["replica.ts", "turn.append(", "if (isPrimary(turn)) turn.append("]],
     shows: "r2.prepared on disk",
@@ -28,24 +28,24 @@ export const mistakes = {
     shows: "manager.config",
     search: 1,
   },
-  "a deposed primary is listened to": {
+  "messages from a deposed primary are accepted": {
     rule: "§2.2: primary invariant",
     edits: [["replica.ts", "version !== turn.state.config.version", "version > turn.state.config.version"]],
     shows: "r1.proposal",
     search: 1,
   },
-  "a sign of life does not put off the suspicion": {
+  "a message does not reset the failure timer": {
     rule: "§2.3: failure detection",
     edits: [["replica.ts", "watch(turn, [from]);", ""]],
-    shows: "r1 does not wait anew for r2",
+    shows: "r1 does not restart the failure timer for r2",
   },
-  "a backup stops counting before the manager has removed it": {
+  "the primary stops waiting for a backup before the manager has removed it": {
     rule: "§2.4: removal of a secondary",
     edits: [["replica.ts", "[...config.backups, ...(proposal?.backups ?? [])]", "(proposal ?? config).backups"]],
     shows: "r1.committed 1 0",
     search: 1,
   },
-  "a new primary drops what it does not know to be committed": {
+  "a new primary drops prepared requests that are not known to be committed": {
     rule: "§2.4: reconfiguration invariant",
     edits: [
       [
@@ -57,7 +57,7 @@ export const mistakes = {
     shows: "r1.prepared [] [q1]",
     search: 1,
   },
-  "a backup keeps what the new primary lacks": {
+  "a backup keeps requests that the new primary does not have": {
     rule: "§2.4: reconciliation",
     edits: [
       [
@@ -75,7 +75,7 @@ export const mistakes = {
     shows: "r1.proposal",
     search: 2,
   },
-  "a candidate counts only when the manager has added it": {
+  "the primary does not wait for a candidate until the manager has added it": {
     rule: "§2.4: addition of a secondary",
     edits: [["replica.ts", ", ...(proposal?.backups ?? [])", ""]],
     shows: "r1.committed 1 0",
@@ -87,13 +87,13 @@ export const mistakes = {
     shows: "r2.proposal",
     search: 2,
   },
-  "nothing is committed when the backup that held it up is removed": {
+  "the commit point does not advance when a lagging backup is removed": {
     link: "https://github.com/apache/kafka/pull/11245",
     edits: [["replica.ts", "if (leads) commit(turn);", ""]],
     shows: "r1.committed 0 1",
     search: 1,
   },
-  "a former primary moves its commit point before it has truncated its list": {
+  "a former primary advances its commit point before truncating its prepared list": {
     link: "https://github.com/apache/kafka/pull/13230",
     edits: [["replica.ts", " && reconciled) applyUpTo", ") applyUpTo"]],
     shows: "r2.committed 1 0",

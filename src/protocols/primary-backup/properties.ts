@@ -1,12 +1,12 @@
-/** The paper's commit invariant (§2.1, §2.4), and what the replicas come to, of all nodes together. */
+/** The paper's commit invariant (§2.1, §2.4) and the liveness goal, stated over the states of all nodes. */
 import type { State } from "./replica.ts";
 import type { Request } from "./service.ts";
 
-/** Of the manager there is `config` only. */
+/** The manager's state has only `config`. */
 type States = ReadonlyMap<string, State>;
 
 export function properties() {
-  /** By anybody, at any time. */
+  /** The requests that any replica has ever committed. */
   const committed: Request[] = [];
   return {
     CommitInvariant(states: States) {
@@ -19,7 +19,7 @@ export function properties() {
         const lost = due.findIndex(
           ({ client, sequence }, at) => prepared[at]?.client !== client || prepared[at].sequence !== sequence,
         );
-        if (lost >= 0) return `${name} lacks committed request ${lost + 1}`;
+        if (lost >= 0) return `${name} is missing committed request ${lost + 1}`;
       }
       return undefined;
     },

@@ -1,4 +1,4 @@
-/** A replica (§2): the primary, a backup, or a candidate that catches up in order to be a backup again. */
+/** A replica (§2): the primary, a backup, or a candidate that is catching up to become a backup again. */
 import { type Process, rules, type Turn } from "lockstep";
 import { firstConfiguration } from "./manager.ts";
 import type { Replica as Names } from "./model.ts";
@@ -20,7 +20,7 @@ interface Own {
 
 type Turning = Turn<Replica, Own>;
 
-/** So many requests are sent again with one beacon. */
+/** The maximum number of requests resent to a peer with one beacon. */
 const batch = 64;
 
 export const replica: Process<Replica, Own> = {
@@ -31,7 +31,7 @@ export const replica: Process<Replica, Own> = {
   },
 
   step: rules<Replica, Own>({
-    /** §2.1. A request that comes again, perhaps to another primary, gets no second serial number. */
+    /** §2.1. A retried request does not get a second serial number, even at a new primary. */
     request(turn, { request }) {
       const { config, prepared, committed, service } = turn.state;
       const { client, sequence } = request;
@@ -64,7 +64,7 @@ export const replica: Process<Replica, Own> = {
       if (hears(turn, message) && reconciled) applyUpTo(turn, Math.min(message.serial, prepared.length));
     },
 
-    /** §2.3: it has been silent for too long. §2.4, removal of a secondary and change of primary. */
+    /** The peer has timed out (§2.3). Proposes to remove the secondary or to replace the primary (§2.4). */
     suspect(turn, { peer }) {
       const { config, proposal } = turn.state;
       if (proposal || !watched(turn).includes(peer)) return;
@@ -83,7 +83,7 @@ export const replica: Process<Replica, Own> = {
       watch(turn, watched(turn));
     },
 
-    /** §2.4, reconciliation. What the primary has prepared since follows as `Prepare`. */
+    /** §2.4, reconciliation. Requests that the primary prepared after taking over follow as `Prepare` messages. */
     Fetch(turn, message) {
       if (!hears(turn, message)) return;
       const { from, version, serial } = message;
@@ -116,7 +116,9 @@ function prepare(turn: Turning, request: Request): void {
   turn.append({ prepared: [request] });
 }
 
-/** §2.1. Until the manager has decided, a backup that is to go still counts, and one that is to come counts already. */
+/**
+ * §2.1. While a proposal is pending, the primary waits for the backups of both the old and the proposed configuration.
+ */
 function commit(turn: Turning): void {
   const { config, proposal, prepared, acked } = turn.state;
   const awaited = [...config.backups, ...(proposal?.backups ?? [])];
@@ -134,12 +136,12 @@ function applyUpTo(turn: Turning, serial: number): readonly Request[] {
   return requests;
 }
 
-/** A client waits for its last request only. */
+/** A client only waits for its most recent request. */
 function respond({ state, send }: Turning, { client }: Request): void {
   send({ type: "response", to: client, ...state.service.sessions.get(client)! });
 }
 
-/** The primary tells how far it has committed, the others what they have. */
+/** The primary sends its commit point. Other replicas report how much they have prepared, or ask to reconcile. */
 function report(turn: Turning): void {
   const { config, reconciled, prepared, committed } = turn.state;
   const { version, primary } = config;
@@ -148,7 +150,7 @@ function report(turn: Turning): void {
   else turn.send({ type: "Fetch", to: primary, version, serial: committed });
 }
 
-/** §2.3: a sign of life, with whatever is not acknowledged. */
+/** §2.3: sends a heartbeat and resends unacknowledged messages. */
 function beacon(turn: Turning): void {
   const { config, proposal, prepared, acked, inherited } = turn.state;
   for (const to of isPrimary(turn) ? turn.me.peers : []) {
@@ -166,7 +168,10 @@ function begin(turn: Turning): void {
   watch(turn, watched(turn));
 }
 
-/** A candidate watches nobody: it may lack what is committed, and must not take over. */
+/**
+ * The peers that this replica monitors. A candidate monitors none, because it may be missing committed requests and
+ * must not take over.
+ */
 function watched(turn: Turning): readonly Name[] {
   const { primary, backups } = turn.state.config;
   if (isPrimary(turn)) return backups;
@@ -177,7 +182,7 @@ function watch(turn: Turning, peers: readonly Name[]): void {
   for (const peer of peers) turn.later({ type: "suspect", peer, after: "silence" });
 }
 
-/** Whether a message is of its own version. Then it is also a sign of life. */
+/** Returns whether a message has the current configuration version. If so, also resets the sender's failure timer. */
 function hears(turn: Turning, { from, version }: { readonly from: Name; readonly version: number }): boolean {
   if (version !== turn.state.config.version) return false;
   watch(turn, [from]);

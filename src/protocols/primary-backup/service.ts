@@ -1,7 +1,7 @@
-/** What committed requests are applied to: a key–value store that remembers what it has last answered each client. */
+/** The state machine for committed requests: a key–value store that records its last response to each client. */
 import { type PersistentMap, persistentMap } from "lockstep";
 
-/** A client numbers its requests 1, 2, …, and waits for each before the next. */
+/** A client numbers its requests 1, 2, …, and has one request outstanding at a time. */
 export interface Request {
   readonly client: string;
   readonly sequence: number;

@@ -1,4 +1,4 @@
-/** A client. It looks for the primary, and repeats its request until there is a response. */
+/** A client that follows redirects to the primary, and retries until it gets a response. */
 import type { Client } from "lockstep";
 import type { Answer } from "./replica.ts";
 
@@ -11,7 +11,7 @@ export function* workload(operation: object, { name, operation: sequence, nodes,
     const to: string = primary ?? nodes.Replica![Math.floor(random() * nodes.Replica!.length)]!;
     let answer: Answer | undefined = yield { to, request, within: 300 };
     primary = answer?.type === "redirect" ? answer.primary : undefined;
-    // A failover takes its time.
+    // Back off, because a failover may be in progress.
     if (primary && tries > 0) answer = yield { within: 100 };
     while (answer?.type === "response" && answer.sequence < sequence) answer = yield { within: 300 };
     if (answer?.type === "response") return answer.result;

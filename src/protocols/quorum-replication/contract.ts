@@ -1,20 +1,20 @@
-/** What is owed beside the model, which knows neither clients nor timers. */
+/** Postconditions that the model does not cover. The model has no clients or timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
 
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");
 
 export const contract = {
-  "a request is begun once, or else answered": (call: Call) => {
+  "a request is either started once or answered immediately": (call: Call) => {
     const { me, before, input, after } = call;
     if (input?.type !== "read" && input?.type !== "write") return undefined;
     const { from: to, sequence } = input;
     const last = before.sessions[to];
     const due = sequence <= last?.sequence ? { type: "done", ...last } : before.operation && { type: "busy", sequence };
-    if (!due) return isSame(after.operation, input) ? undefined : `${me.name} does not begin`;
-    return isSame(effectsOf(call).sent, [{ ...due, to }]) ? undefined : `${me.name} does not answer ${due.type}`;
+    if (!due) return isSame(after.operation, input) ? undefined : `${me.name} does not start the operation`;
+    return isSame(effectsOf(call).sent, [{ ...due, to }]) ? undefined : `${me.name} does not reply with ${due.type}`;
   },
 
-  "a result is stored, and then told": (call: Call) => {
+  "a result is persisted before it is sent": (call: Call) => {
     const { me, before, after, steps } = call;
     if (!before?.operation || after.operation) return undefined;
     const { from: to, type, sequence } = before.operation;
@@ -22,29 +22,31 @@ export const contract = {
     const isStored = isSame(steps.at(-1)!.store?.sessions, { ...before.sessions, [to]: last });
     const result = type === "write" || last?.result;
     const isTold = steps.at(-1)!.send && isSame(answersOf(call), [{ type: "done", to, sequence, result }]);
-    return isStored && isTold ? undefined : `${me.name} does not store and tell the result of ${to}`;
+    return isStored && isTold ? undefined : `${me.name} does not persist and send the result for ${to}`;
   },
 
-  "replicas are asked until enough have replied": (call: Call) => {
+  "requests are resent until a quorum has replied": (call: Call) => {
     const { me, before, input, after } = call;
     if (!input || !after.operation) return undefined;
     const { sent, timers } = effectsOf(call);
     if (input.type !== "retry" && input.type !== "restart" && before.operation === after.operation) return undefined;
     const isAskedOnce = sent.length + Object.keys(after.replies).length === me.nodes.Replica.length;
-    return isAskedOnce && timers.length === 1 ? undefined : `${me.name} does not ask, now and later`;
+    return isAskedOnce && timers.length === 1
+      ? undefined
+      : `${me.name} does not contact exactly the missing replicas and start a retry timer`;
   },
 
-  "a read that has its write quorum repairs exactly if its answers differ": (call: Call) => {
+  "a read that already has a write quorum repairs if and only if the replies differ": (call: Call) => {
     const { me, before, input, after } = call;
     if (input?.type !== "Holds" || !before.operation || after.operation || !me.parameters.AwaitsRepair)
       return undefined;
     const agree = Object.values(before.replies).every((copy) => isSame(copy, input.copy));
     const repairs = effectsOf(call).sent.some(({ type }) => type === "Store");
-    return repairs === agree ? `${me.name} ${agree ? "repairs for nothing" : "leaves a replica stale"}` : undefined;
+    return repairs === agree ? `${me.name} ${agree ? "repairs unnecessarily" : "leaves a replica stale"}` : undefined;
   },
 
-  "only news are written": (call: Call) =>
+  "only changed state is written to disk": (call: Call) =>
     effectsOf(call).written.length > 0 && isSame(call.before, call.after)
-      ? `${call.me.name} writes what is written already`
+      ? `${call.me.name} rewrites unchanged state`
       : undefined,
 };

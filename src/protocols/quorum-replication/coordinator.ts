@@ -1,6 +1,7 @@
 /**
- * A coordinator carries out its clients' operations, one at a time: it collects a read quorum, and then a write quorum (Gifford).
- * The operation is on its disk, and goes on after a crash: begun anew, a write could take effect twice.
+ * A coordinator. It executes its clients' operations one at a time, collecting first a read quorum and then a write
+ * quorum (Gifford). The operation is persisted and resumed after a crash, because a write that started over could take
+ * effect twice.
  */
 import { type Process, rules, type Turn } from "lockstep";
 import type { Coordinator } from "./model.ts";
@@ -16,18 +17,21 @@ export type Answer = { readonly sequence: number } & (
   | { readonly type: "busy" }
 );
 
-/** `chosen`: what it stores, once a read quorum has answered. */
+/** `chosen` is the copy to store. It is set once a read quorum has replied. */
 type Operation = Request & { readonly from: string; readonly chosen?: Copy };
 
 interface Disk {
   readonly round: number;
   readonly operation: Operation | null;
-  /** By client, its last operation. */
+  /** Each client's last operation, for deduplication. */
   readonly sessions: { readonly [client: string]: { readonly sequence: number; readonly result: unknown } };
 }
 
 export interface State extends Disk {
-  /** What replicas have said that they hold; in the second phase, those that hold what is chosen. */
+  /**
+   * In the first phase, the copy that each replica reported. In the second phase, the replicas that hold the chosen
+   * copy.
+   */
   readonly replies: { readonly [replica: string]: Copy };
 }
 
@@ -54,7 +58,7 @@ export const coordinator: Omit<Process<Names, Own>, "shows"> = {
     Holds(turn, { from, round, copy }) {
       const { operation, replies } = turn.state;
       if (round !== turn.state.round || !operation || operation.chosen) return;
-      // Asked twice, a replica may answer twice, and the later answer come first.
+      // After a retransmission a replica may reply twice, and the replies may be reordered.
       turn.update({ replies: { ...replies, [from]: newestOf([copy, replies[from] ?? blank]) } });
       if (hasQuorum(turn, turn.me.parameters.reads)) propagate(turn, operation);
     },
@@ -73,7 +77,7 @@ export const coordinator: Omit<Process<Names, Own>, "shows"> = {
 
 export const newestOf = (copies: readonly Copy[]): Copy => copies.toSorted(compare).at(-1) ?? blank;
 
-/** Those of the replies that are up to date. */
+/** The replies that have the newest copy. */
 export function currentOf(replies: State["replies"]): State["replies"] {
   const newest = newestOf(Object.values(replies));
   return Object.fromEntries(Object.entries(replies).filter(([, copy]) => compare(copy, newest) === 0));
@@ -84,7 +88,7 @@ function hasQuorum({ state, me }: Turning, level: "One" | "Quorum" | "All"): boo
   return Object.keys(state.replies).length >= { One: 1, Quorum: Math.floor(all / 2) + 1, All: all }[level];
 }
 
-/** A request that comes again is answered from the client's session. */
+/** Starts an operation. A retried request is answered from the client's session. */
 function begin(turn: Turning, request: Operation): void {
   const { round, operation, sessions } = turn.state;
   const { from: to, sequence } = request;
@@ -97,7 +101,7 @@ function begin(turn: Turning, request: Operation): void {
   }
 }
 
-/** Those that have not replied in this phase, again and again. */
+/** Sends the request of the current phase to the replicas that have not replied, and schedules a retry. */
 function ask({ state: { round, operation, replies }, me, send, later }: Turning): void {
   if (!operation) return;
   const to = me.nodes.Replica.filter((name) => !replies[name]);
@@ -105,7 +109,10 @@ function ask({ state: { round, operation, replies }, me, send, later }: Turning)
   later({ type: "retry", after: "retry" });
 }
 
-/** A write takes the next version. A read writes back what it has found (Attiya, Bar-Noy & Dolev): that is read repair. */
+/**
+ * Starts the second phase. A write uses the next version number. A read writes back the newest copy (Attiya, Bar-Noy &
+ * Dolev), which is read repair.
+ */
 function propagate(turn: Turning, operation: Operation): void {
   const { state, me } = turn;
   const copies = Object.values(state.replies);
@@ -125,7 +132,7 @@ function propagate(turn: Turning, operation: Operation): void {
   }
 }
 
-/** What a write quorum holds, every later read finds, if R + W > N. */
+/** Completes the operation once a write quorum holds the copy. If R + W > N, every later read will see it. */
 function finish(turn: Turning): void {
   const { type, from, sequence, chosen } = turn.state.operation!;
   const { writes, AwaitsRepair } = turn.me.parameters;

@@ -1,6 +1,6 @@
 /**
- * Quorum replication (Gifford, SOSP 1979; Attiya, Bar-Noy and Dolev, JACM 1995): a register without a leader. The model's
- * parameters `reads` and `writes` say how many replicas are waited for.
+ * Quorum replication (Gifford, SOSP 1979; Attiya, Bar-Noy and Dolev, JACM 1995): a leaderless register. The model
+ * parameters `reads` and `writes` set the quorum sizes.
  */
 import type { Me, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
@@ -20,7 +20,7 @@ const shows = {
   holders: ({ replies }: State) => Object.keys(currentOf(replies)),
 };
 
-/** For lock-step: a client writes, and then reads or writes. Each request may come late, twice or never. */
+/** Lock-step inputs: a client writes, and then reads or writes. Each request may be delayed, duplicated or lost. */
 const inputs = ({ name }: Me) => [
   { type: "write", from: "client", sequence: 1, value: "v1" },
   { type: "write", from: "client", sequence: 2, value: "v1" },

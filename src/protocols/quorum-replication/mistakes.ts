@@ -1,59 +1,59 @@
-/** Mistakes that people make with quorums. ABD is Attiya, Bar-Noy and Dolev. */
+/** Planted bugs for quorum replication. ABD stands for Attiya, Bar-Noy and Dolev. */
 
 export const mistakes = {
-  "a copy is acknowledged and not stored": {
+  "a copy is acknowledged but not persisted": {
     rule: "Gifford: representatives are on stable storage",
     edits: [["replica.ts", "turn.store({ copy });", ""]],
     shows: "r1.copy on disk",
   },
-  "a write keeps the version that it has found": {
+  "a write does not increment the version number": {
     rule: "Gifford: a write increases the version number",
     edits: [["coordinator.ts", "newest.version + 1", "newest.version"]],
     shows: "c1.chosen",
   },
-  "the first answer is enough": {
+  "a single reply counts as a read quorum": {
     rule: "Gifford: a read quorum has r votes",
     edits: [["coordinator.ts", "turn.me.parameters.reads", '"One"']],
     shows: "c1.phase Storing Querying",
   },
-  "the first acknowledgement is enough": {
+  "a single acknowledgement counts as a write quorum": {
     rule: "Gifford: a write quorum has w votes",
     edits: [["coordinator.ts", "hasQuorum(turn, writes)", 'hasQuorum(turn, "One")']],
     shows: "c1.phase Idle Storing",
   },
-  "a read goes by the first of its answers": {
+  "a read returns the first reply instead of the newest": {
     rule: "Gifford: the highest version number is current",
     edits: [["coordinator.ts", "chosen: newest }", "chosen: copies[0]! }"]],
     shows: "c1.chosen",
     search: 1,
   },
-  "a late copy overwrites a newer one": {
+  "a delayed copy overwrites a newer one": {
     rule: "ABD: a replica keeps the largest label",
     edits: [["replica.ts", "turn.state.copy) > 0", "turn.state.copy) !== 0"]],
     shows: "r1.copy",
     search: 2,
   },
-  "a late acknowledgement counts for the next operation": {
-    rule: "ABD: an acknowledgement is of one message",
+  "a delayed acknowledgement is counted for the next operation": {
+    rule: "ABD: an acknowledgement refers to one specific message",
     edits: [["coordinator.ts", "round !== turn.state.round || !operation?.chosen", "!operation?.chosen"]],
     shows: "c1.phase Idle Storing",
     search: 2,
   },
-  "a read is answered before its repair is done": {
+  "a read returns before its repair completes": {
     link: "https://github.com/instaclustr/cassandra/pull/11",
     edits: [["coordinator.ts", '(type === "write" || AwaitsRepair)', 'type === "write"']],
     shows: "c1.phase Idle Storing",
     search: 1,
   },
-  "half of an even number of replicas is a quorum": {
+  "exactly half of the replicas count as a quorum": {
     link: "https://github.com/RedisLabs/raft/pull/34",
     edits: [["coordinator.ts", "Math.floor(all / 2) + 1", "Math.ceil(all / 2)"]],
     shows: "c1.phase Storing Querying",
   },
-  "a repair waits for more replicas than the level asks": {
+  "a repair waits for more replicas than the consistency level requires": {
     link: "https://github.com/scylladb/scylladb/pull/29387",
     edits: [["coordinator.ts", "hasQuorum(turn, writes)", 'hasQuorum(turn, type === "read" ? "All" : writes)']],
-    shows: "c1 does not ask, now and later",
+    shows: "c1 does not contact exactly the missing replicas",
     search: 1,
   },
 } as const;

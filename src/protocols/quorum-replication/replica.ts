@@ -1,4 +1,7 @@
-/** A replica keeps the newest copy that it has been given. It knows neither the other replicas nor the sizes of quorums. */
+/**
+ * A replica. It keeps the newest copy that it has received, and is independent of the other replicas and of the quorum
+ * sizes.
+ */
 import { type Process, rules } from "lockstep";
 import type { Replica } from "./model.ts";
 
@@ -6,7 +9,7 @@ export type Copy = Replica["state"]["copy"];
 
 export const blank: Copy = { version: 0, writer: 0, round: 0, value: null };
 
-/** Positive if the first is newer. */
+/** Returns a positive number if the first copy is newer. */
 export const compare = (one: Copy, other: Copy): number =>
   one.version - other.version || one.writer - other.writer || one.round - other.round;
 

@@ -1,11 +1,14 @@
-/** A client of the register. A write stays with its coordinator, since another would do it a second time; a read goes anywhere. */
+/**
+ * A client of the register. A write is retried at the same coordinator, because another one would execute it again. A
+ * read can be retried anywhere.
+ */
 import type { Workload } from "lockstep";
 import type { Answer } from "./coordinator.ts";
 
 const mostTries = 60;
 
 export const workload: Workload = function* ({ kind, ...fields }, { operation: sequence, nodes, random }) {
-  // Compare-and-set takes consensus, which reads and writes can't give (Herlihy, TOPLAS 1991).
+  // Compare-and-set requires consensus, which cannot be built from reads and writes (Herlihy, TOPLAS 1991).
   if (kind === "cas") return undefined;
   const anybody = () => nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
   let to = anybody();

@@ -1,11 +1,14 @@
-/** §5.3 and §5.4.2: when an entry is committed, and how it is applied. */
+/** Commits log entries and applies them to the state machine (§5.3, §5.4.2). */
 
 import { entryAt, lastIndexOf, termAt } from "./log.ts";
 import { isMajority } from "./state.ts";
 import { applyCommand, findResult } from "./store.ts";
 import type { Rules, Turn } from "./types.ts";
 
-/** §5.4.2: an entry is committed once a majority stores it, if it is of the current term; older ones are with it. */
+/**
+ * §5.4.2: an entry from the current term is committed once a majority stores it. Entries from earlier terms are
+ * committed along with it.
+ */
 export function advanceCommitIndex(turn: Turn): void {
   const { state, me } = turn;
   const stored = (index: number) =>
@@ -16,7 +19,7 @@ export function advanceCommitIndex(turn: Turn): void {
   commitUpTo(turn, index);
 }
 
-/** A message that was delayed takes nothing back. */
+/** Advances the commit index. A delayed message cannot move it backwards. */
 export function commitUpTo({ state, update, later }: Turn, index: number): void {
   if (index <= state.commitIndex) return;
   update({ commitIndex: index });
@@ -24,7 +27,10 @@ export function commitUpTo({ state, update, later }: Turn, index: number): void 
 }
 
 export const commitment: Rules = {
-  /** §5.3 and figure 2, rules for all servers: what is committed is applied, in the log's order. The leader answers the client. */
+  /**
+   * §5.3 and figure 2, rules for all servers: committed entries are applied in log order. The leader replies to the
+   * client.
+   */
   apply({ state, update, send, later }) {
     if (state.lastApplied === state.commitIndex) return;
     const lastApplied = state.lastApplied + 1;

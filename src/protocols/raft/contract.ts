@@ -1,6 +1,6 @@
 /**
- * What each step of a server owes: what it makes of a command, what it writes, whom it tells what, which timers it starts. The
- * model says which steps may follow each other; this is about what must not be left out, and what must not be done for nothing.
+ * Postconditions for each step of a server: how it handles commands, what it persists, which messages it sends and
+ * which timers it starts. The model defines which steps are allowed; these rules catch omitted and unnecessary effects.
  */
 import { effectsOf, isSame } from "lockstep";
 import type { Dues, ServerCall } from "./dues.ts";
@@ -10,42 +10,48 @@ import { isReplayed, resultOf } from "./replay.ts";
 import type { PersistentState } from "./types.ts";
 
 export const contractOf = (dues: Dues): { readonly [rule: string]: (call: ServerCall) => string | undefined } => ({
-  "§5.2: who has waited for a leader to the end starts an election": (call) => {
+  "§5.2: a server starts an election when its election timeout elapses": (call) => {
     const { me, before, input, after } = call;
-    // Who has left the cluster (§6) waits for nobody.
+    // A server that has left the cluster (§6) has no election timer.
     const hasWaited = input?.type === "timeout" && before?.role !== "Leader" && dues.timers(call).length > 0;
     return hasWaited && after.currentTerm !== before!.currentTerm + 1
-      ? `${me.name} has waited to the end, and starts no election`
+      ? `${me.name} timed out but does not start an election`
       : undefined;
   },
 
-  "§5.3: a leader takes a new command into its log": ({ me, before, input, after }) => {
+  "§5.3: a leader appends a new command to its log": ({ me, before, input, after }) => {
     if (input?.type !== "clientRequest" || before?.role !== "Leader" || resultOf(before, input.value)) return undefined;
     const { client, sequence } = input.value;
     const { term, value } = after.log[before.log.length] ?? {};
     return term === after.currentTerm && value?.client === client && value.sequence === sequence
       ? undefined
-      : `${me.name} leads, and does not take the command of ${client} into its log`;
+      : `${me.name} is the leader but does not append the command from ${client} to its log`;
   },
 
-  "figure 2, all servers: what is committed is applied, one entry after the other": ({ me, before, input, after }) =>
+  "figure 2, all servers: committed entries are applied one at a time, in order": ({ me, before, input, after }) =>
     input?.type === "apply" &&
     before!.lastApplied < before!.commitIndex &&
     after.lastApplied !== before!.lastApplied + 1
-      ? `${me.name} has committed ${before!.commitIndex} entries, and applied ${after.lastApplied}`
+      ? `${me.name} has committed ${before!.commitIndex} entries but applied ${after.lastApplied}`
       : undefined,
 
-  "§5.3, §8: the store is what the applied entries make it, each command executed once": ({ me, before, after }) =>
-    isReplayed(after, before) ? undefined : `the store of ${me.name} is not what ${after.lastApplied} entries make it`,
+  "§5.3, §8: the store is the result of the applied entries, with each command executed once": ({
+    me,
+    before,
+    after,
+  }) =>
+    isReplayed(after, before)
+      ? undefined
+      : `the store of ${me.name} does not match a replay of ${after.lastApplied} entries`,
 
-  "§5.4.3: what was applied stays where it is": ({ me, before, after }) => {
+  "§5.4.3: applied entries never change": ({ me, before, after }) => {
     if (!before || before.log === after.log) return undefined;
     const first = discarded(before) + 1;
     const at = entriesUpTo(before, before.lastApplied).findIndex((entry, at) => !keeps(after, first + at, entry));
-    return at < 0 ? undefined : `${me.name} has applied entry ${first + at}, and has another there now`;
+    return at < 0 ? undefined : `${me.name} has replaced entry ${first + at}, which it had already applied`;
   },
 
-  "figure 2, persistent state: a step writes what it changes": ({ me, before, steps, after }) => {
+  "figure 2, persistent state: a step persists its changes": ({ me, before, steps, after }) => {
     if (!before) return undefined;
     let disk: PersistentState = before;
     for (const { store, append } of steps) {
@@ -57,10 +63,10 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
       disk.votedFor === after.votedFor &&
       discarded(disk) === discarded(after) &&
       isSameLog(disk.log, after.log);
-    return isWritten ? undefined : `${me.name} has something else on its disk than in its memory`;
+    return isWritten ? undefined : `the disk of ${me.name} does not match its state in memory`;
   },
 
-  "and it writes that once": ({ me, before, steps, after }) => {
+  "figure 2, persistent state: only changed state is written, in a single write": ({ me, before, steps, after }) => {
     const [write, another] = steps.filter(({ store, append }) => store || append);
     if (!write || !before) return undefined;
     const isChanged =
@@ -68,32 +74,32 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
       before.votedFor !== after.votedFor ||
       discarded(before) !== discarded(after) ||
       !isSameLog(before.log, after.log);
-    if (!isChanged || another) return `${me.name} writes what is written already`;
+    if (!isChanged || another) return `${me.name} rewrites unchanged state`;
     const kept = write.store?.log?.length;
     if (kept === undefined) return undefined;
     const isNeedless =
       kept < before.log.length
         ? isSameEntry(before.log[kept], after.log[kept])
         : discarded(before) === discarded(after);
-    return isNeedless ? `${me.name} writes entries that are written already` : undefined;
+    return isNeedless ? `${me.name} rewrites unchanged log entries` : undefined;
   },
 
-  "§5.1 to §5.3, §8: who asks is answered, and others are told what they should know": (call) => {
+  "§5.1 to §5.3, §8: every expected request and reply is sent": (call) => {
     const { sent } = effectsOf(call);
     const missing = dues.messages(call).find((due) => !sent.some((message) => has(message, due)));
-    return missing && `${call.me.name} does not send ${missing.to} the ${missing.type} that is due`;
+    return missing && `${call.me.name} does not send the expected ${missing.type} to ${missing.to}`;
   },
 
-  "nothing else is sent, and nothing twice": (call) => {
+  "no unexpected or duplicate messages are sent": (call) => {
     const due = dues.messages(call);
     const needless = effectsOf(call).sent.find((message) => {
       const at = due.findIndex((one) => has(message, one));
       return at < 0 || due.splice(at, 1).length === 0;
     });
-    return needless && `${call.me.name} sends ${needless.to} ${needless.type}, for nothing`;
+    return needless && `${call.me.name} sends an unexpected ${needless.type} to ${needless.to}`;
   },
 
-  "§5.2, §5.3: who waits for a leader, has news for others, or may have to repeat them starts a timer": (call) => {
+  "§5.2, §5.3: the expected election, replication and retry timers are started": (call) => {
     const { timers } = effectsOf(call);
     const missing = dues.timers(call).find((due) => !timers.some((timer) => has(timer, due)));
     return missing && `${call.me.name} does not start the timer ${textOf(missing)}`;
@@ -102,16 +108,16 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
   "no other timer is started": (call) => {
     const due = dues.timers(call);
     const needless = effectsOf(call).timers.find((timer) => !due.some((one) => has(timer, one)));
-    return needless && `${call.me.name} starts the timer ${textOf(needless)} for nothing`;
+    return needless && `${call.me.name} starts the timer ${textOf(needless)} unnecessarily`;
   },
 });
 
-/** Whether all of what is due is there; there may be more. */
+/** Whether `found` has every field of `expected` with the same value. It may have additional fields. */
 function has(found: object, due: object): boolean {
   for (const name in due) if (!isSame(found[name as keyof object], due[name as keyof object])) return false;
   return true;
 }
 
-/** `appendEntries s2 (retry)`. */
+/** Formats a timer, for example `appendEntries s2` (retry). */
 const textOf = ({ after, ...timer }: { readonly after: unknown }): string =>
   `\`${Object.values(timer).join(" ")}\` (${after === 0 ? "now" : after})`;
