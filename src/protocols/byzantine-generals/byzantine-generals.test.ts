@@ -6,7 +6,7 @@ import generals from "./index.ts";
 
 it("with three generals, a loyal lieutenant retreats while the commander attacks", async () => {
   await expect(simulate({ ...generals, runs: { Generals: 3 } })).rejects.toThrow(
-    /IC2 does not hold: g1 says Attack, and g\d says Retreat.*lies of g\d/s,
+    /IC2 does not hold: g1 says Attack, and g\d says Retreat.*Byzantine behaviour of g\d/s,
   );
 });
 

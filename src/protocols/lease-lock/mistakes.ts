@@ -7,13 +7,13 @@ export const mistakes = {
       ["client.ts", "pending }, update, send, later }", "pending }, me, update, send, later }"],
       ["client.ts", "if (lease) later(", "later({ type: pending, after: termOf(me) });\nif (lease) later("],
     ],
-    shows: "starts anew",
+    shows: "restarts keeps running",
     search: 1,
   },
   "there is no allowance for clock drift": {
     rule: "§3.1, §5",
     edits: [["terms.ts", " - parameters.Margin", ""]],
-    shows: "are not to each other as in the model",
+    shows: "are not in the same ratio as in the model",
     by: "both",
   },
   "the lock is granted while another lease is active": {
@@ -30,7 +30,7 @@ export const mistakes = {
   "a lease granted before a crash never expires": {
     rule: "§5: a failure delays other clients by at most one term",
     edits: [["service.ts", "if (turn.state.holder) extend(turn);", ""]],
-    shows: "service.lease, a timer",
+    shows: "timer service.lease",
     search: 2,
   },
   "a renewal is granted without extending the lease": {
@@ -42,7 +42,7 @@ export const mistakes = {
         'token)) turn.send({ type: "Grant", to: turn.state.holder.client, request, token })',
       ],
     ],
-    shows: "service.lease, a timer",
+    shows: "timer service.lease",
     search: 2,
   },
   "storage does not check tokens": {

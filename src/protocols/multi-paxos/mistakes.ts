@@ -36,7 +36,7 @@ export const mistakes = {
   "a promise omits the first requested slot": {
     rule: "P2",
     edits: [["acceptor.ts", "slot >= first", "slot > first"]],
-    shows: "has to send with Prepare",
+    shows: "must send the same messages as the model on Prepare",
     search: 1,
   },
   "an acceptor keeps its first proposal but acknowledges later ones": {

@@ -132,7 +132,7 @@ export const mistakes = {
         ),
       ),
     },
-    shows: "s2 writes what is written already",
+    shows: "s2 rewrites unchanged state",
     search: 2,
     by: "both",
   },
@@ -222,7 +222,7 @@ export const mistakes = {
         right({ ...state, store: { ...state.store, sessions: persistentMap() } }, input),
       ),
     },
-    shows: "the store of s1 is not what 2 entries make it",
+    shows: "the store of s1 does not match a replay of 2 entries",
     search: 2,
     by: "both",
   },
@@ -235,7 +235,7 @@ export const mistakes = {
         return state.role === "Leader" ? but(right(state, input), { send: done }) : right(state, input);
       }),
     },
-    shows: "s1 sends c1 done, for nothing",
+    shows: "s1 sends an unexpected done to c1",
     by: "both",
   },
   "followers also reply to clients": {
@@ -247,7 +247,7 @@ export const mistakes = {
         ),
       ),
     },
-    shows: "s2 sends c1 done, for nothing",
+    shows: "s2 sends an unexpected done to c1",
     by: "both",
   },
   "a non-leader does not reply `notLeader`": {
@@ -255,7 +255,7 @@ export const mistakes = {
     processes: {
       Server: wrong("clientRequest", (right, state, input) => (state.role === "Leader" ? right(state, input) : [])),
     },
-    shows: "s1 does not send c1 the notLeader that is due",
+    shows: "s1 does not send the expected notLeader to c1",
     by: "both",
   },
   "unchanged state is written again": {
@@ -264,7 +264,7 @@ export const mistakes = {
         but(right(state, input), { store: { currentTerm: state.currentTerm } }),
       ),
     },
-    shows: "s1 writes what is written already",
+    shows: "s1 rewrites unchanged state",
     by: "both",
   },
   "a new leader sends no heartbeat until a retry": {
@@ -296,7 +296,7 @@ export const mistakes = {
         ...(input.success ? [{ later: { type: "appendEntries", follower: input.from, after: 0 } } as const] : []),
       ]),
     },
-    shows: "s1 starts the timer `appendEntries s2` (now) for nothing",
+    shows: "s1 starts the timer `appendEntries s2` (now) unnecessarily",
     by: "both",
   },
   "lost messages are not retransmitted": {
