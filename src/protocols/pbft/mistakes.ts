@@ -112,7 +112,7 @@ export const mistakes = {
         "if (latest) order[sequence] = latest.request",
       ],
     ],
-    shows: "client waits for replies",
+    shows: "client is waiting for replies",
     by: "simulation",
     seed: 5,
   },
