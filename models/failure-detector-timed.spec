@@ -38,7 +38,7 @@ process Node {
   replace action beat when rested[self] > 0 { rested[self] := 0; pulse() }
   replace on Heartbeat from peer { age[(peer, self)] := 0; hear(peer, msg.epoch) }
 }
-remove fault loss because "a heartbeat is lost only behind one that is still under way"
+remove fault loss because "a heartbeat can be lost only while an earlier one is still in flight"
 
 replace satisfies FailureDetection with {
   Process = Node,

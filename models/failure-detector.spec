@@ -79,7 +79,7 @@ satisfies FailureDetection with {
   Process = Node,
   crashed = Node ∖ up(Node),
   suspects = { p: p.suspects for p in Node }
-} except StrongAccuracy because "a node that is slow looks like one that has crashed"
+} except StrongAccuracy because "a slow node is indistinguishable from a crashed one"
 
 satisfies Asynchrony with {
   Link = Link,

@@ -10,7 +10,7 @@ model MultiPaxosService from MultiPaxos
 
 /// The starting bound for log validation. It differs from `Slots` because equal bounds grow together, and rounds are far fewer.
 replace param Rounds = 3
-remove AskOnce because "a client that hears nothing asks again"
+remove AskOnce because "a client retries if it receives no response"
 param Commands = 2
 /// The maximum number of slots sent in reply to one Learn request.
 param Batch = 64

@@ -175,7 +175,7 @@ satisfies Consensus for (i in Slot) with {
   decided = { p: p.log[i] for p in Server },
   correct = Server
 }
-  except Termination because "leaders may be in each other's way for ever (Fischer, Lynch & Paterson, 1985), and here rounds are bounded"
+  except Termination because "leaders can preempt each other indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the rounds"
 
 /// §3: together the servers implement a single reliable state machine. Its log is the sequence of chosen values up to
 /// the first gap, whether or not any server has learned them.

@@ -124,7 +124,7 @@ satisfies Consensus with {
   decided = { l: l.decided for l in Learner },
   correct = Learner
 }
-  except Termination because "proposers may be in each other's way for ever (Fischer, Lynch & Paterson, 1985), and here rounds are bounded"
+  except Termination because "proposers can preempt each other indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the rounds"
 
 /// Paxos implements Voting: accepting a proposal is a vote, and phase 1 is how a proposer establishes that a value is safe.
 refines Voting with {

@@ -261,7 +261,7 @@ satisfies Consensus for (n in Sequence) with {
   decided = { r: r.decided[n] for r in Replica },
   correct = correct(Replica)
 }
-  except Termination because "replicas may change their view for ever (Fischer, Lynch & Paterson, 1985), and here views are bounded"
+  except Termination because "view changes can repeat indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds their number"
 
 /// §4.5.2, liveness: if all correct replicas stay in a view with a correct primary, the client eventually gets a result.
 fair weak Client, Replica.prePrepare, Replica.on PrePrepare, Replica.prepare, Replica.commit, Replica.execute

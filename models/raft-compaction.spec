@@ -315,7 +315,7 @@ satisfies Consensus for (i in Slot) with {
   decided = { s: s.applied[i] for s in Server },
   correct = Server
 }
-  except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
+  except Termination because "elections can fail indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds their number"
 
 /// Together the servers implement a single reliable state machine, whose log is the sequence of committed entries.
 refines ReplicatedLog with {

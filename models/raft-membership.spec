@@ -130,7 +130,7 @@ process Server {
     commitIndex := max(commitIndex, index)
     lastApplied := commitIndex
   }
-  remove apply because "what is committed is applied in the same step, which saves states"
+  remove apply because "entries are applied in the step that commits them, which reduces the number of states"
 }
 
 replace fault restart { total: 0 }
@@ -159,8 +159,8 @@ replace satisfies Consensus for (i in Slot) with {
   decided = { s: match s.applied[i] { Some(entry): Some(entry.term), None: None } for s in Server },
   correct = Server
 }
-  except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
-remove refines ReplicatedLog because "that log holds commands only, and this one configurations, too"
+  except Termination because "elections can fail indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds their number"
+remove refines ReplicatedLog because "ReplicatedLog holds only commands, whereas this log also holds configurations"
 
 /// §3.9 of the thesis: progress requires a stable leader. Channels may lose messages, but not all of them.
 fair weak Server.on RequestVote, Server.on RequestVoteResponse

@@ -286,7 +286,7 @@ satisfies Consensus for (i in Slot) with {
   decided = { s: s.applied[i] for s in Server },
   correct = Server
 }
-  except Termination because "elections may fail for ever (Fischer, Lynch & Paterson, 1985), and here their number is bounded"
+  except Termination because "elections can fail indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds their number"
 
 /// The crash fault model: stable storage is unchanged while a server is down, and a crashed server is not a leader.
 satisfies Faults with {

@@ -339,7 +339,7 @@ satisfies Consensus for (i in Slot) with {
   decided = { s: s.deliveries[i] for s in Server },
   correct = Server
 }
-  except Termination because "the oracle may name another leader for ever (Fischer, Lynch & Paterson, 1985), and here elections are bounded"
+  except Termination because "the leader can change indefinitely (Fischer, Lynch & Paterson, 1985), and the model bounds the number of elections"
 
 /// §IV: progress requires a stable leader with a quorum of followers.
 fair weak Server.on CEpoch, Server.on NewEpoch, Server.on AckEpoch, Server.on NewLeader, Server.on AckLeader

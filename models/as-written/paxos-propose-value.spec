@@ -86,7 +86,7 @@ satisfies Consensus with {
   proposed = { Value[index(p)] for p in Proposer where p.number > 0 },
   decided = { l: l.learned for l in Learner },
   correct = Learner
-} except Termination because "proposers give up after some calls, and who is to learn may not be reached"
+} except Termination because "proposers stop after a bounded number of calls, and a learner may never be notified"
 reachable BothPropose: ∀ p ∈ Proposer: p.number > 0
 reachable Learned: ∀ l ∈ Learner: l.learned ≠ None
 terminal when ∀ p ∈ Proposer: p.number = Calls

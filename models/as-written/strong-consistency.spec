@@ -89,7 +89,7 @@ satisfies StrongConsistency with {
   Answer = Version,
   read = { r: r.data for r in Replica },
   serving = if client at prepare then Replica else {}
-} except SameEverywhere because "a quorum is enough for a write: the others answer too, and have the older value"
+} except SameEverywhere because "a write needs only a quorum, so the other replicas can still return the older value"
 terminal when client.version = Writes
 
 /// The intended behaviour: every replica responds, and the read returns the written value.
