@@ -1,5 +1,5 @@
-// The language server as an editor meets it, through its protocol and from a cold start: a line is typed into the longest model
-// of the package, and every key is followed by the questions. Wall milliseconds; the slowest answer counts.
+// Benchmarks the language server over LSP from a cold start. It types a line into the longest bundled model and sends
+// queries after every keystroke. Times are wall-clock milliseconds, and the targets apply to the slowest response.
 import { spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -28,7 +28,7 @@ export async function measureEditor(root) {
   const times = new Map();
   async function time(label, bar, work) {
     const started = performance.now();
-    if (!(await work())) throw new Error(`${label} has no answer`);
+    if (!(await work())) throw new Error(`${label} returned no result`);
     times.set(label, { bar, all: [...(times.get(label)?.all ?? []), performance.now() - started] });
   }
 
@@ -48,7 +48,7 @@ export async function measureEditor(root) {
     const change = { textDocument, contentChanges: [{ range: { start, end: start }, text: key }] };
     const diagnosed = time("diagnostics", 200, () => diagnosticsAfter("didChange", change));
     const unasked = ["semanticTokens/full", "codeLens", "documentSymbol"].map((what) => ask(what));
-    // At once, or while the text is being analysed.
+    // Send the queries either immediately or during the analysis.
     await sleep((character % 8) * 12);
     for (const what of questions) {
       const position = what === "completion" ? { line, character: character + 1 } : name;
@@ -59,11 +59,11 @@ export async function measureEditor(root) {
   server.stdin.end();
   connection.dispose();
 
-  console.log(`\nlanguage server, ${relative(root, path)}, ${typed.length} keys: median and slowest, ms`);
+  console.log(`\nlanguage server, ${relative(root, path)}, ${typed.length} keystrokes: median and slowest, ms`);
   for (const [label, { bar, all }] of times) {
     all.sort((a, b) => a - b);
     const cells = [all[all.length >> 1], all.at(-1)].map((ms) => ms.toFixed(1).padStart(13));
-    const note = bar ? `within ${bar}: ${all.at(-1) <= bar ? "met" : "MISSED"}` : "to the first diagnostics";
+    const note = bar ? `target ${bar}: ${all.at(-1) <= bar ? "met" : "MISSED"}` : "to the first diagnostics";
     console.log(`  ${label.padEnd(14)}${cells.join("")}  ${note}`);
   }
 }

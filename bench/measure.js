@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 
-/** Runs a program: what it printed, and its seconds. */
+/** Runs a program, and returns its output, exit status, CPU time and wall-clock time in seconds. */
 export function measure(program, args, options = {}) {
   const timed = 'TIMEFORMAT="%U %S %R"; time "$@"';
   const { stdout, stderr, status } = spawnSync("bash", ["-c", timed, "bash", program, ...args], {

@@ -1,6 +1,6 @@
 /**
- * `npm run page`: how large the playground is, and how long a browser that has never seen it takes to the first verdict.
- * With `-- --picture`, it takes the picture of the README instead.
+ * `npm run page`: measures the download size of the playground and the time to the first verdict with an empty browser
+ * cache. With `-- --picture`, it takes the README's screenshot instead.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,14 +15,14 @@ async function takePicture(): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1360, height: 760 } });
   await page.goto(site.address);
   await page.getByRole("heading", { name: "violated" }).waitFor();
-  await page.locator(".cm-line span").first().waitFor(); // colours
+  await page.locator(".cm-line span").first().waitFor(); // wait for syntax highlighting
   await page.getByRole("button", { name: "Check", exact: true }).waitFor();
-  // With a palette it has a third of the size, and it comes along in the package.
+  // A palette cuts the size to a third, which matters because the image ships in the package.
   const picture = png.decode(new Uint8Array(await page.screenshot()).buffer);
   writeFileSync("docs/page.png", Buffer.from(png.encode(png.toRGBA8(picture), picture.width, picture.height, 128)));
 }
 
-/** Milliseconds from the start of the navigation. */
+/** Returns the milliseconds from the start of navigation to the first verdict. */
 async function firstVerdict(file: string): Promise<number> {
   const page = await browser.newPage();
   await page.addInitScript(() =>
@@ -40,7 +40,7 @@ async function firstVerdict(file: string): Promise<number> {
 
 async function measure(): Promise<void> {
   const sizes = readdirSync(site.folder).map((name) => gzipSync(readFileSync(join(site.folder, name))).length);
-  console.log(`all files, with gzip: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} KB`);
+  console.log(`all files, gzipped: ${Math.round(sizes.reduce((sum, size) => sum + size) / 1000)} KB`);
   for (const file of ["examples/replica.spec", "models/two-phase-commit.spec", "models/raft.spec"]) {
     const times: number[] = [];
     while (times.length < 5) times.push(await firstVerdict(file));

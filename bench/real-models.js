@@ -1,12 +1,13 @@
-// `npm run bench -- --models [FOLDER]`: models that people write, whole configurations with one worker. FOLDER has another build of
-// this package: both read its models, in turn, and have to find as many states. Without it, only this build is measured.
+// `npm run bench -- --models [FOLDER]`: benchmarks full configurations of realistic models with one worker. If FOLDER
+// has another build of this package, both builds check that build's models alternately and must find the same number of
+// states. Otherwise only this build is measured.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { measure } from "./measure.js";
 
 const rounds = 3;
 
-/** `times`: how much faster than commit 0f38c42 it has to be. */
+/** `times` is the required speedup over commit 0f38c42. */
 const rows = [
   { model: "raft", options: ["--config", "deep"], times: 7 },
   { model: "raft-membership", options: ["--config", "deep"], times: 6 },
@@ -15,10 +16,10 @@ const rows = [
   { model: "two-phase-commit", options: ["--set", "Managers=8", "--symmetry", "off"], times: 5 },
 ];
 
-/** What the language has changed since commit 0f38c42. */
+/** Syntax changes since commit 0f38c42, as replacements. */
 const changes = [[/^liveness (?=axiom)/gm, ""]];
 
-/** The models and theories of another build, as this one reads them. */
+/** Copies the models and theories of another build, converted to the current syntax. */
 function converted(other, folder) {
   for (const part of ["models", "spec"]) {
     cpSync(join(other, part), join(folder, part), { recursive: true });
@@ -45,7 +46,7 @@ const median = (numbers) => numbers.toSorted((left, right) => left - right)[Math
 export function compareBuilds(root, other, folder) {
   const ours = { build: root, models: other === undefined ? root : converted(resolve(other), folder) };
   const sides = other === undefined ? [ours] : [ours, { build: resolve(other), models: resolve(other) }];
-  console.log(`CPU seconds without the start (--max-states 1000), medians of ${rounds} runs in turn`);
+  console.log(`CPU seconds excluding startup (measured with --max-states 1000), median of ${rounds} alternating runs`);
   for (const row of rows) {
     const runs = sides.map(() => ({ whole: [], start: [], found: undefined }));
     for (let round = 0; round < rounds; round++)
@@ -57,14 +58,14 @@ export function compareBuilds(root, other, folder) {
       }
     const seconds = runs.map(({ whole, start }) => median(whole) - median(start));
     const [mine, theirs] = runs.map(({ found }) => JSON.stringify(found));
-    const text = seconds.map((value, at) => `${value.toFixed(2)} (start ${median(runs[at].start).toFixed(2)})`);
+    const text = seconds.map((value, at) => `${value.toFixed(2)} (startup ${median(runs[at].start).toFixed(2)})`);
     const ratio = seconds[1] / seconds[0];
     const compared =
       theirs === undefined
         ? ""
         : mine === theirs
-          ? `${ratio.toFixed(1)} times as fast; the bar is ${row.times}: ${ratio >= row.times ? "met" : "MISSED"}`
-          : `does not count: ${theirs} there`;
+          ? `${ratio.toFixed(1)} times as fast; target ${row.times}: ${ratio >= row.times ? "met" : "MISSED"}`
+          : `not comparable: the other build found ${theirs}`;
     console.log(`  ${row.model.padEnd(18)}${text.join("  against  ")}  ${compared}  ${mine}`);
   }
 }

@@ -1,9 +1,12 @@
-// `npm run bench`: the same models in this engine with one and two workers, in its interpreter, in SPIN and in TLC, as far
-// as they are installed, one after the other on this machine. Rates are distinct states per second: of the CPU (user and
-// system, the whole process with its start) and of the wall clock. A row of another tool counts only if it stores as many
-// states as we do. `-- --large` adds what needs minutes and gigabytes; `-- WORD …` runs the rows whose names contain one;
-// `-- --liveness` measures properties of behaviours against the invariant alone; `-- --models [FOLDER]` the models that people
-// write, against another build of this package in FOLDER. The last row is the language server's: `-- language`.
+// `npm run bench`: checks the same models with the compiled engine (one and two workers), the interpreter, and SPIN and
+// TLC if they are installed, one after the other. Rates are distinct states per second of CPU time (user plus system,
+// including startup) and of wall-clock time. Another tool's row is comparable only if it stores the same number of
+// states.
+//   -- --large            add the models that need minutes and gigabytes
+//   -- WORD …             run only the rows whose names contain one of the words; `language` selects the language
+//   server
+//   -- --liveness         compare temporal properties with the invariant alone
+//   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
@@ -22,7 +25,7 @@ const words = process.argv.slice(2).filter((word) => !word.startsWith("--"));
 const isLarge = process.argv.includes("--large");
 const folder = mkdtempSync(join(tmpdir(), "lockstep-bench-"));
 
-/** Bars of the first engine: states per CPU second, or times a rate of the same model. */
+/** The benchmarks and their targets: states per CPU second (`bar`), or a multiple of another rate on the same model. */
 const rows = [
   {
     name: "two-phase commit, 8 managers",
@@ -86,7 +89,7 @@ function spin({ spin: [file, ...defines] }) {
   return { ...result, states: Number(/(\S+) states, stored/.exec(result.stdout)?.[1]) };
 }
 
-/** The same model written by hand, for nothing else. */
+/** Runs a C program written specifically for this one model. */
 function byHand({ c: [file, ...defines] }) {
   const program = join(folder, file);
   execFileSync("cc", ["-O3", "-march=native", ...defines, "-o", program, join(root, "bench/c", `${file}.c`)]);
@@ -119,16 +122,16 @@ function run(row) {
   console.log(`\n${row.name}`);
   const one = ours(row, "--workers", "1");
   const peak = one.json.peakMemory / 2 ** 30;
-  const notes = [`${one.json.bytesPerState} bytes a state`, `${peak.toFixed(2)} GiB resident`];
+  const notes = [`${one.json.bytesPerState} bytes per state`, `${peak.toFixed(2)} GiB resident`];
   if (row.mostGibibytes) notes.push(`under ${row.mostGibibytes}: ${met(peak < row.mostGibibytes)}`);
-  if (row.bar) notes.push(`the bar is ${number(row.bar)}: ${met(one.states / one.cpu >= row.bar)}`);
+  if (row.bar) notes.push(`target ${number(row.bar)}: ${met(one.states / one.cpu >= row.bar)}`);
   print("1 worker", one, notes.join("; "));
   const two = ours(row, "--workers", "2");
   const speedup = one.wall / two.wall;
   print(
     "2 workers",
     two,
-    `${speedup.toFixed(2)} times the wall speed${row.speedup ? `: ${met(speedup >= row.speedup)}` : ""}`,
+    `${speedup.toFixed(2)} times as fast (wall clock)${row.speedup ? `: ${met(speedup >= row.speedup)}` : ""}`,
   );
   if (!row.large) {
     const slow = ours(row, "--engine", "interpreter", "--max-time", "10");
@@ -139,7 +142,7 @@ function run(row) {
     );
   }
   for (const [label, tool, isThere] of [
-    ["C by hand", byHand, row.c && has("cc")],
+    ["custom C", byHand, row.c && has("cc")],
     ["SPIN", spin, row.spin && has("spin")],
     ["TLC", tlc, row.tlc && process.env.TLA2TOOLS],
   ]) {
@@ -147,8 +150,8 @@ function run(row) {
     const other = tool(row);
     const ratio = one.states / one.cpu / (other.states / other.cpu);
     const wanted = [
-      label === "SPIN" && row.timesSpin ? ` (wanted ${row.timesSpin}: ${met(ratio >= row.timesSpin)})` : "",
-      label === "C by hand" && row.timesC
+      label === "SPIN" && row.timesSpin ? ` (target ${row.timesSpin}: ${met(ratio >= row.timesSpin)})` : "",
+      label === "custom C" && row.timesC
         ? ` (at most ${row.timesC} times slower: ${met(ratio * row.timesC >= 1)})`
         : "",
     ].join("");
@@ -156,15 +159,16 @@ function run(row) {
       label,
       other,
       other.states === one.states
-        ? `we are ${ratio.toFixed(2)} times as fast${wanted}`
-        : "does not count: other states",
+        ? `Lockstep is ${ratio.toFixed(2)} times as fast${wanted}`
+        : "not comparable: different number of states",
     );
   }
 }
 
 /**
- * Properties of behaviours, each against the invariant alone: at most three times the CPU time, and 2 GiB. All of them in turn,
- * three times; the fastest of each counts, because whatever else the machine does makes them slower.
+ * Compares each temporal property with the invariant alone. The targets are at most three times the CPU time and under
+ * 2 GiB. All rows run in turn three times, and the fastest run counts, since other load on the machine can only slow
+ * them down.
  */
 function runLiveness() {
   const file = "two-phase-commit-live";

@@ -1,4 +1,4 @@
-/** The VS Code extension: starts the language server, and shows the page of a result beside the text. */
+/** The VS Code extension. It starts the language server and shows HTML results next to the editor. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
@@ -33,11 +33,14 @@ export async function activate(context: ExtensionContext): Promise<void> {
 }
 
 export async function deactivate(): Promise<void> {
-  // One that has crashed can't be stopped.
+  // Disposing a client whose server has crashed throws.
   await client?.dispose().catch(() => {});
 }
 
-/** It gives the verdicts of the project's CI. But it is the project's code, which runs only where that is trusted. */
+/**
+ * Finds the project's own installation of Lockstep, which gives the same verdicts as its CI. It is project code, so it
+ * runs only in a trusted workspace.
+ */
 function programOfProject(): string | undefined {
   if (!workspace.isTrusted) return undefined;
   return workspace.workspaceFolders
@@ -46,7 +49,7 @@ function programOfProject(): string | undefined {
 }
 
 function createClient(program: string): LanguageClient {
-  // As a `module` it runs on the editor's own Node.
+  // Passing the program as a `module` runs it on the editor's bundled Node.
   const created = new LanguageClient(
     "lockstep",
     "Lockstep",
@@ -81,7 +84,7 @@ function showPage({ title, html }: { readonly title: string; readonly html: stri
   panel.reveal(undefined, true);
 }
 
-/** Light or dark like the editor, and without the styles that it gives to every webview. */
+/** Applies the editor's light or dark theme, and reverts the default styles that VS Code injects into webviews. */
 function inEditorStyle(html: string): string {
   const isDark = [ColorThemeKind.Dark, ColorThemeKind.HighContrast].includes(window.activeColorTheme.kind);
   return html

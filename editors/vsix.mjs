@@ -1,6 +1,6 @@
 /**
- * `npm run vsix [-- FILE]`: the extension as VS Code installs it, a zip file with two manifests. The built program is in it, so
- * that it needs nothing else.
+ * `npm run vsix [-- FILE]`: packages the VS Code extension as a .vsix, a zip file with two manifests. It includes the
+ * built program, so it has no other dependencies.
  */
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";

@@ -1,10 +1,13 @@
-/** The right panel: what is wrong in the chosen state, and a button for each step that can be taken in it. */
+/**
+ * The right panel of the manual walk: the violations in the selected state, and a button for each enabled step (an
+ * offer).
+ */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Flaw } from "../../../output/view/space/index.ts";
 import { BlockedTable, Listed, PlaceLink } from "../result/terms.tsx";
 import type { HandWalker } from "./walker.ts";
 
-/** From so many offers on there is a field to find one. */
+/** With at least this many enabled steps, a filter field is shown. */
 const manyOffers = 12;
 
 const Flaws = ({ flaws }: { readonly flaws: readonly Flaw[] }) =>
@@ -18,7 +21,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
   const panel = useRef<HTMLElement>(null);
   const [here, { most, words, starts }] = [walker.here.value, walker.listing.value];
   const buttons = () => [...panel.current!.querySelectorAll<HTMLElement>(".offer")];
-  // The button that was pressed may be gone in the next state.
+  // The button that was pressed may not exist in the next state.
   const hadFocus = panel.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     if (hadFocus && !panel.current!.contains(document.activeElement)) (buttons().at(-1) ?? panel.current!).focus();
@@ -37,9 +40,9 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
 
   const consider = (state?: number) => () => (walker.considered.value = state);
   return (
-    <section class="offers" ref={panel} aria-label="Steps by hand" tabIndex={0} data-area onKeyDown={press}>
+    <section class="offers" ref={panel} aria-label="Manual steps" tabIndex={0} data-area onKeyDown={press}>
       <h2>
-        <span>{starts ? "can start as" : "can happen here"}</span>
+        <span>{starts ? "initial states" : "enabled steps"}</span>
         <button
           type="button"
           class="link"
@@ -58,20 +61,20 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
               : walker.list({ starts: !starts, words: "" })
           }
         >
-          {starts ? "Keep this walk" : "Start again"}
+          {starts ? "Keep this walk" : "Restart"}
         </button>
       </h2>
       <div aria-live="polite">
         <Flaws flaws={here?.flaws ?? []} />
-        {here?.isOutside && <p class="by-fault">Outside the constraints: no search goes on from here.</p>}
+        {here?.isOutside && <p class="by-fault">This state violates a constraint, so the search does not expand it.</p>}
       </div>
       {here && (
         <>
           {(here.offerCount >= manyOffers || words !== "") && (
             <input
               class="expression"
-              aria-label="Find a step"
-              placeholder={`find one of ${here.offerCount.toLocaleString("en")}`}
+              aria-label="Filter steps"
+              placeholder={`filter ${here.offerCount.toLocaleString("en")} steps`}
               value={words}
               onInput={(event) => walker.list({ words: event.currentTarget.value })}
             />
@@ -105,9 +108,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
               … {(here.offerCount - here.offers.length).toLocaleString("en")} more
             </button>
           )}
-          {here.offerCount + here.failures.length === 0 && (
-            <p class="soft">{words ? "nothing with these words" : "nothing"}</p>
-          )}
+          {here.offerCount + here.failures.length === 0 && <p class="soft">{words ? "no matches" : "none"}</p>}
           <Flaws flaws={here.failures} />
           <dl>
             <Listed name="cut by a bound" lines={here.cut} />

@@ -1,4 +1,7 @@
-/** The window's end of a `LiveSpace`. One step of a stranger's model may never end, so no answer is awaited for ever. */
+/**
+ * The main thread's proxy for a `LiveSpace` in the worker. A step of an untrusted model may never terminate, so every
+ * call has a timeout.
+ */
 import { signal } from "@preact/signals";
 import type { LiveSpace } from "../../../output/view/space/index.ts";
 
@@ -7,20 +10,20 @@ export interface SpaceConnection {
     method: Method,
     ...args: Parameters<LiveSpace[Method]>
   ): Promise<ReturnType<LiveSpace[Method]>>;
-  /** Ends the worker, which rejects what it was asked. */
+  /** Terminates the worker, which rejects its pending calls. */
   abandon(): void;
 }
 
-/** Milliseconds after which an answer is overdue, and after which it is given up. */
+/** Milliseconds after which a call counts as slow, and after which it is abandoned. */
 const overdueAfter = 1000;
 const abandonAfter = 30_000;
 
-/** The answer is about a model that is no longer shown. */
+/** Thrown if an answer belongs to a model that is no longer shown. */
 class Outdated extends Error {}
 
 export class RemoteSpace {
   readonly connection = signal<SpaceConnection>();
-  /** The number of answers that are overdue. */
+  /** The number of pending calls that are slow. */
   readonly overdue = signal(0);
   readonly failure = signal<string>();
   readonly #pending = new Set<object>();
@@ -44,13 +47,13 @@ export class RemoteSpace {
     });
   };
 
-  /** Abandons the worker unless it soon answers what it has been asked. */
+  /** Terminates the worker unless it answers its pending calls soon. */
   hurry(): void {
     const [connection, calls] = [this.connection.peek(), [...this.#pending]];
     setTimeout(() => calls.some((call) => this.#pending.has(call)) && connection?.abandon(), 2 * overdueAfter);
   }
 
-  /** For `catch`. */
+  /** An error handler for `catch`. It displays the failure unless the call was outdated. */
   readonly report = (error: Error): void => {
     if (!(error instanceof Outdated)) this.failure.value = error.message;
   };

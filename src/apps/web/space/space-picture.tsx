@@ -1,4 +1,4 @@
-/** The view of states as a picture for a document, with the lines that say what it shows, and within what. */
+/** Renders the state-space view for export, with a caption that states what it shows and the bounds. */
 import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { folded, lineHeight } from "../result/diagram/sheet.ts";
 import { pictureOf } from "../result/run-picture.tsx";
@@ -10,7 +10,7 @@ import { layOutBars, layOutGraph, margin } from "./layout.ts";
 
 const viewport = { ...pictureScale, height: 480 };
 
-/** For `PictureButton`. */
+/** Returns the `draw` function for `PictureButton`. */
 export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promise<Picture>) | undefined {
   const [chart, shown] = [explorer.surveyor.chart.value, explorer.shown.value];
   if (shown === "walk") return pictureOf(explorer.reader);
@@ -20,7 +20,7 @@ export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promis
     const layout = shown === "graph" ? layOutGraph(graph, bands, viewport, explorer.isZoomed.value) : undefined;
     const grid = layout ?? layOutBars(bands, viewport);
     const allSteps = drawsAllSteps(explorer, graph);
-    const steps = layout ? ` · ${allSteps ? "steps forward" : "one shortest way to each state"}` : "";
+    const steps = layout ? ` · ${allSteps ? "all forward steps" : "one shortest path to each state"}` : "";
     const caption = [title, `${extentCaption(extent)} · by ${typeof by === "string" ? by : by.expression}${steps}`];
     const lines = caption.flatMap((line) => folded(line.split(" "), grid.width / viewport.character, " "));
     const height = grid.height + (lines.length + 1) * lineHeight;

@@ -1,4 +1,7 @@
-/** The view of states: graph, folds or the walk, above the chosen state and its steps. And the folds in small, for the summary. */
+/**
+ * The state-space view: the graph, the grouped states or the manual walk, above the selected state and its steps. Also
+ * the small bar chart in the summary.
+ */
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { Fold } from "../../../output/view/space/index.ts";
 import { characterWidth, useWidth } from "../controls/screen.ts";
@@ -12,16 +15,16 @@ import type { SpaceExplorer } from "./explorer.ts";
 import { layOutBars } from "./layout.ts";
 import { Offers } from "./offers.tsx";
 
-/** Seconds for which states are searched before anybody asks for more. */
+/** How many seconds states are searched before the user has to ask for more. */
 const searchFor = { space: 8, summary: 2 };
 
 const tabs = [
   ["graph", "Graph"],
-  ["folds", "Folded"],
+  ["folds", "Grouped"],
   ["walk", "Walk"],
 ] as const;
 
-const keys = { graph: "← → step · ↑ ↓ other states", folds: "← → ↑ ↓ folds · PgUp PgDn states", walk: undefined };
+const keys = { graph: "← → step · ↑ ↓ other states", folds: "← → ↑ ↓ groups · PgUp PgDn states", walk: undefined };
 
 export function Space({ explorer }: { readonly explorer: SpaceExplorer }) {
   const { remote, surveyor, walker, reader } = explorer;
@@ -81,7 +84,7 @@ export function LevelBars({ explorer }: { readonly explorer: SpaceExplorer }) {
         {chart && grid && (
           <svg
             role="img"
-            aria-label="A bar for each level; the view of states has them in words"
+            aria-label="Bar chart of states per depth; the States tab has the same data as text"
             viewBox={`0 0 ${grid.width} ${grid.height}`}
           >
             <BandNames chart={chart} grid={grid} />

@@ -1,16 +1,19 @@
-/** Searches and groups, slice by slice, until there is a chart: of all states, or of those that there was time for. */
+/**
+ * Searches and groups states in time slices, and produces a chart of all states or of those found within the time
+ * limit.
+ */
 import { signal } from "@preact/signals";
 import type { MistakeData } from "../../../output/view/run/index.ts";
 import type { Chart, Grouping } from "../../../output/view/space/index.ts";
 import { counted } from "./layout.ts";
 import type { RemoteSpace } from "./remote.ts";
 
-/** Milliseconds: what takes less shows no progress. */
+/** Work that takes fewer milliseconds than this shows no progress. */
 const quietFor = 300;
 
 export class Surveyor {
   readonly chart = signal<Chart>();
-  /** What is asked for: where that fails, the chart is by level. */
+  /** The requested grouping. If it fails, the chart is grouped by level. */
   readonly by = signal<Grouping>("level");
   readonly mistake = signal<MistakeData>();
   readonly progress = signal<string>();
@@ -65,7 +68,8 @@ export class Surveyor {
         return;
       }
       if ("mistake" in answer) mistake = answer.mistake;
-      else if (work.isStopped) mistake = { message: "grouping was stopped", hint: "Enter in the field goes on" };
+      else if (work.isStopped)
+        mistake = { message: "grouping was stopped", hint: "press Enter in the field to continue" };
       else tell("grouping", answer.grouped);
     }
   }

@@ -1,4 +1,7 @@
-/** A walk by hand: its route, where on it one stands, and the walks before it. Moves are made one after the other. */
+/**
+ * A manual walk through the state space: its route, the current position, and the undo history. Moves are queued and
+ * run in order.
+ */
 import { batch, computed, signal } from "@preact/signals";
 import type { Leg, LiveSpace, Route, Situation, WalkData, WantedRoute } from "../../../output/view/space/index.ts";
 import { createReader, type Reader } from "../result/reader.ts";
@@ -9,7 +12,7 @@ interface Position {
   readonly step: number;
 }
 
-/** Without a `step`: at the end. */
+/** Without a `step`, the position is the end of the route. */
 interface WantedPosition {
   readonly route: WantedRoute;
   readonly step?: number;
@@ -17,19 +20,19 @@ interface WantedPosition {
 
 type Goal = Parameters<LiveSpace["routeTo"]>[0];
 
-/** Which offers are listed; `starts`: initial states in place of steps. */
+/** Selects the offers to list. With `starts`, initial states are listed instead of steps. */
 const firstListing = { most: 40, words: "", starts: false };
 const mostUndone = 1000;
 
 export class HandWalker {
-  /** Has the walk as its only run. */
+  /** A navigation state whose only run is the walk. */
   readonly reader = createReader();
   readonly walk = signal<WalkData>();
   readonly here = signal<Situation & { readonly route: Route }>();
   readonly listing = signal(firstListing);
   readonly history = signal<readonly Position[]>([]);
   readonly place = computed(() => this.walk.value?.places[this.reader.step.value] ?? undefined);
-  /** The state after the offer that is pointed at. */
+  /** The target state of the offer that is hovered or focused. */
   readonly considered = signal<number>();
   readonly #remote: RemoteSpace;
   readonly #results: Reader;
@@ -47,7 +50,10 @@ export class HandWalker {
     return { route: this.walk.peek()?.route ?? [], step: this.reader.step.peek() };
   }
 
-  /** Not to be undone. `where` is asked when the moves before it are made, and may decline. */
+  /**
+   * Moves without adding to the undo history. `where` is called after the earlier moves have finished, and may return
+   * undefined to stay.
+   */
   put(where: () => WantedPosition | undefined | Promise<WantedPosition | undefined>): void {
     this.#enqueue(async () => {
       const position = await where();
@@ -63,7 +69,7 @@ export class HandWalker {
     });
   }
 
-  /** By a shortest way. */
+  /** Moves to a goal along a shortest path. */
   jump(goalOf: () => Goal | undefined): void {
     this.move(async () => {
       const goal = goalOf();
@@ -72,7 +78,7 @@ export class HandWalker {
     });
   }
 
-  /** `choose` sees the situation after the moves that are under way. */
+  /** Takes a step. `choose` sees the offers after all pending moves. */
   take(choose: (offers: Situation["offers"]) => Leg | undefined): void {
     this.move(() => this.#after(choose));
   }
@@ -81,7 +87,7 @@ export class HandWalker {
     this.put(() => ({ ...this.position, step: Math.max(0, this.position.step - 1) }));
   }
 
-  /** Along the walk; at its end, by the first step to a state that it has not seen. */
+  /** Moves one step along the walk. At its end, takes the first step that leads to an unvisited state. */
   forward(): void {
     this.move(() => {
       const { route, step } = this.position;
@@ -131,7 +137,7 @@ export class HandWalker {
     const here = await this.#look({ route, step }, stays ? this.listing.value : firstListing);
     const result = this.#results.result.value;
     batch(() => {
-      // The chart of the text before is still there, and the way in it must not blink.
+      // The chart of the previous text is still shown, and the path in it must not flicker.
       const old = this.walk.value;
       const isSame = old?.route.length === route.length && old.route.every(({ name }, at) => name === route[at]!.name);
       this.walk.value = isSame && walk.places.length === 0 ? { ...walk, places: old.places } : walk;
@@ -140,7 +146,7 @@ export class HandWalker {
       this.considered.value = undefined;
       this.reader.show(result && run ? [{ ...result, runs: [run] }] : [], () => ({
         watch: (expression) => ask("watch", route, expression),
-        // The offers stand in their place.
+        // The list of offers replaces the alternatives.
         alternatives: async () => ({ instead: [], blocked: [] }),
       }));
       this.reader.open(0, 0);
