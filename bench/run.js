@@ -3,8 +3,7 @@
 // including startup) and of wall-clock time. Another tool's row is comparable only if it stores the same number of
 // states.
 //   -- --large            add the models that need minutes and gigabytes
-//   -- WORD …             run only the rows whose names contain one of the words; `language` selects the language
-//   server
+//   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
@@ -50,7 +49,7 @@ const rows = [
     name: "two-phase commit, 10 managers",
     spec: ["two-phase-commit", "Managers=10"],
     large: true,
-    mostGibibytes: 2,
+    maxGibibytes: 2,
     speedup: 1.7,
   },
   {
@@ -58,7 +57,7 @@ const rows = [
     name: "termination detection, 8 nodes",
     spec: ["../../models/from-tla/async-termination-detection", "N=8", "MostPending=4"],
     large: true,
-    mostGibibytes: 4,
+    maxGibibytes: 4,
   },
 ];
 
@@ -90,7 +89,7 @@ function spin({ spin: [file, ...defines] }) {
 }
 
 /** Runs a C program written specifically for this one model. */
-function byHand({ c: [file, ...defines] }) {
+function customC({ c: [file, ...defines] }) {
   const program = join(folder, file);
   execFileSync("cc", ["-O3", "-march=native", ...defines, "-o", program, join(root, "bench/c", `${file}.c`)]);
   const result = measure(program, []);
@@ -123,7 +122,7 @@ function run(row) {
   const one = ours(row, "--workers", "1");
   const peak = one.json.peakMemory / 2 ** 30;
   const notes = [`${one.json.bytesPerState} bytes per state`, `${peak.toFixed(2)} GiB resident`];
-  if (row.mostGibibytes) notes.push(`under ${row.mostGibibytes}: ${met(peak < row.mostGibibytes)}`);
+  if (row.maxGibibytes) notes.push(`under ${row.maxGibibytes}: ${met(peak < row.maxGibibytes)}`);
   if (row.bar) notes.push(`target ${number(row.bar)}: ${met(one.states / one.cpu >= row.bar)}`);
   print("1 worker", one, notes.join("; "));
   const two = ours(row, "--workers", "2");
@@ -141,12 +140,12 @@ function run(row) {
       `${(one.states / one.cpu / (slow.states / slow.cpu)).toFixed(0)} times slower${slow.json.limit ? "; stopped after 10 s" : ""}`,
     );
   }
-  for (const [label, tool, isThere] of [
-    ["custom C", byHand, row.c && has("cc")],
+  for (const [label, tool, isInstalled] of [
+    ["custom C", customC, row.c && has("cc")],
     ["SPIN", spin, row.spin && has("spin")],
     ["TLC", tlc, row.tlc && process.env.TLA2TOOLS],
   ]) {
-    if (!isThere) continue;
+    if (!isInstalled) continue;
     const other = tool(row);
     const ratio = one.states / one.cpu / (other.states / other.cpu);
     const wanted = [

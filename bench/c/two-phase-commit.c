@@ -1,7 +1,7 @@
 /*
- * The model bench/models/two-phase-commit.spec as a C program, written for nothing else, to see what a general checker costs. It
- * does what the engine does: fingerprints of 64 bits in a table that grows, batches whose homes are fetched ahead, a filter of those
- * met a moment ago, a log of how each state was reached, and the invariant in every state.
+ * A C program specialized to bench/models/two-phase-commit.spec, as a baseline for the overhead of a general checker. It does the
+ * same work as the engine: 64-bit fingerprints in a growing hash table, batched inserts with prefetching, a filter of recently
+ * seen states, a log of how each state was reached, and an invariant check in every state.
  *
  * cc -O3 -march=native -DN=9 two-phase-commit.c && ./a.out
  */
@@ -20,11 +20,11 @@ typedef uint32_t u32;
 enum { WORKING, PREPARED, COMMITTED, ABORTED };
 enum { OPEN };
 
-/* Two words, as the engine packs them: votes of two bits each; the rest. */
+/* A state is two words, packed as in the engine: one has the votes (two bits each), and the other has the fields below. */
 typedef struct { u32 votes, rest; } State;
 #define DECISION 0u                 /* two bits */
-#define KNOWN 2u                    /* the coordinator has heard of them */
-#define READY (2u + N)              /* messages, which stay for ever */
+#define KNOWN 2u                    /* managers that the coordinator has heard from */
+#define READY (2u + N)              /* sent messages, which are never removed */
 #define COMMIT (2u + 2 * N)
 #define ABORT (3u + 2 * N)
 #define EVERYBODY ((1u << N) - 1)
@@ -41,7 +41,7 @@ static u64 fingerprint(State s) {
   return both ? both : 1;
 }
 
-/* Open addressing in the order of the entries, at most 0.7 full. */
+/* An open-addressing hash table ordered by fingerprint, with a maximum load factor of 0.7. */
 static u64 *table, capacity = 1 << 16, states;
 #define SLACK 65536
 
@@ -67,7 +67,7 @@ static void grow(void) {
   free(old);
 }
 
-/* The frontier, and the log: two numbers a state of seven bits to a byte. */
+/* The frontier, and the log, which has two varints (seven bits per byte) for each state. */
 typedef struct { State *states; u64 count, room; } Level;
 static Level level, next;
 static unsigned char *log_bytes;

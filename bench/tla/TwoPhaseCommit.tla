@@ -1,5 +1,5 @@
 ---------------------------- MODULE TwoPhaseCommit ----------------------------
-\* The model of ../models/two-phase-commit.spec for TLC, with its names: what was sent to whom is three sets of managers.
+\* The model of ../models/two-phase-commit.spec for TLC, with the same names. Sent messages are stored as three sets of managers.
 EXTENDS Naturals
 CONSTANT Managers
 VARIABLES vote, decision, prepared, ready, told

@@ -51,7 +51,7 @@ export function Splitter() {
   }
 
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a separator that can be moved is a widget, and `hr` is none
+    // biome-ignore lint/a11y/useSemanticElements: a movable separator is a widget, which `hr` is not
     <div
       ref={handle}
       class="splitter wide-only"

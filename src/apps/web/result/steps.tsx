@@ -73,7 +73,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
     data.fails && "fails",
   ];
   return (
-    // biome-ignore lint/a11y: the listbox has the focus and the keys
+    // biome-ignore lint/a11y: the listbox handles focus and keyboard input
     <div
       id={`step-${index}`}
       class={data.fails ? "row failing" : "row"}

@@ -219,7 +219,7 @@ export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
       const wrong = flawed[column]!;
       const above = { x: middleOf(grid, column), y: box.y + box.height - heightOf(count) - 5 };
       return (
-        // biome-ignore lint/a11y: the chart has the focus and the keys
+        // biome-ignore lint/a11y: the chart handles focus and keyboard input
         <g class="fold" onClick={() => onChoose?.({ band, column })}>
           <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${wrong > 0 ? `, ${wrong.toLocaleString("en")} violating` : ""}`}</title>
           <rect class="fold-area" {...box} />
