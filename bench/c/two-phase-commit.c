@@ -68,13 +68,13 @@ static void grow(void) {
 }
 
 /* The frontier, and the log, which has two varints (seven bits per byte) for each state. */
-typedef struct { State *states; u64 count, room; } Level;
+typedef struct { State *states; u64 count, capacity; } Level;
 static Level level, next;
 static unsigned char *log_bytes;
-static u64 logged, log_room, last_parent;
+static u64 logged, log_capacity, last_parent;
 
 static void number(u64 value) {
-  if (logged + 10 > log_room && !(log_bytes = realloc(log_bytes, log_room = log_room * 2 + 4096))) exit(2);
+  if (logged + 10 > log_capacity && !(log_bytes = realloc(log_bytes, log_capacity = log_capacity * 2 + 4096))) exit(2);
   for (; value >= 0x80; value >>= 7) log_bytes[logged++] = value | 0x80;
   log_bytes[logged++] = value;
 }
@@ -89,7 +89,7 @@ static void look_up(void) {
   for (int at = 0; at < waiting; at++) {
     if (!insert(batch[at].entry)) continue;
     states++;
-    if (next.count == next.room && !(next.states = realloc(next.states, (next.room = next.room * 2 + 4096) * sizeof(State))))
+    if (next.count == next.capacity && !(next.states = realloc(next.states, (next.capacity = next.capacity * 2 + 4096) * sizeof(State))))
       exit(2);
     next.states[next.count++] = batch[at].state;
     number(batch[at].parent - last_parent);

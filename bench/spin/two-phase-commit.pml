@@ -1,5 +1,5 @@
 /* The model of ../models/two-phase-commit.spec for SPIN: one d_step for each action, and all state in global variables.
-   What was sent to whom is one bit each. Compile with -DN=8. */
+   Each sent message is one bit. Compile with -DN=8. */
 #ifndef N
 #define N 8
 #endif
