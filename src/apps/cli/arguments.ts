@@ -100,7 +100,7 @@ function parseWith(
         .allowExcessArguments(false)
         .configureOutput({ writeOut: (written) => (text += written), writeErr: () => {} })
         // The descriptions state the defaults, so commander must not append them.
-        .configureHelp({ helpWidth, optionDescription: (option) => option.description })
+        .configureHelp({ helpWidth, minWidthToWrap: 30, optionDescription: (option) => option.description })
     );
   };
   const program = configure(new Command(command))

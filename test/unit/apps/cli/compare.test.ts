@@ -42,3 +42,11 @@ it.each(["compare", "compare/flag.spec"])("checks the path %s if `compare` is th
   for (const rest of [["--help"], ["missing.spec"], ["missing.spec", "--all"]])
     expect(await run(["compare", ...rest], files)).toEqual(await run(["lockstep", ...rest], files));
 });
+
+it("wraps the list of commands at 80 columns, although it has both names", async () => {
+  const host = createFakeHost(new Map(), { columns: 80 });
+  await main(["--help"], host);
+  const [list = ""] = /^Commands:\n(?:.+\n)+/m.exec(host.written.map(({ text }) => text).join("")) ?? [];
+  expect(list).toContain("compare|lockstep");
+  expect(list.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
