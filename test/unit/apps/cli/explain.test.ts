@@ -50,7 +50,7 @@ it("explains the full network first under `overflow`, and then the integers", as
 
 it("tells the keyword `state` from the statistic `states`", async () => {
   expect((await explain("state")).text).toMatch(/^state x: T = e/);
-  expect((await explain("states")).text).toMatch(/^states: How many/);
+  expect((await explain("states")).text).toMatch(/^states: The number of distinct states/);
 });
 
 it("prints a section of the reference, and suggests a keyword for a misspelt one", async () => {
