@@ -6,7 +6,7 @@ export const mistakes = {
   "a snapshot omits the client sessions": {
     rule: "§6.3",
     edits: [["snapshots.ts", "Object.fromEntries(store.sessions)", "{}"]],
-    shows: "the store of s1 is not what 1 entries make it",
+    shows: "the store of s1 does not match a replay of 1 entries",
   },
   "a snapshot covers entries that are committed but not yet applied": {
     rule: "§5.1",
@@ -25,7 +25,7 @@ export const mistakes = {
   "a restarted server starts with an empty store": {
     rule: "§5.1",
     edits: [["snapshots.ts", "...machineOf(snapshot) }", "lastApplied: snapshot.lastIndex }"]],
-    shows: "the store of s1 is not what 1 entries make it",
+    shows: "the store of s1 does not match a replay of 1 entries",
   },
   "a follower that is missing only the last discarded entry is not sent a snapshot": {
     rule: "§5.1",
@@ -47,7 +47,7 @@ export const mistakes = {
   "a snapshot that is not newer replaces the server's own": {
     rule: "figure 5.3, rule 5",
     edits: [["snapshots.ts", "lastIndex <= discarded(state)", "false"]],
-    shows: "s3 writes what is written already",
+    shows: "s3 rewrites unchanged state",
     search: 1,
   },
   "a snapshot is acknowledged without being stored": {
@@ -72,7 +72,7 @@ export const mistakes = {
   "the store is not restored from an installed snapshot": {
     rule: "figure 5.3, rule 8",
     edits: [["snapshots.ts", "turn.update(machineOf(snapshot))", "turn.update({ lastApplied: lastIndex })"]],
-    shows: "the store of s3 is not what 1 entries make it",
+    shows: "the store of s3 does not match a replay of 1 entries",
     search: 1,
   },
   "a discarded entry is treated as a conflict (Openraft)": {

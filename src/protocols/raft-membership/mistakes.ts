@@ -25,7 +25,7 @@ export const mistakes = {
   "a change starts before the previous one is committed": {
     rule: "§4.1",
     edits: [["changes.ts", "!isConfigurationCommitted(state)", "false"]],
-    shows: "does not send client the membership that is due",
+    shows: "does not send the expected membership to client",
   },
   "a follower uses a configuration only after it is committed": {
     rule: "§4.1",
@@ -51,7 +51,7 @@ export const mistakes = {
   "a follower with a current leader handles a vote request": {
     rule: "§4.2.3",
     edits: [["server.ts", " && !turn.state.hearsLeader", ""]],
-    shows: "s2 sends s1 RequestVoteResponse, for nothing",
+    shows: "s2 sends an unexpected RequestVoteResponse to s1",
     search: 3,
   },
   "the old members decide alone in a joint configuration": {

@@ -9,7 +9,7 @@ import threePhaseCommit from "./index.ts";
 const partitioned = { ...threePhaseCommit, config: "partitioned" };
 
 it("commits on one side of a partition and aborts on the other", async () => {
-  await expect(simulate(partitioned, { seeds: 1000 })).rejects.toThrow(/has\s+committed,\s+and\s+s\d\s+has\s+aborted/);
+  await expect(simulate(partitioned, { seeds: 1000 })).rejects.toThrow(/has\s+committed,\s+but\s+s\d\s+has\s+aborted/);
 });
 
 it("still conforms to its model under a partition, so the flaw is in the protocol", async () => {
