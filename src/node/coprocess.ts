@@ -8,26 +8,26 @@ import type { Conversation, Reply } from "../conformance/lockstep/index.ts";
 import { type CoprocessData, type Question, runCoprocess } from "./coprocess-thread.ts";
 
 export class Coprocess implements Conversation {
-  private readonly port: MessageChannel["port1"];
+  readonly #port: MessageChannel["port1"];
   /** The timeout for an answer. */
-  private readonly seconds: number;
-  private readonly signal = new Int32Array(new SharedArrayBuffer(4));
-  private isOver = false;
+  readonly #seconds: number;
+  readonly #signal = new Int32Array(new SharedArrayBuffer(4));
+  #isOver = false;
 
   constructor(words: CoprocessData["words"], folder: string, seconds: number) {
     const { port1, port2 } = new MessageChannel();
-    const data: CoprocessData = { words, folder, port: port2, signal: this.signal };
+    const data: CoprocessData = { words, folder, port: port2, signal: this.#signal };
     // Some TypeScript loaders wrap every function in a call to `__name`.
     const text = `const __name = (named) => named;
 (${runCoprocess})(require("node:child_process").spawn, require("node:worker_threads").workerData);`;
     new Worker(text, { eval: true, execArgv: [], workerData: data, transferList: [port2] }).unref();
-    this.port = port1;
-    this.seconds = seconds;
+    this.#port = port1;
+    this.#seconds = seconds;
   }
 
   ask(line: string): Reply {
-    const reply: Reply = this.carryOut({ line }) ?? {
-      problem: `did not answer within ${this.seconds} s`,
+    const reply: Reply = this.#carryOut({ line }) ?? {
+      problem: `did not answer within ${this.#seconds} s`,
       isSilent: true,
     };
     if (reply.problem !== undefined) this.kill();
@@ -35,24 +35,24 @@ export class Coprocess implements Conversation {
   }
 
   end(): Reply {
-    const reply = this.carryOut("end");
+    const reply = this.#carryOut("end");
     this.kill();
     return reply ?? {};
   }
 
-  private carryOut(question: Question): Reply | undefined {
-    if (this.isOver) return undefined;
-    Atomics.store(this.signal, 0, 0);
-    this.port.postMessage(question);
+  #carryOut(question: Question): Reply | undefined {
+    if (this.#isOver) return undefined;
+    Atomics.store(this.#signal, 0, 0);
+    this.#port.postMessage(question);
     // A late notification for the previous reply may wake this thread early.
-    while (Atomics.load(this.signal, 0) === 0)
-      if (Atomics.wait(this.signal, 0, 0, this.seconds * 1000) === "timed-out") return undefined;
-    return receiveMessageOnPort(this.port)?.message as Reply | undefined;
+    while (Atomics.load(this.#signal, 0) === 0)
+      if (Atomics.wait(this.#signal, 0, 0, this.#seconds * 1000) === "timed-out") return undefined;
+    return receiveMessageOnPort(this.#port)?.message as Reply | undefined;
   }
 
   /** The thread kills the program, and exits once it has reaped it. */
   kill(): void {
-    this.isOver = true;
-    this.port.postMessage("kill" satisfies Question);
+    this.#isOver = true;
+    this.#port.postMessage("kill" satisfies Question);
   }
 }

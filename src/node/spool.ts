@@ -28,24 +28,24 @@ export function* readChunks(fd: number, size: number): Generator<Uint8Array> {
 
 export class Spool implements Snapshot {
   size = 0;
-  private chunks: Uint8Array[] = [];
-  private fd: number | undefined;
+  #chunks: Uint8Array[] = [];
+  #fd: number | undefined;
 
-  readonly open: ByteSource = () => (this.fd === undefined ? this.chunks : readChunks(this.fd, this.size));
+  readonly open: ByteSource = () => (this.#fd === undefined ? this.#chunks : readChunks(this.#fd, this.size));
 
   readonly close = (): void => {
-    if (this.fd !== undefined) closeSync(this.fd);
-    this.fd = undefined;
+    if (this.#fd !== undefined) closeSync(this.#fd);
+    this.#fd = undefined;
   };
 
   append(chunk: Uint8Array): void {
     this.size += chunk.length;
-    this.chunks.push(chunk);
+    this.#chunks.push(chunk);
     if (this.size <= maxBytesInMemory) return;
     try {
-      this.fd ??= openTemporaryFile();
-      for (const waiting of this.chunks) writeFileSync(this.fd, waiting);
-      this.chunks = [];
+      this.#fd ??= openTemporaryFile();
+      for (const waiting of this.#chunks) writeFileSync(this.#fd, waiting);
+      this.#chunks = [];
     } catch (error) {
       const code = error instanceof Error && "code" in error ? ` (${String(error.code)})` : "";
       throw new InputError(

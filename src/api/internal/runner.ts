@@ -17,24 +17,24 @@ export interface TimeLimit {
 }
 
 export class LimitedRunner implements Runner {
-  private readonly watch: Watch;
-  private readonly maxTime: number;
+  readonly #watch: Watch;
+  readonly #maxTime: number;
 
   /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
   constructor(world: World, { maxTime }: TimeLimit, seconds = 0) {
-    this.watch = new Watch(world, { maxTime }, seconds);
-    this.maxTime = maxTime ?? Number.POSITIVE_INFINITY;
-    this.watch.enter("running");
+    this.#watch = new Watch(world, { maxTime }, seconds);
+    this.#maxTime = maxTime ?? Number.POSITIVE_INFINITY;
+    this.#watch.enter("running");
   }
 
   async run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
-    const { watch } = this;
+    const watch = this.#watch;
     for (;;) {
       const counts = Object.entries(progress?.() ?? {}).map(([name, number]) => `${count(number)} ${name}`);
       if (counts.length > 0) watch.show(counts.join(", "));
       await watch.pause();
       if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
-      const slice = this.runBriefly(() => this.slice(work));
+      const slice = this.runBriefly(() => this.#slice(work));
       if ("stop" in slice) return slice;
       if (slice.value.done) return { value: slice.value.value };
     }
@@ -42,7 +42,7 @@ export class LimitedRunner implements Runner {
 
   runBriefly<T>(work: () => T): RunResult<T> {
     try {
-      return { value: this.watch.endable(work) };
+      return { value: this.#watch.endable(work) };
     } catch (problem) {
       if (!(problem instanceof Ended)) throw problem;
       restoreGlobals();
@@ -51,12 +51,12 @@ export class LimitedRunner implements Runner {
   }
 
   end(): void {
-    this.watch.end();
+    this.#watch.end();
   }
 
-  private slice<T>(work: Pausable<T>): IteratorResult<void, T> {
-    const { watch } = this;
-    const end = Math.min(watch.seconds + sliceSeconds, this.maxTime);
+  #slice<T>(work: Pausable<T>): IteratorResult<void, T> {
+    const watch = this.#watch;
+    const end = Math.min(watch.seconds + sliceSeconds, this.#maxTime);
     for (;;) {
       const next = work.next();
       if (next.done || watch.limit || watch.seconds >= end) return next;

@@ -111,20 +111,22 @@ const opposite: Readonly<Record<ComparisonOperator | SetOperator, string | undef
 class Descent {
   /** The domains of the quantifiers passed during the descent. */
   readonly domains: Closure[] = [];
-  private readonly bound = new Map<string, { readonly value: Value; readonly type: Type }>();
-  private readonly show: Show;
+  readonly #bound = new Map<string, { readonly value: Value; readonly type: Type }>();
+  readonly #show: Show;
+  readonly #machine: Machine;
+  readonly #state: State;
+  readonly #old: State | undefined;
 
-  constructor(
-    private readonly machine: Machine,
-    private readonly state: State,
-    private readonly old: State | undefined,
-  ) {
-    this.show = shower(machine);
+  constructor(machine: Machine, state: State, old: State | undefined) {
+    this.#machine = machine;
+    this.#state = state;
+    this.#old = old;
+    this.#show = shower(machine);
   }
 
   /** Returns facts that show why `expression` has the value `truth`. */
   blame(expression: Expr, truth: boolean, scope: Frame): readonly Fact[] {
-    const leaf = (): readonly Fact[] => [this.fact(expression, truth, scope)];
+    const leaf = (): readonly Fact[] => [this.#fact(expression, truth, scope)];
     if (isSugar(expression)) return leaf();
     switch (expression.kind) {
       case "not":
@@ -133,20 +135,20 @@ class Descent {
         return this.blame(expression.operand, truth, scope);
       case "quantifier": {
         if ((expression.quantifier === "forall") === truth) return leaf();
-        const inner = this.witness(expression.binders, expression.body, truth, scope);
+        const inner = this.#witness(expression.binders, expression.body, truth, scope);
         return inner ? this.blame(expression.body, truth, inner) : leaf();
       }
       case "logic":
-        return this.blameLogic(expression, truth, scope) ?? leaf();
+        return this.#blameLogic(expression, truth, scope) ?? leaf();
       case "if": {
-        const condition = this.is(expression.condition, true, scope);
+        const condition = this.#is(expression.condition, true, scope);
         const branch = condition ? expression.then : expression.otherwise;
-        return this.together([expression.condition, condition], [branch, truth], scope) ?? leaf();
+        return this.#together([expression.condition, condition], [branch, truth], scope) ?? leaf();
       }
       case "match":
-        return this.blameMatch(expression, truth, scope) ?? leaf();
+        return this.#blameMatch(expression, truth, scope) ?? leaf();
       case "apply": {
-        const inner = frameOfCall(expression, (part) => this.value(part, scope));
+        const inner = frameOfCall(expression, (part) => this.#value(part, scope));
         return inner ? this.blame(expression.define.body, truth, inner) : leaf();
       }
       case "old":
@@ -157,7 +159,7 @@ class Descent {
     }
   }
 
-  private blameLogic(
+  #blameLogic(
     { operator, operands }: Expr & { kind: "logic" },
     truth: boolean,
     scope: Frame,
@@ -165,15 +167,15 @@ class Descent {
     switch (operator) {
       case "implies": {
         const [first, second] = operands as readonly [Expr, Expr];
-        if (!truth) return this.together([first, true], [second, false], scope);
-        return this.is(first, false, scope) ? this.blame(first, false, scope) : this.blame(second, true, scope);
+        if (!truth) return this.#together([first, true], [second, false], scope);
+        return this.#is(first, false, scope) ? this.blame(first, false, scope) : this.blame(second, true, scope);
       }
       case "and":
       case "or": {
         // A false conjunct or a true disjunct decides alone. Otherwise all operands are needed.
         if ((operator === "or") !== truth)
-          return this.together(...operands.map((operand) => [operand, truth] as const), scope);
-        const culprit = operands.find((operand) => this.is(operand, truth, scope));
+          return this.#together(...operands.map((operand) => [operand, truth] as const), scope);
+        const culprit = operands.find((operand) => this.#is(operand, truth, scope));
         return culprit && this.blame(culprit, truth, scope);
       }
       case "iff":
@@ -183,8 +185,8 @@ class Descent {
     }
   }
 
-  private blameMatch(expression: Expr & { kind: "match" }, truth: boolean, scope: Frame): readonly Fact[] | undefined {
-    const subject = this.value(expression.subject, scope);
+  #blameMatch(expression: Expr & { kind: "match" }, truth: boolean, scope: Frame): readonly Fact[] | undefined {
+    const subject = this.#value(expression.subject, scope);
     if (subject === undefined || !isVariant(subject)) return undefined;
     const type = expression.subject.type;
     const caseIndex =
@@ -202,7 +204,7 @@ class Descent {
       const value = subject.arguments.get(index);
       if (local && value !== undefined) bindings.set(local.id, value);
     });
-    const text = `${phrase(expression.subject, scope, this.machine)} = ${this.show(subject, type)}`;
+    const text = `${phrase(expression.subject, scope, this.#machine)} = ${this.#show(subject, type)}`;
     const fact: Fact = { text, span: expression.span, subject: expression.subject, truth: true, scope };
     if (arm.body.kind === "literal") return [fact];
     // Drop facts from nested patterns, because the fact about the whole subject includes them.
@@ -210,7 +212,7 @@ class Descent {
   }
 
   /** Combines the facts of several expressions. Undefined if there are too many to be readable. */
-  private together(...items: [...(readonly [Expr, boolean])[], Frame]): readonly Fact[] | undefined {
+  #together(...items: [...(readonly [Expr, boolean])[], Frame]): readonly Fact[] | undefined {
     const scope = items.at(-1) as Frame;
     const facts: Fact[] = [];
     for (const item of items.slice(0, -1) as (readonly [Expr, boolean])[]) {
@@ -221,48 +223,48 @@ class Descent {
   }
 
   /** Finds the first values of `binders`, in the order of their types, for which `body` has the value `truth`. */
-  private witness(binders: readonly Binder[], body: Expr, truth: boolean, scope: Frame): Frame | undefined {
+  #witness(binders: readonly Binder[], body: Expr, truth: boolean, scope: Frame): Frame | undefined {
     const [binder, ...rest] = binders;
-    if (!binder) return this.is(body, truth, scope) ? scope : undefined;
-    for (const item of this.machine.items(binder.domain, this.state, this.old, scope.bindings, scope.self) ?? []) {
-      const found = this.witness(rest, body, truth, {
+    if (!binder) return this.#is(body, truth, scope) ? scope : undefined;
+    for (const item of this.#machine.items(binder.domain, this.#state, this.#old, scope.bindings, scope.self) ?? []) {
+      const found = this.#witness(rest, body, truth, {
         ...scope,
         bindings: new Map(scope.bindings).set(binder.local.id, item),
       });
       if (!found) continue;
-      this.remember(binder.local, item);
+      this.#remember(binder.local, item);
       this.domains.unshift({ expression: binder.domain, scope });
       return found;
     }
     return undefined;
   }
 
-  private remember(local: Local, value: Value): void {
-    this.bound.delete(local.name);
-    this.bound.set(local.name, { value, type: local.type });
+  #remember(local: Local, value: Value): void {
+    this.#bound.delete(local.name);
+    this.#bound.set(local.name, { value, type: local.type });
   }
 
   names(): readonly string[] {
-    return [...this.bound].reverse().map(([name, { value, type }]) => `${name} = ${this.show(value, type)}`);
+    return [...this.#bound].reverse().map(([name, { value, type }]) => `${name} = ${this.#show(value, type)}`);
   }
 
-  private is(expression: Expr, truth: boolean, scope: Frame): boolean {
-    return this.value(expression, scope) === truth;
+  #is(expression: Expr, truth: boolean, scope: Frame): boolean {
+    return this.#value(expression, scope) === truth;
   }
 
-  private value(expression: Expr, scope: Frame): Value | undefined {
-    return this.machine.value(expression, this.state, this.old, scope.bindings, scope.self);
+  #value(expression: Expr, scope: Frame): Value | undefined {
+    return this.#machine.value(expression, this.#state, this.#old, scope.bindings, scope.self);
   }
 
   /** Builds the fact that `expression` has the value `truth`, in source syntax. */
-  private fact(expression: Expr, truth: boolean, scope: Frame): Fact {
-    let text = phrase(expression, scope, this.machine);
-    if (!truth) text = this.denied(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
+  #fact(expression: Expr, truth: boolean, scope: Frame): Fact {
+    let text = phrase(expression, scope, this.#machine);
+    if (!truth) text = this.#denied(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
     return { text, span: expression.span, expression, truth, scope };
   }
 
   /** Negates a comparison by changing its operator: a false `a = b` becomes `a ≠ b`. */
-  private denied(expression: Expr, scope: Frame): string | undefined {
+  #denied(expression: Expr, scope: Frame): string | undefined {
     if (expression.kind !== "compare" && expression.kind !== "setOperation") return undefined;
     const operator = opposite[expression.operator];
     const { source } = expression.span;
@@ -278,17 +280,17 @@ class Descent {
     // Parentheses around an operand are outside both spans, so restore them.
     const opening = "(".repeat((between.match(/\(/g) ?? []).length);
     const closing = ")".repeat((between.match(/\)/g) ?? []).length);
-    return `${closing === "" ? "" : "("}${phrase(left, scope, this.machine)}${closing} ${operator} ${opening}${phrase(right, scope, this.machine)}${opening === "" ? "" : ")"}`;
+    return `${closing === "" ? "" : "("}${phrase(left, scope, this.#machine)}${closing} ${operator} ${opening}${phrase(right, scope, this.#machine)}${opening === "" ? "" : ")"}`;
   }
 
   /** Returns `text = value` for each value that the facts read but do not state. */
   values(facts: readonly Fact[]): readonly string[] {
     const lines = new Map<string, string>();
     const add = (expression: Expr, scope: Frame) => {
-      const value = this.value(expression, scope);
-      const text = phrase(expression, scope, this.machine);
+      const value = this.#value(expression, scope);
+      const text = phrase(expression, scope, this.#machine);
       if (value === undefined || value === true || value === false || lines.size >= mostValues) return;
-      const shown = this.show(value, expression.type);
+      const shown = this.#show(value, expression.type);
       if (shown !== text) lines.set(text, shown);
     };
     // Variables bound by a comprehension or a pattern have no single value.

@@ -53,13 +53,13 @@ export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
   /** The nodes that exited unexpectedly or failed during shutdown. */
   readonly failures: { readonly node: string; readonly reason: string }[] = [];
-  private readonly settings: ClusterSettings;
-  private readonly members: ReadonlyMap<string, Member>;
+  readonly #settings: ClusterSettings;
+  readonly #members: ReadonlyMap<string, Member>;
 
   private constructor(settings: ClusterSettings, addresses: ReadonlyMap<string, Address>) {
-    this.settings = settings;
+    this.#settings = settings;
     this.addresses = addresses;
-    this.members = new Map(
+    this.#members = new Map(
       [...addresses].map(([node, address]) => [
         node,
         { address, process: undefined, dismissed: false, isPaused: false, errors: [] },
@@ -89,25 +89,25 @@ export class Cluster {
   }
 
   isRunning(node: string): boolean {
-    return this.members.get(node)?.process !== undefined;
+    return this.#members.get(node)?.process !== undefined;
   }
 
   /** The process id of a running node. */
   processOf(node: string): number | undefined {
-    return this.members.get(node)?.process?.pid;
+    return this.#members.get(node)?.process?.pid;
   }
 
   traceOf(node: string): string | undefined {
-    const { traceFolder } = this.settings;
+    const { traceFolder } = this.#settings;
     return traceFolder === undefined ? undefined : join(traceFolder, `${node}.jsonl`);
   }
 
   /** Starts or restarts a node, optionally with different options. Resolves once it is listening. */
-  start(node: string, options = this.settings.optionsOf?.(node) ?? []): Promise<Failure | undefined> {
-    const member = this.members.get(node);
+  start(node: string, options = this.#settings.optionsOf?.(node) ?? []): Promise<Failure | undefined> {
+    const member = this.#members.get(node);
     if (!member || member.process) return Promise.resolve(undefined);
-    const { model } = this.settings;
-    const child = spawn(process.execPath, [this.settings.program, ...this.argumentsOf(node), ...options], {
+    const { model } = this.#settings;
+    const child = spawn(process.execPath, [this.#settings.program, ...this.#argumentsOf(node), ...options], {
       stdio: ["pipe", "pipe", "pipe", model ? "ipc" : "ignore"],
       serialization: "advanced",
     }) as ChildProcessWithoutNullStreams;
@@ -129,7 +129,7 @@ export class Cluster {
           listens = true;
           resolve(undefined);
         }
-        this.settings.hear(node, said);
+        this.#settings.hear(node, said);
       });
       child.once("error", (error) => resolve({ about: "usage", failure: `cannot start ${node}: ${error.message}` }));
       child.once("close", (code, signal) => {
@@ -139,7 +139,7 @@ export class Cluster {
         const why = said?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
         if (listens && (!member.dismissed || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))) {
           this.failures.push({ node, reason: why });
-          this.settings.hear(node, `has ended: ${why}`);
+          this.#settings.hear(node, `has ended: ${why}`);
         }
         const hint = /^ +hint +(.*)$/.exec(hints.join(" "))?.[1]?.replace(/ {2,}/g, " ");
         resolve({ about: "usage", failure: `${node} did not start: ${why}`, hint, isFull: code === fullExit });
@@ -149,20 +149,20 @@ export class Cluster {
 
   /** Kills a node's process, like `kill -9`. Resolves once it has exited. */
   kill(node: string): Promise<void> {
-    return this.end(node, "SIGKILL");
+    return this.#end(node, "SIGKILL");
   }
 
   /** Suspends a node until it is resumed. Returns a failure if that is not possible. */
   pause(node: string): Failure | undefined {
-    return this.setPaused(node, true);
+    return this.#setPaused(node, true);
   }
 
   resume(node: string): Failure | undefined {
-    return this.setPaused(node, false);
+    return this.#setPaused(node, false);
   }
 
-  private setPaused(node: string, isPaused: boolean): Failure | undefined {
-    const member = this.members.get(node);
+  #setPaused(node: string, isPaused: boolean): Failure | undefined {
+    const member = this.#members.get(node);
     const failure = `cannot ${isPaused ? "pause" : "resume"} ${node}`;
     if (!member?.process) return { about: "usage", failure: `${failure}: it is down`, hint: `run \`start ${node}\`` };
     if (!isPaused && !member.isPaused) return undefined;
@@ -177,18 +177,18 @@ export class Cluster {
 
   /** Resolves when the node's process exits. */
   died(node: string): Promise<void> {
-    const child = this.members.get(node)?.process;
+    const child = this.#members.get(node)?.process;
     return child ? new Promise((resolve) => child.once("close", () => resolve())) : Promise.resolve();
   }
 
   /** Stops all nodes gracefully. */
   async stop(): Promise<void> {
-    await Promise.all([...this.members.keys()].map((node) => this.end(node, "SIGTERM")));
+    await Promise.all([...this.#members.keys()].map((node) => this.#end(node, "SIGTERM")));
   }
 
-  private async end(node: string, signal: NodeJS.Signals): Promise<void> {
-    const child = this.members.get(node)?.process;
-    const member = this.members.get(node);
+  async #end(node: string, signal: NodeJS.Signals): Promise<void> {
+    const child = this.#members.get(node)?.process;
+    const member = this.#members.get(node);
     if (!child || !member) return;
     member.dismissed = true;
     const gone = new Promise<void>((resolve) => child.once("close", () => resolve()));
@@ -201,8 +201,8 @@ export class Cluster {
     clearTimeout(late);
   }
 
-  private argumentsOf(node: string): readonly string[] {
-    const { protocol, folder, key, nodes, route, model } = this.settings;
+  #argumentsOf(node: string): readonly string[] {
+    const { protocol, folder, key, nodes, route, model } = this.#settings;
     const peers = nodes.map((peer) => {
       const way = peer === node ? undefined : route?.(node, peer);
       const address = way ?? this.addresses.get(peer);

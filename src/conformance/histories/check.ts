@@ -31,29 +31,29 @@ const defaultBytes = 2 ** 30;
 
 /** An incremental check. It runs for a given number of steps at a time, so that the caller can enforce a time limit. */
 export class HistoryCheck {
-  private readonly partitions: readonly Partition[];
-  private readonly maxConfigurations: number;
-  private readonly maxBytes: number;
+  readonly #partitions: readonly Partition[];
+  readonly #maxConfigurations: number;
+  readonly #maxBytes: number;
   /**
    * Round-robin state: this round's partitions, the current one, the slice length, the steps left in the slice, and the
    * next round's partitions.
    */
-  private round: readonly Partition[];
-  private current = 0;
-  private turn = firstTurn;
-  private left = firstTurn;
-  private nextRound: Partition[] = [];
-  private violated = false;
-  private stored = 0;
-  private bytes = 0;
+  #round: readonly Partition[];
+  #current = 0;
+  #turn = firstTurn;
+  #left = firstTurn;
+  #nextRound: Partition[] = [];
+  #violated = false;
+  #stored = 0;
+  #bytes = 0;
 
   constructor(operations: readonly Operation[], question: HistoryQuestion) {
     const { object } = question;
-    this.maxConfigurations = question.maxConfigurations ?? defaultConfigurations;
-    this.maxBytes = question.maxBytes ?? defaultBytes;
+    this.#maxConfigurations = question.maxConfigurations ?? defaultConfigurations;
+    this.#maxBytes = question.maxBytes ?? defaultBytes;
     const parts = object.isOnePerKey ? byKey(operations) : [{ key: undefined, operations }];
-    this.partitions = parts.map(({ key, operations: own }) => new Partition(key, own, object));
-    this.round = this.partitions;
+    this.#partitions = parts.map(({ key, operations: own }) => new Partition(key, own, object));
+    this.#round = this.#partitions;
   }
 
   /** Whether there is a verdict or a limit has been reached. */
@@ -62,23 +62,23 @@ export class HistoryCheck {
   }
 
   get verdict(): HistoryResult["verdict"] {
-    if (this.violated) return "violated";
-    return this.round.length === 0 ? "linearizable" : "unknown";
+    if (this.#violated) return "violated";
+    return this.#round.length === 0 ? "linearizable" : "unknown";
   }
 
   /** The limit that has been reached, if any. */
   get limit(): "configurations" | "bytes" | undefined {
-    if (this.stored >= this.maxConfigurations) return "configurations";
-    return this.bytes >= this.maxBytes ? "bytes" : undefined;
+    if (this.#stored >= this.#maxConfigurations) return "configurations";
+    return this.#bytes >= this.#maxBytes ? "bytes" : undefined;
   }
 
   get configurations(): number {
-    return this.stored;
+    return this.#stored;
   }
 
   /** The number of completions linearized so far, and their total. */
   get progress(): { readonly reached: number; readonly ends: number } {
-    const sum = (of: (partition: Partition) => number) => this.partitions.reduce((total, item) => total + of(item), 0);
+    const sum = (of: (partition: Partition) => number) => this.#partitions.reduce((total, item) => total + of(item), 0);
     return { reached: sum((item) => item.reached), ends: sum((item) => item.ends) };
   }
 
@@ -86,48 +86,48 @@ export class HistoryCheck {
   advance(steps: number): void {
     let remaining = steps;
     while (remaining > 0 && !this.finished) {
-      const partition = this.round[this.current] as Partition;
+      const partition = this.#round[this.#current] as Partition;
       // A step stores at most one configuration, so this enforces the limit exactly.
-      const portion = Math.min(remaining, this.left, this.maxConfigurations - this.stored);
+      const portion = Math.min(remaining, this.#left, this.#maxConfigurations - this.#stored);
       const { configurations, bytes } = partition;
       partition.advance(portion);
-      this.stored += partition.configurations - configurations;
-      this.bytes += partition.bytes - bytes;
+      this.#stored += partition.configurations - configurations;
+      this.#bytes += partition.bytes - bytes;
       remaining -= portion;
-      this.left -= portion;
-      if (partition.outcome === "unexplainable") this.violated = true;
-      else if (partition.outcome === "explained" || this.left === 0) this.pass(partition);
+      this.#left -= portion;
+      if (partition.outcome === "unexplainable") this.#violated = true;
+      else if (partition.outcome === "explained" || this.#left === 0) this.#pass(partition);
     }
   }
 
   /** Switches to the next partition. The slice length doubles with each round. */
-  private pass(partition: Partition): void {
-    if (partition.outcome === "unfinished") this.nextRound.push(partition);
-    this.current++;
-    if (this.current === this.round.length) {
-      this.round = this.nextRound;
-      this.nextRound = [];
-      this.current = 0;
-      this.turn *= 2;
+  #pass(partition: Partition): void {
+    if (partition.outcome === "unfinished") this.#nextRound.push(partition);
+    this.#current++;
+    if (this.#current === this.#round.length) {
+      this.#round = this.#nextRound;
+      this.#nextRound = [];
+      this.#current = 0;
+      this.#turn *= 2;
     }
-    this.left = this.turn;
+    this.#left = this.#turn;
   }
 
   /** Returns the verdict and statistics, without explaining a violation. */
   summary(): HistoryResult {
-    return this.resultWith(this.partitions.map((partition) => partition.summary()));
+    return this.#resultWith(this.#partitions.map((partition) => partition.summary()));
   }
 
   result(): HistoryResult {
-    return this.resultWith(this.partitions.map((partition) => partition.result()));
+    return this.#resultWith(this.#partitions.map((partition) => partition.result()));
   }
 
-  private resultWith(partitions: readonly PartitionResult[]): HistoryResult {
-    const misfits = this.partitions.flatMap((partition) => partition.misfits);
+  #resultWith(partitions: readonly PartitionResult[]): HistoryResult {
+    const misfits = this.#partitions.flatMap((partition) => partition.misfits);
     return {
       verdict: this.verdict,
       partitions,
-      configurations: this.stored,
+      configurations: this.#stored,
       misfits: misfits.sort((a, b) => a.operation.begin - b.operation.begin),
     };
   }

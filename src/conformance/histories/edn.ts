@@ -36,16 +36,16 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b
 export class EdnReader {
   line: Line = { number: 0, text: "", terminated: true };
   column = 0;
-  private readonly lines: Iterator<Line>;
-  private depth = 0;
+  readonly #lines: Iterator<Line>;
+  #depth = 0;
   /** Characters in the lines before the current one. */
-  private passed = 0;
+  #passed = 0;
   /** Where the outermost form began. */
-  private firstLine = 0;
-  private firstOffset = 0;
+  #firstLine = 0;
+  #firstOffset = 0;
 
   constructor(lines: Iterable<Line>) {
-    this.lines = lines[Symbol.iterator]();
+    this.#lines = lines[Symbol.iterator]();
   }
 
   get position(): Position {
@@ -54,9 +54,9 @@ export class EdnReader {
 
   /** Moves to the start of the next line. False at the end of the input. */
   nextLine(isInString = false): boolean {
-    const next = this.lines.next();
+    const next = this.#lines.next();
     if (next.done) return false;
-    this.passed += this.line.text.length + 1;
+    this.#passed += this.line.text.length + 1;
     this.line = isInString ? next.value : { ...next.value, text: stripDecoration(next.value.text) };
     this.column = 0;
     if (this.line.problem !== undefined) throw new EdnError(this.position, this.line.problem);
@@ -65,7 +65,7 @@ export class EdnReader {
 
   /** Skips white space and a comment in the current line. Returns the next character, or `undefined` at the end of the line. */
   peekInLine(): string | undefined {
-    this.skip(space);
+    this.#skip(space);
     const { text } = this.line;
     if (text[this.column] === ";" || text.startsWith("#!", this.column)) this.column = text.length;
     return text[this.column];
@@ -73,49 +73,49 @@ export class EdnReader {
 
   /** Reads the next form. Throws `EdnError`, or `InputError` for a form beyond the limits. */
   read(): Datum {
-    if (this.depth === 0) {
-      this.firstLine = this.line.number;
-      this.firstOffset = this.passed + this.column;
-      if (isOverlong(this.line.text, this.column)) throw recordTooLong(this.firstLine);
+    if (this.#depth === 0) {
+      this.#firstLine = this.line.number;
+      this.#firstOffset = this.#passed + this.column;
+      if (isOverlong(this.line.text, this.column)) throw recordTooLong(this.#firstLine);
     }
-    this.descend();
+    this.#descend();
     const before = this.position;
-    const character = this.peek();
+    const character = this.#peek();
     if (character === undefined) throw new EdnError(before, "expected a value, but the input ends here", true);
-    const value = this.form(character, this.position);
-    this.checkLength();
-    this.depth--;
+    const value = this.#form(character, this.position);
+    this.#checkLength();
+    this.#depth--;
     return value;
   }
 
   /** A scalar inside the deepest permitted collection is one level further down. */
-  private descend(): void {
-    if (++this.depth > inputLimits.depth + 1) throw tooDeep(this.firstLine);
+  #descend(): void {
+    if (++this.#depth > inputLimits.depth + 1) throw tooDeep(this.#firstLine);
   }
 
-  private checkLength(): void {
-    if (this.passed + this.column - this.firstOffset > inputLimits.recordLength) throw recordTooLong(this.firstLine);
+  #checkLength(): void {
+    if (this.#passed + this.column - this.#firstOffset > inputLimits.recordLength) throw recordTooLong(this.#firstLine);
   }
 
-  private skip(pattern: RegExp): void {
+  #skip(pattern: RegExp): void {
     pattern.lastIndex = this.column;
     if (pattern.test(this.line.text)) this.column = pattern.lastIndex;
   }
 
-  private take(pattern: RegExp): string {
+  #take(pattern: RegExp): string {
     const start = this.column;
-    this.skip(pattern);
-    this.checkLength();
+    this.#skip(pattern);
+    this.#checkLength();
     return this.line.text.slice(start, this.column);
   }
 
   /** The first character of the next form, on this line or a later one. Forms after `#_` are discarded. */
-  private peek(): string | undefined {
+  #peek(): string | undefined {
     for (;;) {
       const character = this.peekInLine();
       if (character === undefined) {
         if (!this.nextLine()) return undefined;
-        this.checkLength();
+        this.#checkLength();
       } else if (character === "#" && this.line.text[this.column + 1] === "_") {
         this.column += 2;
         this.read();
@@ -123,39 +123,39 @@ export class EdnReader {
     }
   }
 
-  private form(character: string, start: Position): Datum {
+  #form(character: string, start: Position): Datum {
     switch (character) {
       case '"':
-        return this.string(start, false);
+        return this.#string(start, false);
       case "(":
       case "[":
-        return this.items(character, start);
+        return this.#items(character, start);
       case "{":
-        return fieldsOf(this.items(character, start), start);
+        return fieldsOf(this.#items(character, start), start);
       case "^":
         this.column++;
         this.read();
         return this.read();
       case "\\":
-        return this.character(start);
+        return this.#character(start);
       case "#":
         this.column++;
-        return this.dispatch(start);
+        return this.#dispatch(start);
       default:
-        if (!quotes.includes(character)) return this.atom(start);
+        if (!quotes.includes(character)) return this.#atom(start);
         this.column++;
         return this.read();
     }
   }
 
   /** What follows `#`. */
-  private dispatch(start: Position): Datum {
+  #dispatch(start: Position): Datum {
     const character = this.line.text[this.column] ?? "";
-    if (character === "{") return setOf(this.items("{", start));
-    if (character === '"') return this.string(start, true);
-    if (character === "(" || character === "^") return this.form(character, start);
-    if (character === "<") return this.unreadable(start);
-    const name = this.take(token);
+    if (character === "{") return setOf(this.#items("{", start));
+    if (character === '"') return this.#string(start, true);
+    if (character === "(" || character === "^") return this.#form(character, start);
+    if (character === "<") return this.#unreadable(start);
+    const name = this.#take(token);
     if (character === "'") return `#${name}`;
     if (character === "#") {
       const value = symbolicValues.get(name.slice(1));
@@ -163,19 +163,19 @@ export class EdnReader {
       return value;
     }
     if (character === ":") {
-      if (this.peek() !== "{") throw new EdnError(start, "a namespace `#:name` must be followed by a map");
-      return fieldsOf(this.items("{", start), start, name.replace(/^:+/, ""));
+      if (this.#peek() !== "{") throw new EdnError(start, "a namespace `#:name` must be followed by a map");
+      return fieldsOf(this.#items("{", start), start, name.replace(/^:+/, ""));
     }
     if (!/^[\p{L}=?]/u.test(name)) throw new EdnError(start, "`#` must be followed by a tag name or by `{`");
     const value = this.read();
     return name === "uuid" && typeof value === "string" ? value.toLowerCase() : value;
   }
 
-  private items(opening: string, start: Position): Datum[] {
+  #items(opening: string, start: Position): Datum[] {
     const closing = closers[opening];
     const items: Datum[] = [];
     this.column++;
-    for (let next = this.peek(); next !== closing; next = this.peek()) {
+    for (let next = this.#peek(); next !== closing; next = this.#peek()) {
       if (next === undefined) throw new EdnError(start, `\`${opening}\` has no matching \`${closing}\``, true);
       items.push(this.read());
     }
@@ -184,23 +184,23 @@ export class EdnReader {
   }
 
   /** A regular expression keeps its backslashes. */
-  private string(start: Position, isRegex: boolean): string {
+  #string(start: Position, isRegex: boolean): string {
     let value = "";
     this.column++;
     for (;;) {
-      value += this.take(plainCharacters);
+      value += this.#take(plainCharacters);
       const character = this.line.text[this.column++];
       if (character === '"') return value;
       if (character === undefined) {
         if (!this.nextLine(true)) throw new EdnError(start, "this string is not closed", true);
         value += "\n";
       } else if (this.column < this.line.text.length)
-        value += isRegex ? `\\${this.line.text[this.column++]}` : this.escape();
+        value += isRegex ? `\\${this.line.text[this.column++]}` : this.#escape();
       else if (!isRegex && this.line.terminated) throw new EdnError(start, "a line of this string ends with `\\`");
     }
   }
 
-  private escape(): string {
+  #escape(): string {
     const { text } = this.line;
     codeEscape.lastIndex = this.column;
     const [all, hex, octal = ""] = codeEscape.exec(text) ?? [];
@@ -216,7 +216,7 @@ export class EdnReader {
   }
 
   /** `#<Foo bar>`, as Clojure printed Java objects before version 1.7. */
-  private unreadable(start: Position): string {
+  #unreadable(start: Position): string {
     const { text } = this.line;
     for (let open = 0; this.column < text.length; ) {
       const character = text[this.column++];
@@ -226,16 +226,16 @@ export class EdnReader {
     throw new EdnError(start, "`#<` has no matching `>`");
   }
 
-  private character(start: Position): string {
+  #character(start: Position): string {
     const first = this.line.text[start.column + 1] ?? "";
     this.column += 1 + first.length;
-    const value = ednCharacter(first + (/[\s,;"()[\]{}\\]/.test(first) ? "" : this.take(token)));
+    const value = ednCharacter(first + (/[\s,;"()[\]{}\\]/.test(first) ? "" : this.#take(token)));
     if (value === undefined) throw new EdnError(start, "invalid character literal");
     return value;
   }
 
-  private atom(start: Position): Datum {
-    const word = this.take(token);
+  #atom(start: Position): Datum {
+    const word = this.#take(token);
     if (word[0] === ":" && word.length > 1) return word;
     if (word === "" || word === ":") throw new EdnError(start, `unexpected \`${start.line.text[start.column]}\``);
     if (word === "nil") return null;

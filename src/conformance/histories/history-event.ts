@@ -58,26 +58,26 @@ const argumentLike = new Set(
 export class EventReader {
   /** Fields of Jepsen invocations that were treated as annotations and ignored. */
   readonly annotations = new Set<string>();
-  private readonly options: EventOptions;
-  private readonly loggerValues = new Map<string, Datum | undefined>();
+  readonly #options: EventOptions;
+  readonly #loggerValues = new Map<string, Datum | undefined>();
 
   constructor(options: EventOptions = {}) {
-    this.options = options;
+    this.#options = options;
   }
 
   read(record: Fields): Interpretation<HistoryEvent> {
     const newer = newerLogProblem(record.trace);
     if (newer) return newer;
     const ownKind = kinds.find((kind) => kind === record.operation);
-    if (ownKind) return this.traceEvent(record, ownKind);
+    if (ownKind) return this.#traceEvent(record, ownKind);
     if (wordOf(record.process) === "nemesis") return { skip: nemesisReason };
     const type = wordOf(record.type);
     const jepsenKind = kinds.find((kind) => kind === type);
-    if (jepsenKind && (jepsenKind !== "info" || "process" in record)) return this.jepsenEvent(record, jepsenKind);
+    if (jepsenKind && (jepsenKind !== "info" || "process" in record)) return this.#jepsenEvent(record, jepsenKind);
     return otherRecord(record);
   }
 
-  private traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
+  #traceEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
     const { call, result } = record;
     const [client, id] = [nameOf(record.client), nameOf(record.id)];
     if (client === undefined) return { problem: "an operation must have a `client`" };
@@ -92,13 +92,13 @@ export class EventReader {
       return { problem: "an invocation must have a `call` with a `kind`" };
     const { kind: word, ...given }: Record<string, Datum> = call;
     const name = wordOf(word);
-    const { keyField = "key" } = this.options;
+    const { keyField = "key" } = this.#options;
     const outer = record[keyField] ?? undefined;
     if (outer !== undefined) given[keyField] ??= outer;
-    return { value: { kind, client, id, from, to, name, call: this.callOf(name, given) } };
+    return { value: { kind, client, id, from, to, name, call: this.#callOf(name, given) } };
   }
 
-  private jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
+  #jepsenEvent(record: Fields, kind: HistoryEvent["kind"]): Interpretation<HistoryEvent> {
     const { process = null, f = null, value } = record;
     if (process === null) return { problem: "an operation must have a `process`" };
     const client = typeof process === "string" ? wordOf(process) : canonical(process);
@@ -115,11 +115,11 @@ export class EventReader {
     };
     for (const field in record) {
       if (jepsenBookkeeping.has(field)) continue;
-      const isArgument = argumentLike.has(field) && !this.isLoggersField(record, field);
-      if (isArgument || field === this.options.keyField) given[field] = record[field];
-      else if (!this.options.ignoredFields?.includes(field)) this.annotations.add(field);
+      const isArgument = argumentLike.has(field) && !this.#isLoggersField(record, field);
+      if (isArgument || field === this.#options.keyField) given[field] = record[field];
+      else if (!this.#options.ignoredFields?.includes(field)) this.annotations.add(field);
     }
-    const call = this.callOf(name || "txn", given);
+    const call = this.#callOf(name || "txn", given);
     return { value: { kind, client, name: call.name, from, to, index, call } };
   }
 
@@ -127,14 +127,14 @@ export class EventReader {
    * pino and bunyan add `name` and `v` along with `hostname`. Their values never change, unlike arguments with those
    * names.
    */
-  private isLoggersField(record: Fields, field: string): boolean {
+  #isLoggersField(record: Fields, field: string): boolean {
     if ((field !== "name" && field !== "v") || !("hostname" in record)) return false;
-    if (!this.loggerValues.has(field)) this.loggerValues.set(field, record[field]);
-    return this.loggerValues.get(field) === record[field];
+    if (!this.#loggerValues.has(field)) this.#loggerValues.set(field, record[field]);
+    return this.#loggerValues.get(field) === record[field];
   }
 
-  private callOf(name: string, given: Record<string, Datum | undefined>): Call {
-    const { keyField = "key", ignoredFields } = this.options;
+  #callOf(name: string, given: Record<string, Datum | undefined>): Call {
+    const { keyField = "key", ignoredFields } = this.#options;
     const { [keyField]: key, ...rest } = given;
     const { value, expected, ...more } = rest;
     if (more.key === undefined) delete more.key;

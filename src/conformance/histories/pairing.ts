@@ -14,18 +14,18 @@ interface PairingError {
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] };
 
 export class Pairing {
-  private readonly operations: Operation[] = [];
-  private readonly open = new Map<string, Mutable<Operation>>();
-  private events = 0;
+  readonly #operations: Operation[] = [];
+  readonly #open = new Map<string, Mutable<Operation>>();
+  #events = 0;
 
   /** Adds an event, or returns an error and ignores the event if it is inconsistent. */
   add(event: HistoryEvent, line: number): PairingError | undefined {
     const { kind, client, id } = event;
     const name = `${client.length} ${client} ${id ?? ""}`;
-    const operation = this.open.get(name);
+    const operation = this.#open.get(name);
     const error = misplaced(event, operation);
     if (error) return error;
-    const place = this.events++;
+    const place = this.#events++;
     if (!operation) {
       const begun: Operation = {
         client,
@@ -40,11 +40,11 @@ export class Pairing {
         ...(event.from !== undefined && { beginTime: event.from }),
         ...(event.index !== undefined && { beginIndex: event.index }),
       };
-      this.operations.push(begun);
-      this.open.set(name, begun);
+      this.#operations.push(begun);
+      this.#open.set(name, begun);
       return undefined;
     }
-    this.open.delete(name);
+    this.#open.delete(name);
     operation.lastLine = line;
     if (kind === "info") return undefined;
     operation.outcome = kind === "fail" ? "fail" : "ok";
@@ -57,7 +57,7 @@ export class Pairing {
   }
 
   history(): History {
-    return { operations: this.operations, events: this.events };
+    return { operations: this.#operations, events: this.#events };
   }
 }
 

@@ -35,61 +35,62 @@ const stepsForTelling = 5_000_000;
 export class Partition {
   readonly misfits: readonly Misfit[];
   readonly ends: number;
-  private readonly key: Datum | undefined;
-  private readonly operations: readonly Operation[];
-  private readonly object: SequentialObject;
-  private readonly table: Timetable;
-  private search: LinearizationSearch | undefined;
-  private answer: PartitionResult | undefined;
+  readonly #key: Datum | undefined;
+  readonly #operations: readonly Operation[];
+  readonly #object: SequentialObject;
+  readonly #table: Timetable;
+  #search: LinearizationSearch | undefined;
+  #answer: PartitionResult | undefined;
 
   constructor(key: Datum | undefined, operations: readonly Operation[], object: SequentialObject) {
-    this.key = key;
-    this.operations = operations;
-    this.object = object;
+    this.#key = key;
+    this.#operations = operations;
+    this.#object = object;
     const { timetable, misfits } = layOutOperations(operations, object, true);
-    this.table = timetable;
+    this.#table = timetable;
     this.misfits = misfits;
     this.ends = operations.filter((operation) => operation.outcome === "ok").length;
   }
 
   get outcome(): Linearization["outcome"] {
     // A linearization counts only after it has been verified.
-    return this.answer?.outcome ?? (this.search?.outcome === "unexplainable" ? "unexplainable" : "unfinished");
+    return this.#answer?.outcome ?? (this.#search?.outcome === "unexplainable" ? "unexplainable" : "unfinished");
   }
 
   get configurations(): number {
-    return this.answer?.configurations ?? this.search?.configurations ?? 0;
+    return this.#answer?.configurations ?? this.#search?.configurations ?? 0;
   }
 
   /** The approximate memory used by the search. */
   get bytes(): number {
-    return this.search?.bytes ?? 0;
+    return this.#search?.bytes ?? 0;
   }
 
   get reached(): number {
-    return this.answer?.reached ?? answers(this.table, this.search?.deepest ?? 0);
+    return this.#answer?.reached ?? answers(this.#table, this.#search?.deepest ?? 0);
   }
 
   advance(steps: number): void {
-    this.search ??= new LinearizationSearch(this.table, this.object.initial, true);
-    this.search.advance(steps);
-    if (this.search.outcome !== "explained") return;
-    const { table, object } = this;
-    const order = this.search.progress.order.map((number) => table.operations[number] as Operation);
+    this.#search ??= new LinearizationSearch(this.#table, this.#object.initial, true);
+    this.#search.advance(steps);
+    if (this.#search.outcome !== "explained") return;
+    const table = this.#table;
+    const object = this.#object;
+    const order = this.#search.progress.order.map((number) => table.operations[number] as Operation);
     confirm(order, table, object);
     const texts = order.map((operation) => meaningOf(operation, object).text);
-    this.answer = { ...this.summary(), outcome: "explained", order, texts };
-    this.search = undefined;
+    this.#answer = { ...this.summary(), outcome: "explained", order, texts };
+    this.#search = undefined;
   }
 
   /** Returns the result so far without further work. It is valid even if `advance` was cancelled. */
   summary(): PartitionResult {
     return (
-      this.answer ?? {
-        ...(this.key === undefined ? {} : { key: this.key }),
+      this.#answer ?? {
+        ...(this.#key === undefined ? {} : { key: this.#key }),
         outcome: this.outcome,
-        operations: this.operations.length,
-        pending: this.operations.filter((operation) => operation.outcome === "pending").length,
+        operations: this.#operations.length,
+        pending: this.#operations.filter((operation) => operation.outcome === "pending").length,
         configurations: this.configurations,
         reached: this.reached,
         ends: this.ends,
@@ -101,10 +102,10 @@ export class Partition {
 
   /** Returns the summary plus an explanation of any violation, which requires further searches. */
   result(): PartitionResult {
-    if (this.search?.outcome !== "unexplainable") return this.summary();
-    const { found, table, exact } = this.blame(this.search);
+    if (this.#search?.outcome !== "unexplainable") return this.summary();
+    const { found, table, exact } = this.#blame(this.#search);
     const { progress, states } = found;
-    const violation = anomalyOf(progress, table, states, this.object, exact);
+    const violation = anomalyOf(progress, table, states, this.#object, exact);
     return { ...this.summary(), reached: answers(table, progress.reached), violation };
   }
 
@@ -113,18 +114,18 @@ export class Partition {
    * without lookahead to linearize a longer prefix, up to a step limit. Then repeat that search to collect the dead
    * ends to report.
    */
-  private blame(search: LinearizationSearch): {
+  #blame(search: LinearizationSearch): {
     readonly found: LinearizationSearch;
     readonly table: Timetable;
     readonly exact: boolean;
   } {
-    const { initial } = this.object;
+    const { initial } = this.#object;
     if (!search.looksAhead) {
-      const found = new LinearizationSearch(this.table, initial, false, search.deepest);
+      const found = new LinearizationSearch(this.#table, initial, false, search.deepest);
       found.advance(stepsForTelling);
-      return { found, table: this.table, exact: found.deepest === search.deepest };
+      return { found, table: this.#table, exact: found.deepest === search.deepest };
     }
-    const { timetable: table } = layOutOperations(this.operations, this.object, false);
+    const { timetable: table } = layOutOperations(this.#operations, this.#object, false);
     const plain = new LinearizationSearch(table, initial, false);
     plain.advance(stepsForBlame);
     assert(

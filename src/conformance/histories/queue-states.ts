@@ -21,32 +21,32 @@ const emptyQueue = 0;
 
 export class QueueStates implements States {
   readonly initial: number;
-  private readonly steps: readonly QueueStep[];
-  private readonly stayOf: ((item: Datum) => Stay | undefined) | undefined;
-  private readonly mergesUnseen: boolean;
-  private readonly items: Datum[] = [];
-  private readonly itemNumbers = new Map<string, number>();
+  readonly #steps: readonly QueueStep[];
+  readonly #stayOf: ((item: Datum) => Stay | undefined) | undefined;
+  readonly #mergesUnseen: boolean;
+  readonly #items: Datum[] = [];
+  readonly #itemNumbers = new Map<string, number>();
   /** For each step that enqueues: the number of its item. */
-  private readonly enqueued: Int32Array;
+  readonly #enqueued: Int32Array;
 
   // Per-node arrays. `jumpLatest` is the greatest `Stay.from` among the nodes that a node's jump skips, itself
   // included.
-  private readonly item = [-1];
-  private readonly parent = [root];
-  private readonly jump = [root];
-  private readonly depth = [0];
-  private readonly leavesFrom = [Number.NEGATIVE_INFINITY];
-  private readonly jumpLatest = [Number.NEGATIVE_INFINITY];
+  readonly #item = [-1];
+  readonly #parent = [root];
+  readonly #jump = [root];
+  readonly #depth = [0];
+  readonly #leavesFrom = [Number.NEGATIVE_INFINITY];
+  readonly #jumpLatest = [Number.NEGATIVE_INFINITY];
 
   // Per-state arrays.
-  private readonly last = [root];
-  private readonly length = [0];
-  private readonly hash = [0];
-  private readonly nextInBucket = [unfit];
-  private readonly isInOrder = [true];
+  readonly #last = [root];
+  readonly #length = [0];
+  readonly #hash = [0];
+  readonly #nextInBucket = [unfit];
+  readonly #isInOrder = [true];
 
-  private readonly buckets = new Map<number, number>([[0, emptyQueue]]);
-  private readonly powers = [1];
+  readonly #buckets = new Map<number, number>([[0, emptyQueue]]);
+  readonly #powers = [1];
 
   /**
    * With `mergesUnseen`, all items that no dequeue returned are treated as equal. No step distinguishes them, so the
@@ -58,132 +58,134 @@ export class QueueStates implements States {
     stayOf?: (item: Datum) => Stay | undefined,
     mergesUnseen = false,
   ) {
-    this.mergesUnseen = mergesUnseen;
-    this.steps = steps;
-    this.stayOf = stayOf;
-    this.enqueued = Int32Array.from(steps, (step) => (step.kind === "enqueue" ? this.itemNumber(step.item) : -1));
-    this.initial = initial.reduce<number>((state, item) => this.enqueue(state, this.itemNumber(item)), emptyQueue);
+    this.#mergesUnseen = mergesUnseen;
+    this.#steps = steps;
+    this.#stayOf = stayOf;
+    this.#enqueued = Int32Array.from(steps, (step) => (step.kind === "enqueue" ? this.#itemNumber(step.item) : -1));
+    this.initial = initial.reduce<number>((state, item) => this.#enqueue(state, this.#itemNumber(item)), emptyQueue);
   }
 
   get bytes(): number {
-    return this.last.length * bytesPerState;
+    return this.#last.length * bytesPerState;
   }
 
   state(state: number): Datum {
     const items: Datum[] = [];
-    for (let node = this.last[state]!; items.length < this.length[state]!; node = this.parent[node]!)
-      items.push(this.items[this.item[node]!]!);
+    for (let node = this.#last[state]!; items.length < this.#length[state]!; node = this.#parent[node]!)
+      items.push(this.#items[this.#item[node]!]!);
     return items.reverse();
   }
 
   next(state: number, effect: number): number {
-    const step = this.steps[effect]!;
-    if (step.kind === "enqueue") return this.enqueue(state, this.enqueued[effect]!);
+    const step = this.#steps[effect]!;
+    if (step.kind === "enqueue") return this.#enqueue(state, this.#enqueued[effect]!);
     if (step.kind === "findEmpty") return state === emptyQueue ? state : unfit;
     if (state === emptyQueue) return unfit;
-    const last = this.last[state]!;
-    const length = this.length[state]! - 1;
-    const head = this.item[this.ancestor(last, length)]!;
-    if (!step.accepts(this.items[head]!)) return unfit;
-    const hash = (this.hash[state]! - Math.imul(itemHash(head), this.power(length))) | 0;
-    const known = this.find(hash, length, (other) => this.sameItems(other, last, length));
-    return known === unfit ? this.add(last, length, hash, true) : known;
+    const last = this.#last[state]!;
+    const length = this.#length[state]! - 1;
+    const head = this.#item[this.#ancestor(last, length)]!;
+    if (!step.accepts(this.#items[head]!)) return unfit;
+    const hash = (this.#hash[state]! - Math.imul(itemHash(head), this.#power(length))) | 0;
+    const known = this.#find(hash, length, (other) => this.#sameItems(other, last, length));
+    return known === unfit ? this.#add(last, length, hash, true) : known;
   }
 
   /** False if some item must be dequeued before an item in front of it can be. */
   hasOutlook(state: number): boolean {
-    return this.isInOrder[state]!;
+    return this.#isInOrder[state]!;
   }
 
-  private itemNumber(item: Datum): number {
-    const isUnseen = this.mergesUnseen && this.stayOf?.(item)?.to === Number.POSITIVE_INFINITY;
+  #itemNumber(item: Datum): number {
+    const isUnseen = this.#mergesUnseen && this.#stayOf?.(item)?.to === Number.POSITIVE_INFINITY;
     const key = isUnseen ? unseenKey : canonical(item);
-    let number = this.itemNumbers.get(key);
+    let number = this.#itemNumbers.get(key);
     if (number === undefined) {
-      number = this.items.push(item) - 1;
-      this.itemNumbers.set(key, number);
+      number = this.#items.push(item) - 1;
+      this.#itemNumbers.set(key, number);
     }
     return number;
   }
 
-  private enqueue(state: number, item: number): number {
-    const last = this.last[state]!;
-    const length = this.length[state]!;
-    const hash = (Math.imul(this.hash[state]!, hashBase) + itemHash(item)) | 0;
-    const isSame = (other: number) => this.item[other] === item && this.sameItems(this.parent[other]!, last, length);
-    const known = this.find(hash, length + 1, isSame);
+  #enqueue(state: number, item: number): number {
+    const last = this.#last[state]!;
+    const length = this.#length[state]!;
+    const hash = (Math.imul(this.#hash[state]!, hashBase) + itemHash(item)) | 0;
+    const isSame = (other: number) => this.#item[other] === item && this.#sameItems(this.#parent[other]!, last, length);
+    const known = this.#find(hash, length + 1, isSame);
     if (known !== unfit) return known;
-    const stay = this.stayOf?.(this.items[item]!);
-    const isInOrder = this.isInOrder[state]! && !(stay && stay.to < this.latestIn(last, length));
-    return this.add(this.addNode(last, item, stay?.from ?? Number.NEGATIVE_INFINITY), length + 1, hash, isInOrder);
+    const stay = this.#stayOf?.(this.#items[item]!);
+    const isInOrder = this.#isInOrder[state]! && !(stay && stay.to < this.#latestIn(last, length));
+    return this.#add(this.#addNode(last, item, stay?.from ?? Number.NEGATIVE_INFINITY), length + 1, hash, isInOrder);
   }
 
   /** The state with this hash and length whose last node passes `isSame`, or `noState`. */
-  private find(hash: number, length: number, isSame: (last: number) => boolean): number {
-    let state = this.buckets.get(hash >>> bucketShift) ?? unfit;
+  #find(hash: number, length: number, isSame: (last: number) => boolean): number {
+    let state = this.#buckets.get(hash >>> bucketShift) ?? unfit;
     while (
       state !== unfit &&
-      !(this.hash[state] === hash && this.length[state] === length && isSame(this.last[state]!))
+      !(this.#hash[state] === hash && this.#length[state] === length && isSame(this.#last[state]!))
     )
-      state = this.nextInBucket[state]!;
+      state = this.#nextInBucket[state]!;
     return state;
   }
 
-  private add(last: number, length: number, hash: number, isInOrder: boolean): number {
-    const state = this.last.push(last) - 1;
-    this.length.push(length);
-    this.hash.push(hash);
-    this.isInOrder.push(isInOrder);
-    this.nextInBucket.push(this.buckets.get(hash >>> bucketShift) ?? unfit);
-    this.buckets.set(hash >>> bucketShift, state);
+  #add(last: number, length: number, hash: number, isInOrder: boolean): number {
+    const state = this.#last.push(last) - 1;
+    this.#length.push(length);
+    this.#hash.push(hash);
+    this.#isInOrder.push(isInOrder);
+    this.#nextInBucket.push(this.#buckets.get(hash >>> bucketShift) ?? unfit);
+    this.#buckets.set(hash >>> bucketShift, state);
     return state;
   }
 
-  private addNode(parent: number, item: number, leavesFrom: number): number {
-    const { depth, jump, jumpLatest } = this;
+  #addNode(parent: number, item: number, leavesFrom: number): number {
+    const depth = this.#depth;
+    const jump = this.#jump;
+    const jumpLatest = this.#jumpLatest;
     const far = jump[parent]!;
     const joinsTwoJumps = depth[parent]! - depth[far]! === depth[far]! - depth[jump[far]!]!;
     jump.push(joinsTwoJumps ? jump[far]! : parent);
     jumpLatest.push(joinsTwoJumps ? Math.max(leavesFrom, jumpLatest[parent]!, jumpLatest[far]!) : leavesFrom);
     depth.push(depth[parent]! + 1);
-    this.parent.push(parent);
-    this.leavesFrom.push(leavesFrom);
-    return this.item.push(item) - 1;
+    this.#parent.push(parent);
+    this.#leavesFrom.push(leavesFrom);
+    return this.#item.push(item) - 1;
   }
 
   /** Whether the `count` items up to node `a` equal those up to node `b`. */
-  private sameItems(a: number, b: number, count: number): boolean {
+  #sameItems(a: number, b: number, count: number): boolean {
     for (let left = count, one = a, other = b; left > 0 && one !== other; left--) {
-      if (this.item[one] !== this.item[other]) return false;
-      one = this.parent[one]!;
-      other = this.parent[other]!;
+      if (this.#item[one] !== this.#item[other]) return false;
+      one = this.#parent[one]!;
+      other = this.#parent[other]!;
     }
     return true;
   }
 
-  private ancestor(start: number, distance: number): number {
-    const wanted = this.depth[start]! - distance;
+  #ancestor(start: number, distance: number): number {
+    const wanted = this.#depth[start]! - distance;
     let node = start;
-    while (this.depth[node]! > wanted)
-      node = this.depth[this.jump[node]!]! >= wanted ? this.jump[node]! : this.parent[node]!;
+    while (this.#depth[node]! > wanted)
+      node = this.#depth[this.#jump[node]!]! >= wanted ? this.#jump[node]! : this.#parent[node]!;
     return node;
   }
 
   /** The greatest `Stay.from` among the `count` items up to a node. */
-  private latestIn(last: number, count: number): number {
-    const outside = this.depth[last]! - count;
+  #latestIn(last: number, count: number): number {
+    const outside = this.#depth[last]! - count;
     let latest = Number.NEGATIVE_INFINITY;
-    for (let node = last; this.depth[node]! > outside; ) {
-      const jumps = this.depth[this.jump[node]!]! >= outside;
-      latest = Math.max(latest, jumps ? this.jumpLatest[node]! : this.leavesFrom[node]!);
-      node = jumps ? this.jump[node]! : this.parent[node]!;
+    for (let node = last; this.#depth[node]! > outside; ) {
+      const jumps = this.#depth[this.#jump[node]!]! >= outside;
+      latest = Math.max(latest, jumps ? this.#jumpLatest[node]! : this.#leavesFrom[node]!);
+      node = jumps ? this.#jump[node]! : this.#parent[node]!;
     }
     return latest;
   }
 
-  private power(exponent: number): number {
-    while (this.powers.length <= exponent) this.powers.push(Math.imul(this.powers.at(-1)!, hashBase));
-    return this.powers[exponent]!;
+  #power(exponent: number): number {
+    while (this.#powers.length <= exponent) this.#powers.push(Math.imul(this.#powers.at(-1)!, hashBase));
+    return this.#powers[exponent]!;
   }
 }
 

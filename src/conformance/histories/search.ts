@@ -53,13 +53,13 @@ function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum, merg
 }
 
 export class LinearizationSearch {
-  private readonly table: Timetable;
+  readonly #table: Timetable;
   /** Whether lookahead is active: it was requested, and the history offers something to prune on. */
   readonly looksAhead: boolean;
   readonly states: States;
-  private readonly known: KnownConfigurations;
-  private readonly slotWords: number;
-  private readonly width: number;
+  readonly #known: KnownConfigurations;
+  readonly #slotWords: number;
+  readonly #width: number;
   /**
    * The current configuration:
    *     word 0        the number of completions passed
@@ -67,183 +67,183 @@ export class LinearizationSearch {
    *     slotWords     one bit per slot: its open operation is linearized
    *     the rest      one bit per pending operation: it has been used
    */
-  private readonly row: Int32Array;
+  readonly #row: Int32Array;
   /**
    * A circular doubly linked list of the completed operations not yet linearized, in invocation order. Index `ended` is
    * the sentinel.
    */
-  private readonly next: Int32Array;
-  private readonly previous: Int32Array;
-  private readonly placed: Uint8Array;
-  private readonly trail: number[] = [];
+  readonly #next: Int32Array;
+  readonly #previous: Int32Array;
+  readonly #placed: Uint8Array;
+  readonly #trail: number[] = [];
   /** The stack of choice points: for each, the row, the length of the trail, and the last candidate tried. */
-  private frameRows: Int32Array;
-  private readonly frameTrail: number[] = [];
-  private readonly frameTried: number[] = [];
+  #frameRows: Int32Array;
+  readonly #frameTrail: number[] = [];
+  readonly #frameTried: number[] = [];
   outcome: Linearization["outcome"] = "unfinished";
-  private readonly target: number;
-  private arriving = true;
-  private reached = 0;
-  private readonly deadEnds = new Map<number, DeadEnd>();
+  readonly #target: number;
+  #arriving = true;
+  #reached = 0;
+  readonly #deadEnds = new Map<number, DeadEnd>();
 
   /**
    * With `target`, the search records the dead ends that pass that many completions. This is used when a search is
    * repeated to explain a violation.
    */
   constructor(table: Timetable, initial: Datum, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
-    this.target = target;
-    this.table = table;
+    this.#target = target;
+    this.#table = table;
     this.looksAhead =
       looksAhead && (table.grows || table.hasSources || table.outlook !== undefined || table.stayOf !== undefined);
     // The states of a search with a target are displayed, so they must contain the real items.
     this.states = statesFor(table, initial, this.looksAhead && target === Number.POSITIVE_INFINITY);
-    this.slotWords = Math.ceil(table.slots / 32);
-    this.width = 2 + this.slotWords + Math.ceil(table.twin.length / 32);
-    this.known = new KnownConfigurations(this.width, 2 + this.slotWords);
-    this.row = new Int32Array(this.width);
-    this.row[1] = this.states.initial;
-    this.frameRows = new Int32Array(64 * this.width);
-    this.next = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === table.ended ? 0 : at + 1));
-    this.previous = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === 0 ? table.ended : at - 1));
-    this.placed = new Uint8Array(table.ended);
+    this.#slotWords = Math.ceil(table.slots / 32);
+    this.#width = 2 + this.#slotWords + Math.ceil(table.twin.length / 32);
+    this.#known = new KnownConfigurations(this.#width, 2 + this.#slotWords);
+    this.#row = new Int32Array(this.#width);
+    this.#row[1] = this.states.initial;
+    this.#frameRows = new Int32Array(64 * this.#width);
+    this.#next = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === table.ended ? 0 : at + 1));
+    this.#previous = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === 0 ? table.ended : at - 1));
+    this.#placed = new Uint8Array(table.ended);
   }
 
   get progress(): Linearization {
     const { outcome } = this;
-    const order = outcome === "explained" ? [...this.trail] : [];
+    const order = outcome === "explained" ? [...this.#trail] : [];
     return {
       outcome,
-      reached: this.reached,
+      reached: this.#reached,
       order,
-      deadEnds: [...this.deadEnds.values()].sort((a, b) => this.worth(b.order) - this.worth(a.order)),
-      configurations: this.known.size,
+      deadEnds: [...this.#deadEnds.values()].sort((a, b) => this.#worth(b.order) - this.#worth(a.order)),
+      configurations: this.#known.size,
     };
   }
 
   /** The largest number of completions linearized together so far. */
   get deepest(): number {
-    return this.reached;
+    return this.#reached;
   }
 
   /** The approximate memory used by the search. */
   get bytes(): number {
-    return this.known.bytes + this.states.bytes;
+    return this.#known.bytes + this.states.bytes;
   }
 
   get configurations(): number {
-    return this.known.size;
+    return this.#known.size;
   }
 
   /** Runs at most `steps` steps. A step visits a configuration or tries an operation. */
   advance(steps: number): void {
     for (let left = steps; left > 0 && this.outcome === "unfinished"; left--) {
-      if (this.arriving) this.arrive();
-      else this.depart();
+      if (this.#arriving) this.#arrive();
+      else this.#depart();
     }
   }
 
-  private get end(): number {
-    return this.row[0] ?? 0;
+  get #end(): number {
+    return this.#row[0] ?? 0;
   }
 
-  private get state(): number {
-    return this.row[1] ?? 0;
+  get #state(): number {
+    return this.#row[1] ?? 0;
   }
 
   /**
    * Enters a new configuration: applies the forced moves, then pushes a choice point unless it is pruned or already
    * visited.
    */
-  private arrive(): void {
-    this.arriving = false;
-    this.settle();
-    if (this.end === this.table.ended) {
+  #arrive(): void {
+    this.#arriving = false;
+    this.#settle();
+    if (this.#end === this.#table.ended) {
       this.outcome = "explained";
-      this.reached = this.end;
+      this.#reached = this.#end;
       return;
     }
-    this.reached = Math.max(this.reached, this.end);
-    if ((this.looksAhead && this.isHopeless()) || !this.known.add(this.row)) return;
-    const frame = this.frameTrail.length;
-    if ((frame + 1) * this.width > this.frameRows.length) {
-      const larger = new Int32Array(2 * this.frameRows.length);
-      larger.set(this.frameRows);
-      this.frameRows = larger;
+    this.#reached = Math.max(this.#reached, this.#end);
+    if ((this.looksAhead && this.#isHopeless()) || !this.#known.add(this.#row)) return;
+    const frame = this.#frameTrail.length;
+    if ((frame + 1) * this.#width > this.#frameRows.length) {
+      const larger = new Int32Array(2 * this.#frameRows.length);
+      larger.set(this.#frameRows);
+      this.#frameRows = larger;
     }
-    this.frameRows.set(this.row, frame * this.width);
-    this.frameTrail.push(this.trail.length);
-    this.frameTried.push(start);
+    this.#frameRows.set(this.#row, frame * this.#width);
+    this.#frameTrail.push(this.#trail.length);
+    this.#frameTried.push(start);
   }
 
   /** Restores the last choice point and tries its next candidate. */
-  private depart(): void {
-    const frame = this.frameTrail.length - 1;
+  #depart(): void {
+    const frame = this.#frameTrail.length - 1;
     if (frame < 0) {
       this.outcome = "unexplainable";
       return;
     }
-    const length = this.frameTrail[frame] ?? 0;
-    while (this.trail.length > length) this.putBack(this.trail.pop() ?? 0);
-    this.row.set(this.frameRows.subarray(frame * this.width, (frame + 1) * this.width));
-    const candidate = this.candidateAfter(this.frameTried[frame] ?? none);
+    const length = this.#frameTrail[frame] ?? 0;
+    while (this.#trail.length > length) this.#putBack(this.#trail.pop() ?? 0);
+    this.#row.set(this.#frameRows.subarray(frame * this.#width, (frame + 1) * this.#width));
+    const candidate = this.#candidateAfter(this.#frameTried[frame] ?? none);
     if (candidate === none) {
-      if (this.end >= this.target) this.remember();
-      this.frameTrail.pop();
-      this.frameTried.pop();
+      if (this.#end >= this.#target) this.#remember();
+      this.#frameTrail.pop();
+      this.#frameTried.pop();
       return;
     }
-    this.frameTried[frame] = candidate;
-    const after = this.states.next(this.state, this.table.effect[candidate] ?? 0);
+    this.#frameTried[frame] = candidate;
+    const after = this.states.next(this.#state, this.#table.effect[candidate] ?? 0);
     if (after === unfit) return;
-    if (candidate < this.table.ended) this.take(candidate);
-    else if (after === this.state) return;
-    else this.use(candidate);
-    this.row[1] = after;
-    this.arriving = true;
+    if (candidate < this.#table.ended) this.#take(candidate);
+    else if (after === this.#state) return;
+    else this.#use(candidate);
+    this.#row[1] = after;
+    this.#arriving = true;
   }
 
   /**
    * Repeatedly passes the completions of linearized operations and linearizes valid read-only operations, until neither
    * is possible.
    */
-  private settle(): void {
-    const { ended, byEnd, slot, observes, effect, begin, endOf } = this.table;
+  #settle(): void {
+    const { ended, byEnd, slot, observes, effect, begin, endOf } = this.#table;
     for (;;) {
-      while (this.end < ended && this.placed[byEnd[this.end] ?? 0] === 1) {
-        const bit = slot[byEnd[this.end] ?? 0] ?? 0;
+      while (this.#end < ended && this.#placed[byEnd[this.#end] ?? 0] === 1) {
+        const bit = slot[byEnd[this.#end] ?? 0] ?? 0;
         const word = 2 + (bit >> 5);
-        this.row[word] = (this.row[word] ?? 0) & ~(1 << (bit & 31));
-        this.row[0] = this.end + 1;
+        this.#row[word] = (this.#row[word] ?? 0) & ~(1 << (bit & 31));
+        this.#row[0] = this.#end + 1;
       }
-      if (this.end === ended) return;
-      const limit = endOf[this.end] ?? 0;
-      let at = this.next[ended] ?? ended;
+      if (this.#end === ended) return;
+      const limit = endOf[this.#end] ?? 0;
+      let at = this.#next[ended] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
-        const following = this.next[at] ?? ended;
-        if (observes[at] === 1 && this.isReady(at) && this.states.next(this.state, effect[at] ?? 0) !== unfit)
-          this.take(at);
+        const following = this.#next[at] ?? ended;
+        if (observes[at] === 1 && this.#isReady(at) && this.states.next(this.#state, effect[at] ?? 0) !== unfit)
+          this.#take(at);
         at = following;
       }
-      if (this.placed[byEnd[this.end] ?? 0] === 0) return;
+      if (this.#placed[byEnd[this.#end] ?? 0] === 0) return;
     }
   }
 
   /** Whether lookahead shows that some future operation can never be valid. */
-  private isHopeless(): boolean {
-    if (!this.states.hasOutlook(this.state)) return true;
-    return (this.table.hasSources && this.isTooLate()) || (this.table.grows && this.isTooMuch());
+  #isHopeless(): boolean {
+    if (!this.states.hasOutlook(this.#state)) return true;
+    return (this.#table.hasSources && this.#isTooLate()) || (this.#table.grows && this.#isTooMuch());
   }
 
   /** Whether a future operation needs a state that has been overwritten and cannot recur. */
-  private isTooLate(): boolean {
-    const { ended, source, effect } = this.table;
+  #isTooLate(): boolean {
+    const { ended, source, effect } = this.#table;
     let looks = 0;
-    for (let at = this.next[ended] ?? ended; at !== ended && looks < farthestSource; at = this.next[at] ?? ended) {
+    for (let at = this.#next[ended] ?? ended; at !== ended && looks < farthestSource; at = this.#next[at] ?? ended) {
       looks++;
       const from = source[at] ?? noSource;
       if (from === noSource) continue;
-      const happened = from === fromStart || (from < ended ? this.placed[from] === 1 : this.isUsed(from - ended));
-      if (happened && this.states.next(this.state, effect[at] ?? 0) === unfit) return true;
+      const happened = from === fromStart || (from < ended ? this.#placed[from] === 1 : this.#isUsed(from - ended));
+      if (happened && this.states.next(this.#state, effect[at] ?? 0) === unfit) return true;
     }
     return false;
   }
@@ -251,19 +251,23 @@ export class LinearizationSearch {
   /**
    * Whether the state already contains more than a future read returns, and can only grow until that read completes.
    */
-  private isTooMuch(): boolean {
-    const { ended, begin, rank, endOf, effect, effects, nextReset, pendingResets } = this.table;
-    let at = this.next[ended] ?? ended;
+  #isTooMuch(): boolean {
+    const { ended, begin, rank, endOf, effect, effects, nextReset, pendingResets } = this.#table;
+    let at = this.#next[ended] ?? ended;
     let reset = nextReset[at] ?? ended;
-    while (reset < ended && this.placed[reset] === 1) reset = nextReset[reset + 1] ?? ended;
-    const free = pendingResets.find((pending) => !this.isUsed(pending - ended));
+    while (reset < ended && this.#placed[reset] === 1) reset = nextReset[reset + 1] ?? ended;
+    const free = pendingResets.find((pending) => !this.#isUsed(pending - ended));
     const answered = reset < ended ? (begin[reset] ?? 0) : Number.POSITIVE_INFINITY;
     const until = Math.min(answered, free === undefined ? Number.POSITIVE_INFINITY : (begin[free] ?? 0));
-    for (let looks = 0; at !== ended && (begin[at] ?? 0) < until && looks < farthestLook; at = this.next[at] ?? ended) {
+    for (
+      let looks = 0;
+      at !== ended && (begin[at] ?? 0) < until && looks < farthestLook;
+      at = this.#next[at] ?? ended
+    ) {
       const observation = effects[effect[at] ?? 0];
       if (!observation?.ahead) continue;
       looks++;
-      if ((endOf[rank[at] ?? 0] ?? 0) < until && !observation.ahead(this.states.state(this.state))) return true;
+      if ((endOf[rank[at] ?? 0] ?? 0) < until && !observation.ahead(this.states.state(this.#state))) return true;
     }
     return false;
   }
@@ -272,98 +276,99 @@ export class LinearizationSearch {
    * Returns the candidate after `tried`: first the operation that completes next, then the other open operations, then
    * pending ones.
    */
-  private candidateAfter(tried: number): number {
-    const { ended, byEnd, begin, endOf, operations } = this.table;
-    const due = byEnd[this.end] ?? 0;
+  #candidateAfter(tried: number): number {
+    const { ended, byEnd, begin, endOf, operations } = this.#table;
+    const due = byEnd[this.#end] ?? 0;
     if (tried === start) return due;
-    const limit = endOf[this.end] ?? 0;
+    const limit = endOf[this.#end] ?? 0;
     let pending = tried + 1;
     if (tried < ended) {
-      let at = this.next[tried === due ? ended : tried] ?? ended;
+      let at = this.#next[tried === due ? ended : tried] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
-        if (at !== due && this.table.observes[at] === 0 && this.isReady(at) && !this.hasEarlierTwin(at, limit))
+        if (at !== due && this.#table.observes[at] === 0 && this.#isReady(at) && !this.#hasEarlierTwin(at, limit))
           return at;
-        at = this.next[at] ?? ended;
+        at = this.#next[at] ?? ended;
       }
       pending = ended;
     }
     for (; pending < operations.length && (begin[pending] ?? 0) < limit; pending++) {
-      if (this.isUsed(pending - ended)) continue;
-      const twin = this.table.twin[pending - ended] ?? none;
-      if ((twin === none || this.isUsed(twin)) && !this.isOpen(this.table.effect[pending] ?? 0, limit)) return pending;
+      if (this.#isUsed(pending - ended)) continue;
+      const twin = this.#table.twin[pending - ended] ?? none;
+      if ((twin === none || this.#isUsed(twin)) && !this.#isOpen(this.#table.effect[pending] ?? 0, limit))
+        return pending;
     }
     return none;
   }
 
   /** Whether a completed operation with this effect could be linearized instead of a pending one. */
-  private isOpen(wanted: number, limit: number): boolean {
-    const { ended, begin, effect } = this.table;
-    for (let at = this.next[ended] ?? ended; at !== ended && (begin[at] ?? 0) < limit; at = this.next[at] ?? ended)
-      if (effect[at] === wanted && this.table.isChained[at] === 0) return true;
+  #isOpen(wanted: number, limit: number): boolean {
+    const { ended, begin, effect } = this.#table;
+    for (let at = this.#next[ended] ?? ended; at !== ended && (begin[at] ?? 0) < limit; at = this.#next[at] ?? ended)
+      if (effect[at] === wanted && this.#table.isChained[at] === 0) return true;
     return false;
   }
 
   /** Whether another open operation has the same effect and completes earlier. */
-  private hasEarlierTwin(operation: number, limit: number): boolean {
-    const { ended, begin, effect, rank, isChained } = this.table;
+  #hasEarlierTwin(operation: number, limit: number): boolean {
+    const { ended, begin, effect, rank, isChained } = this.#table;
     if (isChained[operation] === 1) return false;
-    let at = this.next[ended] ?? ended;
+    let at = this.#next[ended] ?? ended;
     while (at !== ended && (begin[at] ?? 0) < limit) {
       if (isChained[at] === 0 && effect[at] === effect[operation] && (rank[at] ?? 0) < (rank[operation] ?? 0))
         return true;
-      at = this.next[at] ?? ended;
+      at = this.#next[at] ?? ended;
     }
     return false;
   }
 
   /** Whether the operation's predecessor in its chain, if any, is linearized. */
-  private isReady(operation: number): boolean {
-    const before = this.table.predecessor[operation] ?? none;
-    return before === none || this.placed[before] === 1;
+  #isReady(operation: number): boolean {
+    const before = this.#table.predecessor[operation] ?? none;
+    return before === none || this.#placed[before] === 1;
   }
 
-  private isUsed(pending: number): boolean {
-    return (((this.row[2 + this.slotWords + (pending >> 5)] ?? 0) >>> (pending & 31)) & 1) === 1;
+  #isUsed(pending: number): boolean {
+    return (((this.#row[2 + this.#slotWords + (pending >> 5)] ?? 0) >>> (pending & 31)) & 1) === 1;
   }
 
   /** Linearizes a completed operation. */
-  private take(operation: number): void {
-    const before = this.previous[operation] ?? 0;
-    const after = this.next[operation] ?? 0;
-    this.next[before] = after;
-    this.previous[after] = before;
-    this.placed[operation] = 1;
-    const bit = this.table.slot[operation] ?? 0;
+  #take(operation: number): void {
+    const before = this.#previous[operation] ?? 0;
+    const after = this.#next[operation] ?? 0;
+    this.#next[before] = after;
+    this.#previous[after] = before;
+    this.#placed[operation] = 1;
+    const bit = this.#table.slot[operation] ?? 0;
     const word = 2 + (bit >> 5);
-    this.row[word] = (this.row[word] ?? 0) | (1 << (bit & 31));
-    this.trail.push(operation);
+    this.#row[word] = (this.#row[word] ?? 0) | (1 << (bit & 31));
+    this.#trail.push(operation);
   }
 
   /** Linearizes a pending operation. */
-  private use(operation: number): void {
-    const pending = operation - this.table.ended;
-    const word = 2 + this.slotWords + (pending >> 5);
-    this.row[word] = (this.row[word] ?? 0) | (1 << (pending & 31));
-    this.trail.push(operation);
+  #use(operation: number): void {
+    const pending = operation - this.#table.ended;
+    const word = 2 + this.#slotWords + (pending >> 5);
+    this.#row[word] = (this.#row[word] ?? 0) | (1 << (pending & 31));
+    this.#trail.push(operation);
   }
 
   /** Undoes the last linearization. The caller restores the row. */
-  private putBack(operation: number): void {
-    if (operation >= this.table.ended) return;
-    this.placed[operation] = 0;
-    this.next[this.previous[operation] ?? 0] = operation;
-    this.previous[this.next[operation] ?? 0] = operation;
+  #putBack(operation: number): void {
+    if (operation >= this.#table.ended) return;
+    this.#placed[operation] = 0;
+    this.#next[this.#previous[operation] ?? 0] = operation;
+    this.#previous[this.#next[operation] ?? 0] = operation;
   }
 
-  private remember(): void {
-    const before = this.deadEnds.get(this.state);
-    if (before ? this.worth(before.order) >= this.worth(this.trail) : this.deadEnds.size >= mostDeadEnds) return;
-    this.deadEnds.set(this.state, { order: [...this.trail], state: this.state });
+  #remember(): void {
+    const before = this.#deadEnds.get(this.#state);
+    if (before ? this.#worth(before.order) >= this.#worth(this.#trail) : this.#deadEnds.size >= mostDeadEnds) return;
+    this.#deadEnds.set(this.#state, { order: [...this.#trail], state: this.#state });
   }
 
   /** Scores an order: more completed operations are better, and then fewer pending ones. */
-  private worth(order: readonly number[]): number {
-    const answered = order.reduce((sum, operation) => sum + (operation < this.table.ended ? 1 : 0), 0);
-    return answered * (this.table.twin.length + 1) - (order.length - answered);
+  #worth(order: readonly number[]): number {
+    const answered = order.reduce((sum, operation) => sum + (operation < this.#table.ended ? 1 : 0), 0);
+    return answered * (this.#table.twin.length + 1) - (order.length - answered);
   }
 }

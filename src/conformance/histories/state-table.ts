@@ -27,68 +27,68 @@ export interface States {
 
 export class StateTable implements States {
   readonly initial: number;
-  private readonly outlook: ((state: Datum) => boolean) | undefined;
-  private readonly outlooks: boolean[] = [];
-  private readonly states: Datum[] = [];
-  private readonly maps: Map<string, number>[] = [new Map()];
-  private readonly effects: readonly Effect[];
-  private readonly room: number;
+  readonly #outlook: ((state: Datum) => boolean) | undefined;
+  readonly #outlooks: boolean[] = [];
+  readonly #states: Datum[] = [];
+  readonly #maps: Map<string, number>[] = [new Map()];
+  readonly #effects: readonly Effect[];
+  readonly #room: number;
   /** A direct-mapped cache of transitions. Each entry is three words: state, effect, next state. */
-  private readonly cache: Int32Array;
-  private readonly cacheMask: number;
-  private characters = 0;
+  readonly #cache: Int32Array;
+  readonly #cacheMask: number;
+  #characters = 0;
 
   constructor(effects: readonly Effect[], initial: Datum, outlook?: (state: Datum) => boolean, room = entriesPerMap) {
-    this.outlook = outlook;
-    this.effects = effects;
-    this.room = room;
+    this.#outlook = outlook;
+    this.#effects = effects;
+    this.#room = room;
     const cached = Math.min(mostCached, 2 ** Math.ceil(Math.log2(64 * (effects.length + 1))));
-    this.cache = new Int32Array(3 * cached).fill(unfit);
-    this.cacheMask = cached - 1;
+    this.#cache = new Int32Array(3 * cached).fill(unfit);
+    this.#cacheMask = cached - 1;
     this.initial = this.number(initial);
   }
 
   /** The approximate memory used by all states. */
   get bytes(): number {
-    return this.states.length * bytesPerState + 4 * this.characters;
+    return this.#states.length * bytesPerState + 4 * this.#characters;
   }
 
   hasOutlook(state: number): boolean {
-    if (!this.outlook) return true;
-    this.outlooks[state] ??= this.outlook(this.state(state));
-    return this.outlooks[state];
+    if (!this.#outlook) return true;
+    this.#outlooks[state] ??= this.#outlook(this.state(state));
+    return this.#outlooks[state];
   }
 
   state(number: number): Datum {
-    return this.states[number] ?? null;
+    return this.#states[number] ?? null;
   }
 
   number(state: Datum): number {
     // Long strings are common, and a leading quote is enough to distinguish them from other values without escaping.
     const key = typeof state === "string" ? `"${state}` : canonical(state);
-    for (const map of this.maps) {
+    for (const map of this.#maps) {
       const found = map.get(key);
       if (found !== undefined) return found;
     }
-    let last = this.maps.at(-1);
-    if (!last || last.size >= this.room) {
+    let last = this.#maps.at(-1);
+    if (!last || last.size >= this.#room) {
       last = new Map();
-      this.maps.push(last);
+      this.#maps.push(last);
     }
-    last.set(key, this.states.length);
-    this.characters += key.length;
-    return this.states.push(state) - 1;
+    last.set(key, this.#states.length);
+    this.#characters += key.length;
+    return this.#states.push(state) - 1;
   }
 
   next(state: number, effect: number): number {
-    const at = 3 * (((Math.imul(state, 0x9e3779b1) ^ Math.imul(effect, 0x85ebca6b)) >>> 12) & this.cacheMask);
-    if (this.cache[at] === state && this.cache[at + 1] === effect) return this.cache[at + 2] ?? unfit;
+    const at = 3 * (((Math.imul(state, 0x9e3779b1) ^ Math.imul(effect, 0x85ebca6b)) >>> 12) & this.#cacheMask);
+    if (this.#cache[at] === state && this.#cache[at + 1] === effect) return this.#cache[at + 2] ?? unfit;
     const before = this.state(state);
-    const after = this.effects[effect]?.apply(before);
+    const after = this.#effects[effect]?.apply(before);
     const next = after === undefined ? unfit : after === before ? state : this.number(after);
-    this.cache[at] = state;
-    this.cache[at + 1] = effect;
-    this.cache[at + 2] = next;
+    this.#cache[at] = state;
+    this.#cache[at + 1] = effect;
+    this.#cache[at + 2] = next;
     return next;
   }
 }

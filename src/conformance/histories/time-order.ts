@@ -18,35 +18,35 @@ export interface TimeConflict {
 class ClockCheck {
   conflict: Omit<TimeConflict, "clock"> | undefined;
   /** The latest completion and the latest invocation so far. */
-  private readonly latest: ({ readonly time: Time; readonly line: number } | undefined)[] = [];
+  readonly #latest: ({ readonly time: Time; readonly line: number } | undefined)[] = [];
 
   add(isInvocation: boolean, from: Time | undefined, to: Time | undefined, line: number): void {
     if (this.conflict || from === undefined || to === undefined) return;
-    const [own, other] = [this.latest[Number(isInvocation)], this.latest[Number(!isInvocation)]];
+    const [own, other] = [this.#latest[Number(isInvocation)], this.#latest[Number(!isInvocation)]];
     if (other && to < other.time) this.conflict = { line, earlierLine: other.line };
-    if (!own || from > own.time) this.latest[Number(isInvocation)] = { time: from, line };
+    if (!own || from > own.time) this.#latest[Number(isInvocation)] = { time: from, line };
   }
 }
 
 export class TimeCheck {
-  private readonly times = new ClockCheck();
-  private readonly indexes = new ClockCheck();
-  private readonly seenIndexes = new Set<number>();
+  readonly #times = new ClockCheck();
+  readonly #indexes = new ClockCheck();
+  readonly #seenIndexes = new Set<number>();
   /** Indexes that restart, as in concatenated files, do not define an order. */
-  private repeatsIndex = false;
+  #repeatsIndex = false;
 
   add({ kind, from, to, index }: HistoryEvent, line: number): void {
     if (kind === "info") return;
-    this.times.add(kind === "invoke", from, to, line);
-    if (index === undefined || this.repeatsIndex) return;
-    this.repeatsIndex = this.seenIndexes.has(index);
-    this.seenIndexes.add(index);
-    this.indexes.add(kind === "invoke", index, index, line);
+    this.#times.add(kind === "invoke", from, to, line);
+    if (index === undefined || this.#repeatsIndex) return;
+    this.#repeatsIndex = this.#seenIndexes.has(index);
+    this.#seenIndexes.add(index);
+    this.#indexes.add(kind === "invoke", index, index, line);
   }
 
   get conflict(): TimeConflict | undefined {
-    if (this.times.conflict) return { clock: "time", ...this.times.conflict };
-    return this.indexes.conflict && !this.repeatsIndex ? { clock: "index", ...this.indexes.conflict } : undefined;
+    if (this.#times.conflict) return { clock: "time", ...this.#times.conflict };
+    return this.#indexes.conflict && !this.#repeatsIndex ? { clock: "index", ...this.#indexes.conflict } : undefined;
   }
 }
 

@@ -61,60 +61,60 @@ function encodingOf(bytes: Uint8Array): Encoding {
 }
 
 class Decoder {
-  private readonly encoding: Encoding;
-  private readonly unitSize: number;
-  private readonly strict: InstanceType<typeof TextDecoder>;
-  private readonly lenient: InstanceType<typeof TextDecoder>;
+  readonly #encoding: Encoding;
+  readonly #unitSize: number;
+  readonly #strict: InstanceType<typeof TextDecoder>;
+  readonly #lenient: InstanceType<typeof TextDecoder>;
 
   constructor(encoding: Encoding) {
-    this.encoding = encoding;
-    this.unitSize = encoding === "utf-8" ? 1 : 2;
-    this.strict = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
-    this.lenient = new TextDecoder(encoding, { ignoreBOM: true });
+    this.#encoding = encoding;
+    this.#unitSize = encoding === "utf-8" ? 1 : 2;
+    this.#strict = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
+    this.#lenient = new TextDecoder(encoding, { ignoreBOM: true });
   }
 
   /** The length of `bytes` without a last character that may continue in the next block. */
   completeLength(bytes: Uint8Array): number {
     const { length } = bytes;
-    if (this.unitSize === 2) {
+    if (this.#unitSize === 2) {
       const end = length - (length % 2);
-      return end > 0 && this.unitAt(bytes, end - 2) >> 10 === 0xd800 >> 10 ? end - 2 : end;
+      return end > 0 && this.#unitAt(bytes, end - 2) >> 10 === 0xd800 >> 10 ? end - 2 : end;
     }
-    for (let at = length - 1; at >= Math.max(0, length - 3) && this.unitAt(bytes, at) >= 0x80; at--)
-      if (this.unitAt(bytes, at) >= 0xc0) return at;
+    for (let at = length - 1; at >= Math.max(0, length - 3) && this.#unitAt(bytes, at) >= 0x80; at--)
+      if (this.#unitAt(bytes, at) >= 0xc0) return at;
     return length;
   }
 
   *decode(bytes: Uint8Array): Generator<TextPiece> {
-    const whole = this.piece(bytes);
+    const whole = this.#piece(bytes);
     if (whole.valid) {
       yield whole;
       return;
     }
     let start = 0;
-    for (let at = 0; at < bytes.length; at += this.unitSize) {
-      const unit = this.unitAt(bytes, at);
+    for (let at = 0; at < bytes.length; at += this.#unitSize) {
+      const unit = this.#unitAt(bytes, at);
       if (unit !== 0x0a && unit !== 0x0d) continue;
-      yield this.piece(bytes.subarray(start, at + this.unitSize));
-      start = at + this.unitSize;
+      yield this.#piece(bytes.subarray(start, at + this.#unitSize));
+      start = at + this.#unitSize;
     }
-    yield this.piece(bytes.subarray(start));
+    yield this.#piece(bytes.subarray(start));
   }
 
-  private piece(bytes: Uint8Array): TextPiece {
-    const { encoding } = this;
+  #piece(bytes: Uint8Array): TextPiece {
+    const encoding = this.#encoding;
     try {
-      return { text: this.strict.decode(bytes), valid: true, encoding };
+      return { text: this.#strict.decode(bytes), valid: true, encoding };
     } catch {
-      return { text: this.lenient.decode(bytes), valid: false, encoding };
+      return { text: this.#lenient.decode(bytes), valid: false, encoding };
     }
   }
 
-  private unitAt(bytes: Uint8Array, at: number): number {
+  #unitAt(bytes: Uint8Array, at: number): number {
     const first = bytes[at] ?? 0;
-    if (this.unitSize === 1) return first;
+    if (this.#unitSize === 1) return first;
     const second = bytes[at + 1] ?? 0;
-    return this.encoding === "utf-16le" ? first | (second << 8) : (first << 8) | second;
+    return this.#encoding === "utf-16le" ? first | (second << 8) : (first << 8) | second;
   }
 }
 

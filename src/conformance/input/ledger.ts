@@ -32,55 +32,55 @@ interface Tally {
 
 /** Lines are entered in ascending order. The last line entered may be entered again. */
 export class Ledger {
-  private readonly used: Tally = { rank: 1, lines: 0 };
-  private readonly damaged: Tally = { rank: 2, lines: 0 };
-  private readonly skipped = new Map<string, Tally & { entries: number; readonly firstLine: number }>();
-  private lastLine = 0;
-  private lastTally: Tally = this.damaged;
+  readonly #used: Tally = { rank: 1, lines: 0 };
+  readonly #damaged: Tally = { rank: 2, lines: 0 };
+  readonly #skipped = new Map<string, Tally & { entries: number; readonly firstLine: number }>();
+  #lastLine = 0;
+  #lastTally: Tally = this.#damaged;
 
   /** The last line that was entered. */
   get lines(): number {
-    return this.lastLine;
+    return this.#lastLine;
   }
 
   use(first: number, last = first): void {
-    this.enter(this.used, first, last);
+    this.#enter(this.#used, first, last);
   }
 
   reject(first: number, last = first): void {
-    this.enter(this.damaged, first, last);
+    this.#enter(this.#damaged, first, last);
   }
 
   skip(reason: string, first: number, last = first): void {
-    let tally = this.skipped.get(reason);
+    let tally = this.#skipped.get(reason);
     if (!tally) {
       tally = { rank: 0, lines: 0, entries: 0, firstLine: first };
-      this.skipped.set(reason, tally);
+      this.#skipped.set(reason, tally);
     }
     tally.entries += 1;
-    this.enter(tally, first, last);
+    this.#enter(tally, first, last);
   }
 
   summary(): InputSummary {
-    const reasons = [...this.skipped].map(([reason, { lines, entries, firstLine }]) => ({
+    const reasons = [...this.#skipped].map(([reason, { lines, entries, firstLine }]) => ({
       reason,
       lines,
       entries,
       firstLine,
     }));
     const skipped = reasons.reduce((sum, { lines }) => sum + lines, 0);
-    return { lines: this.lastLine, used: this.used.lines, skipped, damaged: this.damaged.lines, reasons };
+    return { lines: this.#lastLine, used: this.#used.lines, skipped, damaged: this.#damaged.lines, reasons };
   }
 
-  private enter(tally: Tally, first: number, last: number): void {
-    if (first <= this.lastLine && last >= this.lastLine && tally.rank > this.lastTally.rank) {
-      this.lastTally.lines -= 1;
+  #enter(tally: Tally, first: number, last: number): void {
+    if (first <= this.#lastLine && last >= this.#lastLine && tally.rank > this.#lastTally.rank) {
+      this.#lastTally.lines -= 1;
       tally.lines += 1;
-      this.lastTally = tally;
+      this.#lastTally = tally;
     }
-    if (last <= this.lastLine) return;
-    tally.lines += last - Math.max(first - 1, this.lastLine);
-    this.lastLine = last;
-    this.lastTally = tally;
+    if (last <= this.#lastLine) return;
+    tally.lines += last - Math.max(first - 1, this.#lastLine);
+    this.#lastLine = last;
+    this.#lastTally = tally;
   }
 }

@@ -64,24 +64,24 @@ function checkedLine(number: number, raw: string, terminated: boolean, isValid: 
 
 /** A second pass that runs ahead of the first to find the end of a long line without storing it. */
 class Lookahead {
-  private readonly pieces: ReturnType<typeof decodeText>;
-  private position = 0;
+  readonly #pieces: ReturnType<typeof decodeText>;
+  #position = 0;
 
   constructor(open: ByteSource) {
-    this.pieces = decodeText(open);
+    this.#pieces = decodeText(open);
   }
 
   /** Whether the line that is unfinished after `position` pieces ends within `length` more characters. */
   endsWithin(position: number, length: number): boolean {
     let left = length;
-    if (this.position > position) return true;
-    for (let next = this.pieces.next(); !next.done; next = this.pieces.next()) {
-      if (++this.position <= position) continue;
+    if (this.#position > position) return true;
+    for (let next = this.#pieces.next(); !next.done; next = this.#pieces.next()) {
+      if (++this.#position <= position) continue;
       const end = next.value.text.search(/[\r\n]/);
       left -= end < 0 ? next.value.text.length : end;
       if (left < 0 || end >= 0) return left >= 0;
     }
-    this.position = Number.POSITIVE_INFINITY;
+    this.#position = Number.POSITIVE_INFINITY;
     return left >= 0;
   }
 }

@@ -31,54 +31,54 @@ export interface LegacyFigures {
 }
 
 export class LegacyStatistics {
-  private readonly machine: Machine;
-  private readonly leftOut: boolean;
-  private readonly taken = new Map<Action, number>();
-  private readonly possible = new Map<Action, number>();
-  private readonly left = new Map<Action, number>();
+  readonly #machine: Machine;
+  readonly #leftOut: boolean;
+  readonly #taken = new Map<Action, number>();
+  readonly #possible = new Map<Action, number>();
+  readonly #left = new Map<Action, number>();
   /** The steps taken from the product state that is being expanded. */
-  private readonly takenHere = new Set<string>();
-  private stutters = 0;
-  private interrupted = 0;
+  readonly #takenHere = new Set<string>();
+  #stutters = 0;
+  #interrupted = 0;
 
   constructor(machine: Machine, { leftOut = false }: LegacyOptions = {}) {
-    this.machine = machine;
-    this.leftOut = leftOut;
+    this.#machine = machine;
+    this.#leftOut = leftOut;
   }
 
   count(successor: Successor): void {
     if (successor.kind !== "pair" && successor.kind !== "cut") return;
     const { happening, ways = [] } = successor;
-    for (const { label } of ways[0]?.steps ?? []) increment(this.taken, label.action);
-    if (this.leftOut) for (const { steps } of ways) if (steps[0]) this.takenHere.add(this.identity(steps[0]));
+    for (const { label } of ways[0]?.steps ?? []) increment(this.#taken, label.action);
+    if (this.#leftOut) for (const { steps } of ways) if (steps[0]) this.#takenHere.add(this.#identity(steps[0]));
     if (successor.kind === "cut" || happening?.kind !== "code") return;
-    if (ways[0]?.steps.length === 0) this.stutters++;
-    if (happening.deed?.interrupted) this.interrupted++;
+    if (ways[0]?.steps.length === 0) this.#stutters++;
+    if (happening.deed?.interrupted) this.#interrupted++;
   }
 
   /** Called when all successors of `pair` have been counted. */
   expanded({ states }: StatePair): void {
-    if (!this.leftOut) return;
-    for (const step of this.machine.expand(states[0]!).steps) {
-      increment(this.possible, step.label.action);
-      if (!this.takenHere.has(this.identity(step))) increment(this.left, step.label.action);
+    if (!this.#leftOut) return;
+    for (const step of this.#machine.expand(states[0]!).steps) {
+      increment(this.#possible, step.label.action);
+      if (!this.#takenHere.has(this.#identity(step))) increment(this.#left, step.label.action);
     }
-    this.takenHere.clear();
+    this.#takenHere.clear();
   }
 
   /** `pairs` are in breadth-first order. */
   figures(pairs: readonly StatePair[]): LegacyFigures {
-    const actions = this.machine.model.actions.map((action) => ({
+    const actions = this.#machine.model.actions.map((action) => ({
       name: action.process ? `${action.process.name}.${action.name}` : action.name,
-      taken: this.taken.get(action) ?? 0,
-      ...(this.leftOut ? { possible: this.possible.get(action) ?? 0, left: this.left.get(action) ?? 0 } : {}),
+      taken: this.#taken.get(action) ?? 0,
+      ...(this.#leftOut ? { possible: this.#possible.get(action) ?? 0, left: this.#left.get(action) ?? 0 } : {}),
     }));
-    return { stutters: this.stutters, interrupted: this.interrupted, depth: (pairs.at(-1)?.depth ?? 0) + 1, actions };
+    return { stutters: this.#stutters, interrupted: this.#interrupted, depth: (pairs.at(-1)?.depth ?? 0) + 1, actions };
   }
 
   /** Identifies a step without its target, because a cached step may carry the target of an earlier, similar state. */
-  private identity({ label: { action, self, parameters, envelope } }: Step): string {
-    const { show } = this.machine;
+  #identity({ label: { action, self, parameters, envelope } }: Step): string {
+    const { show } = this.#machine;
     const message = envelope && [
       envelope.message.name,
       envelope.from,

@@ -58,10 +58,10 @@ export class ModelSide {
   readonly mail: Mail;
   readonly clocks: Clocks;
   readonly synchrony: Synchrony;
-  private readonly adversary: Adversary;
+  readonly #adversary: Adversary;
   readonly sight: Sight;
-  private readonly known: KnownSteps;
-  private readonly isOneEnough: boolean;
+  readonly #known: KnownSteps;
+  readonly #isOneEnough: boolean;
 
   /**
    * `nodes` are the implemented nodes. `isOneEnough` stops at the shortest match, for callers that only need to know
@@ -73,21 +73,21 @@ export class ModelSide {
     this.mail = new Mail(machine);
     this.clocks = new Clocks(machine);
     this.synchrony = new Synchrony(machine, this.mail);
-    this.adversary = new Adversary(machine, nodes);
-    this.known = new KnownSteps(machine);
+    this.#adversary = new Adversary(machine, nodes);
+    this.#known = new KnownSteps(machine);
     this.memory = new SharedVariables(
       machine.model,
       nodes.flatMap(({ uses = [] }) => uses),
     );
     this.sight = new Sight(machine, this.mail, this.memory, kinds);
-    this.isOneEnough = isOneEnough || this.sight.isClear;
+    this.#isOneEnough = isOneEnough || this.sight.isClear;
   }
 
   // ------------------------------------------------------------------------------------------------ adversary steps
 
   /** Returns the adversary's steps from any of these states. `cut` counts the steps that only the bounds prevent. */
   moves(states: readonly State[]): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
-    const { found, cut } = this.adversary.moves(states);
+    const { found, cut } = this.#adversary.moves(states);
     return { groups: this.sight.grouped(found), cut };
   }
 
@@ -110,7 +110,7 @@ export class ModelSide {
   /** Returns the ways in which the model can match a step of the code, or none if it cannot. */
   follow(states: readonly State[], actor: Actor, opening: Opening, deed: Deed): readonly Explained[] {
     const expected = this.expected(states[0]!, opening, deed);
-    return this.explore(states, actor, opening, deed, (explained) => {
+    return this.#explore(states, actor, opening, deed, (explained) => {
       const [difference] = this.differences(explained, actor, deed, expected);
       return difference ? [] : [explained];
     });
@@ -149,7 +149,7 @@ export class ModelSide {
       bySettled.set(key, [...(bySettled.get(key) ?? []), ...without]);
       return without;
     };
-    const isExplained = this.explore(states, actor, opening, whole, finish).length > 0 || unsent;
+    const isExplained = this.#explore(states, actor, opening, whole, finish).length > 0 || unsent;
     // If the code has only written data that the model does not have, the model may lose the message instead of
     // handling it.
     if (!isExplained && typeof opening === "object" && this.machine.model.actions.some(({ kind }) => kind === "loss"))
@@ -161,15 +161,15 @@ export class ModelSide {
   }
 
   crash = (explained: Explained, actor: Actor): readonly Explained[] =>
-    this.adversary.befall(explained, actor, "crash");
+    this.#adversary.befall(explained, actor, "crash");
 
   /** Returns the outages that are possible during a step with this opening. The node must be up. */
   failuresOf(states: readonly State[], actor: Actor, opening?: Opening): readonly Outage[] {
     const up =
       opening === "restart"
-        ? states.flatMap((state) => this.adversary.befall({ state, steps: [] }, actor, "restart"))
+        ? states.flatMap((state) => this.#adversary.befall({ state, steps: [] }, actor, "restart"))
         : states.map((state) => ({ state }));
-    return failures.filter((failure) => up.some(({ state }) => this.adversary.mayBefall(state, actor, failure)));
+    return failures.filter((failure) => up.some(({ state }) => this.#adversary.mayBefall(state, actor, failure)));
   }
 
   /**
@@ -182,7 +182,7 @@ export class ModelSide {
 
   fail(failure: Outage, explained: Explained, actor: Actor): readonly Explained[] {
     if (failure === "crash") return this.crash(explained, actor);
-    return this.adversary.mayBefall(explained.state, actor, failure) ? [explained] : [];
+    return this.#adversary.mayBefall(explained.state, actor, failure) ? [explained] : [];
   }
 
   isRecoverable(failure: Outage, explained: Explained, actor: Actor, after: Deed["after"]): boolean {
@@ -214,10 +214,10 @@ export class ModelSide {
 
   /** Groups the initial states by the state of the environment. */
   worlds(initial: readonly State[]): readonly (readonly State[])[] {
-    return this.sight.worlds(initial.filter((state) => this.adversary.isOfNodes(state)));
+    return this.sight.worlds(initial.filter((state) => this.#adversary.isOfNodes(state)));
   }
 
-  canRestart = (state: State, actor: Actor): boolean => this.adversary.mayBefall(state, actor, "restart");
+  canRestart = (state: State, actor: Actor): boolean => this.#adversary.mayBefall(state, actor, "restart");
 
   isPaused = (state: State, { parts }: Actor): boolean =>
     this.machine.model.variables.some(
@@ -232,7 +232,7 @@ export class ModelSide {
    */
   reachable(states: readonly State[], actor: Actor, opening: Opening): readonly Explained[] {
     const all: Explained[] = [];
-    this.explore(states, actor, opening, undefined, (explained) => {
+    this.#explore(states, actor, opening, undefined, (explained) => {
       all.push(explained);
       return [];
     });
@@ -295,7 +295,7 @@ export class ModelSide {
   isUnmoved = (state: State, envelope: Envelope): boolean => this.mail.isUnmoved(state, envelope);
 
   /** The model simulates Byzantine nodes; their behaviour shows only in what they send. */
-  isByzantine = (state: State, actor: Actor): boolean => this.adversary.isByzantine(state, actor);
+  isByzantine = (state: State, actor: Actor): boolean => this.#adversary.isByzantine(state, actor);
 
   /** Converts a state from another machine, whose model has the same variables with different bounds. */
   adopted = (state: State, { model }: Machine): State => widenedState(this.machine, state, model);
@@ -310,7 +310,7 @@ export class ModelSide {
 
   // ------------------------------------------------------------------------------------------------------ internals
 
-  private explore(
+  #explore(
     states: readonly State[],
     actor: Actor,
     opening: Opening,
@@ -326,13 +326,13 @@ export class ModelSide {
       steps.map((step) => ({ ...from, state: step.target, steps: [...from.steps, step] }));
     const take = (one: Explained, envelope: Envelope): readonly Explained[] => {
       const find = () => this.openings(one.state, actor, { envelope }).flatMap(({ steps }) => steps);
-      return goOn(one, this.known.of(one.state, actor, this.mail.textOf(envelope), isSent, find));
+      return goOn(one, this.#known.of(one.state, actor, this.mail.textOf(envelope), isSent, find));
     };
     /** Extends the list with the states reached when the node immediately handles its messages to itself. */
     const answered = (list: readonly Explained[]): readonly Explained[] => {
       const all = [...list];
       for (const one of all)
-        for (const envelope of one.steps.length < mostSteps ? this.unanswered(one, actor, sends) : [])
+        for (const envelope of one.steps.length < mostSteps ? this.#unanswered(one, actor, sends) : [])
           all.push(...take(one, envelope));
       return all;
     };
@@ -340,7 +340,7 @@ export class ModelSide {
     const opened =
       opening === "restart"
         ? start
-            .flatMap((one) => this.adversary.befall(one, actor, "restart"))
+            .flatMap((one) => this.#adversary.befall(one, actor, "restart"))
             .filter(({ steps }) => steps.every(isSent))
         : opening
           ? start.flatMap((one) => take(one, opening.envelope))
@@ -351,9 +351,9 @@ export class ModelSide {
     const found: Explained[] = [];
     for (let count = 0; layer.length > 0; count++) {
       found.push(...layer.flatMap(finish));
-      if (count === mostActions || (found.length > 0 && this.isOneEnough)) break;
+      if (count === mostActions || (found.length > 0 && this.#isOneEnough)) break;
       layer = this.sight.distinct(
-        answered(layer.flatMap((one) => goOn(one, this.known.ofActions(one.state, actor, isMeant)))),
+        answered(layer.flatMap((one) => goOn(one, this.#known.ofActions(one.state, actor, isMeant)))),
       );
     }
     return this.sight.distinct(found);
@@ -378,13 +378,13 @@ export class ModelSide {
   }
 
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
-    this.adversary.actionsOf(kind, what);
+    this.#adversary.actionsOf(kind, what);
 
   /**
    * Returns the messages that the node sends to itself in the model but not in the code. They must be handled within
    * the step.
    */
-  private unanswered({ steps }: Explained, actor: Actor, sends: ReadonlySet<string> | undefined): readonly Envelope[] {
+  #unanswered({ steps }: Explained, actor: Actor, sends: ReadonlySet<string> | undefined): readonly Envelope[] {
     const received = steps.flatMap(({ label }) => (label.envelope ? [this.mail.textOf(label.envelope)] : []));
     return steps
       .flatMap(({ sent }) => sent)

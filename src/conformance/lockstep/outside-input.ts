@@ -23,21 +23,21 @@ export function askersOf({ messages }: Model, hasCode: (kind: ProcessKind) => bo
 }
 
 export class OutsideInputs {
-  private readonly model: Model;
-  private readonly hasCode: (kind: ProcessKind) => boolean;
-  private readonly own: readonly OwnInputs[];
-  private readonly views: Projections | undefined;
-  private readonly meanings: Meanings;
+  readonly #model: Model;
+  readonly #hasCode: (kind: ProcessKind) => boolean;
+  readonly #own: readonly OwnInputs[];
+  readonly #views: Projections | undefined;
+  readonly #meanings: Meanings;
 
   /** Nodes that are not in `own` take the model's actions as inputs. */
   constructor(model: Model, codeKinds: ReadonlySet<string>, own: readonly OwnInputs[], views?: Projections) {
-    this.views = views;
-    this.model = model;
-    this.own = own;
-    this.hasCode = ({ name }) => codeKinds.has(name);
+    this.#views = views;
+    this.#model = model;
+    this.#own = own;
+    this.#hasCode = ({ name }) => codeKinds.has(name);
     const everybody = new Set(model.processes.flatMap(({ members }) => members));
-    const anyClient = model.processes.find((kind) => !this.hasCode(kind))?.members[0];
-    this.meanings = {
+    const anyClient = model.processes.find((kind) => !this.#hasCode(kind))?.members[0];
+    this.#meanings = {
       // There may be more clients than the model has.
       process: (name) => (everybody.has(name) ? name : (anyClient ?? name)),
       member: ({ members }) => members[0] ?? "",
@@ -45,43 +45,45 @@ export class OutsideInputs {
     };
   }
 
-  isMessage = (type: string): boolean => this.model.messages.some(({ name }) => name === type);
+  isMessage = (type: string): boolean => this.#model.messages.some(({ name }) => name === type);
 
   /** Suggests a correction if neither the model nor the code has an input with this name. */
   misspelt(type: string): string | undefined {
-    const { messages, actions } = this.model;
-    const known = [...messages, ...actions].map(({ name }) => name).concat(...this.own.map(({ types }) => [...types]));
+    const { messages, actions } = this.#model;
+    const known = [...messages, ...actions].map(({ name }) => name).concat(...this.#own.map(({ types }) => [...types]));
     return known.includes(type) ? undefined : closest(type, known);
   }
 
-  askers = (): readonly ProcessKind[] => askersOf(this.model, this.hasCode);
+  askers = (): readonly ProcessKind[] => askersOf(this.#model, this.#hasCode);
 
   /**
    * Returns the processes without code that may send a message, and the nodes that may receive it. For a model action,
    * the receivers are the nodes that have it.
    */
   correspondents(type: string): { readonly senders: readonly string[]; readonly receivers: readonly string[] } {
-    const { messages, actions } = this.model;
+    const { messages, actions } = this.#model;
     const membersOf = (kinds: readonly ProcessKind[]) => kinds.flatMap(({ members }) => members);
     const message = messages.find(({ name }) => name === type);
     if (message) {
-      const senders = message.from.kinds.filter((kind) => !this.hasCode(kind));
-      const receivers = senders.length > 0 ? message.to.kinds.filter(this.hasCode) : [];
+      const senders = message.from.kinds.filter((kind) => !this.#hasCode(kind));
+      const receivers = senders.length > 0 ? message.to.kinds.filter(this.#hasCode) : [];
       return { senders: membersOf(senders), receivers: membersOf(receivers) };
     }
     const own = actions.filter(({ name, kind }) => kind === "action" && name === type);
-    const kinds = own.flatMap(({ process }) => (process && this.hasCode(process) ? [process] : []));
-    const silent = membersOf([...new Set(kinds)]).filter((name) => !this.own.some(({ names }) => names.includes(name)));
-    const others = this.own.flatMap(({ names, types }) => (types.has(type) ? names.slice(0, 1) : []));
+    const kinds = own.flatMap(({ process }) => (process && this.#hasCode(process) ? [process] : []));
+    const silent = membersOf([...new Set(kinds)]).filter(
+      (name) => !this.#own.some(({ names }) => names.includes(name)),
+    );
+    const others = this.#own.flatMap(({ names, types }) => (types.has(type) ? names.slice(0, 1) : []));
     return { senders: [], receivers: [...silent, ...others] };
   }
 
   /** Returns an example of each possible request in the syntax that users type, such as `c1: Request server`. */
   examples(): readonly string[] {
-    const messages = this.model.messages.map(({ name, fields }) => ({ name, fields }));
-    const own = this.model.actions.filter(({ kind }) => kind === "action");
+    const messages = this.#model.messages.map(({ name, fields }) => ({ name, fields }));
+    const own = this.#model.actions.filter(({ kind }) => kind === "action");
     const actions = own.map(({ name, parameters }) => ({ name, fields: parameters.map(({ local }) => local) }));
-    const types = new Set(this.own.flatMap(({ types }) => [...types]));
+    const types = new Set(this.#own.flatMap(({ types }) => [...types]));
     for (const { name } of [...messages, ...actions]) types.delete(name);
     const others = [...types].map((name) => ({ name, fields: [] }));
     return [...messages, ...actions, ...others].flatMap(({ name, fields }) => {
@@ -95,7 +97,7 @@ export class OutsideInputs {
   /** Validates a message from another node to a node with these process types. */
   problemWithMessage(kinds: readonly string[], { type, from, ...given }: TypedData): string | undefined {
     const { to, ...fields } = kinds.length > 1 ? given : { ...given, to: undefined };
-    const message = this.model.messages.find(({ name }) => name === type);
+    const message = this.#model.messages.find(({ name }) => name === type);
     if (!message) return `the model has no message ${type}`;
     if (!message.from.kinds.some(({ members }) => members.includes(String(from))))
       return `${type} cannot be sent by ${from}`;
@@ -103,30 +105,30 @@ export class OutsideInputs {
     if (receivers.length === 0) return `${type} cannot be sent to ${kinds.join(", ")}`;
     if (kinds.length > 1 && !receivers.some(({ members }) => members.includes(String(to))))
       return `${type} cannot be sent to ${to}`;
-    return this.problemWithFields(message.fields, fields, type);
+    return this.#problemWithFields(message.fields, fields, type);
   }
 
   /** Validates a client request. Requests that the model does not have are left to the code. */
   problemWithRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
     if (type === "start" || type === "restart") return `a client cannot request a ${type}`;
-    const message = this.model.messages.find(({ name }) => name === type);
+    const message = this.#model.messages.find(({ name }) => name === type);
     if (message) {
-      if (message.from.kinds.every(this.hasCode)) return `${type} is sent by nodes, not by clients`;
+      if (message.from.kinds.every(this.#hasCode)) return `${type} is sent by nodes, not by clients`;
       if (!message.to.kinds.some(({ name }) => kinds.includes(name)))
         return `${type} cannot be sent to ${kinds.join(", ")}`;
-      return this.problemWithFields(message.fields, fields, type);
+      return this.#problemWithFields(message.fields, fields, type);
     }
-    const action = this.model.actions.find(
+    const action = this.#model.actions.find(
       ({ name, process, kind }) => kind === "action" && name === type && kinds.includes(process?.name ?? ""),
     );
     const parameters = action?.parameters.map(({ local }) => local) ?? [];
     const told = parameters.filter(({ name }) => name in fields);
-    return this.problemWithFields(told, Object.fromEntries(told.map(({ name }) => [name, fields[name]])), type);
+    return this.#problemWithFields(told, Object.fromEntries(told.map(({ name }) => [name, fields[name]])), type);
   }
 
-  private problemWithFields(fields: readonly Field[], given: object, type: string): string | undefined {
+  #problemWithFields(fields: readonly Field[], given: object, type: string): string | undefined {
     try {
-      readFields(fields, fieldsSeen(this.views, type, given), this.meanings);
+      readFields(fields, fieldsSeen(this.#views, type, given), this.#meanings);
       return undefined;
     } catch (problem) {
       if (problem instanceof Misread || problem instanceof Complaint) return `invalid ${type}: ${problem.message}`;

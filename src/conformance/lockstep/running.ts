@@ -13,41 +13,41 @@ import type { StatePair } from "./pairs.ts";
 type Running = readonly (readonly RunningTimer[])[];
 
 export class RunningTimers {
-  private readonly nodes: readonly CodeNode[];
+  readonly #nodes: readonly CodeNode[];
   /** The timers that run initially, after starting all nodes whose start only sets timers. */
-  private readonly first: Running;
-  private readonly known = new WeakMap<StatePair, Running>();
-  private readonly timers = new Map<Deed, readonly RunningTimer[]>();
+  readonly #first: Running;
+  readonly #known = new WeakMap<StatePair, Running>();
+  readonly #timers = new Map<Deed, readonly RunningTimer[]>();
 
   constructor(nodes: readonly CodeNode[], first: Running) {
-    this.nodes = nodes;
-    this.first = first;
+    this.#nodes = nodes;
+    this.#first = first;
   }
 
   in(pair: StatePair): Running {
     // Walk back to the nearest product state with a cached result.
     const way: StatePair[] = [];
-    for (let at: StatePair | undefined = pair; at && !this.known.has(at); at = at.from?.pair) way.push(at);
-    for (const one of way.toReversed()) this.known.set(one, this.after(one));
-    return this.known.get(pair)!;
+    for (let at: StatePair | undefined = pair; at && !this.#known.has(at); at = at.from?.pair) way.push(at);
+    for (const one of way.toReversed()) this.#known.set(one, this.#after(one));
+    return this.#known.get(pair)!;
   }
 
-  private timersOf(node: CodeNode, deed: Deed): readonly RunningTimer[] {
-    return cached(this.timers, deed, () => timersOf(node, deed.steps));
+  #timersOf(node: CodeNode, deed: Deed): readonly RunningTimer[] {
+    return cached(this.#timers, deed, () => timersOf(node, deed.steps));
   }
 
-  private after({ from }: StatePair): Running {
-    if (!from) return this.first;
-    const before = this.known.get(from.pair)!;
+  #after({ from }: StatePair): Running {
+    if (!from) return this.#first;
+    const before = this.#known.get(from.pair)!;
     const { happening } = from;
     if (happening.kind === "model") return before;
-    if (happening.kind === "crash") return before.with(this.nodes.indexOf(happening.node), []);
+    if (happening.kind === "crash") return before.with(this.#nodes.indexOf(happening.node), []);
     const taken = happening.kind === "round" ? happening.shares : [happening];
     return taken.reduce((running, { node, input, deed }) => {
-      const at = this.nodes.indexOf(node);
+      const at = this.#nodes.indexOf(node);
       if (deed?.interrupted) return running.with(at, []);
       const fired = input.type === "restart" ? [] : withoutFired(running[at]!, input);
-      return running.with(at, deed ? restarted(fired, this.timersOf(node, deed)) : fired);
+      return running.with(at, deed ? restarted(fired, this.#timersOf(node, deed)) : fired);
     }, before);
   }
 }

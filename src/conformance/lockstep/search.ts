@@ -84,111 +84,114 @@ export async function explorePairs(exploration: Exploration): Promise<Compared> 
 }
 
 class PairSearch {
-  private readonly search: Exploration;
-  private readonly pairs: StatePair[] = [];
-  private readonly known = new Set<string>();
-  private readonly taken = new Set<string>();
-  private readonly cargoKeys = new CargoKeys();
-  private steps = 0;
-  private cut = 0;
-  private unsent = 0;
-  private found = nothingFound();
-  private legacy: LegacyStatistics;
+  readonly #search: Exploration;
+  readonly #pairs: StatePair[] = [];
+  readonly #known = new Set<string>();
+  readonly #taken = new Set<string>();
+  readonly #cargoKeys = new CargoKeys();
+  #steps = 0;
+  #cut = 0;
+  #unsent = 0;
+  #found = nothingFound();
+  #legacy: LegacyStatistics;
   /** The value of `restartCauses()` at the start of this pass. */
-  private learnt = 0;
+  #learnt = 0;
   /** The product state that is being expanded. */
-  private current: StatePair | undefined;
+  #current: StatePair | undefined;
 
   constructor(search: Exploration) {
-    this.search = search;
-    this.legacy = new LegacyStatistics(search.model.machine, search.legacy);
+    this.#search = search;
+    this.#legacy = new LegacyStatistics(search.model.machine, search.legacy);
   }
 
   /** Runs the search, restarting it whenever the code turns out to distinguish states that were merged. */
   *run(): Pausable<void> {
     for (;;) {
-      this.learnt = this.lessons();
+      this.#learnt = this.#lessons();
       try {
-        yield* this.explore();
+        yield* this.#explore();
       } catch (complaint) {
         // Thrown by a function of the definition that is not part of a step, such as `inputs`.
-        if (!(complaint instanceof Complaint) || !this.current) throw complaint;
-        this.found.parting = { pair: this.current, complaint };
+        if (!(complaint instanceof Complaint) || !this.#current) throw complaint;
+        this.#found.parting = { pair: this.#current, complaint };
       }
-      if (this.isRight()) break;
-      this.found = nothingFound();
-      this.legacy = new LegacyStatistics(this.search.model.machine, this.search.legacy);
-      this.pairs.length = 0;
-      this.known.clear();
-      this.taken.clear();
-      [this.steps, this.cut, this.unsent] = [0, 0, 0];
+      if (this.#isRight()) break;
+      this.#found = nothingFound();
+      this.#legacy = new LegacyStatistics(this.#search.model.machine, this.#search.legacy);
+      this.#pairs.length = 0;
+      this.#known.clear();
+      this.#taken.clear();
+      [this.#steps, this.#cut, this.#unsent] = [0, 0, 0];
     }
     // If a program printed extra output, its answers cannot be matched to the calls, so that error takes precedence.
-    this.found.parting = this.complaintAbout((node) => node.end(), this.found.parting?.pair) ?? this.found.parting;
+    this.#found.parting = this.#complaintAbout((node) => node.end(), this.#found.parting?.pair) ?? this.#found.parting;
   }
 
-  readonly progress = () => ({ pairs: this.pairs.length, steps: this.steps });
+  readonly progress = () => ({ pairs: this.#pairs.length, steps: this.#steps });
 
-  private lessons = (): number => this.search.nodes.reduce((sum, { lessons }) => sum + lessons, 0);
+  #lessons = (): number => this.#search.nodes.reduce((sum, { lessons }) => sum + lessons, 0);
 
-  private isRight = (): boolean => this.lessons() === this.learnt;
+  #isRight = (): boolean => this.#lessons() === this.#learnt;
 
-  private *explore(): Pausable<void> {
-    const { protocol, replay } = this.search;
-    const { found } = this;
-    const sides: Sides = { ...this.search, calls: new Calls(protocol.contract), waits: protocol.waits };
+  *#explore(): Pausable<void> {
+    const { protocol, replay } = this.#search;
+    const found = this.#found;
+    const sides: Sides = { ...this.#search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
     const first = successors.first();
-    this.current = "pair" in first ? first.pair : first[0];
+    this.#current = "pair" in first ? first.pair : first[0];
     if ("pair" in first) found.parting = first;
-    else if (replay) this.again(replay, first, sides, successors);
-    else yield* this.breadthFirst(first, successors);
+    else if (replay) this.#again(replay, first, sides, successors);
+    else yield* this.#breadthFirst(first, successors);
     yield;
-    if (!replay || "pair" in first) found.parting = this.impurity(found.parting) ?? found.parting;
+    if (!replay || "pair" in first) found.parting = this.#impurity(found.parting) ?? found.parting;
     if (found.parting) return;
     found.isSearched = true;
-    yield* this.checkGoal(sides, successors);
+    yield* this.#checkGoal(sides, successors);
   }
 
-  private *breadthFirst(first: readonly StatePair[], successors: Successors): Pausable<void> {
-    const { found, legacy, pairs } = this;
-    found.parting = this.complaintAbout((node) => rehearse(node, this.search), first[0]);
+  *#breadthFirst(first: readonly StatePair[], successors: Successors): Pausable<void> {
+    const found = this.#found;
+    const legacy = this.#legacy;
+    const pairs = this.#pairs;
+    found.parting = this.#complaintAbout((node) => rehearse(node, this.#search), first[0]);
     if (found.parting) return;
-    for (const pair of first) this.add(pair);
+    for (const pair of first) this.#add(pair);
     let at = 0;
-    for (; at < pairs.length && pairs.length < this.search.mostPairs && this.isRight(); at++) {
+    for (; at < pairs.length && pairs.length < this.#search.mostPairs && this.#isRight(); at++) {
       yield;
-      this.current = pairs[at]!;
-      for (const successor of successors.of(this.current)) {
+      this.#current = pairs[at]!;
+      for (const successor of successors.of(this.#current)) {
         if (successor.kind === "parting") {
           found.parting = successor.parting;
           return;
         }
-        this.count(successor);
+        this.#count(successor);
         legacy.count(successor);
       }
-      legacy.expanded(this.current);
+      legacy.expanded(this.#current);
     }
     found.isComplete = at === pairs.length;
   }
 
   /** Repeats all calls to detect impurity, which would invalidate any other finding. */
-  private impurity(found?: Parting): Parting | undefined {
-    return found?.complaint ? undefined : this.complaintAbout((node) => node.repeat(), this.pairs[0] ?? found?.pair);
+  #impurity(found?: Parting): Parting | undefined {
+    return found?.complaint ? undefined : this.#complaintAbout((node) => node.repeat(), this.#pairs[0] ?? found?.pair);
   }
 
   /** Replays a single path. */
-  private again(way: readonly string[], first: readonly StatePair[], sides: Sides, successors: Successors): void {
+  #again(way: readonly string[], first: readonly StatePair[], sides: Sides, successors: Successors): void {
     const { pairs, parting } = retrace(way, first, successors, sides.model.machine);
-    this.pairs.push(...pairs);
-    this.found.parting = parting;
-    this.found.isComplete = true;
+    this.#pairs.push(...pairs);
+    this.#found.parting = parting;
+    this.#found.isComplete = true;
   }
 
   /** Finds the first product state from which the code does not reach its goal. */
-  private *checkGoal(sides: Sides, successors: Successors): Pausable<void> {
-    const { protocol, legacy } = this.search;
-    const { found, pairs } = this;
+  *#checkGoal(sides: Sides, successors: Successors): Pausable<void> {
+    const { protocol, legacy } = this.#search;
+    const found = this.#found;
+    const pairs = this.#pairs;
     const stride = legacy?.progress ?? 1;
     if (!protocol.goal || stride === 0) return;
     const standstills = new Standstills(sides, successors, protocol.goal, protocol.waits);
@@ -211,61 +214,63 @@ class PairSearch {
   }
 
   outcome(stop: Stop | undefined): Compared {
-    const { nodes, model } = this.search;
+    const { nodes, model } = this.#search;
     // A pass that was stopped before it could be repeated has merged states that differ.
-    const { parting, ...found } = stop && !this.isRight() ? nothingFound() : this.found;
+    const { parting, ...found } = stop && !this.#isRight() ? nothingFound() : this.#found;
     const own = ["action", "step", "handler"] as const;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind)));
     const actions = [...kinds].flatMap((kind) => own.flatMap((one) => model.actionsOf(kind, one)));
     // Skip actions that only write ghosts or a history, such as queries: they have no body here and no observable
     // effect.
     const visible = actions.filter(({ kind, body }) => kind !== "action" || body.length > 0);
-    const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !this.taken.has(name));
-    const { steps, cut, unsent } = this;
-    const figures = { pairs: this.pairs.length, steps, cut, unsent, never, legacy: this.legacy.figures(this.pairs) };
+    const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !this.#taken.has(name));
+    const steps = this.#steps;
+    const cut = this.#cut;
+    const unsent = this.#unsent;
+    const figures = { pairs: this.#pairs.length, steps, cut, unsent, never, legacy: this.#legacy.figures(this.#pairs) };
     return { ...figures, ...found, ...(parting ? { parting } : {}), ...(stop ? { stop } : {}) };
   }
 
-  private count(successor: Exclude<Successor, { kind: "parting" }>): void {
+  #count(successor: Exclude<Successor, { kind: "parting" }>): void {
     switch (successor.kind) {
       case "pair":
-        this.take(successor.ways);
-        if (successor.happening.kind === "code") this.steps++;
-        if (successor.happening.kind === "round") this.steps += successor.happening.shares.length;
-        this.found.isActive ||= isActiveStep(successor, this.search.nodes);
-        this.add(successor.pair);
+        this.#take(successor.ways);
+        if (successor.happening.kind === "code") this.#steps++;
+        if (successor.happening.kind === "round") this.#steps += successor.happening.shares.length;
+        this.#found.isActive ||= isActiveStep(successor, this.#search.nodes);
+        this.#add(successor.pair);
         return;
       case "cut":
-        this.take(successor.ways ?? []);
-        this.cut += successor.count;
+        this.#take(successor.ways ?? []);
+        this.#cut += successor.count;
         return;
       case "unsent":
-        this.unsent++;
+        this.#unsent++;
         return;
       case "nothing":
     }
   }
 
-  private take(ways: readonly Explained[]): void {
-    for (const { steps } of ways) for (const { label } of steps) this.taken.add(label.action.name);
+  #take(ways: readonly Explained[]): void {
+    for (const { steps } of ways) for (const { label } of steps) this.#taken.add(label.action.name);
   }
 
-  private add(pair: StatePair): void {
-    const { model } = this.search;
+  #add(pair: StatePair): void {
+    const { model } = this.#search;
     const key = [
       pair.waiting.join(),
-      this.cargoKeys.of(pair.cargo),
+      this.#cargoKeys.of(pair.cargo),
       ...pair.nodes.map(({ id }) => id),
       ...pair.states.map((state) => model.sight.key(state)).sort(),
     ].join("\n");
-    if (this.known.has(key)) return;
-    this.known.add(key);
-    this.pairs.push(pair);
+    if (this.#known.has(key)) return;
+    this.#known.add(key);
+    this.#pairs.push(pair);
   }
 
-  private complaintAbout(act: (node: CodeNode) => void, pair = this.pairs[0]!): Parting | undefined {
+  #complaintAbout(act: (node: CodeNode) => void, pair = this.#pairs[0]!): Parting | undefined {
     try {
-      for (const node of this.search.nodes) act(node);
+      for (const node of this.#search.nodes) act(node);
       return undefined;
     } catch (complaint) {
       if (complaint instanceof Complaint) return { pair, complaint };

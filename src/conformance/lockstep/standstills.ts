@@ -24,90 +24,90 @@ const defaultMaxSteps = 3000;
 const silentTurns = 2;
 
 export class Standstills {
-  private readonly sides: Sides;
-  private readonly goal: Goal;
-  private readonly calls: CalmCalls;
-  private readonly running: RunningTimers;
-  private readonly silences: readonly number[];
-  private readonly arrivals: ArrivingInputs;
-  private readonly letters = new Map<Input, Letter>();
+  readonly #sides: Sides;
+  readonly #goal: Goal;
+  readonly #calls: CalmCalls;
+  readonly #running: RunningTimers;
+  readonly #silences: readonly number[];
+  readonly #arrivals: ArrivingInputs;
+  readonly #letters = new Map<Input, Letter>();
   /** For each state known to reach the goal, the number of steps that this takes. */
-  private readonly done = new Map<string, number>();
+  readonly #done = new Map<string, number>();
   /** The most steps that any run has needed to reach the goal. */
   longest = 0;
 
   constructor(sides: Sides, successors: Successors, goal: Goal, waits: Protocol["waits"]) {
     const { nodes, model, calls } = sides;
-    this.sides = sides;
-    this.goal = goal;
-    this.arrivals = new ArrivingInputs(model.mail);
-    this.calls = new CalmCalls(nodes, calls, waits);
+    this.#sides = sides;
+    this.#goal = goal;
+    this.#arrivals = new ArrivingInputs(model.mail);
+    this.#calls = new CalmCalls(nodes, calls, waits);
     const begun = nodes.map((node, at) =>
       successors.isStarting(at) ? [] : timersOf(node, calls.take(node, node.first(), startOf(node)).whole.steps),
     );
-    this.running = new RunningTimers(nodes, begun);
+    this.#running = new RunningTimers(nodes, begun);
     // Messages in a `set` network were either delivered or lost. A lossless network delivers everything.
     const { networks, faults } = model.machine.model;
     const isSet = networks.some(({ discipline }) => discipline === "set");
     const isLossy = faults.some(({ kind, total }) => kind === "loss" && total === undefined);
-    this.silences = isSet ? [silentTurns] : isLossy ? [0, silentTurns] : [0];
+    this.#silences = isSet ? [silentTurns] : isLossy ? [0, silentTurns] : [0];
   }
 
   /** Returns the run that fails to reach the goal from this product state, if there is one. */
   from(pair: StatePair): Standstill | undefined {
-    for (const silence of this.silences) {
-      const stuck = this.follow(this.start(pair, silence));
+    for (const silence of this.#silences) {
+      const stuck = this.#follow(this.#start(pair, silence));
       if (stuck) return stuck;
     }
     return undefined;
   }
 
-  private start(pair: StatePair, silence: number): CalmStart {
-    const { nodes, model } = this.sides;
+  #start(pair: StatePair, silence: number): CalmStart {
+    const { nodes, model } = this.#sides;
     const [state] = pair.states;
     // If the run starts with a period of message loss, all in-flight messages are lost.
     const envelopes = (silence > 0 ? [] : model.machine.model.networks).flatMap(({ id }) =>
       state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
     return {
-      nodes: nodes.map((node, at) => this.calls.nodeOf(node, pair.nodes[at]!)),
-      timers: this.running.in(pair),
+      nodes: nodes.map((node, at) => this.#calls.nodeOf(node, pair.nodes[at]!)),
+      timers: this.#running.in(pair),
       first: [
         ...pair.waiting.map((at) => [at, startOf(nodes[at]!)] as const),
         ...nodes.flatMap((node, at) => (pair.nodes[at]!.up ? [] : [[at, restartOf(node)] as const])),
       ],
-      letters: envelopes.map((envelope) => this.letterOf(envelope, pair)),
+      letters: envelopes.map((envelope) => this.#letterOf(envelope, pair)),
       silent: [...nodes.keys()].filter((at) => model.isByzantine(state!, nodes[at]!)),
-      shared: sharedIn(this.sides, pair),
+      shared: sharedIn(this.#sides, pair),
       silence,
     };
   }
 
-  private letterOf(envelope: Envelope, { cargo }: StatePair): Letter {
-    const { nodes } = this.sides;
+  #letterOf(envelope: Envelope, { cargo }: StatePair): Letter {
+    const { nodes } = this.#sides;
     const at = nodes.findIndex((node) => node.isCalled(envelope.to));
-    const input = this.arrivals.at(nodes[at]!, envelope, cargo);
-    return cached(this.letters, input, () => this.calls.letter(at, input));
+    const input = this.#arrivals.at(nodes[at]!, envelope, cargo);
+    return cached(this.#letters, input, () => this.#calls.letter(at, input));
   }
 
-  private follow(start: CalmStart): Standstill | undefined {
-    const calm = new Calm(this.calls, this.goal, start);
+  #follow(start: CalmStart): Standstill | undefined {
+    const calm = new Calm(this.#calls, this.#goal, start);
     /** The number of steps before each state of this run. */
     const seen = new Map<string, number>();
     let steps = 0;
     const stuck = (ending: Standstill["ending"], more: Partial<Standstill> = {}): Standstill => ({
-      steps: this.stepsOf(new Calm(this.calls, this.goal, start), steps),
+      steps: this.#stepsOf(new Calm(this.#calls, this.#goal, start), steps),
       silence: start.silence,
       missing: ending === "complaint" ? "" : (calm.missing() ?? ""),
       ending,
       ...more,
     });
-    const { maxSteps = defaultMaxSteps } = this.goal;
+    const { maxSteps = defaultMaxSteps } = this.#goal;
     let remaining: number | undefined;
     try {
       for (;;) {
         const key = calm.key;
-        remaining = this.done.get(key);
+        remaining = this.#done.get(key);
         if (remaining !== undefined) break;
         if (seen.has(key)) return stuck("round");
         seen.set(key, steps);
@@ -127,13 +127,13 @@ export class Standstills {
       throw complaint;
     }
     const total = steps + (remaining ?? 0);
-    for (const [key, before] of seen) this.done.set(key, total - before);
+    for (const [key, before] of seen) this.#done.set(key, total - before);
     this.longest = Math.max(this.longest, total);
     return undefined;
   }
 
   /** Replays a run to collect its steps for the report. */
-  private stepsOf(calm: Calm, count: number): readonly CalmStep[] {
+  #stepsOf(calm: Calm, count: number): readonly CalmStep[] {
     const steps: CalmStep[] = [];
     while (steps.length < count) {
       const step = calm.advance();

@@ -28,22 +28,22 @@ import type { Happening, Parting, StatePair } from "./pairs.ts";
 import { roundsOf } from "./rounds.ts";
 
 export class Successors {
-  private readonly sides: Sides;
-  private readonly precedents: Precedents;
+  readonly #sides: Sides;
+  readonly #precedents: Precedents;
   /** The transition cache for the model with larger bounds. */
-  private further: Precedents | undefined;
-  private readonly hasUrgent: boolean;
-  private readonly arrivals: ArrivingInputs;
-  private readonly timers = new Map<NodeState, readonly Input[]>();
+  #further: Precedents | undefined;
+  readonly #hasUrgent: boolean;
+  readonly #arrivals: ArrivingInputs;
+  readonly #timers = new Map<NodeState, readonly Input[]>();
   /** The indexes of the nodes whose first start has an effect. */
-  private starting: readonly number[] = [];
+  #starting: readonly number[] = [];
 
   constructor(sides: Sides) {
-    this.sides = sides;
-    this.arrivals = new ArrivingInputs(sides.model.mail);
-    this.precedents = new Precedents(sides.model.machine, sides.nodes);
+    this.#sides = sides;
+    this.#arrivals = new ArrivingInputs(sides.model.mail);
+    this.#precedents = new Precedents(sides.model.machine, sides.nodes);
     const { actions } = sides.model.machine.model;
-    this.hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
+    this.#hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
   }
 
   /**
@@ -51,7 +51,7 @@ export class Successors {
    * model.
    */
   first(): readonly StatePair[] | Parting {
-    const { nodes, model, calls } = this.sides;
+    const { nodes, model, calls } = this.#sides;
     const all = model.machine.initialStates().states;
     const none: StatePair = { nodes: [], states: all, waiting: [], depth: 0 };
     try {
@@ -72,12 +72,12 @@ export class Successors {
         const breach = calls.recovery(node, first[at]!);
         if (breach) return { pair, breach };
       }
-      this.starting = [...nodes.keys()].filter((at) => nodes[at]!.startsLater || this.doesStart(at, agreeing[0]!));
+      this.#starting = [...nodes.keys()].filter((at) => nodes[at]!.startsLater || this.#doesStart(at, agreeing[0]!));
       return model.sight
         .grouped(agreeing.map(still))
         .map((group) => ({
           ...pair,
-          waiting: this.starting,
+          waiting: this.#starting,
           states: group.filter(({ state }) => model.isInside(state)).map(({ state }) => state),
         }))
         .filter(({ states }) => states.length > 0);
@@ -87,41 +87,41 @@ export class Successors {
   }
 
   /** Whether a node's first start has an effect. */
-  isStarting = (at: number): boolean => this.starting.includes(at);
+  isStarting = (at: number): boolean => this.#starting.includes(at);
 
   *of(pair: StatePair): Generator<Successor> {
-    const { nodes, model, values } = this.sides;
+    const { nodes, model, values } = this.#sides;
     const [state] = pair.states;
     const [first] = pair.waiting;
     // With synchronous rounds, all nodes start before the first round.
     if (first !== undefined && model.synchrony.next(state!) !== undefined) {
-      yield* this.start(pair, first);
+      yield* this.#start(pair, first);
       return;
     }
-    this.lookForStarts(state!);
+    this.#lookForStarts(state!);
     const restarting = nodes.findIndex((node, at) => !pair.nodes[at]!.up && model.isUp(state!, node));
     if (restarting >= 0) {
-      yield* this.take(pair, restarting, restartOf(nodes[restarting]!), "restart");
+      yield* this.#take(pair, restarting, restartOf(nodes[restarting]!), "restart");
       return;
     }
     const { groups, cut } = model.moves(pair.states);
     if (cut > 0) yield { kind: "cut", count: cut };
     for (const found of groups) yield reachedBy(model, pair, { kind: "model" }, found, pair.nodes);
-    yield* roundsOf(this.sides, pair);
+    yield* roundsOf(this.#sides, pair);
     const active = new Set<CodeNode>();
     const liars = new Set(model.mail.byzantine(state!));
     for (const [at, node] of nodes.entries()) {
       const own = pair.nodes[at]!;
       if (model.isByzantine(state!, node)) continue;
       if (!own.up) {
-        if (model.canRestart(state!, node)) yield* this.take(pair, at, restartOf(node), "restart");
+        if (model.canRestart(state!, node)) yield* this.#take(pair, at, restartOf(node), "restart");
         continue;
       }
       const isWaiting = pair.waiting.includes(at);
-      yield* this.crash(isWaiting ? startedIn(pair, at) : pair, at);
+      yield* this.#crash(isWaiting ? startedIn(pair, at) : pair, at);
       if (model.isPaused(state!, node)) continue;
       if (isWaiting) {
-        for (const successor of this.start(pair, at)) {
+        for (const successor of this.#start(pair, at)) {
           if (isActive(successor, at, own, true)) active.add(node);
           yield successor;
         }
@@ -131,32 +131,32 @@ export class Successors {
         // Skip messages that the node sent to itself only in the model.
         if (node.isCalled(envelope.from) && model.isUnmoved(state!, envelope) && !hasTold(own, envelope)) continue;
         const isMadeUp = liars.has(envelope.from) && envelope.message.name in values.views;
-        const source = (isMadeUp && this.sides.forgeries) || this.arrivals;
-        yield* this.take(pair, at, source.at(node, envelope, pair.cargo), { envelope });
+        const source = (isMadeUp && this.#sides.forgeries) || this.#arrivals;
+        yield* this.#take(pair, at, source.at(node, envelope, pair.cargo), { envelope });
       }
-      const inputs = this.precedents.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
+      const inputs = this.#precedents.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
         node.inputs(() => inputsInAny(model, pair.states, node, values)),
       );
-      const due = this.timersOf(own, node);
+      const due = this.#timersOf(own, node);
       for (const input of [...(inputs as readonly Input[]), ...due]) {
         const states = due.includes(input) ? model.clocks.due(pair.states, node, input.type) : pair.states;
         if (states.length === 0) continue;
         const isForced = due.includes(input) && model.clocks.has(node, input.type);
-        for (const successor of this.take(states === pair.states ? pair : { ...pair, states }, at, input, undefined)) {
+        for (const successor of this.#take(states === pair.states ? pair : { ...pair, states }, at, input, undefined)) {
           if (isActive(successor, at, own, isForced)) active.add(node);
           yield successor;
         }
       }
     }
-    yield* this.overdue(pair, active);
+    yield* this.#overdue(pair, active);
   }
 
   /** Starts a node. This may happen at any time, because what the others do first may matter. */
-  private *start(pair: StatePair, at: number): Generator<Successor> {
-    const { nodes, model } = this.sides;
+  *#start(pair: StatePair, at: number): Generator<Successor> {
+    const { nodes, model } = this.#sides;
     const after = startedIn(pair, at);
     const node = nodes[at]!;
-    const found = model.isByzantine(pair.states[0]!, node) ? [] : this.take(after, at, startOf(node), undefined);
+    const found = model.isByzantine(pair.states[0]!, node) ? [] : this.#take(after, at, startOf(node), undefined);
     for (const successor of found)
       yield successor.kind === "nothing"
         ? reachedBy(model, after, successor.happening, pair.states.map(still), pair.nodes)
@@ -165,19 +165,24 @@ export class Successors {
   }
 
   /** Whether a node's start has an effect, given the shared memory of this state. */
-  private doesStart(at: number, state: State): boolean {
-    const { nodes, calls } = this.sides;
+  #doesStart(at: number, state: State): boolean {
+    const { nodes, calls } = this.#sides;
     const node = nodes[at]!;
-    const { isIdle, breach } = calls.take(node, node.first(), startOf(node), sharedIn(this.sides, { states: [state] }));
+    const { isIdle, breach } = calls.take(
+      node,
+      node.first(),
+      startOf(node),
+      sharedIn(this.#sides, { states: [state] }),
+    );
     return !isIdle || breach !== undefined;
   }
 
   /** Detects nodes whose start has an effect only after others have written to shared memory. */
-  private lookForStarts(state: State): void {
-    const { nodes, model } = this.sides;
+  #lookForStarts(state: State): void {
+    const { nodes, model } = this.#sides;
     if (model.memory.places.length === 0) return;
     for (const [at, node] of nodes.entries())
-      node.startsLater ||= !this.starting.includes(at) && this.doesStart(at, state);
+      node.startsLater ||= !this.#starting.includes(at) && this.#doesStart(at, state);
   }
 
   /**
@@ -185,9 +190,9 @@ export class Successors {
    * does unless something triggers it now. It would then act later than the search assumes, and those states would
    * never be explored.
    */
-  private *overdue(pair: StatePair, active: ReadonlySet<CodeNode>): Generator<Successor> {
-    const { nodes, model } = this.sides;
-    if (!this.hasUrgent) return;
+  *#overdue(pair: StatePair, active: ReadonlySet<CodeNode>): Generator<Successor> {
+    const { nodes, model } = this.#sides;
+    if (!this.#hasUrgent) return;
     let overdue: Parting["overdue"];
     for (const state of pair.states) {
       const found = nodes
@@ -203,18 +208,18 @@ export class Successors {
   // ------------------------------------------------------------------------------------------- implementation steps
 
   /** Returns a node's timers as inputs, cached so that each state always yields the same objects. */
-  private timersOf(state: NodeState, { name }: CodeNode): readonly Input[] {
-    return cached(this.timers, state, () => state.timers.map((timer) => ({ ...timer, from: name }) as Input));
+  #timersOf(state: NodeState, { name }: CodeNode): readonly Input[] {
+    return cached(this.#timers, state, () => state.timers.map((timer) => ({ ...timer, from: name }) as Input));
   }
 
-  private take(pair: StatePair, at: number, input: Input, opening: Opening): readonly Successor[] {
-    const node = this.sides.nodes[at]!;
+  #take(pair: StatePair, at: number, input: Input, opening: Opening): readonly Successor[] {
+    const node = this.#sides.nodes[at]!;
     const received = typeof opening === "object" ? opening.envelope : undefined;
     const happening: CodeHappening = { kind: "code", node, input, opening, received };
     const found: Successor[] = [];
     try {
-      const taken = this.sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.sides, pair));
-      const whole = this.whole(pair, at, happening, taken);
+      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair));
+      const whole = this.#whole(pair, at, happening, taken);
       // An input without any effect cannot be interrupted.
       const isNothing = whole.every(({ kind }) => kind === "nothing");
       if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "parting")) return whole;
@@ -223,7 +228,7 @@ export class Successors {
         const parting = { pair, happening: { ...happening, deed: taken.whole }, breach: taken.breach };
         found.push({ kind: "parting", parting });
       }
-      if (!isNothing) for (const successor of this.interrupted(pair, at, happening, taken)) found.push(successor);
+      if (!isNothing) for (const successor of this.#interrupted(pair, at, happening, taken)) found.push(successor);
     } catch (problem) {
       found.push({ kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } });
     }
@@ -231,25 +236,20 @@ export class Successors {
   }
 
   /** Returns the successors for a step that runs to completion. */
-  private whole(
-    pair: StatePair,
-    at: number,
-    plain: CodeHappening,
-    { whole, isIdle: isSame }: Taken,
-  ): readonly Successor[] {
-    const { model } = this.sides;
+  #whole(pair: StatePair, at: number, plain: CodeHappening, { whole, isIdle: isSame }: Taken): readonly Successor[] {
+    const { model } = this.#sides;
     const { kind, node, input, opening, received } = plain;
     // Avoid spreading: this runs for every message in every product state.
     const happening = { deed: whole, kind, node, input, opening, received };
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.isUnmoved(pair.states[0]!, received))) return [{ kind: "nothing", happening }];
-    const standing = standingOf(this.sides, pair, at, whole.after);
+    const standing = standingOf(this.#sides, pair, at, whole.after);
     if (!standing) return [leftOf(pair, happening, "cut")];
     const query = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
     const find = (): Ruling<Unfollowed> => {
       const followed = model.follow(pair.states, node, opening, whole);
       checkNames(node, whole, followed);
-      model.clocks.measure(followed, node, whole.started, this.sides.waits);
+      model.clocks.measure(followed, node, whole.started, this.#sides.waits);
       if (followed.length > 0) return { found: followed };
       if (isIdle && model.mayWait(pair.states, node, opening)) {
         if (!received || !model.mail.isAhead(received)) return { found: [], why: "nothing" };
@@ -258,7 +258,7 @@ export class Successors {
         const lost = pair.states.flatMap((state) => model.lose(still(state), [text]));
         return lost.length > 0 ? { found: lost } : { found: [], why: "parting" };
       }
-      const isCut = this.isBeyond(
+      const isCut = this.#isBeyond(
         whole,
         query,
         pair,
@@ -267,27 +267,22 @@ export class Successors {
       );
       return { found: [], why: isCut ? "cut" : "parting" };
     };
-    const ruling = this.precedents.rule(whole, query, pair.states, find);
+    const ruling = this.#precedents.rule(whole, query, pair.states, find);
     if (standing === "edge" && !ruling.why) return [{ kind: "cut", count: 1, happening, ways: ruling.found }];
-    return this.ruled(pair, at, happening, ruling);
+    return this.#ruled(pair, at, happening, ruling);
   }
 
   /** Returns the successors for a crash at each boundary inside a step. */
-  private *interrupted(
-    pair: StatePair,
-    at: number,
-    plain: CodeHappening,
-    { whole, parts }: Taken,
-  ): Generator<Successor> {
-    const { model } = this.sides;
+  *#interrupted(pair: StatePair, at: number, plain: CodeHappening, { whole, parts }: Taken): Generator<Successor> {
+    const { model } = this.#sides;
     const { node, opening } = plain;
     if (parts.length === 0) return;
     const { text, on } = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
     const asked = { node, text, on: on === "steps" ? "faults" : on } as const;
-    const failures = this.precedents.once(whole, asked, pair.states, () =>
+    const failures = this.#precedents.once(whole, asked, pair.states, () =>
       model.failuresOf(pair.states, node, opening),
     );
-    if (failures.length === 0 || standingOf(this.sides, pair, at, whole.after) !== true) return;
+    if (failures.length === 0 || standingOf(this.#sides, pair, at, whole.after) !== true) return;
     for (const failure of failures)
       for (const part of parts) {
         const query = { ...asked, text: `${failure} ${text}` };
@@ -295,38 +290,38 @@ export class Successors {
           const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
           if (found.length > 0) return { found };
           if (unsent) return { found: [], why: "unsent" };
-          const isCut = this.isBeyond(part, query, pair, (side, states) => {
+          const isCut = this.#isBeyond(part, query, pair, (side, states) => {
             const deeds = [side.adoptedDeed(node, part), side.adoptedDeed(node, whole)] as const;
             const further = side.followFailure(failure, states, node, side.adoptedOpening(opening), ...deeds);
             return further.found.length > 0 || further.unsent;
           });
           return { found: [], why: isCut ? "cut" : "parting" };
         };
-        const ruling = this.precedents.rule(part, query, pair.states, find);
-        yield* this.ruled(pair, at, { deed: part, ...plain }, ruling);
+        const ruling = this.#precedents.rule(part, query, pair.states, find);
+        yield* this.#ruled(pair, at, { deed: part, ...plain }, ruling);
       }
   }
 
   /**
    * A crash between two steps. The state that the code recovers from disk must match the model's state after the crash.
    */
-  private *crash(pair: StatePair, at: number): Generator<Successor> {
-    const { nodes, model } = this.sides;
+  *#crash(pair: StatePair, at: number): Generator<Successor> {
+    const { nodes, model } = this.#sides;
     const node = nodes[at]!;
     const happening: Happening = { kind: "crash", node };
     const state = pair.nodes[at]!;
     try {
-      const failures = this.precedents.once(state, { node, text: "failures", on: "faults" }, pair.states, () =>
+      const failures = this.#precedents.once(state, { node, text: "failures", on: "faults" }, pair.states, () =>
         model.failuresOf(pair.states, node),
       );
       for (const failure of failures) {
         const after = node.crashed(state);
-        const { found } = this.precedents.rule(state, { node, text: failure, on: "faults" }, pair.states, () => ({
+        const { found } = this.#precedents.rule(state, { node, text: failure, on: "faults" }, pair.states, () => ({
           found: pair.states.flatMap((one) => model.failed(failure, still(one), node, after)),
         }));
         yield found.length === 0
           ? leftOf(pair, happening, "parting")
-          : reachedBy(this.sides.model, pair, happening, found, pair.nodes.with(at, after));
+          : reachedBy(this.#sides.model, pair, happening, found, pair.nodes.with(at, after));
       }
     } catch (problem) {
       yield { kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } };
@@ -336,31 +331,31 @@ export class Successors {
   // ---------------------------------------------------------------------------------------------------- model steps
 
   /** Whether the model can follow with larger bounds. */
-  private isBeyond(
+  #isBeyond(
     about: Deed,
     query: Query,
     pair: StatePair,
     follows: (side: ModelSide, states: readonly State[]) => boolean,
   ): boolean {
-    const side = this.sides.unbounded();
+    const side = this.#sides.unbounded();
     if (!side) return false;
-    this.further ??= new Precedents(side.machine, this.sides.nodes);
-    const { machine } = this.sides.model;
+    this.#further ??= new Precedents(side.machine, this.#sides.nodes);
+    const { machine } = this.#sides.model;
     const states = pair.states.map((state) => side.adopted(state, machine));
-    return this.further.once(about, query, states, () => follows(side, states));
+    return this.#further.once(about, query, states, () => follows(side, states));
   }
 
   /** Converts a match result to successors. There are several if a full network can drop different messages. */
-  private ruled(
+  #ruled(
     pair: StatePair,
     at: number,
     happening: CodeHappening & { readonly deed: Deed },
     { found, why }: Ruling<Unfollowed>,
   ): readonly Successor[] {
     if (why !== undefined) return [leftOf(pair, happening, why)];
-    const groups = found.length > 1 ? this.sides.model.sight.grouped(found) : [found];
+    const groups = found.length > 1 ? this.#sides.model.sight.grouped(found) : [found];
     return groups.map((group) =>
-      reachedBy(this.sides.model, pair, happening, group, pair.nodes.with(at, happening.deed.after)),
+      reachedBy(this.#sides.model, pair, happening, group, pair.nodes.with(at, happening.deed.after)),
     );
   }
 }

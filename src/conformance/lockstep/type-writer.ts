@@ -33,21 +33,22 @@ export const ${model.name}: ${called("Model")}<{ ${played} }> = { file: ${file} 
 const commanding = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 class KindWriter {
-  private readonly model: Model;
-  private readonly kind: ProcessKind;
+  readonly #model: Model;
+  readonly #kind: ProcessKind;
   /** The local name of the imported type `Some`. */
-  private readonly some: string;
+  readonly #some: string;
   /** The symmetric types that are used. They become type parameters, because the code chooses their values. */
-  private readonly open = new Set<string>();
+  readonly #open = new Set<string>();
 
   constructor(model: Model, kind: ProcessKind, some: string) {
-    this.model = model;
-    this.kind = kind;
-    this.some = some;
+    this.#model = model;
+    this.#kind = kind;
+    this.#some = some;
   }
 
   text(): string {
-    const { kind, model } = this;
+    const kind = this.#kind;
+    const model = this.#model;
     const { name, members, single } = kind;
     const isThis = (other: ProcessKind) => other.name === name;
     const variables = comparedVariables(model, name);
@@ -55,11 +56,11 @@ class KindWriter {
     const own = model.actions.filter(({ process }) => process?.name === name);
     const received = model.messages
       .filter(({ to }) => to.kinds.some(isThis))
-      .map((one) => this.typed(one.name, `from: ${nameOf(one.from.kinds)}`, one.fields, false));
+      .map((one) => this.#typed(one.name, `from: ${nameOf(one.from.kinds)}`, one.fields, false));
     const asked = own
       .filter((action) => action.kind === "action")
       .map((one) =>
-        this.typed(
+        this.#typed(
           one.name,
           "from: string",
           one.parameters.map(({ local }) => local),
@@ -68,17 +69,17 @@ class KindWriter {
       );
     const timers = model.variables
       .filter(({ role, process }) => role === "timer" && process?.name === name)
-      .map((one) => this.typed(one.name, "from: string", [], false));
+      .map((one) => this.#typed(one.name, "from: string", [], false));
     const sent = model.messages
       .filter(({ from }) => from.kinds.some(isThis))
-      .map((one) => this.typed(one.name, `to: ${this.some}<${nameOf(one.to.kinds)}>`, one.fields, true));
+      .map((one) => this.#typed(one.name, `to: ${this.#some}<${nameOf(one.to.kinds)}>`, one.fields, true));
     const actions = own.filter((action) => played.has(action.kind)).map((action) => quoted(action.name));
     const nodes = model.processes.map((other) =>
       property(other.name, other.single ? `readonly [${nameOf([other])}]` : `readonly ${nameOf([other])}[]`),
     );
     const first = members[0] ?? "";
-    const state = variables.length === 0 ? "object" : block(this.fields(variables, true));
-    const [parameters, itself] = this.generic();
+    const state = variables.length === 0 ? "object" : block(this.#fields(variables, true));
+    const [parameters, itself] = this.#generic();
     const lines = [
       property("name", single ? quoted(first) : `\`${first.replace(/\d+$/, "")}\${number}\``),
       property("state", state),
@@ -93,29 +94,29 @@ class KindWriter {
 
   /** The entry in the model's type. It accepts code with any values for the symmetric types. */
   played(): string {
-    const { name } = this.kind;
-    const given = [...this.open].map(() => "never").join(", ");
+    const { name } = this.#kind;
+    const given = [...this.#open].map(() => "never").join(", ");
     return `${name}: ${name}${given === "" ? "" : `<${given}>`}`;
   }
 
   /** Returns the interface's type parameter list, and its own name with those parameters applied. */
-  private generic(): readonly [parameters: string, itself: string] {
-    const types = [...this.open];
-    if (types.length === 0) return ["", this.kind.name];
-    return [`<${types.map((type) => `${type} = unknown`).join(", ")}>`, `${this.kind.name}<${types.join(", ")}>`];
+  #generic(): readonly [parameters: string, itself: string] {
+    const types = [...this.#open];
+    if (types.length === 0) return ["", this.#kind.name];
+    return [`<${types.map((type) => `${type} = unknown`).join(", ")}>`, `${this.#kind.name}<${types.join(", ")}>`];
   }
 
-  private typed(type: string, who: string, fields: readonly Field[], isWritten: boolean): Message {
-    return { type: quoted(type), rest: [`readonly ${who}`, ...this.fields(fields, isWritten)].join("; ") };
+  #typed(type: string, who: string, fields: readonly Field[], isWritten: boolean): Message {
+    return { type: quoted(type), rest: [`readonly ${who}`, ...this.#fields(fields, isWritten)].join("; ") };
   }
 
   /** In values that the code writes, option fields may be omitted. */
-  private fields(fields: readonly Field[], isWritten: boolean): readonly string[] {
-    return fields.map(({ name, type }) => property(name, this.typeOf(type), isWritten && type.kind === "option"));
+  #fields(fields: readonly Field[], isWritten: boolean): readonly string[] {
+    return fields.map(({ name, type }) => property(name, this.#typeOf(type), isWritten && type.kind === "option"));
   }
 
   /** Returns the TypeScript type for a model type, matching the representation of `Values`. */
-  private typeOf(type: Type): string {
+  #typeOf(type: Type): string {
     switch (type.kind) {
       case "bool":
         return "boolean";
@@ -124,28 +125,28 @@ class KindWriter {
       case "variant":
         return union(
           type.cases.map(({ name, fields }) => {
-            const given = fields.map((field) => this.typeOf(field.type)).join(", ");
+            const given = fields.map((field) => this.#typeOf(field.type)).join(", ");
             return fields.length === 0 ? quoted(name) : `{ ${property(name, `readonly [${given}]`)} }`;
           }),
         );
       case "record":
-        return type.fields.length === 0 ? "object" : `{ ${this.fields(type.fields, false).join("; ")} }`;
+        return type.fields.length === 0 ? "object" : `{ ${this.#fields(type.fields, false).join("; ")} }`;
       case "tuple":
-        return `readonly [${type.items.map((item) => this.typeOf(item)).join(", ")}]`;
+        return `readonly [${type.items.map((item) => this.#typeOf(item)).join(", ")}]`;
       case "option": {
-        const item = this.typeOf(type.item);
+        const item = this.#typeOf(type.item);
         return type.item.kind === "option" ? `{ readonly Some: readonly [${item}] } | null` : `${item} | null`;
       }
       case "set":
       case "seq":
       case "bag": {
-        const item = this.typeOf(type.item);
+        const item = this.#typeOf(type.item);
         return `readonly ${/ \| |^readonly /.test(item) ? `(${item})` : item}[]`;
       }
       case "map":
-        return this.map(type.key, type.value);
+        return this.#map(type.key, type.value);
       case "symmetric":
-        this.open.add(type.name);
+        this.#open.add(type.name);
         return type.name;
       case "process":
         return nameOf(type.kinds);
@@ -155,8 +156,8 @@ class KindWriter {
   }
 
   /** A map is an object if its keys are names or numbers, and a list of pairs otherwise. */
-  private map(key: Type, value: Type): string {
-    const [from, to] = [this.typeOf(key), this.typeOf(value)];
+  #map(key: Type, value: Type): string {
+    const [from, to] = [this.#typeOf(key), this.#typeOf(value)];
     const pairs = `{ readonly "#map"?: readonly (readonly [${from}, ${to}])[] }`;
     switch (key.kind) {
       case "bool":

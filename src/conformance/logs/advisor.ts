@@ -22,17 +22,17 @@ export interface Advice {
 }
 
 export class Advisor {
-  private readonly header: HeaderLine;
-  private readonly unlogged: readonly Variable[];
-  private readonly excluded = new Map<string, number>();
-  private ambiguous = 0;
-  private others = 0;
-  private message = 0;
+  readonly #header: HeaderLine;
+  readonly #unlogged: readonly Variable[];
+  readonly #excluded = new Map<string, number>();
+  #ambiguous = 0;
+  #others = 0;
+  #message = 0;
 
   constructor(header: HeaderLine, model: Model) {
-    this.header = header;
+    this.#header = header;
     const logged = allVariablesTold(header);
-    this.unlogged = model.variables.filter(
+    this.#unlogged = model.variables.filter(
       ({ process, role, name }) => process && role === "field" && !logged.has(name),
     );
   }
@@ -42,28 +42,30 @@ export class Advisor {
       const { via } = place;
       const node = via?.node;
       if (!via?.others || node === undefined) continue;
-      this.ambiguous += 1;
-      this.others += via.others.length;
-      const owner = moves.around.matcher.member(this.header.nodes[node] ?? "");
-      for (const variable of this.unlogged) {
+      this.#ambiguous += 1;
+      this.#others += via.others.length;
+      const owner = moves.around.matcher.member(this.#header.nodes[node] ?? "");
+      for (const variable of this.#unlogged) {
         if (!variable.process?.members.includes(owner)) continue;
-        const count = via.others.filter((state) => !this.agree(variable, owner, state, place.state)).length;
-        this.excluded.set(variable.name, (this.excluded.get(variable.name) ?? 0) + count);
+        const count = via.others.filter((state) => !this.#agree(variable, owner, state, place.state)).length;
+        this.#excluded.set(variable.name, (this.#excluded.get(variable.name) ?? 0) + count);
       }
-      if (!this.header.logged.msg && via.steps.some(({ label }) => label.envelope)) this.message += via.others.length;
+      if (!this.#header.logged.msg && via.steps.some(({ label }) => label.envelope)) this.#message += via.others.length;
     }
   }
 
   advice(): Advice {
-    const variables = [...this.excluded]
+    const variables = [...this.#excluded]
       .map(([name, excludes]) => ({ name, excludes }))
       .filter(({ excludes }) => excludes > 0)
       .sort((one, other) => other.excludes - one.excludes || (one.name < other.name ? -1 : 1));
-    const { ambiguous, others, message } = this;
+    const ambiguous = this.#ambiguous;
+    const others = this.#others;
+    const message = this.#message;
     return { ambiguous, others, variables, message };
   }
 
-  private agree(variable: Variable, owner: string, one: State, other: State): boolean {
+  #agree(variable: Variable, owner: string, one: State, other: State): boolean {
     return equal(one.get(variable, owner), other.get(variable, owner));
   }
 }

@@ -25,11 +25,11 @@ export interface Overlooked {
 
 /** Compares the logged variables of one process with their values in the model. */
 export class Comparison {
-  private readonly values: ValueReader;
-  private readonly self: string;
-  private readonly overlooked: ReadonlySet<string>;
+  readonly #values: ValueReader;
+  readonly #self: string;
+  readonly #overlooked: ReadonlySet<string>;
   /** Formats a value, or returns "" if no explanation is needed: formatting costs more than comparing. */
-  private readonly show: (value: Value) => string;
+  readonly #show: (value: Value) => string;
 
   /** If `explained` is false, the values in the returned differences are not formatted. */
   constructor(
@@ -39,10 +39,10 @@ export class Comparison {
     overlooked: Overlooked | undefined,
     explained: boolean,
   ) {
-    this.show = explained ? (value) => machine.show(value) : () => "";
-    this.values = values;
-    this.self = self;
-    this.overlooked = overlooked?.variables ?? new Set();
+    this.#show = explained ? (value) => machine.show(value) : () => "";
+    this.#values = values;
+    this.#self = self;
+    this.#overlooked = overlooked?.variables ?? new Set();
   }
 
   /** Compares logged values with `state`. Values logged as deltas are relative to `before`. */
@@ -53,20 +53,20 @@ export class Comparison {
     when: Difference["when"],
   ): readonly Difference[] {
     return values.flatMap(([variable, json]) => {
-      if (this.overlooked.has(variable.name)) return [];
-      const model = state.get(variable, this.self);
-      const logged = this.values.readChange(variable.type, json, before.get(variable, this.self));
+      if (this.#overlooked.has(variable.name)) return [];
+      const model = state.get(variable, this.#self);
+      const logged = this.#values.readChange(variable.type, json, before.get(variable, this.#self));
       if (equal(logged, model)) return [];
-      return [{ name: variable.name, when, logged: this.show(logged), model: this.show(model) }];
+      return [{ name: variable.name, when, logged: this.#show(logged), model: this.#show(model) }];
     });
   }
 
   unchanged(variables: readonly Variable[], before: State, after: State): readonly Difference[] {
     return variables.flatMap((variable) => {
-      const [was, is] = [before.get(variable, this.self), after.get(variable, this.self)];
-      if (equal(was, is) || this.overlooked.has(variable.name)) return [];
-      const logged = `${this.show(was)} (unchanged)`;
-      return [{ name: variable.name, when: "after" as const, logged, model: this.show(is) }];
+      const [was, is] = [before.get(variable, this.#self), after.get(variable, this.#self)];
+      if (equal(was, is) || this.#overlooked.has(variable.name)) return [];
+      const logged = `${this.#show(was)} (unchanged)`;
+      return [{ name: variable.name, when: "after" as const, logged, model: this.#show(is) }];
     });
   }
 }

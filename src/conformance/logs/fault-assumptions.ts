@@ -27,27 +27,27 @@ const marks: Readonly<Record<string, readonly [Variable["role"], boolean]>> = {
 /** Tracks the faults along a path, and detects when they exceed the limits that the model declares. */
 export class FaultBudgets {
   isExceeded = false;
-  private readonly variables: readonly Variable[];
-  private readonly declared: Model["faults"];
-  private readonly counts = new Map<string, number>();
+  readonly #variables: readonly Variable[];
+  readonly #declared: Model["faults"];
+  readonly #counts = new Map<string, number>();
 
   constructor({ variables }: Model, declared: Model["faults"]) {
-    this.variables = variables;
-    this.declared = declared;
+    this.#variables = variables;
+    this.#declared = declared;
   }
 
   follow({ label: { action }, target }: Step): void {
     const mark = marks[action.kind];
     if (!mark) return;
-    const count = (this.counts.get(action.kind) ?? 0) + 1;
-    this.counts.set(action.kind, count);
-    const fault = this.declared.find(({ kind }) => kind === action.kind);
-    if (!fault || count > (fault.total ?? Infinity) || this.affected(target, mark) > (fault.atOnce ?? Infinity))
+    const count = (this.#counts.get(action.kind) ?? 0) + 1;
+    this.#counts.set(action.kind, count);
+    const fault = this.#declared.find(({ kind }) => kind === action.kind);
+    if (!fault || count > (fault.total ?? Infinity) || this.#affected(target, mark) > (fault.atOnce ?? Infinity))
       this.isExceeded = true;
   }
 
-  private affected(state: State, [role, value]: readonly [Variable["role"], boolean]): number {
-    return this.variables
+  #affected(state: State, [role, value]: readonly [Variable["role"], boolean]): number {
+    return this.#variables
       .filter((variable) => variable.role === role)
       .flatMap((variable) => variable.process?.members.filter((member) => state.get(variable, member) === value) ?? [])
       .length;

@@ -72,35 +72,35 @@ const takes = (action: Action, name: string): boolean => action.parameters.some(
 
 export class Matcher {
   readonly machine: Machine;
-  private readonly model: Model;
-  private readonly header: HeaderLine;
-  private readonly mapping: Mapping;
-  private readonly values: ValueReader;
-  private readonly told = new WeakMap<Item, Told | { readonly problem: string }>();
+  readonly #model: Model;
+  readonly #header: HeaderLine;
+  readonly #mapping: Mapping;
+  readonly #values: ValueReader;
+  readonly #told = new WeakMap<Item, Told | { readonly problem: string }>();
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
   /** For each node, the model variables that it logs whenever they change. */
-  private readonly logged: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly #logged: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(machine: Machine, header: HeaderLine, mapping: Mapping, values: ValueReader) {
     this.machine = machine;
-    this.model = machine.model;
-    this.header = header;
-    this.mapping = mapping;
-    this.values = values;
+    this.#model = machine.model;
+    this.#header = header;
+    this.#mapping = mapping;
+    this.#values = values;
     this.views = new MessageViews(machine, mapping, values);
-    const namesOf = (node: string) => variablesTold(header, node).flatMap((name) => this.variableName(name) ?? []);
-    this.logged = new Map(header.nodes.map((node) => [node, new Set(namesOf(node))]));
+    const namesOf = (node: string) => variablesTold(header, node).flatMap((name) => this.#variableName(name) ?? []);
+    this.#logged = new Map(header.nodes.map((node) => [node, new Set(namesOf(node))]));
   }
 
   /** Returns the model process that corresponds to a node in the log. */
   member(node: string): string {
-    return this.mapping.nodes?.[node] ?? node;
+    return this.#mapping.nodes?.[node] ?? node;
   }
 
   /** Returns the logged action names that the mapping covers. */
   mappedEvents(): ReadonlySet<string> {
-    return new Set(Object.keys(this.mapping.events ?? {}));
+    return new Set(Object.keys(this.#mapping.events ?? {}));
   }
 
   match(
@@ -110,11 +110,11 @@ export class Matcher {
     explained: boolean,
     overlooked?: Overlooked,
   ): Matches {
-    const told = this.read(item);
+    const told = this.#read(item);
     if ("problem" in told) return { explanations: [], mismatches: [], refusals: [], problem: told.problem };
     const self = this.member(item.kind === "event" ? item.event.node : item.fault.node);
     try {
-      return this.explain(told, self, state, received, explained, overlooked);
+      return this.#explain(told, self, state, received, explained, overlooked);
     } catch (problem) {
       if (!(problem instanceof Misread)) throw problem;
       return { explanations: [], mismatches: [], refusals: [], problem: problem.message };
@@ -123,16 +123,16 @@ export class Matcher {
 
   /** Returns the model actions that an event with this name may take. */
   actionsOf(node: string, name: string | null): readonly Action[] {
-    const process = this.model.processes.find(({ members }) => members.includes(this.member(node)));
-    const names = this.actionNames(name);
-    return this.model.actions.filter(
+    const process = this.#model.processes.find(({ members }) => members.includes(this.member(node)));
+    const names = this.#actionNames(name);
+    return this.#model.actions.filter(
       (action) => action.process === process && (names?.includes(action.name) ?? ownSteps.has(action.kind)),
     );
   }
 
   /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
-    const told = this.read(item);
+    const told = this.#read(item);
     const actions = "problem" in told ? [] : told.sequence.flat();
     return new Set(actions.flatMap(({ receives }) => (receives ? [receives.message] : [])));
   }
@@ -142,13 +142,13 @@ export class Matcher {
    */
   isOpen(item: Item): boolean {
     if (item.kind === "gap") return true;
-    const told = this.read(item);
+    const told = this.#read(item);
     if ("problem" in told) return false;
     const receives = told.sequence.some((actions) => actions.some((action) => action.receives));
     return receives && !(told.received && this.views.isWhole(told.received));
   }
 
-  private explain(
+  #explain(
     told: Told,
     self: string,
     state: State,
@@ -158,18 +158,18 @@ export class Matcher {
   ): Matches {
     const mismatches: Mismatch[] = [];
     const refusals: Refusal[] = [];
-    const comparison = new Comparison(this.machine, this.values, self, overlooked, explained);
+    const comparison = new Comparison(this.machine, this.#values, self, overlooked, explained);
     const before = comparison.told(told.pre, state, state, "before");
-    const keeps = keptIn(this.model, state);
-    const isForEver = ({ message }: Envelope) => this.model.networks[message.network]?.discipline === "set";
+    const keeps = keptIn(this.#model, state);
+    const isForEver = ({ message }: Envelope) => this.#model.networks[message.network]?.discipline === "set";
     const isNews = (envelope: Envelope) => !keeps(envelope);
-    const byzantine = byzantineIn(this.model, state);
+    const byzantine = byzantineIn(this.#model, state);
     const sent = told.sent?.filter(({ to }) => !byzantine.has(this.member(to))).map((view) => this.views.pattern(view));
     let ways: Explanation[] = [{ steps: [], target: state }];
     let others: readonly Explanation[] = [];
     let nearest: Matches["nearest"];
     const pattern = told.received && this.views.pattern(told.received);
-    const isLie = pattern !== undefined && isForged(this.model, state, pattern);
+    const isLie = pattern !== undefined && isForged(this.#model, state, pattern);
     const forgery = isLie && told.received ? this.views.envelope(told.received) : undefined;
     for (const [at, actions] of told.sequence.entries()) {
       const before = ways;
@@ -179,7 +179,7 @@ export class Matcher {
             const attempt = this.machine.take(target, {
               action,
               self: action.process ? self : undefined,
-              parameters: parametersTold(this.values, action, told.args),
+              parameters: parametersTold(this.#values, action, told.args),
               envelope,
               forgeries: forgery ? [forgery] : pattern && !isLie ? [] : undefined,
               explained,
@@ -238,7 +238,7 @@ export class Matcher {
             isNews,
             refusals,
             asked: told.asked,
-            parametersOf: (one) => parametersMeant(this.values, one, told.args),
+            parametersOf: (one) => parametersMeant(this.#values, one, told.args),
             isCalm: (target) => comparison.unchanged(told.unchanged, state, target).length === 0,
           },
           agreeing,
@@ -264,35 +264,35 @@ export class Matcher {
 
   // ------------------------------------------------------------------------------------------------- parsing events
 
-  private read(item: Extract<Item, { readonly kind: "event" | "fault" }>): Told | { readonly problem: string } {
-    let told = this.told.get(item);
+  #read(item: Extract<Item, { readonly kind: "event" | "fault" }>): Told | { readonly problem: string } {
+    let told = this.#told.get(item);
     if (!told) {
       try {
-        told = item.kind === "event" ? this.readEvent(item) : this.readFault(item);
+        told = item.kind === "event" ? this.#readEvent(item) : this.#readFault(item);
         if (item.isCut && told.further)
           told = { ...told, set: [], unchanged: [], further: { ...told.further, isCut: true } };
       } catch (problem) {
         if (!(problem instanceof Misread)) throw problem;
         told = { problem: problem.message };
       }
-      this.told.set(item, told);
+      this.#told.set(item, told);
     }
     return told;
   }
 
-  private readEvent({ event }: Extract<Item, { readonly kind: "event" }>): Told {
-    const kind = this.kindOf(event.node);
-    const { logged } = this.header;
-    const names = this.actionNames(event.action);
+  #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): Told {
+    const kind = this.#kindOf(event.node);
+    const { logged } = this.#header;
+    const names = this.#actionNames(event.action);
     const isStep = logged.steps === true && names === undefined;
     const sequence =
       names?.map((name) => {
-        const found = this.model.actions.filter(
+        const found = this.#model.actions.filter(
           (action) => action.name === name && (action.process === undefined || action.process === kind),
         );
         if (found.length === 0) throw new Misread(`\`${name}\` is not an action of ${kind.name} in the model`);
         return found;
-      }) ?? (isStep && !event.msg?.received ? [] : [this.anyStep(kind, event)]);
+      }) ?? (isStep && !event.msg?.received ? [] : [this.#anyStep(kind, event)]);
     for (const name of isStep ? [] : Object.keys(event.args ?? {}))
       if (sequence.length > 0 && !sequence.some((found) => found.some((action) => takes(action, name))))
         throw new Misread(
@@ -304,20 +304,20 @@ export class Matcher {
       args: event.args ?? {},
       ...(event.msg?.received ? { received: event.msg.received } : {}),
       ...(sent ? { sent } : {}),
-      ...this.variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
-      ...(isStep ? { further: this.further(kind, event.node, event), asked: this.asked(kind, event) } : {}),
+      ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
+      ...(isStep ? { further: this.#further(kind, event.node, event), asked: this.#asked(kind, event) } : {}),
     };
   }
 
-  private further(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): Further {
+  #further(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): Further {
     const received = msg?.received && this.views.pattern(msg.received).message;
-    return furtherOf(this.model, kind, { set, sent: msg?.sent, received, told: this.logged.get(node) });
+    return furtherOf(this.#model, kind, { set, sent: msg?.sent, received, told: this.#logged.get(node) });
   }
 
   /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */
-  private actionNames(logged: EventLine["action"]): readonly string[] | undefined {
+  #actionNames(logged: EventLine["action"]): readonly string[] | undefined {
     if (logged === null || typeof logged === "object") return logged ?? undefined;
-    const mapped = this.mapping.events?.[logged] ?? logged;
+    const mapped = this.#mapping.events?.[logged] ?? logged;
     if (isIgnored(mapped)) return [];
     return typeof mapped === "string" ? [mapped] : mapped;
   }
@@ -326,25 +326,25 @@ export class Matcher {
    * Returns the candidates for an unnamed event: the node's own actions that accept its arguments and its received
    * message.
    */
-  private anyStep(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
-    const own = this.model.actions.filter((action) => action.process === kind && ownSteps.has(action.kind));
+  #anyStep(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
+    const own = this.#model.actions.filter((action) => action.process === kind && ownSteps.has(action.kind));
     const names = Object.keys(args);
     const received = msg?.received && this.views.pattern(msg.received).message;
     return own.filter(
       (action) =>
         names.every((name) => takes(action, name)) &&
-        (received ? action.receives?.message === received : !(this.header.logged.msg && action.receives)),
+        (received ? action.receives?.message === received : !(this.#header.logged.msg && action.receives)),
     );
   }
 
   /** Parses a node fault such as a crash or restart. Model actions are selected by kind, not by name. */
-  private readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): Told {
-    const kind = this.kindOf(fault.node);
-    const actions = this.model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
+  #readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): Told {
+    const kind = this.#kindOf(fault.node);
+    const actions = this.#model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
     const restart = fault.fault === "restart" ? fault : undefined;
-    const inPlace = !this.model.actions.some((action) => action.kind === "crash" && action.process === kind);
+    const inPlace = !this.#model.actions.some((action) => action.kind === "crash" && action.process === kind);
     const holdsUp = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
-    const { logged } = this.header;
+    const { logged } = this.#header;
     // If the model has no crashes, a crash that changes nothing acts as a pause; the `restart` line gives the state
     // afterwards.
     const isSpared = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);
@@ -354,7 +354,7 @@ export class Matcher {
       isSpared ||
       (fault.fault === "crash" &&
         inPlace &&
-        this.model.actions.some((action) => action.kind === "restart" && action.process === kind));
+        this.#model.actions.some((action) => action.kind === "restart" && action.process === kind));
     if (!nothing && actions.length === 0) throw new Misread(`the model has no ${fault.fault} fault for ${kind.name}`);
     const isStep = restart !== undefined && logged.steps === true;
     const sent = restart?.msg?.sent ?? (isStep && logged.msg ? [] : undefined);
@@ -362,8 +362,8 @@ export class Matcher {
       sequence: nothing ? [] : [actions],
       args: {},
       ...(sent ? { sent } : {}),
-      ...this.variables(kind, restart?.set ?? {}, {}),
-      ...(isStep ? { further: this.further(kind, fault.node, restart) } : {}),
+      ...this.#variables(kind, restart?.set ?? {}, {}),
+      ...(isStep ? { further: this.#further(kind, fault.node, restart) } : {}),
     };
   }
 
@@ -371,41 +371,41 @@ export class Matcher {
    * Resolves logged variables. Pass `loggingNode` if that node logs every change, so that unmentioned variables must be
    * unchanged.
    */
-  private variables(kind: ProcessKind, set: Variables, pre: Variables, teller?: string) {
+  #variables(kind: ProcessKind, set: Variables, pre: Variables, teller?: string) {
     const find = (values: Variables) =>
       Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
-        const name = this.variableName(logged);
+        const name = this.#variableName(logged);
         if (name === undefined) return [];
-        const variable = this.model.variables.find((one) => one.name === name && one.process === kind);
+        const variable = this.#model.variables.find((one) => one.name === name && one.process === kind);
         if (!variable) throw new Misread(`\`${logged}\` is not a variable of ${kind.name} in the model`);
         return [[variable, json]];
       });
     const told = find(set);
     const mentioned = new Set(told.map(([variable]) => variable));
-    const logged = teller === undefined ? undefined : this.logged.get(teller);
-    const unchanged = this.model.variables.filter(
+    const logged = teller === undefined ? undefined : this.#logged.get(teller);
+    const unchanged = this.#model.variables.filter(
       (one) => one.process === kind && logged?.has(one.name) && !mentioned.has(one),
     );
     return { set: told, pre: find(pre), unchanged };
   }
 
-  private variableName(logged: string): string | undefined {
-    const mapped = this.mapping.variables?.[logged] ?? logged;
+  #variableName(logged: string): string | undefined {
+    const mapped = this.#mapping.variables?.[logged] ?? logged;
     return typeof mapped === "string" ? mapped : undefined;
   }
 
-  private kindOf(node: string): ProcessKind {
+  #kindOf(node: string): ProcessKind {
     const member = this.member(node);
-    const kind = this.model.processes.find(({ members }) => members.includes(member));
+    const kind = this.#model.processes.find(({ members }) => members.includes(member));
     if (!kind) throw new Misread(`the model has no process \`${member}\``);
     return kind;
   }
 
   /** Returns the action that an implementation step's input requested, if the model has it. */
-  private asked(kind: ProcessKind, { input, args = {} }: EventLine): AskedAction | undefined {
-    const action = this.model.actions.find(
+  #asked(kind: ProcessKind, { input, args = {} }: EventLine): AskedAction | undefined {
+    const action = this.#model.actions.find(
       (one) => one.process === kind && one.kind === "action" && one.name === input,
     );
-    return action && { name: action.name, parameters: parametersMeant(this.values, action, args) };
+    return action && { name: action.name, parameters: parametersMeant(this.#values, action, args) };
   }
 }

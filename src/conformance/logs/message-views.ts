@@ -23,41 +23,41 @@ export interface LoggedMessage {
 }
 
 export class MessageViews {
-  private readonly machine: Machine;
-  private readonly mapping: Mapping;
-  private readonly values: ValueReader;
-  private readonly messages: ReadonlyMap<string, Message>;
+  readonly #machine: Machine;
+  readonly #mapping: Mapping;
+  readonly #values: ValueReader;
+  readonly #messages: ReadonlyMap<string, Message>;
 
   constructor(machine: Machine, mapping: Mapping, values: ValueReader) {
-    this.machine = machine;
-    this.mapping = mapping;
-    this.values = values;
-    this.messages = new Map(machine.model.messages.map((message) => [message.name, message]));
+    this.#machine = machine;
+    this.#mapping = mapping;
+    this.#values = values;
+    this.#messages = new Map(machine.model.messages.map((message) => [message.name, message]));
   }
 
-  private messageOf({ message }: MessageView): Message | undefined {
-    return this.messages.get(this.mapping.messages?.[message] ?? message);
+  #messageOf({ message }: MessageView): Message | undefined {
+    return this.#messages.get(this.#mapping.messages?.[message] ?? message);
   }
 
-  private member(node: string): string {
-    return this.mapping.nodes?.[node] ?? node;
+  #member(node: string): string {
+    return this.#mapping.nodes?.[node] ?? node;
   }
 
   /** Whether every field of the message is logged. */
   isWhole(view: MessageView): boolean {
-    return this.messageOf(view)?.fields.every(({ name }) => view.fields[name] !== undefined) ?? false;
+    return this.#messageOf(view)?.fields.every(({ name }) => view.fields[name] !== undefined) ?? false;
   }
 
   pattern(view: MessageView): LoggedMessage {
-    const message = this.messageOf(view);
+    const message = this.#messageOf(view);
     if (!message) throw new Misread(`\`${view.message}\` is not a message in the model`);
     const strange = Object.keys(view.fields).find((told) => !message.fields.some(({ name }) => name === told));
     if (strange !== undefined) throw new Misread(`\`${strange}\` is not a field of ${message.name}`);
     const fields = message.fields.map(({ name, type }) => {
       const told = view.fields[name];
-      return told === undefined ? undefined : this.values.read(type, told);
+      return told === undefined ? undefined : this.#values.read(type, told);
     });
-    const [from, to] = [this.member(view.from), this.member(view.to)];
+    const [from, to] = [this.#member(view.from), this.#member(view.to)];
     const differs = (envelope: Envelope) => (field: (typeof fields)[number], at: number) =>
       field !== undefined && !equal(field, envelope.fields.get(at)!);
     return {
@@ -68,7 +68,7 @@ export class MessageViews {
         envelope.message === message && envelope.from === from && envelope.to === to && !fields.some(differs(envelope)),
       distance: (envelope) =>
         Number(envelope.from !== from) + Number(envelope.to !== to) + fields.filter(differs(envelope)).length,
-      text: () => this.showView(view),
+      text: () => this.#showView(view),
     };
   }
 
@@ -88,11 +88,11 @@ export class MessageViews {
    * logged and valid.
    */
   envelope(view: MessageView): Envelope | undefined {
-    const message = this.messageOf(view);
+    const message = this.#messageOf(view);
     if (!message || !this.isWhole(view)) return undefined;
     try {
-      const fields = message.fields.map(({ name, type }) => this.values.read(type, view.fields[name] ?? null));
-      return { message, from: this.member(view.from), to: this.member(view.to), fields: List(fields) };
+      const fields = message.fields.map(({ name, type }) => this.#values.read(type, view.fields[name] ?? null));
+      return { message, from: this.#member(view.from), to: this.#member(view.to), fields: List(fields) };
     } catch (problem) {
       if (problem instanceof Misread) return undefined;
       throw problem;
@@ -100,15 +100,15 @@ export class MessageViews {
   }
 
   show({ message, from, to, fields }: Envelope): string {
-    const shown = message.fields.map(({ name }, at) => `${name}: ${this.machine.show(fields.get(at)!)}`).join(", ");
+    const shown = message.fields.map(({ name }, at) => `${name}: ${this.#machine.show(fields.get(at)!)}`).join(", ");
     return `${message.name}${shown === "" ? "" : ` {${shown}}`} from ${from} to ${to}`;
   }
 
-  private showView(view: MessageView): string {
-    const known = this.messageOf(view);
+  #showView(view: MessageView): string {
+    const known = this.#messageOf(view);
     const shown = Object.entries(view.fields).map(([name, value]) => {
       const type = known?.fields.find((field) => field.name === name)?.type;
-      return `${name}: ${type ? this.machine.show(this.values.read(type, value)) : showJson(value)}`;
+      return `${name}: ${type ? this.#machine.show(this.#values.read(type, value)) : showJson(value)}`;
     });
     return `${view.message}${shown.length === 0 ? "" : ` {${shown.join(", ")}}`} from ${view.from} to ${view.to}`;
   }

@@ -41,26 +41,26 @@ export function envelopeTexts(matcher: Matcher, views: readonly MessageView[]): 
 }
 
 export class Messages {
-  private readonly machine: Machine;
-  private readonly duplication: Action | undefined;
+  readonly #machine: Machine;
+  readonly #duplication: Action | undefined;
   /** The number of logged duplications of each message. */
-  private readonly copies: ReadonlyMap<string, number>;
+  readonly #copies: ReadonlyMap<string, number>;
   /** The number of logged losses of each message. */
-  private readonly losses: ReadonlyMap<string, number>;
+  readonly #losses: ReadonlyMap<string, number>;
 
   constructor(machine: Machine, copies: ReadonlyMap<string, number>, losses: ReadonlyMap<string, number>) {
-    this.machine = machine;
-    this.copies = copies;
-    this.losses = losses;
-    this.duplication = machine.model.actions.find(({ kind }) => kind === "duplication");
+    this.#machine = machine;
+    this.#copies = copies;
+    this.#losses = losses;
+    this.#duplication = machine.model.actions.find(({ kind }) => kind === "duplication");
   }
 
-  private textOf(envelope: Envelope): string {
-    return envelopeText(this.machine, envelope);
+  #textOf(envelope: Envelope): string {
+    return envelopeText(this.#machine, envelope);
   }
 
   get model(): Model {
-    return this.machine.model;
+    return this.#machine.model;
   }
 
   /**
@@ -71,7 +71,7 @@ export class Messages {
     const sender = nodeOf.get(envelope.from);
     if (sender === undefined) return true;
     const known = clock[sender] ?? 0;
-    return sends.get(this.textOf(envelope), List<number>()).some((number) => number <= known);
+    return sends.get(this.#textOf(envelope), List<number>()).some((number) => number <= known);
   }
 
   /**
@@ -80,18 +80,18 @@ export class Messages {
    */
   latest(envelope: Envelope, sends: Sends, known: number): number {
     return sends
-      .get(this.textOf(envelope), List<number>())
+      .get(this.#textOf(envelope), List<number>())
       .reduce((best, number) => (number <= known ? Math.max(best, number) : best), -1);
   }
 
   /** Whether the logged losses could account for every in-flight copy of the message. */
   probablyLost(envelope: Envelope, sends: Sends): boolean {
-    const text = this.textOf(envelope);
-    return sends.get(text, List<number>()).size <= (this.losses.get(text) ?? 0);
+    const text = this.#textOf(envelope);
+    return sends.get(text, List<number>()).size <= (this.#losses.get(text) ?? 0);
   }
 
   earliest(envelope: Envelope, sends: Sends): number {
-    return sends.get(this.textOf(envelope), List<number>()).first() ?? -1;
+    return sends.get(this.#textOf(envelope), List<number>()).first() ?? -1;
   }
 
   /**
@@ -103,15 +103,15 @@ export class Messages {
     const copied: Step[] = [];
     for (const { label, sent } of steps) {
       if (label.envelope && unorderedNetwork(this.model, label.envelope.message))
-        next = this.without(label.envelope, next);
+        next = this.#without(label.envelope, next);
       for (const { envelope, dropped } of sent) {
         if (dropped) continue;
-        const text = this.textOf(envelope);
+        const text = this.#textOf(envelope);
         const first = !next.has(text);
         next = next.update(text, List<number>(), (numbers) => numbers.push(number));
-        const copies = first ? (this.copies.get(text) ?? 0) : 0;
+        const copies = first ? (this.#copies.get(text) ?? 0) : 0;
         for (let copy = 0; copy < copies; copy++) {
-          const step = this.copy(target, text);
+          const step = this.#copy(target, text);
           if (!step) break;
           copied.push(step);
           target = step.target;
@@ -122,11 +122,11 @@ export class Messages {
     return { sends: next, state: target, copied };
   }
 
-  private copy(state: State, text: string): Step | undefined {
-    if (!this.duplication) return undefined;
-    return this.machine.take(state, {
-      action: this.duplication,
-      envelope: (envelope) => this.textOf(envelope) === text,
+  #copy(state: State, text: string): Step | undefined {
+    if (!this.#duplication) return undefined;
+    return this.#machine.take(state, {
+      action: this.#duplication,
+      envelope: (envelope) => this.#textOf(envelope) === text,
     }).steps[0];
   }
 
@@ -134,7 +134,7 @@ export class Messages {
    * Removes the oldest send, which loses nothing because all later receivers know of it too. An empty entry is kept so
    * that duplicates are added only once.
    */
-  private without(envelope: Envelope, sends: Sends): Sends {
-    return sends.update(this.textOf(envelope), List<number>(), (numbers) => numbers.shift());
+  #without(envelope: Envelope, sends: Sends): Sends {
+    return sends.update(this.#textOf(envelope), List<number>(), (numbers) => numbers.shift());
   }
 }

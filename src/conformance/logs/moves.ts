@@ -64,26 +64,26 @@ export const eventName = (node: string, i: number): string => `${node} ${i}`;
 
 export class Moves {
   readonly around: Surroundings;
-  private readonly machine: Machine;
-  private readonly nodes: readonly string[];
-  private readonly nodeOf: ReadonlyMap<string, string>;
+  readonly #machine: Machine;
+  readonly #nodes: readonly string[];
+  readonly #nodeOf: ReadonlyMap<string, string>;
   /** Descriptions of the limits that cut off part of the search. */
   readonly limits = new Set<string>();
 
   /** Whether a silent step can send a message that another node may be waiting for. */
-  private readonly silentSends: boolean;
-  private readonly putsOffLosses: boolean;
+  readonly #silentSends: boolean;
+  readonly #putsOffLosses: boolean;
 
   constructor(around: Surroundings) {
     this.around = around;
     const { actions, faults } = around.silent;
-    this.silentSends = around.matcher.machine.model.actions.some(
+    this.#silentSends = around.matcher.machine.model.actions.some(
       (action) => (actions.includes(action) || faults.has(action.kind)) && messagesOf(action).size > 0,
     );
-    this.machine = around.matcher.machine;
-    this.putsOffLosses = faults.has("loss") && canPutOffLosses(this.machine.model, around.header, actions);
-    this.nodes = around.header.nodes;
-    this.nodeOf = new Map(this.nodes.map((node) => [around.matcher.member(node), node]));
+    this.#machine = around.matcher.machine;
+    this.#putsOffLosses = faults.has("loss") && canPutOffLosses(this.#machine.model, around.header, actions);
+    this.#nodes = around.header.nodes;
+    this.#nodeOf = new Map(this.#nodes.map((node) => [around.matcher.member(node), node]));
   }
 
   next(place: LogPosition, node: number): Item | undefined {
@@ -91,12 +91,12 @@ export class Moves {
   }
 
   ended(place: LogPosition): boolean {
-    return this.nodes.every((_name, node) => this.next(place, node) === undefined);
+    return this.#nodes.every((_name, node) => this.next(place, node) === undefined);
   }
 
   /** Returns the nodes whose next item has no unmatched predecessor, in line order. */
   ready(place: LogPosition): readonly number[] {
-    const waiting = this.nodes.flatMap((_name, node) => {
+    const waiting = this.#nodes.flatMap((_name, node) => {
       const item = this.next(place, node);
       return item ? [{ node, item }] : [];
     });
@@ -109,7 +109,7 @@ export class Moves {
   /** Returns a node that must advance before this item can be matched, if there is one. */
   holding(place: LogPosition, node: number, item: Item): string | undefined {
     const { order } = this.around.header;
-    const others = this.nodes.flatMap((name, other) => (other === node ? [] : [{ name, other }]));
+    const others = this.#nodes.flatMap((name, other) => (other === node ? [] : [{ name, other }]));
     if (order.includes("vc") && item.kind === "event" && item.event.vc) {
       const { vc } = item.event;
       const late = others.find(({ name, other }) => (place.reached[other] ?? 0) < (vc[name] ?? 0));
@@ -133,7 +133,7 @@ export class Moves {
     const { header, matcher, outlook } = this.around;
     if (item.kind !== "event") return false;
     if (header.order.includes("vc")) return true;
-    return !this.silentSends && !outlook.mayCome(matcher.receivable(item), place, node);
+    return !this.#silentSends && !outlook.mayCome(matcher.receivable(item), place, node);
   }
 
   /** Whether more explanations may appear as other nodes advance. */
@@ -145,21 +145,21 @@ export class Moves {
   explain(place: LogPosition, node: number, preference: Preference = "likeliest"): readonly LogPosition[] {
     const item = this.next(place, node);
     if (!item) return [];
-    if (item.kind === "gap") return this.passGap(place, node, item);
+    if (item.kind === "gap") return this.#passGap(place, node, item);
     if (item.kind === "event" && this.around.assumptions.ignored?.has(eventName(item.event.node, item.event.i)))
-      return [this.after(place, { kind: "event", node, item, steps: [] }, place.state, item.event.i, true)];
+      return [this.#after(place, { kind: "event", node, item, steps: [] }, place.state, item.event.i, true)];
     // Even a message that has no effect must leave its queue, or it would count as an extra loss.
-    if (this.putsOffLosses && typeof inTheWayOf(item, place.state, this.around.matcher.views) === "object") return [];
+    if (this.#putsOffLosses && typeof inTheWayOf(item, place.state, this.around.matcher.views) === "object") return [];
     const { explanations } = this.match(place, item, false);
     const number = item.kind === "event" ? item.event.i : item.fault.i;
-    const different = this.distinct(explanations);
+    const different = this.#distinct(explanations);
     const ordered =
-      different.length > 1 && item.kind === "event" ? this.inOrder(different, place, item, preference) : different;
+      different.length > 1 && item.kind === "event" ? this.#inOrder(different, place, item, preference) : different;
     return ordered.map(({ steps, target }, at) => {
       const others =
         ordered.length > 1 ? ordered.filter((_one, other) => other !== at).map((one) => one.target) : undefined;
       const kind = item.kind === "event" ? "event" : "fault";
-      return this.after(place, { kind, node, item, steps, ...(others ? { others } : {}) }, target, number, true);
+      return this.#after(place, { kind, node, item, steps, ...(others ? { others } : {}) }, target, number, true);
     });
   }
 
@@ -167,13 +167,13 @@ export class Moves {
     const clock = this.around.header.order.includes("vc") && item.kind === "event" ? item.event.vc : undefined;
     const received = (envelope: Envelope) =>
       clock === undefined ||
-      byzantineIn(this.machine.model, place.state).has(envelope.from) ||
-      this.around.messages.canReceive(envelope, place.sends, this.nodeOf, clock);
+      byzantineIn(this.#machine.model, place.state).has(envelope.from) ||
+      this.around.messages.canReceive(envelope, place.sends, this.#nodeOf, clock);
     const overlooked =
       item.kind === "event"
         ? this.around.assumptions.overlooked?.get(eventName(item.event.node, item.event.i))
         : undefined;
-    const matches = this.withinLimit<Matches>(
+    const matches = this.#withinLimit<Matches>(
       () => this.around.matcher.match(item, place.state, received, explained, overlooked),
       (problem) => ({ explanations: [], mismatches: [], refusals: [], problem }),
     );
@@ -181,16 +181,16 @@ export class Moves {
     return matches;
   }
 
-  private distinct<T extends { readonly target: State }>(explanations: readonly T[]): readonly T[] {
+  #distinct<T extends { readonly target: State }>(explanations: readonly T[]): readonly T[] {
     if (explanations.length < 2) return explanations;
-    const known = new Map(explanations.map((one) => [this.machine.key(one.target), one]));
+    const known = new Map(explanations.map((one) => [this.#machine.key(one.target), one]));
     return [...known.values()];
   }
 
   /**
    * Orders explanations by preference, then by message: the one that the vector clock indicates, or else the oldest.
    */
-  private inOrder<T extends { readonly steps: readonly Step[]; readonly target: State }>(
+  #inOrder<T extends { readonly steps: readonly Step[]; readonly target: State }>(
     ways: readonly T[],
     place: LogPosition,
     { event }: Extract<Item, { readonly kind: "event" }>,
@@ -201,13 +201,13 @@ export class Moves {
     const own =
       preference === "likeliest"
         ? []
-        : this.machine.model.variables.filter(({ process }) => process?.members.includes(owner));
+        : this.#machine.model.variables.filter(({ process }) => process?.members.includes(owner));
     const isIdle = ({ target }: T) =>
       own.every((variable) => equal(target.get(variable, owner), place.state.get(variable, owner)));
     const isLater = (way: T) => preference !== "likeliest" && isIdle(way) === (preference === "changing");
     const rank = ({ steps }: T): number => {
       const envelope = steps.find(({ label }) => label.envelope)?.label.envelope;
-      const sender = envelope && this.nodeOf.get(envelope.from);
+      const sender = envelope && this.#nodeOf.get(envelope.from);
       if (!envelope || sender === undefined) return 0;
       const known = event.vc?.[sender];
       const lost = messages.probablyLost(envelope, place.sends) ? 1_000_000_000 : 0;
@@ -223,27 +223,23 @@ export class Moves {
 
   // ------------------------------------------------------------------------------------------------------- gaps
 
-  private passGap(
-    place: LogPosition,
-    node: number,
-    gap: Extract<Item, { readonly kind: "gap" }>,
-  ): readonly LogPosition[] {
+  #passGap(place: LogPosition, node: number, gap: Extract<Item, { readonly kind: "gap" }>): readonly LogPosition[] {
     const done = place.within[node] ?? 0;
     const wanted = gap.to === undefined ? undefined : gap.to - gap.from + 1;
-    const leave = wanted === undefined || done === wanted ? [this.leaveGap(place, node, gap, done)] : [];
+    const leave = wanted === undefined || done === wanted ? [this.#leaveGap(place, node, gap, done)] : [];
     if (done === (wanted ?? this.around.gapAtMost)) {
       if (wanted === undefined)
         this.limits.add(`an open-ended gap is limited to ${this.around.gapAtMost} missing events`);
       return leave;
     }
-    const self = this.around.matcher.member(this.nodes[node] ?? "");
-    const actions = this.machine.model.actions.filter(
+    const self = this.around.matcher.member(this.#nodes[node] ?? "");
+    const actions = this.#machine.model.actions.filter(
       ({ process, kind }) => process?.members.includes(self) && ownSteps.has(kind),
     );
-    const steps = actions.flatMap((action) => this.take(place, action, self));
+    const steps = actions.flatMap((action) => this.#take(place, action, self));
     const inside = steps.map((step) => {
       const move: Move = { kind: "gap", node, item: gap, steps: [step] };
-      const after = this.after(place, move, step.target, gap.from + done, false);
+      const after = this.#after(place, move, step.target, gap.from + done, false);
       return {
         ...after,
         within: place.within.with(node, done + 1),
@@ -253,13 +249,8 @@ export class Moves {
     return [...leave, ...inside];
   }
 
-  private leaveGap(
-    place: LogPosition,
-    node: number,
-    gap: Extract<Item, { readonly kind: "gap" }>,
-    done: number,
-  ): LogPosition {
-    const after = this.after(place, { kind: "gap", node, item: gap, steps: [] }, place.state, gap.from + done, true);
+  #leaveGap(place: LogPosition, node: number, gap: Extract<Item, { readonly kind: "gap" }>, done: number): LogPosition {
+    const after = this.#after(place, { kind: "gap", node, item: gap, steps: [] }, place.state, gap.from + done, true);
     const following = this.around.items.at(node, (place.positions[node] ?? 0) + 1);
     const number = following?.kind === "event" ? following.event.i - 1 : (gap.to ?? gap.from);
     return {
@@ -284,20 +275,20 @@ export class Moves {
   silent(place: LogPosition, node?: number): readonly LogPosition[] {
     const { actions, atMost, faults, inGaps } = this.around.silent;
     const self =
-      node === undefined || this.silentSends ? undefined : this.around.matcher.member(this.nodes[node] ?? "");
+      node === undefined || this.#silentSends ? undefined : this.around.matcher.member(this.#nodes[node] ?? "");
     const found: LogPosition[] = [];
-    const bodies = this.machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));
+    const bodies = this.#machine.model.actions.filter((action) => actions.includes(action) || faults.has(action.kind));
     for (const action of bodies) {
       if (self !== undefined && action.process && !action.process.members.includes(self)) continue;
       const fault = !actions.includes(action);
       const all =
-        action.kind === "loss" && this.putsOffLosses ? this.losses(place, action) : this.take(place, action, self);
+        action.kind === "loss" && this.#putsOffLosses ? this.#losses(place, action) : this.#take(place, action, self);
       const steps = all.filter(
         ({ target, label }) =>
-          target !== place.state && (!fault || !inGaps.has(action.kind) || this.standsInGap(place, label.self)),
+          target !== place.state && (!fault || !inGaps.has(action.kind) || this.#standsInGap(place, label.self)),
       );
       if (steps.length === 0) continue;
-      if (fault && this.spent(place, action.kind)) {
+      if (fault && this.#spent(place, action.kind)) {
         const where = inGaps.has(action.kind) ? "inside gaps" : "without being logged";
         this.limits.add(`${action.kind} may happen at most ${times(faults.get(action.kind) ?? 0)} ${where}`);
         continue;
@@ -310,9 +301,9 @@ export class Moves {
       }
       for (const step of steps) {
         const actor =
-          step.label.self === undefined ? undefined : this.nodes.indexOf(this.nodeOf.get(step.label.self) ?? "");
+          step.label.self === undefined ? undefined : this.#nodes.indexOf(this.#nodeOf.get(step.label.self) ?? "");
         const number = actor === undefined ? 0 : (place.reached[actor] ?? 0);
-        const after = this.after(place, { kind: "silent", node: actor, steps: [step] }, step.target, number, false);
+        const after = this.#after(place, { kind: "silent", node: actor, steps: [step] }, step.target, number, false);
         const used = fault ? place.faults.update(action.kind, 0, (count) => count + 1) : place.faults;
         found.push({ ...after, silent: place.silent + (fault ? 0 : 1), faults: used });
       }
@@ -324,30 +315,30 @@ export class Moves {
    * Returns the loss of a message that blocks a ready event's queue. All such messages must be lost, so one order
    * suffices.
    */
-  private losses(place: LogPosition, action: Action): readonly Step[] {
+  #losses(place: LogPosition, action: Action): readonly Step[] {
     const found = this.ready(place).map((node) =>
       inTheWayOf(this.next(place, node), place.state, this.around.matcher.views),
     );
     const head = found.find((one) => typeof one === "object");
-    if (!head) return found.includes("any") ? this.take(place, action, undefined) : [];
-    return this.machine
+    if (!head) return found.includes("any") ? this.#take(place, action, undefined) : [];
+    return this.#machine
       .take(place.state, { action, envelope: (other) => isSameEnvelope(other, head) })
       .steps.slice(0, 1);
   }
 
-  private standsInGap(place: LogPosition, self: string | undefined): boolean {
-    const item = this.next(place, this.nodes.indexOf(this.nodeOf.get(self ?? "") ?? ""));
+  #standsInGap(place: LogPosition, self: string | undefined): boolean {
+    const item = this.next(place, this.#nodes.indexOf(this.#nodeOf.get(self ?? "") ?? ""));
     return item?.kind === "gap" && item.to === undefined;
   }
 
-  private spent(place: LogPosition, kind: string): boolean {
+  #spent(place: LogPosition, kind: string): boolean {
     const budget = this.around.silent.faults.get(kind);
     return budget !== undefined && place.faults.get(kind, 0) >= budget;
   }
 
-  private take(place: LogPosition, action: Action, self: string | undefined): readonly Step[] {
-    const attempt = this.withinLimit(
-      () => this.machine.take(place.state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
+  #take(place: LogPosition, action: Action, self: string | undefined): readonly Step[] {
+    const attempt = this.#withinLimit(
+      () => this.#machine.take(place.state, { action, ...(self === undefined || !action.process ? {} : { self }) }),
       () => ({ steps: [], refusals: [], cut: 0 }),
     );
     checkBounds(attempt.refusals, this.around.real);
@@ -358,7 +349,7 @@ export class Moves {
    * Skips an action that has too many instances to try, and records the limit so that the search can no longer reject
    * the log.
    */
-  private withinLimit<T>(attempt: () => T, otherwise: (problem: string) => T): T {
+  #withinLimit<T>(attempt: () => T, otherwise: (problem: string) => T): T {
     try {
       return attempt();
     } catch (problem) {
@@ -368,7 +359,7 @@ export class Moves {
     }
   }
 
-  private after(place: LogPosition, move: Move, target: State, number: number, passes: boolean): LogPosition {
+  #after(place: LogPosition, move: Move, target: State, number: number, passes: boolean): LogPosition {
     const { item } = move;
     const first = (item?.kind !== "gap" && item?.first) || number;
     const followed = this.around.messages.follow(move.steps, target, place.sends, first);

@@ -13,9 +13,9 @@ import { eachStatement } from "./model/reads.ts";
 
 export class Outlook {
   /** For each node, in header order: the sequence number of the last event that may send each message type. */
-  private readonly last: readonly ReadonlyMap<Message, number>[];
+  readonly #last: readonly ReadonlyMap<Message, number>[];
   /** True if unlogged steps (gaps, restarts) may send messages, in which case any message may still arrive. */
-  private readonly isVague: boolean;
+  readonly #isVague: boolean;
 
   /** `actionsOf` returns the model actions that an event with a given name may take. */
   constructor(
@@ -27,8 +27,8 @@ export class Outlook {
     const known = nodes.map((node) => survey.nodes.get(node));
     const hasGaps = known.some((node) => !node || node.openGap || node.events.size < node.known.last);
     const others = actions.some((action) => !ownSteps.has(action.kind) && messagesOf(action).size > 0);
-    this.isVague = hasGaps || others;
-    this.last = nodes.map((node, at) => {
+    this.#isVague = hasGaps || others;
+    this.#last = nodes.map((node, at) => {
       const last = new Map<Message, number>();
       for (const [name, number] of known[at]?.lastOf ?? [])
         for (const action of actionsOf(node, name))
@@ -40,8 +40,8 @@ export class Outlook {
   /** Whether another node may still send one of these message types. */
   mayCome(messages: ReadonlySet<Message>, { reached }: LogPosition, node: number): boolean {
     if (messages.size === 0) return false;
-    if (this.isVague) return true;
-    return this.last.some(
+    if (this.#isVague) return true;
+    return this.#last.some(
       (last, other) =>
         other !== node && [...messages].some((message) => (last.get(message) ?? 0) > (reached[other] ?? 0)),
     );

@@ -81,22 +81,22 @@ export class PathCheck {
   states = 0;
   /** The number of states up to and including that of the first violation. */
   violatedIn: number | undefined;
-  private readonly fitted: FittedModel;
-  private readonly machine: Machine;
-  private readonly evaluator: IncrementalEvaluator;
-  private readonly budgets: FaultBudgets;
-  private readonly watched: readonly Watched[];
-  private readonly taken = new Map<number, number>();
-  private readonly limits: Limits;
-  private readonly expected: number;
-  private readonly real: ReadonlySet<string>;
-  private state: State | undefined;
+  readonly #fitted: FittedModel;
+  readonly #machine: Machine;
+  readonly #evaluator: IncrementalEvaluator;
+  readonly #budgets: FaultBudgets;
+  readonly #watched: readonly Watched[];
+  readonly #taken = new Map<number, number>();
+  readonly #limits: Limits;
+  readonly #expected: number;
+  readonly #real: ReadonlySet<string>;
+  #state: State | undefined;
   /** The search node that led to `state`. */
-  private place: LogPosition | undefined;
-  private isComplete = false;
-  private gaps = 0;
-  private broken: PathReport["broken"];
-  private failed: PathReport["failed"];
+  #place: LogPosition | undefined;
+  #isComplete = false;
+  #gaps = 0;
+  #broken: PathReport["broken"];
+  #failed: PathReport["failed"];
 
   /** `expected` is the estimated number of states on the path. */
   constructor(
@@ -106,14 +106,14 @@ export class PathCheck {
     real: ReadonlySet<string>,
   ) {
     const { whole } = fitted;
-    this.fitted = fitted;
-    this.limits = limits;
-    this.expected = Math.max(1, expected);
-    this.real = real;
-    this.machine = limitedMachine(whole, checkpoint);
-    this.evaluator = new IncrementalEvaluator(whole, { checkpoint });
-    this.budgets = new FaultBudgets(whole, fitted.declaredFaults);
-    this.watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+    this.#fitted = fitted;
+    this.#limits = limits;
+    this.#expected = Math.max(1, expected);
+    this.#real = real;
+    this.#machine = limitedMachine(whole, checkpoint);
+    this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
+    this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
+    this.#watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
   }
 
   get hasViolation(): boolean {
@@ -122,57 +122,62 @@ export class PathCheck {
 
   /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
-    const state = initialStatesInBounds(this.machine, this.real).find((state) => this.same(lean, state));
-    if (state) this.enter(state, undefined);
+    const state = initialStatesInBounds(this.#machine, this.#real).find((state) => this.#same(lean, state));
+    if (state) this.#enter(state, undefined);
   }
 
   follow(place: LogPosition): void {
-    if (place.via?.kind === "gap" && place.via.steps.length === 0) this.gaps += 1;
-    for (const step of place.via?.steps ?? []) this.take(step, place);
+    if (place.via?.kind === "gap" && place.via.steps.length === 0) this.#gaps += 1;
+    for (const step of place.via?.steps ?? []) this.#take(step, place);
   }
 
   /** Ends the replay. The last state is checked even if the work budget is exhausted. */
   finish(): void {
-    if (!this.state) return;
-    const maxWork = Math.max(this.limits.work ?? 0, minWorkPerState);
-    for (const one of this.watched) if (!one.ending && !one.isCurrent) this.evaluateOrGiveUp(one, maxWork);
-    this.isComplete = true;
+    if (!this.#state) return;
+    const maxWork = Math.max(this.#limits.work ?? 0, minWorkPerState);
+    for (const one of this.#watched) if (!one.ending && !one.isCurrent) this.#evaluateOrGiveUp(one, maxWork);
+    this.#isComplete = true;
   }
 
   report(): PathReport {
-    const { states, isComplete, gaps, broken, taken, failed } = this;
+    const { states } = this;
+    const isComplete = this.#isComplete;
+    const gaps = this.#gaps;
+    const broken = this.#broken;
+    const taken = this.#taken;
+    const failed = this.#failed;
     return {
       states,
       isComplete,
       gaps,
-      invariants: this.watched.map(({ property, states, work, ending }) => ({
+      invariants: this.#watched.map(({ property, states, work, ending }) => ({
         property,
         states,
         work,
         ...(ending && { ending }),
       })),
-      cost: this.evaluator.work,
+      cost: this.#evaluator.work,
       taken,
       ...(broken ? { broken } : {}),
       ...(failed ? { failed } : {}),
     };
   }
 
-  private same(lean: State, state: State): boolean {
-    return this.fitted.lean.variables.every((variable) =>
+  #same(lean: State, state: State): boolean {
+    return this.#fitted.lean.variables.every((variable) =>
       (variable.process?.members ?? [undefined]).every((owner) =>
         equal(lean.get(variable, owner), state.get(variable, owner)),
       ),
     );
   }
 
-  private take(step: Step, place: LogPosition): void {
+  #take(step: Step, place: LogPosition): void {
     const { action, self, parameters, picks, envelope } = step.label;
-    this.taken.set(action.id, (this.taken.get(action.id) ?? 0) + 1);
-    if (!this.state) return;
-    const own = this.fitted.whole.actions.find((one) => one.id === action.id);
+    this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
+    if (!this.#state) return;
+    const own = this.#fitted.whole.actions.find((one) => one.id === action.id);
     assert(own, "the full model has every action of the model without ghosts");
-    const attempt = this.machine.take(this.state, {
+    const attempt = this.#machine.take(this.#state, {
       action: own,
       ...(self === undefined ? {} : { self }),
       parameters: new Map(parameters.map(({ name, value }) => [name, value])),
@@ -180,30 +185,30 @@ export class PathCheck {
     });
     const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
     if (next) {
-      this.budgets.follow(next);
-      this.enter(next.target, place);
+      this.#budgets.follow(next);
+      this.#enter(next.target, place);
       return;
     }
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
     assert(failure, "the full model cannot replay a step of the model without ghosts");
-    if ((failure.rule === "range" || failure.rule === "capacity") && !this.real.has(failure.message))
+    if ((failure.rule === "range" || failure.rule === "capacity") && !this.#real.has(failure.message))
       throw new OutOfBounds(failure);
-    this.failed = { place, failure };
+    this.#failed = { place, failure };
     this.violatedIn ??= this.states + 1;
-    this.state = undefined;
+    this.#state = undefined;
   }
 
-  private enter(state: State, place: LogPosition | undefined): void {
-    this.state = state;
-    this.place = place;
+  #enter(state: State, place: LogPosition | undefined): void {
+    this.#state = state;
+    this.#place = place;
     this.states += 1;
-    this.evaluator.advance(state);
-    const { work, workPerState } = this.limits;
-    for (const one of this.watched) {
+    this.#evaluator.advance(state);
+    const { work, workPerState } = this.#limits;
+    for (const one of this.#watched) {
       one.isCurrent = false;
       if (one.ending) continue;
-      if (work === undefined) this.evaluateOrGiveUp(one, workPerState);
-      else this.evaluate(one, this.allowance(one, work));
+      if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
+      else this.#evaluate(one, this.#allowance(one, work));
     }
   }
 
@@ -212,35 +217,35 @@ export class PathCheck {
    * over the path, so an expensive one cannot starve the others. With an allowance of 0, it still counts as evaluated
    * if nothing that it reads has changed.
    */
-  private allowance(one: Watched, work: number): number {
-    const { length } = this.watched;
-    const share = (work * Math.min(1, (this.states + headStart) / this.expected)) / length;
+  #allowance(one: Watched, work: number): number {
+    const { length } = this.#watched;
+    const share = (work * Math.min(1, (this.states + headStart) / this.#expected)) / length;
     return one.work < share ? Math.max(work, minWorkPerState) / length : 0;
   }
 
-  private evaluateOrGiveUp(one: Watched, maxWork: number): void {
-    this.evaluate(one, maxWork);
-    if (!one.isCurrent) one.ending = { kind: "given up", place: this.place, maxWork };
+  #evaluateOrGiveUp(one: Watched, maxWork: number): void {
+    this.#evaluate(one, maxWork);
+    if (!one.isCurrent) one.ending = { kind: "given up", place: this.#place, maxWork };
   }
 
-  private evaluate(one: Watched, maxWork: number): void {
+  #evaluate(one: Watched, maxWork: number): void {
     const { property } = one;
-    const { place } = this;
-    const began = this.evaluator.work;
-    const result = maxWork > 0 ? this.evaluator.evaluate(property, maxWork) : this.evaluator.cached(property);
-    one.work += this.evaluator.work - began;
+    const place = this.#place;
+    const began = this.#evaluator.work;
+    const result = maxWork > 0 ? this.#evaluator.evaluate(property, maxWork) : this.#evaluator.cached(property);
+    one.work += this.#evaluator.work - began;
     if (!result) return;
-    if ("failure" in result) this.violate(one, { kind: "violated", place, failure: result.failure });
-    else if (!result.value && this.budgets.isExceeded && isAboutFaultsOnly(property))
+    if ("failure" in result) this.#violate(one, { kind: "violated", place, failure: result.failure });
+    else if (!result.value && this.#budgets.isExceeded && isAboutFaultsOnly(property))
       one.ending = { kind: "assumption ended", place };
-    else if (!result.value) this.violate(one, { kind: "violated", place });
+    else if (!result.value) this.#violate(one, { kind: "violated", place });
     one.isCurrent = true;
     one.states += 1;
   }
 
-  private violate(one: Watched, ending: Ending): void {
+  #violate(one: Watched, ending: Ending): void {
     one.ending = ending;
-    this.broken ??= { ...ending, property: one.property };
+    this.#broken ??= { ...ending, property: one.property };
     this.violatedIn ??= this.states;
   }
 }

@@ -37,17 +37,17 @@ export class Progress {
   decided: FinishedPass | undefined;
   rejection: Rejection | undefined;
   remedies: Remedy[] = [];
-  private current: Pass | undefined;
+  #current: Pass | undefined;
   /** The earlier pass that got furthest. */
-  private earlier: Pass | undefined;
+  #earlier: Pass | undefined;
 
   constructor(damage: Damage) {
     this.damage = damage;
   }
 
   begin(pass: Pass): void {
-    this.earlier = this.furthestPass();
-    this.current = pass;
+    this.#earlier = this.#furthestPass();
+    this.#current = pass;
     this.phase = "search";
   }
 
@@ -81,7 +81,7 @@ export class Progress {
   stoppedBy(limit: Stop["limit"]): ConformanceOutcome {
     const { damage, survey, phase } = this;
     const stop = { limit, phase };
-    const pass = this.furthestPass();
+    const pass = this.#furthestPass();
     const finished = this.decided ?? (pass && { pass, attempt: pass.search.partial() });
     if (finished) return { kind: "held", conformance: { ...this.conformance(finished), stop } };
     const isContradictory = survey !== undefined && damage.isContradiction;
@@ -95,8 +95,9 @@ export class Progress {
   }
 
   /** A violation that an earlier pass found counts until a later pass has checked that state again. */
-  private furthestPass(): Pass | undefined {
-    const { current, earlier } = this;
+  #furthestPass(): Pass | undefined {
+    const current = this.#current;
+    const earlier = this.#earlier;
     if (!current || !earlier) return current;
     const violatedIn = earlier.path.violatedIn;
     if (current.path.hasViolation) return current;

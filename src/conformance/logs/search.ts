@@ -69,117 +69,122 @@ interface Frame {
 }
 
 export class Search {
-  private readonly moves: Moves;
-  private readonly settings: SearchSettings;
-  private readonly visited = new Set<string>();
+  readonly #moves: Moves;
+  readonly #settings: SearchSettings;
+  readonly #visited = new Set<string>();
   /** Whether the search has backtracked since the last commit. Until it does, no search node can be revisited. */
-  private returned = false;
+  #returned = false;
   /** The roots of the remaining search. */
-  private certain: readonly LogPosition[] = [];
+  #certain: readonly LogPosition[] = [];
   /** The greatest depth reached since the last restart, and the number of search nodes that did not increase it. */
-  private deepest = 0;
-  private inVain = 0;
+  #deepest = 0;
+  #inVain = 0;
   /** The number of restarts since the last commit. */
-  private turn = 0;
-  private places = 0;
-  private choices = 0;
-  private stuck: LogPosition[] = [];
-  private unfinished: string | undefined;
-  private furthest: LogPosition | undefined;
-  private last: LogPosition | undefined;
+  #turn = 0;
+  #places = 0;
+  #choices = 0;
+  #stuck: LogPosition[] = [];
+  #unfinished: string | undefined;
+  #furthest: LogPosition | undefined;
+  #last: LogPosition | undefined;
 
   constructor(moves: Moves, settings: SearchSettings) {
-    this.moves = moves;
-    this.settings = settings;
+    this.#moves = moves;
+    this.#settings = settings;
   }
 
   run(starts: readonly LogPosition[]): SearchResult {
-    this.certain = starts;
-    const begin = (): Frame => ({ place: undefined, node: undefined, ways: this.certain, taken: 0, silent: "done" });
+    this.#certain = starts;
+    const begin = (): Frame => ({ place: undefined, node: undefined, ways: this.#certain, taken: 0, silent: "done" });
     let stack: Frame[] = [begin()];
     for (let frame = stack.at(-1); frame; frame = stack.at(-1)) {
-      if (this.inVain > firstPatience * morePatience ** Math.floor(this.turn / preferences.length)) {
-        this.turn += 1;
-        this.inVain = 0;
-        this.deepest = 0;
-        this.visited.clear();
+      if (this.#inVain > firstPatience * morePatience ** Math.floor(this.#turn / preferences.length)) {
+        this.#turn += 1;
+        this.#inVain = 0;
+        this.#deepest = 0;
+        this.#visited.clear();
         stack = [begin()];
         continue;
       }
       const place = frame.ways[frame.taken++];
       if (!place) {
-        if (frame.silent === "pending") this.turnSilent(frame);
+        if (frame.silent === "pending") this.#turnSilent(frame);
         else stack.pop();
         continue;
       }
       // This is the frame's last successor, so the search will never return to it.
       if (frame.taken === frame.ways.length && frame.silent === "done") stack.pop();
       const isCertain = stack.length === 0;
-      if (!isCertain && this.returned && this.seen(place)) continue;
+      if (!isCertain && this.#returned && this.#seen(place)) continue;
 
       // Recorded before the commit, in which the check may be stopped.
-      this.places += 1;
-      if (!this.furthest || place.explained > this.furthest.explained) this.furthest = place;
-      const isEnd = this.moves.ended(place);
-      if (isEnd) this.unfinished = this.settings.finish(place);
-      if (isEnd && this.unfinished === undefined) this.last = place;
-      if (isCertain || this.last) this.commit(place);
-      if (this.last) return this.result("accepted");
+      this.#places += 1;
+      if (!this.#furthest || place.explained > this.#furthest.explained) this.#furthest = place;
+      const isEnd = this.#moves.ended(place);
+      if (isEnd) this.#unfinished = this.#settings.finish(place);
+      if (isEnd && this.#unfinished === undefined) this.#last = place;
+      if (isCertain || this.#last) this.#commit(place);
+      if (this.#last) return this.#result("accepted");
 
-      if (place.depth > this.deepest) this.deepest = place.depth;
-      else this.inVain += 1;
+      if (place.depth > this.#deepest) this.#deepest = place.depth;
+      else this.#inVain += 1;
       if (isEnd) {
-        this.turnBack(place);
+        this.#turnBack(place);
         continue;
       }
-      if (this.places > this.settings.mostPlaces) {
-        this.note(place);
-        this.moves.limits.add(`the limit of ${this.settings.mostPlaces} search nodes was reached`);
-        return this.result("unknown");
+      if (this.#places > this.#settings.mostPlaces) {
+        this.#note(place);
+        this.#moves.limits.add(`the limit of ${this.#settings.mostPlaces} search nodes was reached`);
+        return this.#result("unknown");
       }
-      this.settings.checkpoint?.();
-      const { ways, node } = this.waysFrom(place);
-      if (ways.length > 1) this.choices += 1;
+      this.#settings.checkpoint?.();
+      const { ways, node } = this.#waysFrom(place);
+      if (ways.length > 1) this.#choices += 1;
       // A silent step may still help, but record the dead end anyway: it is often the real cause of a rejection.
-      if (ways.length === 0) this.note(place);
-      if (ways.length === 0 && !this.moves.hasSilent) this.returned = true;
-      else stack.push({ place, node, ways, taken: 0, silent: this.moves.hasSilent ? "pending" : "done" });
+      if (ways.length === 0) this.#note(place);
+      if (ways.length === 0 && !this.#moves.hasSilent) this.#returned = true;
+      else stack.push({ place, node, ways, taken: 0, silent: this.#moves.hasSilent ? "pending" : "done" });
     }
-    return this.result(this.moves.limits.size > 0 ? "unknown" : "rejected");
+    return this.#result(this.#moves.limits.size > 0 ? "unknown" : "rejected");
   }
 
-  private turnSilent(frame: Frame): void {
+  #turnSilent(frame: Frame): void {
     const { place, ways, node } = frame;
     if (!place) return;
-    const silent = this.moves.silent(place, node);
-    if (ways.length + silent.length === 0) this.returned = true;
+    const silent = this.#moves.silent(place, node);
+    if (ways.length + silent.length === 0) this.#returned = true;
     frame.ways = silent;
     frame.taken = 0;
     frame.silent = "done";
   }
 
   /** Commits and releases the path to `searchNode`, to which no alternative remains. */
-  private commit(place: LogPosition): void {
+  #commit(place: LogPosition): void {
     const moves = movesTo(place);
-    this.settings.commit(moves);
+    this.#settings.commit(moves);
     place.before = undefined;
     if (moves.length > 0) {
-      this.inVain = 0;
-      this.turn = 0;
+      this.#inVain = 0;
+      this.#turn = 0;
     }
-    this.certain = [place];
-    this.visited.clear();
-    this.returned = false;
+    this.#certain = [place];
+    this.#visited.clear();
+    this.#returned = false;
   }
 
   /** Returns the result so far of a search that was cancelled before `run` returned. */
   partialResult(): SearchResult {
-    return this.result(this.last ? "accepted" : "unknown");
+    return this.#result(this.#last ? "accepted" : "unknown");
   }
 
-  private result(verdict: SearchResult["verdict"]): SearchResult {
-    const { places, choices, stuck, unfinished, furthest, last } = this;
-    const limits = [...this.moves.limits];
+  #result(verdict: SearchResult["verdict"]): SearchResult {
+    const places = this.#places;
+    const choices = this.#choices;
+    const stuck = this.#stuck;
+    const unfinished = this.#unfinished;
+    const furthest = this.#furthest;
+    const last = this.#last;
+    const limits = [...this.#moves.limits];
     return {
       verdict,
       limits,
@@ -193,18 +198,18 @@ export class Search {
   }
 
   /** Returns the successors of a search node, advancing only one node where the order does not matter. */
-  private waysFrom(place: LogPosition): { readonly ways: readonly LogPosition[]; readonly node: number | undefined } {
-    const ready = this.moves.ready(place);
-    const preference = preferences[this.turn % preferences.length];
-    const explain = (node: number) => this.moves.explain(place, node, preference);
+  #waysFrom(place: LogPosition): { readonly ways: readonly LogPosition[]; readonly node: number | undefined } {
+    const ready = this.#moves.ready(place);
+    const preference = preferences[this.#turn % preferences.length];
+    const explain = (node: number) => this.#moves.explain(place, node, preference);
     const all = (nodes: readonly number[]) => nodes.flatMap(explain);
-    if (!this.settings.local) return { ways: all(ready), node: undefined };
+    if (!this.#settings.local) return { ways: all(ready), node: undefined };
     const open: number[] = [];
     for (const node of ready) {
-      const item = this.moves.next(place, node);
+      const item = this.#moves.next(place, node);
       if (!item) continue;
-      const isSettled = this.moves.isSettled(place, node, item);
-      if (!isSettled && this.moves.isOpen(item)) {
+      const isSettled = this.#moves.isSettled(place, node, item);
+      if (!isSettled && this.#moves.isOpen(item)) {
         open.push(node);
         continue;
       }
@@ -216,32 +221,32 @@ export class Search {
   }
 
   /** Marks a search node as visited, and returns whether an equal one was visited before. */
-  private seen(place: LogPosition): boolean {
+  #seen(place: LogPosition): boolean {
     const { state, positions, within, silent, faults, sends } = place;
     const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} `;
-    const print = fingerprint(text + this.moves.around.matcher.machine.key(state));
-    if (this.visited.has(print)) return true;
-    this.visited.add(print);
+    const print = fingerprint(text + this.#moves.around.matcher.machine.key(state));
+    if (this.#visited.has(print)) return true;
+    this.#visited.add(print);
     return false;
   }
 
-  private turnBack(place: LogPosition): void {
-    this.returned = true;
-    this.note(place);
+  #turnBack(place: LogPosition): void {
+    this.#returned = true;
+    this.#note(place);
   }
 
   /** Records a dead end, unless another is further along in every node's log. */
-  private note(place: LogPosition): void {
+  #note(place: LogPosition): void {
     const covers = (one: LogPosition, other: LogPosition) =>
       one.positions.every((position, node) => position >= (other.positions[node] ?? 0));
     const alike = (one: LogPosition, other: LogPosition) => covers(one, other) && covers(other, one);
-    const same = this.stuck.filter((other) => alike(other, place));
-    if (same.length >= mostAlike || this.stuck.some((other) => covers(other, place) && !alike(other, place))) return;
-    const rest = this.stuck.filter((other) => !covers(place, other));
+    const same = this.#stuck.filter((other) => alike(other, place));
+    if (same.length >= mostAlike || this.#stuck.some((other) => covers(other, place) && !alike(other, place))) return;
+    const rest = this.#stuck.filter((other) => !covers(place, other));
     const at = rest.findIndex((other) => other.explained < place.explained);
     const behind = at < 0 ? rest : rest.slice(0, at);
     const kept = [...behind, ...same, place, ...rest.slice(behind.length)];
     const far = new Set<string>();
-    this.stuck = kept.filter(({ positions }) => far.add(positions.join()).size <= mostStuck);
+    this.#stuck = kept.filter(({ positions }) => far.add(positions.join()).size <= mostStuck);
   }
 }

@@ -32,25 +32,25 @@ export class TooFewMembers extends Error {
 export class ValueReader {
   /** For each symmetric type, maps logged values to members. */
   readonly members = new Map<string, Map<string, string>>();
-  private readonly meanings: Meanings;
+  readonly #meanings: Meanings;
 
-  private readonly isByName: boolean;
+  readonly #isByName: boolean;
 
   /**
    * `nodes` maps the log's node names to model processes. If `isByName` is set, members of symmetric types must use
    * their model names.
    */
   constructor(nodes: ReadonlyMap<string, string>, isByName = false) {
-    this.isByName = isByName;
-    this.meanings = {
+    this.#isByName = isByName;
+    this.#meanings = {
       process: (name) => nodes.get(name) ?? name,
-      member: (type, given) => this.memberOf(type, given as Json),
+      member: (type, given) => this.#memberOf(type, given as Json),
       absentIsNone: false,
     };
   }
 
   read(type: Type, json: Json): Value {
-    return modelValue(type, json, this.meanings);
+    return modelValue(type, json, this.#meanings);
   }
 
   /** Reads a value that is logged either in full or as a delta from `before`. */
@@ -60,25 +60,25 @@ export class ValueReader {
       const list = before as List<Value>;
       const keep = json["#keep"];
       if (keep > list.size) throw new Misread(`cannot keep ${keep} items: the sequence has only ${list.size}`);
-      return list.slice(0, keep).concat(this.readList(type.item, json["#append"]));
+      return list.slice(0, keep).concat(this.#readList(type.item, json["#append"]));
     }
     if (type.kind === "set" && (json["#insert"] !== undefined || json["#remove"] !== undefined))
       return (before as ImmutableSet<Value>)
-        .union(this.readList(type.item, json["#insert"]))
-        .subtract(this.readList(type.item, json["#remove"]));
+        .union(this.#readList(type.item, json["#insert"]))
+        .subtract(this.#readList(type.item, json["#remove"]));
     if (type.kind === "map" && json["#put"] !== undefined) {
       const { entries } = before as { readonly entries: ImmutableMap<Value, Value> };
-      return mapValue(entries.concat(readEntries(type, { "#map": json["#put"] }, this.meanings)));
+      return mapValue(entries.concat(readEntries(type, { "#map": json["#put"] }, this.#meanings)));
     }
     return this.read(type, json);
   }
 
-  private readList(item: Type, json: Json | undefined): readonly Value[] {
-    return readItems(item, json ?? [], this.meanings);
+  #readList(item: Type, json: Json | undefined): readonly Value[] {
+    return readItems(item, json ?? [], this.#meanings);
   }
 
-  private memberOf(type: SymmetricType, json: Json): string {
-    if (type.ordered || this.isByName) {
+  #memberOf(type: SymmetricType, json: Json): string {
+    if (type.ordered || this.#isByName) {
       if (typeof json === "string" && type.members.includes(json)) return json;
       return misread(json, type.members.join(", "));
     }

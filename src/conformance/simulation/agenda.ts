@@ -8,15 +8,15 @@ interface Appointment {
 export class Agenda {
   /** Virtual milliseconds since the start. */
   now = 0;
-  private readonly heap: Appointment[] = [];
-  private entered = 0;
+  readonly #heap: Appointment[] = [];
+  #entered = 0;
 
   /**
    * Schedules a callback. The delay is rounded up to whole milliseconds, so that timers take exactly their stated time.
    */
   after(delay: number, happen: () => void): void {
-    const { heap } = this;
-    const entered = { time: this.now + Math.ceil(delay), order: this.entered++, happen };
+    const heap = this.#heap;
+    const entered = { time: this.now + Math.ceil(delay), order: this.#entered++, happen };
     let place = heap.length;
     for (let parent = (place - 1) >> 1; place > 0 && isLater(heap[parent]!, entered); parent = (place - 1) >> 1) {
       heap[place] = heap[parent]!;
@@ -27,7 +27,7 @@ export class Agenda {
 
   /** Advances the clock to the next event and runs it. Returns false if there is no event at or before `end`. */
   proceed(end: number): boolean {
-    const { heap } = this;
+    const heap = this.#heap;
     const first = heap[0];
     if (!first || first.time > end) return false;
     const last = heap.pop()!;

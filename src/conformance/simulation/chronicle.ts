@@ -44,14 +44,14 @@ export class Chronicle {
    * Partition changes, each with the number of the preceding event. An empty `side` means that the partition healed.
    */
   readonly splits: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
-  private readonly kept: Occurrence[] = [];
-  private readonly latest = new Map<string, number>();
-  private count = 0;
+  readonly #kept: Occurrence[] = [];
+  readonly #latest = new Map<string, number>();
+  #count = 0;
 
   /** Appends an event. `cause` is the number of the event that sent the message or started the timer. */
   tell(at: number, who: string, what: Occurrence["what"], cause?: number): Occurrence {
-    const number = ++this.count;
-    const previous = this.latest.get(who);
+    const number = ++this.#count;
+    const previous = this.#latest.get(who);
     // Initialize every field so that V8 uses a single object shape.
     const occurrence: Occurrence = {
       number,
@@ -64,28 +64,28 @@ export class Chronicle {
       previous,
       isInterrupted: false,
     };
-    this.latest.set(who, number);
-    this.kept.push(occurrence);
-    if (this.kept.length > 2 * mostKept) this.kept.splice(0, mostKept);
+    this.#latest.set(who, number);
+    this.#kept.push(occurrence);
+    if (this.#kept.length > 2 * mostKept) this.#kept.splice(0, mostKept);
     return occurrence;
   }
 
   get last(): number {
-    return this.count;
+    return this.#count;
   }
 
-  numbered = (number: number): Occurrence | undefined => this.kept[number - (this.kept[0]?.number ?? 1)];
+  numbered = (number: number): Occurrence | undefined => this.#kept[number - (this.#kept[0]?.number ?? 1)];
 
   lose(message: Outgoing, cause: number): void {
     const sender = this.numbered(cause);
     if (sender) sender.lost = [...(sender.lost ?? []), message];
   }
 
-  lastOf = (who: string): number | undefined => this.latest.get(who);
+  lastOf = (who: string): number | undefined => this.#latest.get(who);
 
   /** Returns up to `maxCount` of the latest events in the causal past of `ends`. */
   leadingTo(ends: readonly number[], most: number): readonly Occurrence[] {
-    const first = this.kept[0]?.number ?? 1;
+    const first = this.#kept[0]?.number ?? 1;
     const wanted = new Set(ends);
     const found: Occurrence[] = [];
     for (let number = Math.max(0, ...ends); number >= first && found.length < most; number--) {

@@ -20,16 +20,16 @@ interface Connection {
 }
 
 export class Clients {
-  private readonly clients: readonly WorkloadClient[];
-  private readonly connection: Connection;
-  private readonly random: Random;
-  private readonly plan: RunPlan;
+  readonly #clients: readonly WorkloadClient[];
+  readonly #connection: Connection;
+  readonly #random: Random;
+  readonly #plan: RunPlan;
   /** For each client, the id of its current wait. A timeout with an older id is stale. */
-  private readonly waiting = new Map<WorkloadClient, number>();
-  private waits = 0;
-  private readonly hasObject: boolean;
+  readonly #waiting = new Map<WorkloadClient, number>();
+  #waits = 0;
+  readonly #hasObject: boolean;
   /** Clients that have received a reply since their current operation began. */
-  private readonly hearing = new Set<WorkloadClient>();
+  readonly #hearing = new Set<WorkloadClient>();
   /** Whether a client has sent a request and waited for its answer. With an object, every request needs one. */
   expectsAnswer = false;
   /**
@@ -45,13 +45,13 @@ export class Clients {
     random: Random,
     connection: Connection,
   ) {
-    this.connection = connection;
-    this.random = random;
-    this.plan = plan;
-    this.hasObject = object !== undefined;
+    this.#connection = connection;
+    this.#random = random;
+    this.#plan = plan;
+    this.#hasObject = object !== undefined;
     let written = 0;
     const { nodes, everybody } = connection;
-    this.clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
+    this.#clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
       const own = random.fork();
       return new WorkloadClient({
         name: `client-${at + 1}`,
@@ -67,7 +67,7 @@ export class Clients {
   }
 
   begin(): void {
-    for (const client of this.clients) this.think(client);
+    for (const client of this.#clients) this.#think(client);
   }
 
   /**
@@ -75,40 +75,40 @@ export class Clients {
    * uses.
    */
   hear(outgoing: Outgoing): boolean {
-    const client = this.clients.find((one) => one.goesBy(outgoing.to));
+    const client = this.#clients.find((one) => one.goesBy(outgoing.to));
     const move = client?.hear(outgoing);
     if (client && move) {
-      this.hearing.add(client);
-      this.isAnswered ||= !this.hasObject;
-      this.carryOut(client, move);
+      this.#hearing.add(client);
+      this.isAnswered ||= !this.#hasObject;
+      this.#carryOut(client, move);
     }
     return client !== undefined;
   }
 
   /** Whether every client has completed or abandoned its operation. */
   get areDone(): boolean {
-    return this.clients.every((client) => !client.isBusy);
+    return this.#clients.every((client) => !client.isBusy);
   }
 
-  private think(client: WorkloadClient): void {
-    const { eventQueue } = this.connection;
-    eventQueue.after(this.random.between(1, this.plan.leisure), () => {
-      if (eventQueue.now <= this.plan.calm && !client.isDone) this.carryOut(client, client.begin());
+  #think(client: WorkloadClient): void {
+    const { eventQueue } = this.#connection;
+    eventQueue.after(this.#random.between(1, this.#plan.leisure), () => {
+      if (eventQueue.now <= this.#plan.calm && !client.isDone) this.#carryOut(client, client.begin());
     });
   }
 
-  private carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
-    for (const line of told) this.connection.record(line);
-    if (ask) this.connection.ask(ask);
-    this.expectsAnswer ||= ask !== undefined && (this.hasObject || within !== 0);
-    this.isAnswered ||= this.hearing.has(client) && told.some(({ operation }) => operation === "ok");
-    if (within === undefined) this.hearing.delete(client);
-    const wait = ++this.waits;
-    this.waiting.set(client, wait);
-    if (within === undefined) this.think(client);
+  #carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
+    for (const line of told) this.#connection.record(line);
+    if (ask) this.#connection.ask(ask);
+    this.expectsAnswer ||= ask !== undefined && (this.#hasObject || within !== 0);
+    this.isAnswered ||= this.#hearing.has(client) && told.some(({ operation }) => operation === "ok");
+    if (within === undefined) this.#hearing.delete(client);
+    const wait = ++this.#waits;
+    this.#waiting.set(client, wait);
+    if (within === undefined) this.#think(client);
     else
-      this.connection.eventQueue.after(within, () => {
-        if (this.waiting.get(client) === wait) this.carryOut(client, client.giveUp());
+      this.#connection.eventQueue.after(within, () => {
+        if (this.#waiting.get(client) === wait) this.#carryOut(client, client.giveUp());
       });
   }
 }

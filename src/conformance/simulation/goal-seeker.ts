@@ -16,55 +16,55 @@ interface Connection {
 const betweenRequests = 60;
 
 export class GoalSeeker {
-  private readonly goal: Protocol["goal"];
-  private readonly connection: Connection;
-  private readonly scale: number;
+  readonly #goal: Protocol["goal"];
+  readonly #connection: Connection;
+  readonly #scale: number;
   /** The index of the current request, and the number of times it has been sent. */
-  private request = 0;
-  private asked = 0;
+  #request = 0;
+  #asked = 0;
 
   constructor(goal: Protocol["goal"], scale: number, connection: Connection) {
-    this.goal = goal;
-    this.scale = scale;
-    this.connection = connection;
+    this.#goal = goal;
+    this.#scale = scale;
+    this.#connection = connection;
   }
 
   begin(): void {
-    const request = this.goal?.requests?.[this.request];
+    const request = this.#goal?.requests?.[this.#request];
     if (!request) return;
     const { to, once, ...input } = request;
-    const meant = this.connection.everybody.filter(({ names }) => to === undefined || isCalled(names, to));
-    const node = meant[this.asked++ % meant.length];
-    if (once && this.asked >= meant.length) this.goOn();
-    if (node) this.connection.ask({ to: node.name, message: { ...(input as TypedData), from: "client" } });
-    this.connection.eventQueue.after(betweenRequests * this.scale, () => this.begin());
+    const meant = this.#connection.everybody.filter(({ names }) => to === undefined || isCalled(names, to));
+    const node = meant[this.#asked++ % meant.length];
+    if (once && this.#asked >= meant.length) this.#goOn();
+    if (node) this.#connection.ask({ to: node.name, message: { ...(input as TypedData), from: "client" } });
+    this.#connection.eventQueue.after(betweenRequests * this.#scale, () => this.begin());
   }
 
   /** Receives any message that no other client claims, since a request may name its own sender. */
   hear({ message }: Outgoing): void {
-    const { goal } = this;
-    const request = goal?.requests?.[this.request];
+    const goal = this.#goal;
+    const request = goal?.requests?.[this.#request];
     if (request && !request.once && judged("goal", (answer) => goal?.isAnswer?.(answer, request) ?? true, message))
-      this.goOn();
+      this.#goOn();
   }
 
   /** Called after every event, so the expensive check of the states comes last. */
   isReached(states: ReadonlyMap<string, unknown>): boolean {
-    return !this.goal?.requests?.[this.request] && this.missing(states) === undefined;
+    return !this.#goal?.requests?.[this.#request] && this.missing(states) === undefined;
   }
 
   /** Describes the part of the goal that is not yet reached, if any. */
   missing(states: ReadonlyMap<string, unknown>): string | undefined {
-    const { goal } = this;
-    const request = goal?.requests?.[this.request];
+    const goal = this.#goal;
+    const request = goal?.requests?.[this.#request];
     return (
       goal && (judged("goal", (all) => goal.missing(all), states) ?? (request && `no node answered ${request.type}`))
     );
   }
 
-  private goOn(): void {
-    this.request++;
-    this.asked = 0;
+  #goOn(): void {
+    this.#request++;
+    this.#asked = 0;
   }
 }
 

@@ -25,19 +25,19 @@ export class Referee {
   violation: BrokenRule | undefined;
   /** The states of the nodes that are up. */
   readonly states = new Map<string, unknown>();
-  private readonly contract: Rules<Call>;
-  private readonly timing: Rules<Call>;
-  private readonly properties: Rules<Referee["states"]>;
-  private readonly now: () => number;
+  readonly #contract: Rules<Call>;
+  readonly #timing: Rules<Call>;
+  readonly #properties: Rules<Referee["states"]>;
+  readonly #now: () => number;
 
   constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
-    this.contract = listed(contract);
-    this.timing = listed(timing && judged("timing", timing, now));
-    this.properties = listed(properties && judged("properties", properties, parameters));
-    this.now = now;
+    this.#contract = listed(contract);
+    this.#timing = listed(timing && judged("timing", timing, now));
+    this.#properties = listed(properties && judged("properties", properties, parameters));
+    this.#now = now;
   }
 
-  broken(kind: BrokenRule["kind"], rule: string, why: string, about: readonly number[], at = this.now()): void {
+  broken(kind: BrokenRule["kind"], rule: string, why: string, about: readonly number[], at = this.#now()): void {
     this.violation ??= { kind, rule, why, at, about };
   }
 
@@ -46,27 +46,27 @@ export class Referee {
    * `restart`.
    */
   recovered(me: Self, memory: unknown, occurrence: number): void {
-    this.judge({ me, steps: [], after: memory }, occurrence);
+    this.#judge({ me, steps: [], after: memory }, occurrence);
   }
 
   stepped(call: StepCall, occurrence: number): void {
-    this.judge(call as Call, occurrence);
+    this.#judge(call as Call, occurrence);
     const { me, after } = call;
     if (this.states.get(me.name) === after && this.states.has(me.name)) return;
     this.states.set(me.name, after);
-    this.check("property", this.properties, this.states, occurrence);
+    this.#check("property", this.#properties, this.states, occurrence);
   }
 
   down(node: string): void {
     this.states.delete(node);
   }
 
-  private judge(call: Call, occurrence: number): void {
-    this.check("contract", this.contract, call, occurrence);
-    this.check("timing", this.timing, call, occurrence);
+  #judge(call: Call, occurrence: number): void {
+    this.#check("contract", this.#contract, call, occurrence);
+    this.#check("timing", this.#timing, call, occurrence);
   }
 
-  private check<About>(kind: BrokenRule["kind"], rules: Rules<About>, about: About, occurrence: number): void {
+  #check<About>(kind: BrokenRule["kind"], rules: Rules<About>, about: About, occurrence: number): void {
     for (const { rule, check } of rules) {
       const why = judged(rule, check, about);
       if (why !== undefined) this.broken(kind, rule, why, [occurrence]);

@@ -105,324 +105,330 @@ const hasEffect = ({ before, after, steps }: StepCall): boolean =>
 
 class Simulation implements NodeWorld {
   log: TraceLog | undefined;
-  private toldClients: ToldClients | undefined;
-  private readonly scene: Scene;
-  private readonly plan: RunPlan;
-  private readonly agenda = new Agenda();
-  private readonly random: Random;
-  private readonly nodes: readonly SimulatedNode[];
+  #toldClients: ToldClients | undefined;
+  readonly #scene: Scene;
+  readonly #plan: RunPlan;
+  readonly #agenda = new Agenda();
+  readonly #random: Random;
+  readonly #nodes: readonly SimulatedNode[];
   /** Nodes by process name. A node may implement several processes. */
-  private readonly called: ReadonlyMap<string, SimulatedNode>;
-  private readonly network: SimulatedNetwork;
-  private readonly clients: Clients;
-  private readonly goal: GoalSeeker;
-  private readonly referee: Referee;
-  private readonly chronicle = new Chronicle();
-  private readonly operations: TimedOperation[] = [];
+  readonly #called: ReadonlyMap<string, SimulatedNode>;
+  readonly #network: SimulatedNetwork;
+  readonly #clients: Clients;
+  readonly #goal: GoalSeeker;
+  readonly #referee: Referee;
+  readonly #chronicle = new Chronicle();
+  readonly #operations: TimedOperation[] = [];
   /** The node that most recently sent a message on its own initiative. */
-  private driver: string | undefined;
+  #driver: string | undefined;
   /** The number of the event that sent the reply being delivered to a client. */
-  private heard: number | undefined;
-  private readonly downFor = new Map<string, number>();
-  private steps = 0;
-  private atOnce = { time: -1, steps: 0 };
-  private longestWait = 0;
-  private isActive = false;
+  #heard: number | undefined;
+  readonly #downFor = new Map<string, number>();
+  #steps = 0;
+  #atOnce = { time: -1, steps: 0 };
+  #longestWait = 0;
+  #isActive = false;
 
   constructor(scene: Scene, { seed, plan, write }: RunSettings) {
     const { protocol, hazards, scale, queues } = scene;
-    this.scene = scene;
-    this.plan = plan;
+    this.#scene = scene;
+    this.#plan = plan;
     const random = createRandom(seed + plan.variant * 2 ** 40);
     const [ofNetwork, ofClients, ofRest] = [random.fork(), random.fork(), random.fork()];
-    this.random = ofRest;
+    this.#random = ofRest;
     const { liars } = plan;
-    const byzantine = scene.nodes.flatMap(({ me }) => (this.lies(me.name) ? processesOf(me) : []));
+    const byzantine = scene.nodes.flatMap(({ me }) => (this.#lies(me.name) ? processesOf(me) : []));
     const cast = scene.nodes.map((node) =>
-      this.lies(node.me.name) ? corrupted(node, protocol, liars![node.me.name]!) : node,
+      this.#lies(node.me.name) ? corrupted(node, protocol, liars![node.me.name]!) : node,
     );
     this.log = write && createTraceLog(liars ? { ...scene.header, byzantine } : scene.header, write);
-    this.referee = new Referee(protocol, scene.parameters, () => this.agenda.now);
+    this.#referee = new Referee(protocol, scene.parameters, () => this.#agenda.now);
     const [first] = scene.nodes;
     if (this.log && first && scene.tellsClients)
-      this.toldClients = new ToldClients(this.log, scene.header.nodes, first.names.messages);
-    const processes = this.toldClients?.names;
-    this.nodes = cast.map(
+      this.#toldClients = new ToldClients(this.log, scene.header.nodes, first.names.messages);
+    const processes = this.#toldClients?.names;
+    this.#nodes = cast.map(
       (node) => new SimulatedNode(processes ? { ...node, names: { ...node.names, processes } } : node, this),
     );
-    this.called = new Map(
-      this.nodes.flatMap((node) => Object.values(node.plan.me.names).map((name) => [name, node] as const)),
+    this.#called = new Map(
+      this.#nodes.flatMap((node) => Object.values(node.plan.me.names).map((name) => [name, node] as const)),
     );
-    this.network = new SimulatedNetwork({
-      agenda: this.agenda,
+    this.#network = new SimulatedNetwork({
+      agenda: this.#agenda,
       random: ofNetwork,
       plan,
       hazards,
-      stormy: () => this.isStormy,
-      condition: (name) => this.node(name).condition,
+      stormy: () => this.#isStormy,
+      condition: (name) => this.#node(name).condition,
       queueOf: (type) => queues.get(type),
-      deliver: (message) => this.deliver(message),
+      deliver: (message) => this.#deliver(message),
       lost: (message) => this.lost(message),
-      chronicle: this.chronicle,
+      chronicle: this.#chronicle,
       doubled: (message) =>
-        this.log?.fault({ fault: "duplication", msg: viewOf(message, this.scene.protocol.messages) }),
+        this.log?.fault({ fault: "duplication", msg: viewOf(message, this.#scene.protocol.messages) }),
     });
     const connection = {
-      eventQueue: this.agenda,
+      eventQueue: this.#agenda,
       nodes: scene.nodes[0]?.me.nodes ?? {},
-      everybody: this.nodes.map(({ name }) => name),
-      ask: (outgoing: Outgoing) => this.ask(outgoing),
-      record: (line: OperationLine) => this.told(line),
+      everybody: this.#nodes.map(({ name }) => name),
+      ask: (outgoing: Outgoing) => this.#ask(outgoing),
+      record: (line: OperationLine) => this.#told(line),
     };
-    this.clients = new Clients(protocol, clientObjectOf(protocol, scene.specification), plan, ofClients, connection);
+    this.#clients = new Clients(protocol, clientObjectOf(protocol, scene.specification), plan, ofClients, connection);
     const pace = paceOf(scale, protocol.longestDelay);
-    this.goal = new GoalSeeker(protocol.goal, pace, { ...connection, everybody: scene.nodes.map(({ me }) => me) });
+    this.#goal = new GoalSeeker(protocol.goal, pace, { ...connection, everybody: scene.nodes.map(({ me }) => me) });
   }
 
   *run(): Pausable<SimulatedRun> {
-    const { plan, agenda, scene, referee } = this;
+    const plan = this.#plan;
+    const agenda = this.#agenda;
+    const scene = this.#scene;
+    const referee = this.#referee;
     let isCutShort = false;
     try {
-      for (const node of this.nodes) this.begin(node, "start");
-      this.arrangeFaults();
-      detectFailures(this.nodes, { agenda, random: this.random, network: this.network, hazards: scene.hazards });
-      this.clients.begin();
-      if (!scene.protocol.workload) for (const node of this.nodes) this.arrangeInputs(node);
+      for (const node of this.#nodes) this.#begin(node, "start");
+      this.#arrangeFaults();
+      detectFailures(this.#nodes, { agenda, random: this.#random, network: this.#network, hazards: scene.hazards });
+      this.#clients.begin();
+      if (!scene.protocol.workload) for (const node of this.#nodes) this.#arrangeInputs(node);
       // End the trace first: the goal's client retries without waiting for replies, which the model's clients may not
       // allow.
-      if (this.toldClients) agenda.after(plan.calm, () => this.endTrace());
-      agenda.after(plan.calm, () => this.goal.begin());
+      if (this.#toldClients) agenda.after(plan.calm, () => this.#endTrace());
+      agenda.after(plan.calm, () => this.#goal.begin());
       const end = plan.calm + enoughCalm * scene.scale;
-      while (!referee.violation && !this.isDone && !isCutShort && agenda.proceed(end)) {
-        isCutShort = this.steps > maxRunSteps;
+      while (!referee.violation && !this.#isDone && !isCutShort && agenda.proceed(end)) {
+        isCutShort = this.#steps > maxRunSteps;
         yield;
       }
-      const missing = referee.violation || isCutShort ? undefined : this.goal.missing(referee.states);
+      const missing = referee.violation || isCutShort ? undefined : this.#goal.missing(referee.states);
       if (missing !== undefined) referee.broken("goal", "goal", missing, []);
     } catch (problem) {
       if (!(problem instanceof Complaint)) throw problem;
-      referee.broken("code", problem.message, problem.details.join("\n"), [this.chronicle.last]);
+      referee.broken("code", problem.message, problem.details.join("\n"), [this.#chronicle.last]);
     }
-    this.endTrace();
-    const history = this.judgeHistory();
+    this.#endTrace();
+    const history = this.#judgeHistory();
     const { violation } = referee;
     // These violations involve all nodes.
     const isOfAll = violation?.kind === "goal" || violation?.kind === "property";
-    const last = isOfAll ? this.nodes.flatMap(({ name }) => this.chronicle.lastOf(name) ?? []) : [];
+    const last = isOfAll ? this.#nodes.flatMap(({ name }) => this.#chronicle.lastOf(name) ?? []) : [];
     return {
       ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
       ...history,
       isCutShort,
-      isActive: this.isActive,
-      expectsAnswer: this.clients.expectsAnswer,
-      isAnswered: this.clients.isAnswered,
-      chronicle: this.chronicle,
-      steps: this.steps,
-      operations: this.operations.filter(({ line }) => line.operation === "invoke").length,
+      isActive: this.#isActive,
+      expectsAnswer: this.#clients.expectsAnswer,
+      isAnswered: this.#clients.isAnswered,
+      chronicle: this.#chronicle,
+      steps: this.#steps,
+      operations: this.#operations.filter(({ line }) => line.operation === "invoke").length,
       time: agenda.now,
-      longestWait: this.longestWait,
+      longestWait: this.#longestWait,
     };
   }
 
-  private endTrace(): void {
+  #endTrace(): void {
     this.log?.end();
     this.log = undefined;
-    this.toldClients = undefined;
+    this.#toldClients = undefined;
   }
 
   /** Whether the run can stop because no later event could reveal anything. */
-  private get isDone(): boolean {
-    return !this.isStormy && this.clients.areDone && this.goal.isReached(this.referee.states);
+  get #isDone(): boolean {
+    return !this.#isStormy && this.#clients.areDone && this.#goal.isReached(this.#referee.states);
   }
 
-  private judgeHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
-    const { protocol, specification, parameters } = this.scene;
-    if (this.referee.violation || !specification || protocol.linearizable?.(parameters) === false) return {};
-    const fault = judgeOperations(specification, this.operations);
+  #judgeHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
+    const { protocol, specification, parameters } = this.#scene;
+    if (this.#referee.violation || !specification || protocol.linearizable?.(parameters) === false) return {};
+    const fault = judgeOperations(specification, this.#operations);
     if (typeof fault === "string") return { isUndecided: fault === "unknown" };
-    this.referee.broken("history", specification.name, fault.why, fault.about, fault.at);
+    this.#referee.broken("history", specification.name, fault.why, fault.about, fault.at);
     return { history: fault };
   }
 
   // ------------------------------------------------------------------------------------------------------- nodes
 
   happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence {
-    const { now } = this.agenda;
-    if (this.atOnce.time !== now) this.atOnce = { time: now, steps: this.steps };
-    if (++this.steps - this.atOnce.steps > mostAtOnce)
+    const { now } = this.#agenda;
+    if (this.#atOnce.time !== now) this.#atOnce = { time: now, steps: this.#steps };
+    if (++this.#steps - this.#atOnce.steps > mostAtOnce)
       throw new Complaint(
         `${node.name} took ${mostAtOnce} steps without time advancing: a timer is repeatedly started with a delay of 0 ms`,
       );
-    return this.chronicle.tell(now, node.name, what, cause);
+    return this.#chronicle.tell(now, node.name, what, cause);
   }
 
   stepped(node: SimulatedNode, occurrence: Occurrence): void {
     const { what, sent, number } = occurrence;
-    if (what.kind !== "step" || this.lies(node.name)) return;
-    if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.driver = node.name;
-    this.isActive ||= sent.length > 0 || hasEffect(what.call);
-    this.referee.stepped(what.call, number);
+    if (what.kind !== "step" || this.#lies(node.name)) return;
+    if (sent.length > 0 && !what.isMessage && what.call.input.from === node.name) this.#driver = node.name;
+    this.#isActive ||= sent.length > 0 || hasEffect(what.call);
+    this.#referee.stepped(what.call, number);
   }
 
   crashed(node: SimulatedNode): void {
     node.isPaused = false;
-    this.referee.down(node.name);
-    this.chronicle.tell(this.agenda.now, node.name, { kind: "fault", fault: "crash" });
-    if (this.scene.hazards.restart.has(node.name))
-      this.agenda.after(this.downFor.get(node.name) ?? 0, () => {
-        if (node.condition === "down") this.begin(node, "restart");
+    this.#referee.down(node.name);
+    this.#chronicle.tell(this.#agenda.now, node.name, { kind: "fault", fault: "crash" });
+    if (this.#scene.hazards.restart.has(node.name))
+      this.#agenda.after(this.#downFor.get(node.name) ?? 0, () => {
+        if (node.condition === "down") this.#begin(node, "restart");
       });
   }
 
   send(outgoing: Outgoing, { number: cause, who }: Occurrence): void {
-    if (this.called.has(outgoing.to)) {
-      this.network.send({ clock: this.log?.clockOf(who), cause, to: outgoing.to, message: outgoing.message });
+    if (this.#called.has(outgoing.to)) {
+      this.#network.send({ clock: this.log?.clockOf(who), cause, to: outgoing.to, message: outgoing.message });
       return;
     }
     const clock = this.log?.clockOf(who) ?? {};
-    this.connect(outgoing, () => {
-      this.toldClients?.hears(outgoing, clock, this.agenda.now);
-      this.heard = cause;
-      if (!this.clients.hear(outgoing) && !this.lies(who)) this.goal.hear(outgoing);
-      this.heard = undefined;
+    this.#connect(outgoing, () => {
+      this.#toldClients?.hears(outgoing, clock, this.#agenda.now);
+      this.#heard = cause;
+      if (!this.#clients.hear(outgoing) && !this.#lies(who)) this.#goal.hear(outgoing);
+      this.#heard = undefined;
     });
   }
 
-  private deliver(flight: InFlight): void {
-    const node = this.node(flight.to);
+  #deliver(flight: InFlight): void {
+    const node = this.#node(flight.to);
     const isSeveral = node.plan.names.parts.length > 1;
     node.take(isSeveral ? Object.assign({}, flight.message, { to: flight.to }) : flight.message, flight);
   }
 
   startTimer(node: string, after: unknown, runOut: () => boolean): void {
-    const [from, to] = waitOf(after, this.scene.protocol.waits);
-    this.longestWait = Math.max(this.longestWait, to);
+    const [from, to] = waitOf(after, this.#scene.protocol.waits);
+    this.#longestWait = Math.max(this.#longestWait, to);
     const ring = () => {
-      if (runOut()) this.agenda.after(20, ring);
+      if (runOut()) this.#agenda.after(20, ring);
     };
-    const wait = this.random.between(from, to);
-    this.agenda.after(wait + Math.floor(wait * (this.plan.drift?.[node] ?? 0)), ring);
+    const wait = this.#random.between(from, to);
+    this.#agenda.after(wait + Math.floor(wait * (this.#plan.drift?.[node] ?? 0)), ring);
   }
 
-  now = (): number => this.agenda.now;
+  now = (): number => this.#agenda.now;
 
   lost(message: Outgoing): void {
-    if (this.called.has(message.to))
-      this.log?.fault({ fault: "loss", msg: viewOf(message, this.scene.protocol.messages) });
-    else this.toldClients?.befall("loss", message);
+    if (this.#called.has(message.to))
+      this.log?.fault({ fault: "loss", msg: viewOf(message, this.#scene.protocol.messages) });
+    else this.#toldClients?.befall("loss", message);
   }
 
-  private begin(node: SimulatedNode, type: "start" | "restart"): void {
+  #begin(node: SimulatedNode, type: "start" | "restart"): void {
     const memory = node.recover();
-    if (!this.lies(node.name)) this.referee.recovered(node.plan.me, memory, this.chronicle.last);
+    if (!this.#lies(node.name)) this.#referee.recovered(node.plan.me, memory, this.#chronicle.last);
     node.take({ type, from: node.name });
   }
 
   /** Byzantine nodes are exempt from the rules and, as in the model, from other faults. */
-  private lies = (name: string): boolean => this.plan.liars?.[name] !== undefined;
+  #lies = (name: string): boolean => this.#plan.liars?.[name] !== undefined;
 
-  private node(name: string): SimulatedNode {
-    const node = this.called.get(name);
+  #node(name: string): SimulatedNode {
+    const node = this.#called.get(name);
     if (!node) throw new Complaint(`there is no node ${name}`);
     return node;
   }
 
   // ----------------------------------------------------------------------------------------------------- clients
 
-  private ask(outgoing: Outgoing): void {
-    const cause = this.chronicle.lastOf(outgoing.message.from);
-    const clock = this.toldClients?.sends(outgoing, this.agenda.now);
+  #ask(outgoing: Outgoing): void {
+    const cause = this.#chronicle.lastOf(outgoing.message.from);
+    const clock = this.#toldClients?.sends(outgoing, this.#agenda.now);
     const flight = clock && { ...outgoing, clock, cause: cause ?? 0 };
     const arrive = () => {
-      const node = this.node(outgoing.to);
+      const node = this.#node(outgoing.to);
       const isLost =
-        node.condition === "down" && this.scene.hazards.loses(outgoing.message.type) && this.random.chance(0.5);
+        node.condition === "down" && this.#scene.hazards.loses(outgoing.message.type) && this.#random.chance(0.5);
       if (node.condition === "up") node.take(outgoing.message, flight, cause);
-      else if (!isLost) this.agenda.after(20, arrive);
-      else this.toldClients?.befall("loss", outgoing);
+      else if (!isLost) this.#agenda.after(20, arrive);
+      else this.#toldClients?.befall("loss", outgoing);
     };
-    this.connect(outgoing, arrive);
+    this.#connect(outgoing, arrive);
   }
 
   /** Sends a message between a client and a node, subject to all message faults except partitions. */
-  private connect(outgoing: Outgoing, arrive: () => void): void {
+  #connect(outgoing: Outgoing, arrive: () => void): void {
     const { type } = outgoing.message;
-    const { hazards } = this.scene;
-    const { loss, duplication, lateness } = this.plan;
+    const { hazards } = this.#scene;
+    const { loss, duplication, lateness } = this.#plan;
     const [from, to] = connectionTakes;
-    if (this.isStormy && this.random.chance(loss) && hazards.loses(type)) {
-      this.toldClients?.befall("loss", outgoing);
+    if (this.#isStormy && this.#random.chance(loss) && hazards.loses(type)) {
+      this.#toldClients?.befall("loss", outgoing);
       return;
     }
-    this.agenda.after(this.random.between(from, to), arrive);
-    if (this.isStormy && this.random.chance(duplication) && hazards.doubles(type)) {
-      this.toldClients?.befall("duplication", outgoing);
-      this.agenda.after(this.random.between(from, Math.max(to, lateness)), arrive);
+    this.#agenda.after(this.#random.between(from, to), arrive);
+    if (this.#isStormy && this.#random.chance(duplication) && hazards.doubles(type)) {
+      this.#toldClients?.befall("duplication", outgoing);
+      this.#agenda.after(this.#random.between(from, Math.max(to, lateness)), arrive);
     }
   }
 
-  private told(line: OperationLine): void {
-    const { now } = this.agenda;
-    const occurrence = this.chronicle.tell(now, line.client, { kind: "client", line }, this.heard);
-    this.operations.push({ line, at: now, occurrence: occurrence.number });
+  #told(line: OperationLine): void {
+    const { now } = this.#agenda;
+    const occurrence = this.#chronicle.tell(now, line.client, { kind: "client", line }, this.#heard);
+    this.#operations.push({ line, at: now, occurrence: occurrence.number });
     this.log?.operation({ ...line, ts: [now, now] });
   }
 
   /** Schedules random inputs for a node, except those that the code triggers with its own timers. */
-  private arrangeInputs(node: SimulatedNode): void {
+  #arrangeInputs(node: SimulatedNode): void {
     const [from, to] = betweenInputs;
-    this.agenda.after(this.random.between(from, to * this.scene.scale), () => {
-      if (!this.isStormy) return;
-      const inputs = this.scene.inputs(node.name).filter(({ type }) => !node.timed.has(type));
-      if (node.condition === "up" && inputs.length > 0) node.take(this.random.pick(inputs));
-      this.arrangeInputs(node);
+    this.#agenda.after(this.#random.between(from, to * this.#scene.scale), () => {
+      if (!this.#isStormy) return;
+      const inputs = this.#scene.inputs(node.name).filter(({ type }) => !node.timed.has(type));
+      if (node.condition === "up" && inputs.length > 0) node.take(this.#random.pick(inputs));
+      this.#arrangeInputs(node);
     });
   }
 
   // ------------------------------------------------------------------------------------------------------ faults
 
-  private get isStormy(): boolean {
-    return this.agenda.now < this.plan.calm;
+  get #isStormy(): boolean {
+    return this.#agenda.now < this.#plan.calm;
   }
 
   /** A node that is scheduled to crash in its next step counts as down. */
-  private mayCrash(name: string): boolean {
-    const { crash, atOnce } = this.scene.hazards;
-    const down = this.nodes.filter((node) => node.condition === "down" || node.crashAfter !== undefined);
-    return crash.has(name) && !this.lies(name) && down.length < atOnce;
+  #mayCrash(name: string): boolean {
+    const { crash, atOnce } = this.#scene.hazards;
+    const down = this.#nodes.filter((node) => node.condition === "down" || node.crashAfter !== undefined);
+    return crash.has(name) && !this.#lies(name) && down.length < atOnce;
   }
 
-  private arrangeFaults(): void {
-    const { agenda, plan, log, network } = this;
+  #arrangeFaults(): void {
+    const { log } = this;
+    const agenda = this.#agenda;
+    const plan = this.#plan;
+    const network = this.#network;
     const tell = (node: SimulatedNode, fault: "pause" | "resume") => {
       node.isPaused = fault === "pause";
       node.befall(fault);
-      this.chronicle.tell(agenda.now, node.name, { kind: "fault", fault });
+      this.#chronicle.tell(agenda.now, node.name, { kind: "fault", fault });
     };
     scheduleFaults(plan.faults, agenda, {
-      names: this.nodes.map(({ name }) => name),
-      driver: () => this.driver,
+      names: this.#nodes.map(({ name }) => name),
+      driver: () => this.#driver,
       crash: (name, downFor) => {
-        const node = this.node(name);
-        if (node.condition === "down" || !this.mayCrash(name)) return;
-        this.downFor.set(name, downFor);
+        const node = this.#node(name);
+        if (node.condition === "down" || !this.#mayCrash(name)) return;
+        this.#downFor.set(name, downFor);
         node.crash();
         node.befall("crash");
         this.crashed(node);
       },
       crashAmidst: (name, after, downFor) => {
-        if (!this.mayCrash(name)) return;
-        this.downFor.set(name, downFor);
-        this.node(name).crashAfter = after;
+        if (!this.#mayCrash(name)) return;
+        this.#downFor.set(name, downFor);
+        this.#node(name).crashAfter = after;
       },
       pause: (name) => {
-        if (this.node(name).condition === "up" && !this.lies(name)) tell(this.node(name), "pause");
+        if (this.#node(name).condition === "up" && !this.#lies(name)) tell(this.#node(name), "pause");
       },
       resume: (name) => {
-        if (this.node(name).isPaused) tell(this.node(name), "resume");
+        if (this.#node(name).isPaused) tell(this.#node(name), "resume");
       },
       partition: (names) => {
-        const side = names.flatMap((name) => this.node(name).processes);
+        const side = names.flatMap((name) => this.#node(name).processes);
         network.split(side);
         log?.fault({ fault: "partition", side });
       },
@@ -432,7 +438,7 @@ class Simulation implements NodeWorld {
       },
     });
     agenda.after(plan.calm, () => {
-      for (const node of this.nodes) node.crashAfter = undefined;
+      for (const node of this.#nodes) node.crashAfter = undefined;
     });
   }
 }

@@ -38,82 +38,82 @@ interface Surroundings {
 const patience = [10, 40] as const;
 
 export class SimulatedNetwork {
-  private side: ReadonlySet<string> = new Set();
+  #side: ReadonlySet<string> = new Set();
   /** The in-flight messages of each order-preserving channel, oldest first. */
-  private readonly queues = new Map<string, InFlight[]>();
-  private readonly around: Surroundings;
+  readonly #queues = new Map<string, InFlight[]>();
+  readonly #around: Surroundings;
 
   constructor(around: Surroundings) {
-    this.around = around;
+    this.#around = around;
   }
 
   send(message: InFlight): void {
-    const { random, plan, hazards } = this.around;
+    const { random, plan, hazards } = this.#around;
     const { type } = message.message;
-    const isStormy = this.around.stormy();
+    const isStormy = this.#around.stormy();
     if (isStormy && random.chance(plan.loss) && hazards.loses(type)) {
-      this.lose(message);
+      this.#lose(message);
       return;
     }
-    this.bring(message);
+    this.#bring(message);
     if (isStormy && random.chance(plan.duplication) && hazards.doubles(type)) {
-      this.around.doubled(message);
-      this.bring(message);
+      this.#around.doubled(message);
+      this.#bring(message);
     }
   }
 
   /** Partitions `side` from all other nodes. An empty list heals the partition. */
   split(side: readonly string[]): void {
-    const { chronicle, agenda } = this.around;
+    const { chronicle, agenda } = this.#around;
     chronicle.splits.push({ after: chronicle.last, at: agenda.now, side });
-    this.side = new Set(side);
+    this.#side = new Set(side);
   }
 
   separates(one: string, other: string): boolean {
-    return this.side.has(one) !== this.side.has(other);
+    return this.#side.has(one) !== this.#side.has(other);
   }
 
-  private lose(message: InFlight): void {
-    this.around.chronicle.lose(message, message.cause);
-    this.around.lost(message);
+  #lose(message: InFlight): void {
+    this.#around.chronicle.lose(message, message.cause);
+    this.#around.lost(message);
   }
 
-  private bring(message: InFlight): void {
-    const { agenda, random, plan } = this.around;
-    const isLate = this.around.stormy() && plan.lateness > plan.latency && random.chance(plan.late);
-    this.queueOf(message)?.push(message);
-    agenda.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.arrive(message));
+  #bring(message: InFlight): void {
+    const { agenda, random, plan } = this.#around;
+    const isLate = this.#around.stormy() && plan.lateness > plan.latency && random.chance(plan.late);
+    this.#queueOf(message)?.push(message);
+    agenda.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.#arrive(message));
   }
 
-  private arrive(message: InFlight): void {
-    const { agenda, random, hazards } = this.around;
+  #arrive(message: InFlight): void {
+    const { agenda, random, hazards } = this.#around;
     const { to } = message;
     const { from, type } = message.message;
-    const condition = this.around.condition(to);
+    const condition = this.#around.condition(to);
     if (
       this.separates(from, to) ||
       condition === "paused" ||
       (condition === "down" && !(hazards.loses(type) && random.chance(0.5)))
     ) {
-      agenda.after(random.between(...patience), () => this.arrive(message));
+      agenda.after(random.between(...patience), () => this.#arrive(message));
       return;
     }
     // On an ordered channel, each arrival delivers the oldest message.
-    const queue = this.queueOf(message);
+    const queue = this.#queueOf(message);
     const arrived = queue ? queue.shift() : message;
     if (!arrived) return;
-    if (condition === "down") this.lose(arrived);
-    else this.around.deliver(arrived);
+    if (condition === "down") this.#lose(arrived);
+    else this.#around.deliver(arrived);
   }
 
-  private queueOf({ to, message: { from, type } }: InFlight): InFlight[] | undefined {
-    const own = this.around.queueOf(type);
-    if (own === undefined && this.around.plan.reordering) return undefined;
+  #queueOf({ to, message: { from, type } }: InFlight): InFlight[] | undefined {
+    const own = this.#around.queueOf(type);
+    if (own === undefined && this.#around.plan.reordering) return undefined;
     const name = `${own ?? ""} ${from} ${to}`;
-    let queue = this.queues.get(name);
+    let queue = this.#queues.get(name);
     if (!queue) {
       queue = [];
-      this.queues.set(name, queue);
+      this.#queues.set(name, queue);
     }
     return queue;
   }

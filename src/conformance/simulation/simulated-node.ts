@@ -51,17 +51,17 @@ export class SimulatedNode implements Ground {
   readonly timed = new Set<string>();
   /** The nodes that the failure detector has reported to this node. */
   readonly reported = new Set<string>();
-  private readonly world: NodeWorld;
-  private live: LiveNode | undefined;
-  private disk: DiskData = {};
+  readonly #world: NodeWorld;
+  #live: LiveNode | undefined;
+  #disk: DiskData = {};
   /** For each timer key, the id of its latest start. An expiry with another id is stale. */
-  private readonly timers = new Map<string, number>();
-  private started = 0;
-  private occurrence: Occurrence | undefined;
+  readonly #timers = new Map<string, number>();
+  #started = 0;
+  #occurrence: Occurrence | undefined;
 
   constructor(plan: NodePlan, world: NodeWorld) {
     this.plan = plan;
-    this.world = world;
+    this.#world = world;
   }
 
   get name(): string {
@@ -69,30 +69,32 @@ export class SimulatedNode implements Ground {
   }
 
   get condition(): "up" | "down" | "paused" {
-    return !this.live ? "down" : this.isPaused ? "paused" : "up";
+    return !this.#live ? "down" : this.isPaused ? "paused" : "up";
   }
 
   /** Starts or restarts the node. Returns the state recovered from its disk. */
   recover(): unknown {
     const { code, me, names, senders } = this.plan;
-    this.live = new LiveNode(code, me, this, this.world.log && names, senders);
-    return this.live.recover(this.disk);
+    this.#live = new LiveNode(code, me, this, this.#world.log && names, senders);
+    return this.#live.recover(this.#disk);
   }
 
   take(input: TypedData, flight?: InFlight, cause?: number): void {
-    const { live, world, name } = this;
+    const { name } = this;
+    const live = this.#live;
+    const world = this.#world;
     if (!live) return;
     const call = live.ask(input);
     const isMessage = flight !== undefined;
     const occurrence = world.happens(this, { kind: "step", call, isMessage }, flight?.cause ?? cause);
-    this.occurrence = occurrence;
+    this.#occurrence = occurrence;
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) world.log?.events(name, [], flight.clock);
     const { happened, unsent } = live.carryOut(call, isMessage);
     if (flight && !happened) world.lost(flight);
     for (const outgoing of unsent) world.lost({ ...outgoing, cause: occurrence.number });
     if (happened) world.stepped(this, occurrence);
-    if (!this.live) {
+    if (!this.#live) {
       occurrence.isInterrupted = true;
       // A restart is traced with the first step. If that step never took effect, the trace still shows the node as
       // down.
@@ -103,7 +105,7 @@ export class SimulatedNode implements Ground {
 
   /** Writes the fault to the trace for each process that this node implements. */
   befall(fault: "crash" | "pause" | "resume"): void {
-    for (const node of this.processes) this.world.log?.fault({ fault, node });
+    for (const node of this.processes) this.#world.log?.fault({ fault, node });
   }
 
   get processes(): readonly string[] {
@@ -112,26 +114,26 @@ export class SimulatedNode implements Ground {
 
   /** Discards everything that is not on disk. */
   crash(): void {
-    this.live = undefined;
+    this.#live = undefined;
     this.crashAfter = undefined;
-    this.timers.clear();
+    this.#timers.clear();
     this.reported.clear();
   }
 
   // ------------------------------------------------------------------------------------------------- step effects
 
   isUp(): boolean {
-    if (this.live && this.crashAfter !== undefined && this.crashAfter-- <= 0) this.crash();
-    return this.live !== undefined;
+    if (this.#live && this.crashAfter !== undefined && this.crashAfter-- <= 0) this.crash();
+    return this.#live !== undefined;
   }
 
   write(_change: unknown, disk: DiskData, notes: readonly TraceNote[]): void {
-    this.disk = disk;
+    this.#disk = disk;
     for (const note of notes) this.note(note);
   }
 
   note(note: TraceNote): void {
-    const { log, now } = this.world;
+    const { log, now } = this.#world;
     if ("fault" in note) {
       log?.fault(note);
       return;
@@ -143,24 +145,24 @@ export class SimulatedNode implements Ground {
   }
 
   send(outgoing: Outgoing): void {
-    const occurrence = this.occurrence as Occurrence;
+    const occurrence = this.#occurrence as Occurrence;
     occurrence.sent.push(outgoing);
-    this.world.send(outgoing, occurrence);
+    this.#world.send(outgoing, occurrence);
   }
 
   later({ key, input }: Timer, after: unknown): void {
     if (after === null) {
-      this.timers.delete(key);
+      this.#timers.delete(key);
       return;
     }
-    const start = ++this.started;
-    const cause = this.occurrence?.number;
-    this.timers.set(key, start);
+    const start = ++this.#started;
+    const cause = this.#occurrence?.number;
+    this.#timers.set(key, start);
     this.timed.add(input.type);
-    this.world.startTimer(this.name, after, () => {
-      if (this.timers.get(key) !== start) return false;
+    this.#world.startTimer(this.name, after, () => {
+      if (this.#timers.get(key) !== start) return false;
       if (this.isPaused) return true;
-      this.timers.delete(key);
+      this.#timers.delete(key);
       this.take(input, undefined, cause);
       return false;
     });

@@ -7,34 +7,34 @@ import { type Outgoing, viewOf } from "../protocol/runtime/index.ts";
 export class ToldClients {
   /** The nodes and clients whose messages are traced. */
   readonly names: Set<string>;
-  private readonly log: TraceLog;
-  private readonly messages: ReadonlySet<string>;
+  readonly #log: TraceLog;
+  readonly #messages: ReadonlySet<string>;
 
   /** `messages` holds the message types that the model has. */
   constructor(log: TraceLog, nodes: Iterable<string>, messages: ReadonlySet<string>) {
-    this.log = log;
+    this.#log = log;
     this.names = new Set(nodes);
-    this.messages = messages;
+    this.#messages = messages;
   }
 
   /** Traces a send. Returns the message's vector clock, or undefined if the model has no such message type. */
   sends(outgoing: Outgoing, now: number): VectorClock | undefined {
     const { from, type } = outgoing.message;
-    if (!this.messages.has(type)) return undefined;
+    if (!this.#messages.has(type)) return undefined;
     this.names.add(from);
-    this.log.events(from, [{ action: null, msg: { sent: [viewOf(outgoing)] } }], undefined, [now, now]);
-    return this.log.clockOf(from);
+    this.#log.events(from, [{ action: null, msg: { sent: [viewOf(outgoing)] } }], undefined, [now, now]);
+    return this.#log.clockOf(from);
   }
 
   hears(outgoing: Outgoing, clock: VectorClock, now: number): void {
     const { to } = outgoing;
-    const isTold = this.names.has(to) && this.messages.has(outgoing.message.type);
-    if (isTold) this.log.events(to, [{ action: null, msg: { received: viewOf(outgoing) } }], clock, [now, now]);
+    const isTold = this.names.has(to) && this.#messages.has(outgoing.message.type);
+    if (isTold) this.#log.events(to, [{ action: null, msg: { received: viewOf(outgoing) } }], clock, [now, now]);
   }
 
   befall(fault: "loss" | "duplication", outgoing: Outgoing): void {
     const { from, type } = outgoing.message;
-    if (this.messages.has(type) && this.names.has(from) && this.names.has(outgoing.to))
-      this.log.fault({ fault, msg: viewOf(outgoing) });
+    if (this.#messages.has(type) && this.names.has(from) && this.names.has(outgoing.to))
+      this.#log.fault({ fault, msg: viewOf(outgoing) });
   }
 }

@@ -60,22 +60,26 @@ const mostTime = 10_000;
 const mostSteps = 400;
 
 export class ModelWalk {
-  private readonly play: Play;
-  private readonly show: ReturnType<typeof shower>;
-  private readonly referee: Referee;
+  readonly #play: Play;
+  readonly #show: ReturnType<typeof shower>;
+  readonly #referee: Referee;
   /** The expiry times of timers that the model does not have, by node and timer. */
-  private readonly due = new Map<string, number>();
-  private readonly way: string[] = [];
-  private now = 0;
-  private steps = 0;
-  private isActive = false;
+  readonly #due = new Map<string, number>();
+  readonly #way: string[] = [];
+  #now = 0;
+  #steps = 0;
+  #isActive = false;
 
   constructor(play: Play) {
     const { protocol, sides } = play;
-    this.play = play;
-    this.show = shower(sides.model.machine);
+    this.#play = play;
+    this.#show = shower(sides.model.machine);
     // Omit the contract here: it is already checked on all possible steps, not only on those taken.
-    this.referee = new Referee({ ...protocol, contract: {} }, parametersOf(sides.model.machine.model), () => this.now);
+    this.#referee = new Referee(
+      { ...protocol, contract: {} },
+      parametersOf(sides.model.machine.model),
+      () => this.#now,
+    );
   }
 
   /** Takes a random walk. */
@@ -83,61 +87,67 @@ export class ModelWalk {
     const random = createRandom(seed);
     const odds = drawOdds(random);
     const calm = withoutFaults(odds);
-    return this.go(random, (candidates) => this.earliest(candidates, this.now < stormy ? odds : calm, random));
+    return this.#go(random, (candidates) => this.#earliest(candidates, this.#now < stormy ? odds : calm, random));
   }
 
   /** Replays a path, skipping the steps that are no longer possible. */
   retrace(way: readonly string[], seed: number): Pausable<WalkOutcome> {
     let at = 0;
-    return this.go(createRandom(seed), (candidates) => {
+    return this.#go(createRandom(seed), (candidates) => {
       while (at < way.length) {
         const text = way[at++];
-        const found = candidates.find((one) => this.textOf(one) === text);
+        const found = candidates.find((one) => this.#textOf(one) === text);
         if (found) return found;
       }
       return undefined;
     });
   }
 
-  private *go(random: Random, choose: Choice): Pausable<WalkOutcome> {
-    const { first, successors } = this.play;
-    if ("pair" in first) return this.ended(first);
+  *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
+    const { first, successors } = this.#play;
+    if ("pair" in first) return this.#ended(first);
     let pair = random.pick(first);
     try {
-      for (const [at, node] of this.play.sides.nodes.entries())
-        this.referee.recovered(node.me, pair.nodes[at]!.memory, 0);
-      while (this.way.length < mostSteps && this.now < mostTime) {
+      for (const [at, node] of this.#play.sides.nodes.entries())
+        this.#referee.recovered(node.me, pair.nodes[at]!.memory, 0);
+      while (this.#way.length < mostSteps && this.#now < mostTime) {
         yield;
         const candidates: Reached[] = [];
         for (const successor of successors.of(pair)) {
-          if (successor.kind === "parting") return this.ended(successor.parting);
+          if (successor.kind === "parting") return this.#ended(successor.parting);
           if (successor.kind === "pair") candidates.push(successor);
         }
         const next = choose(candidates);
         if (!next) break;
-        this.way.push(this.textOf(next));
-        this.isActive ||= isActiveStep(next, this.play.sides.nodes);
-        this.judgeStep(pair, next, random);
-        const { violation } = this.referee;
+        this.#way.push(this.#textOf(next));
+        this.#isActive ||= isActiveStep(next, this.#play.sides.nodes);
+        this.#judgeStep(pair, next, random);
+        const { violation } = this.#referee;
         if (violation) {
           const { rule, why } = violation;
-          return this.ended({ pair, happening: next.happening, breach: { rule, why } });
+          return this.#ended({ pair, happening: next.happening, breach: { rule, why } });
         }
         pair = next.pair;
       }
     } catch (complaint) {
-      if (complaint instanceof Complaint) return this.ended({ pair, complaint });
+      if (complaint instanceof Complaint) return this.#ended({ pair, complaint });
       throw complaint;
     }
-    return { steps: this.steps, isActive: this.isActive, way: this.way };
+    return { steps: this.#steps, isActive: this.#isActive, way: this.#way };
   }
 
-  private ended(parting: Parting): WalkOutcome {
+  #ended(parting: Parting): WalkOutcome {
     const { breach, complaint } = parting;
-    if (breach) this.referee.broken("contract", breach.rule, breach.why, []);
-    else if (complaint) this.referee.broken("code", complaint.message, complaint.details.join("\n"), []);
-    else this.referee.broken("model", "model", "the code takes a step that the model does not allow", []);
-    return { violation: this.referee.violation!, parting, steps: this.steps, isActive: this.isActive, way: this.way };
+    if (breach) this.#referee.broken("contract", breach.rule, breach.why, []);
+    else if (complaint) this.#referee.broken("code", complaint.message, complaint.details.join("\n"), []);
+    else this.#referee.broken("model", "model", "the code takes a step that the model does not allow", []);
+    return {
+      violation: this.#referee.violation!,
+      parting,
+      steps: this.#steps,
+      isActive: this.#isActive,
+      way: this.#way,
+    };
   }
 
   // ----------------------------------------------------------------------------------------------------------- time
@@ -146,10 +156,10 @@ export class ModelWalk {
    * Draws a time for each step and returns the earliest. Steps that differ only in parameters share one draw, so they
    * are no more likely together than a single step.
    */
-  private earliest(candidates: readonly Reached[], odds: Odds, random: Random): Reached | undefined {
+  #earliest(candidates: readonly Reached[], odds: Odds, random: Random): Reached | undefined {
     const groups = new Map<string, Reached[]>();
     for (const candidate of candidates) {
-      const name = this.groupOf(candidate);
+      const name = this.#groupOf(candidate);
       const group = groups.get(name) ?? [];
       groups.set(name, group);
       group.push(candidate);
@@ -157,16 +167,16 @@ export class ModelWalk {
     let best: { readonly at: number; readonly one: Reached } | undefined;
     for (const group of groups.values()) {
       const one = random.pick(group);
-      const mean = this.meanOf(one, odds);
+      const mean = this.#meanOf(one, odds);
       if (mean === undefined) continue;
-      const at = this.dueOf(one) ?? this.now - mean * Math.log(1 - random.fraction());
+      const at = this.#dueOf(one) ?? this.#now - mean * Math.log(1 - random.fraction());
       if (!best || at < best.at) best = { at, one };
     }
-    if (best) this.now = Math.max(this.now, best.at);
+    if (best) this.#now = Math.max(this.#now, best.at);
     return best?.one;
   }
 
-  private meanOf({ happening, ways }: Reached, odds: Odds): number | undefined {
+  #meanOf({ happening, ways }: Reached, odds: Odds): number | undefined {
     if (happening.kind === "model") return oddsOf(ways[0]!.steps[0]!.label.action.kind, odds);
     if (happening.kind === "crash") return odds.crash;
     if (happening.kind === "round")
@@ -177,69 +187,69 @@ export class ModelWalk {
     return opening || input.from === node.name ? odds.delivery : odds.action;
   }
 
-  private dueOf({ happening }: Reached): number | undefined {
+  #dueOf({ happening }: Reached): number | undefined {
     if (happening.kind !== "code" || happening.opening) return undefined;
     const { from, ...timer } = happening.input;
-    return from === happening.node.name ? this.due.get(timerKey(happening.node, timer)) : undefined;
+    return from === happening.node.name ? this.#due.get(timerKey(happening.node, timer)) : undefined;
   }
 
-  private startTimers(node: CodeNode, call: Pick<Call, "steps">, random: Random): void {
-    const { protocol, sides } = this.play;
+  #startTimers(node: CodeNode, call: Pick<Call, "steps">, random: Random): void {
+    const { protocol, sides } = this.#play;
     for (const { after, ...timer } of effectsOf(call).timers) {
       const isOfModel = sides.model.machine.model.variables.some(
         ({ role, name }) => role === "timer" && name === timer.type,
       );
       // The model controls the timers that it has.
-      if (isOfModel || after === null) this.due.delete(timerKey(node, timer));
-      else this.due.set(timerKey(node, timer), this.now + random.between(...waitOf(after, protocol.waits)));
+      if (isOfModel || after === null) this.#due.delete(timerKey(node, timer));
+      else this.#due.set(timerKey(node, timer), this.#now + random.between(...waitOf(after, protocol.waits)));
     }
   }
 
   // ---------------------------------------------------------------------------------------------------------- steps
 
-  private judgeStep(pair: StatePair, { happening }: Reached, random: Random): void {
-    if (happening.kind === "crash") this.goDown(happening.node);
-    if (happening.kind === "code") this.judgeCall(pair, { ...happening, deed: happening.deed! }, random);
-    if (happening.kind === "round") for (const share of happening.shares) this.judgeCall(pair, share, random);
+  #judgeStep(pair: StatePair, { happening }: Reached, random: Random): void {
+    if (happening.kind === "crash") this.#goDown(happening.node);
+    if (happening.kind === "code") this.#judgeCall(pair, { ...happening, deed: happening.deed! }, random);
+    if (happening.kind === "round") for (const share of happening.shares) this.#judgeCall(pair, share, random);
   }
 
-  private judgeCall(pair: StatePair, { node, input, deed }: Share, random: Random): void {
-    this.steps++;
-    const state = pair.nodes[this.play.sides.nodes.indexOf(node)]!;
+  #judgeCall(pair: StatePair, { node, input, deed }: Share, random: Random): void {
+    this.#steps++;
+    const state = pair.nodes[this.#play.sides.nodes.indexOf(node)]!;
     const before = state.up ? state : node.recovered(state);
-    if (!state.up) this.referee.recovered(node.me, before.memory, 0);
+    if (!state.up) this.#referee.recovered(node.me, before.memory, 0);
     if (deed.interrupted) {
-      this.goDown(node);
+      this.#goDown(node);
       return;
     }
     const { steps, after } = deed;
     const call = { me: node.me, before: before.memory, input, steps, after: after.memory };
-    this.referee.stepped(call, 0);
-    this.startTimers(node, call, random);
+    this.#referee.stepped(call, 0);
+    this.#startTimers(node, call, random);
   }
 
-  private goDown(node: CodeNode): void {
-    this.referee.down(node.name);
-    for (const key of this.due.keys()) if (key.startsWith(`${node.name} `)) this.due.delete(key);
+  #goDown(node: CodeNode): void {
+    this.#referee.down(node.name);
+    for (const key of this.#due.keys()) if (key.startsWith(`${node.name} `)) this.#due.delete(key);
   }
 
   /** A key that is equal for steps that are alternatives to each other. */
-  private groupOf(candidate: Reached): string {
+  #groupOf(candidate: Reached): string {
     const { happening } = candidate;
     if (happening.kind === "code" && !happening.opening && !happening.deed?.interrupted)
       return `${happening.node.name} ${happening.input.type} ${happening.input.from}`;
-    return this.textOf(candidate);
+    return this.#textOf(candidate);
   }
 
-  private textOf({ happening, ways }: Reached): string {
+  #textOf({ happening, ways }: Reached): string {
     if (happening.kind === "crash") return `${happening.node.name} crashes`;
     const shareText = ({ node, input, deed }: Pick<Share, "node" | "input"> & Partial<Share>) =>
       `${node.name} ${dataText(input, "an input")} ${deed?.interrupted?.performed ?? ""}`;
     if (happening.kind === "code") return shareText(happening);
     if (happening.kind === "round") return happening.shares.map(shareText).join("\n");
     const { action, self, envelope, parameters } = ways[0]!.steps[0]!.label;
-    const message = envelope && `${envelope.from} ${envelope.to} ${messageText(envelope, this.show)}`;
-    return [self, action.name, ...parameters.map(({ value, type }) => this.show(value, type)), message].join(" ");
+    const message = envelope && `${envelope.from} ${envelope.to} ${messageText(envelope, this.#show)}`;
+    return [self, action.name, ...parameters.map(({ value, type }) => this.#show(value, type)), message].join(" ");
   }
 }
 

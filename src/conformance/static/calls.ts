@@ -85,29 +85,29 @@ export function nameOf(runnable: Node): string {
 
 /** Matches calls against a list of names, excluding wrappers that only delegate. */
 export class CallMatcher {
-  private readonly passesOn = new Map<Node, boolean>();
-  private readonly patterns: readonly string[];
+  readonly #passesOn = new Map<Node, boolean>();
+  readonly #patterns: readonly string[];
 
   constructor(patterns: readonly string[]) {
-    this.patterns = patterns;
+    this.#patterns = patterns;
   }
 
   /** Whether the callee matches and performs the operation itself. */
   isDoneBy(callee: Callee): boolean {
-    if (!isNamed(this.patterns, callee.name, callee.receivers)) return false;
-    return callee.declaration === undefined || !this.isPassedOn(callee.declaration);
+    if (!isNamed(this.#patterns, callee.name, callee.receivers)) return false;
+    return callee.declaration === undefined || !this.#isPassedOn(callee.declaration);
   }
 
   /** Whether the function's body calls another matching function. */
-  private isPassedOn(declaration: Runnable): boolean {
-    const known = this.passesOn.get(declaration);
+  #isPassedOn(declaration: Runnable): boolean {
+    const known = this.#passesOn.get(declaration);
     if (known !== undefined) return known;
-    this.passesOn.set(declaration, false); // guards against recursion
+    this.#passesOn.set(declaration, false); // guards against recursion
     const found = declaration.getDescendantsOfKind(SyntaxKind.CallExpression).some((call) => {
       const callee = calleeOf(call);
-      return callee !== undefined && isNamed(this.patterns, callee.name, callee.receivers);
+      return callee !== undefined && isNamed(this.#patterns, callee.name, callee.receivers);
     });
-    this.passesOn.set(declaration, found);
+    this.#passesOn.set(declaration, found);
     return found;
   }
 }

@@ -13,39 +13,39 @@ import { type Callee, CallMatcher, unwrap } from "./calls.ts";
 import type { Vocabulary } from "./names.ts";
 
 export class SideEffects {
-  private readonly updating: CallMatcher;
-  private readonly persisting: CallMatcher;
-  private readonly sending: CallMatcher;
+  readonly #updating: CallMatcher;
+  readonly #persisting: CallMatcher;
+  readonly #sending: CallMatcher;
   /** Maps the code's name for each durable variable to the model's name. */
-  private readonly durable: ReadonlyMap<string, string>;
+  readonly #durable: ReadonlyMap<string, string>;
   /** For each model process (lower-cased), the code's names for its durable variables. */
-  private readonly owned: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly #owned: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(
     names: Vocabulary,
     durable: ReadonlyMap<string, string>,
     owned: ReadonlyMap<string, ReadonlySet<string>> = new Map(),
   ) {
-    this.owned = owned;
-    this.updating = new CallMatcher(names.update);
-    this.persisting = new CallMatcher(names.persist);
-    this.sending = new CallMatcher(names.send);
-    this.durable = durable;
+    this.#owned = owned;
+    this.#updating = new CallMatcher(names.update);
+    this.#persisting = new CallMatcher(names.persist);
+    this.#sending = new CallMatcher(names.send);
+    this.#durable = durable;
   }
 
   kindOf(callee: Callee): "update" | "persist" | "send" | undefined {
-    if (this.persisting.isDoneBy(callee)) return "persist";
-    if (this.sending.isDoneBy(callee)) return "send";
-    return this.updating.isDoneBy(callee) ? "update" : undefined;
+    if (this.#persisting.isDoneBy(callee)) return "persist";
+    if (this.#sending.isDoneBy(callee)) return "send";
+    return this.#updating.isDoneBy(callee) ? "update" : undefined;
   }
 
   /**
    * Filters names to durable variables. If `owner`, their class, is named after a process, only that process's
    * variables count.
    */
-  private named(names: Iterable<string>, owner?: string): readonly string[] {
-    const own = this.owned.get(owner?.toLowerCase() ?? "");
-    return [...names].filter((name) => this.durable.has(name) && (own?.has(name) ?? true));
+  #named(names: Iterable<string>, owner?: string): readonly string[] {
+    const own = this.#owned.get(owner?.toLowerCase() ?? "");
+    return [...names].filter((name) => this.#durable.has(name) && (own?.has(name) ?? true));
   }
 
   /**
@@ -55,7 +55,7 @@ export class SideEffects {
   updatedBy(call: CallExpression): readonly string[] {
     const target = unwrap(call.getExpression());
     const owner = Node.isPropertyAccessExpression(target) ? classOf(target) : undefined;
-    return call.getArguments().flatMap((argument) => this.named(fieldsOf(argument), owner));
+    return call.getArguments().flatMap((argument) => this.#named(fieldsOf(argument), owner));
   }
 
   /**
@@ -65,7 +65,7 @@ export class SideEffects {
   persistedBy(call: CallExpression): readonly string[] | "all" {
     const written = call.getArguments().map(unwrap).filter(Node.isObjectLiteralExpression);
     const names = written.flatMap((object) => fieldsOf(object));
-    const known = this.named(names);
+    const known = this.#named(names);
     return written.length === call.getArguments().length && known.length > 0 && known.length === names.length
       ? known
       : "all";
@@ -77,14 +77,14 @@ export class SideEffects {
    */
   assigned(target: Node): readonly string[] {
     const node = unwrap(target);
-    if (Node.isPropertyAccessExpression(node)) return isNew(node) ? [] : this.named([node.getName()], classOf(node));
+    if (Node.isPropertyAccessExpression(node)) return isNew(node) ? [] : this.#named([node.getName()], classOf(node));
     if (Node.isElementAccessExpression(node)) {
       const index = node.getArgumentExpression();
-      if (index && Node.isStringLiteral(index)) return this.named([index.getLiteralText()]);
+      if (index && Node.isStringLiteral(index)) return this.#named([index.getLiteralText()]);
       // `log[3] = entry` changes `log`.
       return this.assigned(node.getExpression());
     }
-    if (Node.isIdentifier(node)) return isModuleVariable(node) ? this.named([node.getText()]) : [];
+    if (Node.isIdentifier(node)) return isModuleVariable(node) ? this.#named([node.getText()]) : [];
     if (Node.isArrayLiteralExpression(node)) return node.getElements().flatMap((element) => this.assigned(element));
     return [];
   }
@@ -102,7 +102,7 @@ export class SideEffects {
     const [first] = object.getProperties();
     if (!first || !Node.isSpreadAssignment(first)) return [];
     if (!isCopied(first.getExpression())) return [];
-    return this.named(fieldsOf(object));
+    return this.#named(fieldsOf(object));
   }
 
   /** Returns the variables known to be unchanged when the condition has this value, as with `log === before.log`. */
@@ -122,7 +122,7 @@ export class SideEffects {
           !holds;
     const name = lastName(left);
     return isEqual && name !== undefined && name === lastName(right) && left.getText() !== right.getText()
-      ? this.named([name])
+      ? this.#named([name])
       : [];
   }
 }

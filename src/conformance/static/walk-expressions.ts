@@ -30,16 +30,16 @@ export interface Surroundings {
 }
 
 export class ExpressionWalker {
-  private readonly around: Surroundings;
+  readonly #around: Surroundings;
 
   constructor(around: Surroundings) {
-    this.around = around;
+    this.#around = around;
   }
 
   walk(node: Node, paths: PathStates): PathStates {
     if (paths.size === 0 || isFunction(node) || Node.isClassExpression(node)) return paths;
-    if (Node.isCallExpression(node)) return this.call(node, paths);
-    if (Node.isBinaryExpression(node)) return this.binary(node, paths);
+    if (Node.isCallExpression(node)) return this.#call(node, paths);
+    if (Node.isBinaryExpression(node)) return this.#binary(node, paths);
     if (Node.isConditionalExpression(node)) {
       const tested = this.walk(node.getCondition(), paths);
       return mergePaths(
@@ -51,21 +51,21 @@ export class ExpressionWalker {
       const operator = node.getOperatorToken();
       const changes = operator === SyntaxKind.PlusPlusToken || operator === SyntaxKind.MinusMinusToken;
       const after = this.walk(node.getOperand(), paths);
-      return changes ? this.change(this.around.effects.assigned(node.getOperand()), node, after) : after;
+      return changes ? this.#change(this.#around.effects.assigned(node.getOperand()), node, after) : after;
     }
     if (Node.isDeleteExpression(node))
-      return this.change(
-        this.around.effects.assigned(node.getExpression()),
+      return this.#change(
+        this.#around.effects.assigned(node.getExpression()),
         node,
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
-    return this.change(this.around.effects.replacedBy(node), node, after);
+    return this.#change(this.#around.effects.replacedBy(node), node, after);
   }
 
   /** Returns the paths on which `condition` can have this value. */
   assume(condition: Node, holds: boolean, paths: PathStates): PathStates {
-    const unchanged = this.around.effects.unchangedWhen(condition, holds);
+    const unchanged = this.#around.effects.unchangedWhen(condition, holds);
     const [name, value] = switchOf(condition, holds);
     return each(
       mergePaths(
@@ -75,12 +75,12 @@ export class ExpressionWalker {
     );
   }
 
-  private change(names: readonly string[], node: Node, paths: PathStates): PathStates {
-    if (names.length === 0 || this.around.isExcused(node)) return paths;
+  #change(names: readonly string[], node: Node, paths: PathStates): PathStates {
+    if (names.length === 0 || this.#around.isExcused(node)) return paths;
     return each(paths, (path) => names.reduce((before, name) => withChange(before, name, node), path));
   }
 
-  private binary(node: BinaryExpression, paths: PathStates): PathStates {
+  #binary(node: BinaryExpression, paths: PathStates): PathStates {
     const operator = node.getOperatorToken().getKind();
     const [left, right] = [node.getLeft(), node.getRight()];
     switch (operator) {
@@ -98,13 +98,13 @@ export class ExpressionWalker {
         if (operator < SyntaxKind.FirstAssignment || operator > SyntaxKind.LastAssignment)
           return this.walk(right, this.walk(left, paths));
         const after = this.walk(right, Node.isIdentifier(left) ? paths : this.walk(left, paths));
-        return this.change(this.around.effects.assigned(left), node, setSwitch(left, right, operator, after));
+        return this.#change(this.#around.effects.assigned(left), node, setSwitch(left, right, operator, after));
       }
     }
   }
 
-  private call(call: CallExpression, paths: PathStates): PathStates {
-    const { effects } = this.around;
+  #call(call: CallExpression, paths: PathStates): PathStates {
+    const { effects } = this.#around;
     const callee = calleeOf(call);
     const kind = callee && effects.kindOf(callee);
     const target = unwrap(call.getExpression());
@@ -125,17 +125,17 @@ export class ExpressionWalker {
     });
     switch (kind) {
       case "send":
-        this.around.send(call, after);
+        this.#around.send(call, after);
         return after;
       case "update":
-        return this.change(effects.updatedBy(call), call, after);
+        return this.#change(effects.updatedBy(call), call, after);
       case "persist": {
         if (callee && isPromised(callee) && !isAwaited(call)) {
-          this.around.forgetToAwait(call);
+          this.#around.forgetToAwait(call);
           return after;
         }
         const written = effects.persistedBy(call);
-        return this.sometimes(
+        return this.#sometimes(
           closures,
           each(after, (path) => withoutChanges(path, written)),
         );
@@ -143,32 +143,32 @@ export class ExpressionWalker {
       default:
     }
     const mutated = effects.mutatedBy(call);
-    if (mutated.length > 0) return this.change(mutated, call, this.sometimes(closures, after));
-    if (isClosure(target) && isFunction(target)) return this.around.enter(target, after);
-    const given = this.sometimes(closures, after);
+    if (mutated.length > 0) return this.#change(mutated, call, this.#sometimes(closures, after));
+    if (isClosure(target) && isFunction(target)) return this.#around.enter(target, after);
+    const given = this.#sometimes(closures, after);
     if (!callee?.declaration) return given;
-    if (!isPromised(callee) || isAwaited(call)) return this.around.enter(callee.declaration, given, call);
-    return this.enterUnawaited(callee.declaration, given, call);
+    if (!isPromised(callee) || isAwaited(call)) return this.#around.enter(callee.declaration, given, call);
+    return this.#enterUnawaited(callee.declaration, given, call);
   }
 
   /** Analyses an async function that is not awaited. It persists only later, so earlier changes remain unpersisted. */
-  private enterUnawaited(runnable: Runnable, paths: PathStates, call: CallExpression): PathStates {
+  #enterUnawaited(runnable: Runnable, paths: PathStates, call: CallExpression): PathStates {
     const results: PathState[] = [];
     for (const path of paths.values())
-      for (const end of this.around.enter(runnable, pathStatesOf([path]), call).values()) {
+      for (const end of this.#around.enter(runnable, pathStatesOf([path]), call).values()) {
         const open = [...path.changed].filter(([name]) => !end.changed.has(name));
-        if (open.length > 0) this.around.forgetToAwait(call);
+        if (open.length > 0) this.#around.forgetToAwait(call);
         results.push({ ...end, changed: new Map([...end.changed, ...open]) });
       }
     return pathStatesOf(results);
   }
 
   /** Models callbacks that each run zero or more times, by iterating to a fixed point. */
-  private sometimes(closures: readonly Runnable[], paths: PathStates): PathStates {
+  #sometimes(closures: readonly Runnable[], paths: PathStates): PathStates {
     let [known, size] = [paths, -1];
     while (closures.length > 0 && known.size !== size) {
       size = known.size;
-      for (const closure of closures) known = mergePaths(known, this.around.enter(closure, known));
+      for (const closure of closures) known = mergePaths(known, this.#around.enter(closure, known));
     }
     return known;
   }

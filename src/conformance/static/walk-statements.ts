@@ -25,49 +25,49 @@ import { ExpressionWalker, type Surroundings, setSwitch } from "./walk-expressio
 const deepest = 16;
 
 export class StatementWalker {
-  private readonly expressions: ExpressionWalker;
-  private readonly active: Runnable[] = [];
+  readonly #expressions: ExpressionWalker;
+  readonly #active: Runnable[] = [];
   /** Memoized results for each function and entry state. */
-  private readonly known = new Map<Runnable, Map<string, readonly PathState[]>>();
+  readonly #known = new Map<Runnable, Map<string, readonly PathState[]>>();
   /** The index in `active` of the outermost function inside which a recursive or too deep call was skipped. */
-  private cutAt = Number.POSITIVE_INFINITY;
+  #cutAt = Number.POSITIVE_INFINITY;
   /** For each enclosing `try`, all path states reached inside it. */
-  private readonly tries: PathState[][] = [];
+  readonly #tries: PathState[][] = [];
 
   constructor(around: Omit<Surroundings, "enter">) {
     const enter: Surroundings["enter"] = (runnable, paths, call) => this.enter(runnable, paths, call);
-    this.expressions = new ExpressionWalker({ ...around, enter });
+    this.#expressions = new ExpressionWalker({ ...around, enter });
   }
 
   /** Returns the paths that leave a function, at its end or at a `return`. */
   enter(runnable: Runnable, paths: PathStates, call?: Node): PathStates {
-    const recursive = this.active.indexOf(runnable);
-    if (recursive >= 0 || this.active.length >= deepest) {
-      this.cutAt = Math.min(this.cutAt, Math.max(0, recursive));
+    const recursive = this.#active.indexOf(runnable);
+    if (recursive >= 0 || this.#active.length >= deepest) {
+      this.#cutAt = Math.min(this.#cutAt, Math.max(0, recursive));
       return paths;
     }
-    return pathStatesOf([...paths.values()].flatMap((path) => this.enterWith(runnable, path, call)));
+    return pathStatesOf([...paths.values()].flatMap((path) => this.#enterWith(runnable, path, call)));
   }
 
-  private enterWith(runnable: Runnable, path: PathState, call: Node | undefined): readonly PathState[] {
+  #enterWith(runnable: Runnable, path: PathState, call: Node | undefined): readonly PathState[] {
     const body = runnable.getBody();
     if (!body) return [path];
     const called = call ? withStep(path, call, `calls ${nameOf(runnable)}`) : path;
-    const results = this.known.get(runnable) ?? new Map<string, readonly PathState[]>();
-    this.known.set(runnable, results);
+    const results = this.#known.get(runnable) ?? new Map<string, readonly PathState[]>();
+    this.#known.set(runnable, results);
     const key = pathKey(path);
     let result = results.get(key);
     if (!result) {
-      this.active.push(runnable);
+      this.#active.push(runnable);
       const from = pathStatesOf([called]);
-      const left = Node.isBlock(body) ? this.statement(body, from) : ends(this.expressions.walk(body, from));
-      this.active.pop();
-      for (const collected of this.tries) collected.push(...left.returned.values());
+      const left = Node.isBlock(body) ? this.#statement(body, from) : ends(this.#expressions.walk(body, from));
+      this.#active.pop();
+      for (const collected of this.#tries) collected.push(...left.returned.values());
       result = [...mergePaths(left.normal, left.returned).values()].map((end) => moved(end, called.steps.length, []));
       // Do not memoize a result that was truncated because of an enclosing call.
-      if (this.cutAt >= this.active.length) {
+      if (this.#cutAt >= this.#active.length) {
         results.set(key, result);
-        this.cutAt = Number.POSITIVE_INFINITY;
+        this.#cutAt = Number.POSITIVE_INFINITY;
       }
     }
     return result.map((end) => {
@@ -79,25 +79,25 @@ export class StatementWalker {
     });
   }
 
-  private statements(nodes: readonly Node[], paths: PathStates): Ends {
+  #statements(nodes: readonly Node[], paths: PathStates): Ends {
     let all = ends(paths);
     for (const node of nodes) {
-      const next = this.statement(node, all.normal);
+      const next = this.#statement(node, all.normal);
       all = { ...mergeEnds({ ...all, normal: noPaths }, next), normal: next.normal };
     }
     return all;
   }
 
-  private statement(node: Node, paths: PathStates): Ends {
+  #statement(node: Node, paths: PathStates): Ends {
     if (paths.size === 0) return ends(noPaths);
-    const result = this.follow(node, paths);
-    for (const collected of this.tries) collected.push(...paths.values(), ...result.normal.values());
+    const result = this.#follow(node, paths);
+    for (const collected of this.#tries) collected.push(...paths.values(), ...result.normal.values());
     return result;
   }
 
-  private follow(node: Node, paths: PathStates): Ends {
-    const { expressions } = this;
-    if (Node.isBlock(node) || Node.isModuleBlock(node)) return this.statements(node.getStatements(), paths);
+  #follow(node: Node, paths: PathStates): Ends {
+    const expressions = this.#expressions;
+    if (Node.isBlock(node) || Node.isModuleBlock(node)) return this.#statements(node.getStatements(), paths);
     if (Node.isIfStatement(node)) {
       const condition = node.getExpression();
       const tested = expressions.walk(condition, paths);
@@ -110,21 +110,21 @@ export class StatementWalker {
         );
       const no = tell(false);
       return mergeEnds(
-        this.statement(node.getThenStatement(), tell(true)),
-        otherwise ? this.statement(otherwise, no) : ends(no),
+        this.#statement(node.getThenStatement(), tell(true)),
+        otherwise ? this.#statement(otherwise, no) : ends(no),
       );
     }
     if (Node.isForStatement(node)) {
       const first = node.getInitializer();
-      const begun = first ? this.simple(first, paths) : paths;
-      return this.loop(node.getStatement(), begun, { condition: node.getCondition(), next: node.getIncrementor() });
+      const begun = first ? this.#simple(first, paths) : paths;
+      return this.#loop(node.getStatement(), begun, { condition: node.getCondition(), next: node.getIncrementor() });
     }
     if (Node.isForOfStatement(node) || Node.isForInStatement(node))
-      return this.loop(node.getStatement(), expressions.walk(node.getExpression(), paths), {});
-    if (Node.isWhileStatement(node)) return this.loop(node.getStatement(), paths, { condition: node.getExpression() });
+      return this.#loop(node.getStatement(), expressions.walk(node.getExpression(), paths), {});
+    if (Node.isWhileStatement(node)) return this.#loop(node.getStatement(), paths, { condition: node.getExpression() });
     if (Node.isDoStatement(node)) {
-      const once = this.statement(node.getStatement(), paths);
-      const again = this.loop(node.getStatement(), mergePaths(once.normal, once.continued), {
+      const once = this.#statement(node.getStatement(), paths);
+      const again = this.#loop(node.getStatement(), mergePaths(once.normal, once.continued), {
         condition: node.getExpression(),
       });
       return {
@@ -134,52 +134,48 @@ export class StatementWalker {
         continued: noPaths,
       };
     }
-    if (Node.isSwitchStatement(node)) return this.switched(node, paths);
-    if (Node.isTryStatement(node)) return this.tried(node, paths);
+    if (Node.isSwitchStatement(node)) return this.#switched(node, paths);
+    if (Node.isTryStatement(node)) return this.#tried(node, paths);
     if (Node.isReturnStatement(node)) {
       const value = node.getExpression();
       return ends(noPaths, { returned: value ? expressions.walk(value, paths) : paths });
     }
     if (Node.isThrowStatement(node)) {
       const thrown = expressions.walk(node.getExpression(), paths);
-      for (const collected of this.tries) collected.push(...thrown.values());
+      for (const collected of this.#tries) collected.push(...thrown.values());
       return ends(noPaths);
     }
     if (Node.isBreakStatement(node)) return ends(noPaths, { broken: paths });
     if (Node.isContinueStatement(node)) return ends(noPaths, { continued: paths });
     if (Node.isLabeledStatement(node)) {
-      const inner = this.statement(node.getStatement(), paths);
+      const inner = this.#statement(node.getStatement(), paths);
       return ends(mergePaths(inner.normal, inner.broken), { returned: inner.returned });
     }
-    return ends(this.simple(node, paths));
+    return ends(this.#simple(node, paths));
   }
 
   /** Handles statements without control flow. Function and class declarations have no effect. */
-  private simple(node: Node, paths: PathStates): PathStates {
+  #simple(node: Node, paths: PathStates): PathStates {
     if (Node.isFunctionDeclaration(node) || Node.isClassDeclaration(node)) return paths;
     const declarations =
       Node.isVariableStatement(node) || Node.isVariableDeclarationList(node) ? node.getDeclarations() : undefined;
-    if (!declarations) return this.expressions.walk(node, paths);
+    if (!declarations) return this.#expressions.walk(node, paths);
     return declarations.reduce((before, declaration) => {
       const value = declaration.getInitializer();
-      const after = value ? this.expressions.walk(value, before) : before;
+      const after = value ? this.#expressions.walk(value, before) : before;
       return setSwitch(declaration.getNameNode(), value, SyntaxKind.EqualsToken, after);
     }, paths);
   }
 
-  private loop(
-    body: Node,
-    paths: PathStates,
-    { condition, next }: { readonly condition?: Node; readonly next?: Node },
-  ): Ends {
-    const { expressions } = this;
+  #loop(body: Node, paths: PathStates, { condition, next }: { readonly condition?: Node; readonly next?: Node }): Ends {
+    const expressions = this.#expressions;
     let [known, size] = [paths, -1];
     let all = ends(noPaths);
     while (known.size !== size) {
       size = known.size;
       const tested = condition ? expressions.walk(condition, known) : known;
       const entered = condition ? expressions.assume(condition, true, tested) : tested;
-      const inner = this.statement(body, entered);
+      const inner = this.#statement(body, entered);
       const round = mergePaths(inner.normal, inner.continued);
       known = mergePaths(known, next ? expressions.walk(next, round) : round);
       const left = condition ? expressions.assume(condition, false, tested) : tested;
@@ -188,15 +184,15 @@ export class StatementWalker {
     return all;
   }
 
-  private switched(node: SwitchStatement, paths: PathStates): Ends {
-    const tested = this.expressions.walk(node.getExpression(), paths);
+  #switched(node: SwitchStatement, paths: PathStates): Ends {
+    const tested = this.#expressions.walk(node.getExpression(), paths);
     let falling: PathStates = noPaths;
     let all = ends(noPaths);
     const clauses = node.getClauses();
     for (const clause of clauses) {
       const value = Node.isCaseClause(clause) ? clause.getExpression() : undefined;
-      const entered = mergePaths(falling, value ? this.expressions.walk(value, tested) : tested);
-      const inner = this.statements(clause.getStatements(), entered);
+      const entered = mergePaths(falling, value ? this.#expressions.walk(value, tested) : tested);
+      const inner = this.#statements(clause.getStatements(), entered);
       falling = inner.normal;
       all = mergeEnds(all, { ...inner, normal: inner.broken, broken: noPaths });
     }
@@ -204,17 +200,17 @@ export class StatementWalker {
     return { ...all, normal: mergePaths(all.normal, falling, isTotal ? noPaths : tested) };
   }
 
-  private tried(node: TryStatement, paths: PathStates): Ends {
+  #tried(node: TryStatement, paths: PathStates): Ends {
     const collected: PathState[] = [...paths.values()];
-    this.tries.push(collected);
-    const body = this.statement(node.getTryBlock(), paths);
-    this.tries.pop();
+    this.#tries.push(collected);
+    const body = this.#statement(node.getTryBlock(), paths);
+    this.#tries.pop();
     const handler = node.getCatchClause()?.getBlock();
-    const caught = handler ? this.statement(handler, pathStatesOf(collected)) : ends(noPaths);
+    const caught = handler ? this.#statement(handler, pathStatesOf(collected)) : ends(noPaths);
     const all = mergeEnds(body, caught);
     const last = node.getFinallyBlock();
     if (!last) return all;
-    const after = (before: PathStates) => this.statement(last, before);
+    const after = (before: PathStates) => this.#statement(last, before);
     const normal = after(all.normal);
     return mergeEnds(
       normal,

@@ -21,11 +21,11 @@ const lineWidth = 120;
 class FilePrinter extends VariantPrinter {
   file(file: File): Doc {
     const uses = file.uses.map((use) => ({ span: use.span, print: (): Doc => ["use ", quoted(use)] }));
-    const units = file.units.map((unit) => ({ span: unit.span, doc: unit.doc, print: () => this.unit(unit) }));
+    const units = file.units.map((unit) => ({ span: unit.span, doc: unit.doc, print: () => this.#unit(unit) }));
     return this.stack(this.rows([...uses, ...units], Number.POSITIVE_INFINITY));
   }
 
-  private unit(unit: Unit): Doc {
+  #unit(unit: Unit): Doc {
     const base = unit.variant?.base;
     const from = base ? [...this.strayComments(base.span.start), ` from ${base.text}`] : [];
     const comments = this.trailingComments((base ?? unit.name).span.end);

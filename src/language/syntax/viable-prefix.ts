@@ -54,7 +54,7 @@ const mostReadings = 12;
 
 /** A stack of productions that remain to be parsed. Stacks are interned, so equal stacks are the same object. */
 class Stack {
-  private readonly above = new Map<IProduction, Stack>();
+  readonly #above = new Map<IProduction, Stack>();
 
   constructor(
     readonly top?: IProduction,
@@ -63,22 +63,25 @@ class Stack {
 
   push(sequence: Sequence): Stack {
     return sequence.reduceRight<Stack>((stack, production) => {
-      const higher = stack.above.get(production) ?? new Stack(production, stack);
-      stack.above.set(production, higher);
+      const higher = stack.#above.get(production) ?? new Stack(production, stack);
+      stack.#above.set(production, higher);
       return higher;
     }, this);
   }
 }
 
 export class ViablePrefix {
+  readonly #stacks: readonly Stack[];
+  readonly #likeliest: readonly Stack[];
+
   /** `likeliest` holds the stacks in which the last word was not parsed as a name. */
-  constructor(
-    private readonly stacks: readonly Stack[] = [new Stack().push([rule("file")])],
-    private readonly likeliest = stacks,
-  ) {}
+  constructor(stacks: readonly Stack[] = [new Stack().push([rule("file")])], likeliest = stacks) {
+    this.#stacks = stacks;
+    this.#likeliest = likeliest;
+  }
 
   after(lexeme: Lexeme): ViablePrefix | undefined {
-    const shifts = shiftsOf(this.stacks).filter(({ token }) => isToken(lexeme, token));
+    const shifts = shiftsOf(this.#stacks).filter(({ token }) => isToken(lexeme, token));
     const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, mostReadings);
     return shifts.length > 0
       ? new ViablePrefix(restsOf(shifts), restsOf(shifts.filter(({ token }) => !isAnyWord(token))))
@@ -91,8 +94,8 @@ export class ViablePrefix {
         [...allKeywords()].filter((text) => isToken({ kind: "keyword", text }, token)).map((text) => ({ token, text })),
       );
     // The keyword `count` is never followed by a word, so if a word follows, `count` was a name.
-    const likely = wordsAfter(this.likeliest);
-    return (likely.length > 0 ? likely : wordsAfter(this.stacks)).flatMap(({ token, text }) =>
+    const likely = wordsAfter(this.#likeliest);
+    return (likely.length > 0 ? likely : wordsAfter(this.#stacks)).flatMap(({ token, text }) =>
       isAnyWord(token) ? [] : text,
     );
   }
@@ -101,7 +104,7 @@ export class ViablePrefix {
   ending(): string {
     const endingOf = ({ top, rest }: Stack): readonly string[] =>
       top && rest ? [...shortest(top), ...endingOf(rest)] : [];
-    return leastOf(this.stacks.map(endingOf)).join(" ");
+    return leastOf(this.#stacks.map(endingOf)).join(" ");
   }
 }
 

@@ -30,11 +30,11 @@ export function keyOf({ root, effort, by, first }: Assignment): string {
 
 export class Ledger {
   readonly known: ReadonlyMap<string, Examination>;
-  private readonly file: string | undefined;
+  readonly #file: string | undefined;
 
   /** Without a file, nothing is known and nothing is kept. */
   constructor(file: string | undefined, key: string) {
-    this.file = file;
+    this.#file = file;
     if (file === undefined || !existsSync(file)) {
       if (file !== undefined) writeFileSync(file, `${JSON.stringify({ key })}\n`);
       this.known = new Map();
@@ -54,7 +54,7 @@ export class Ledger {
   }
 
   keep(examination: Examination): void {
-    if (this.file !== undefined) appendFileSync(this.file, `${JSON.stringify(examination)}\n`);
+    if (this.#file !== undefined) appendFileSync(this.#file, `${JSON.stringify(examination)}\n`);
   }
 }
 

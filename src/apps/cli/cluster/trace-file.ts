@@ -21,18 +21,18 @@ type Problem = Extract<LogEntry, { readonly problem: string }>;
 
 export class TraceFile implements TraceSource {
   readonly path: string;
-  private readonly open: ByteSource;
+  readonly #open: ByteSource;
   /** From the last pass that reached the end of the file. */
-  private remarks: readonly string[] = [];
+  #remarks: readonly string[] = [];
 
   constructor(path: string, open: ByteSource) {
     this.path = path;
-    this.open = open;
+    this.#open = open;
   }
 
   /** Describes the lines that were skipped. */
   notes(): readonly string[] {
-    return this.remarks.map((remark) => `${this.path}: ${remark}`);
+    return this.#remarks.map((remark) => `${this.path}: ${remark}`);
   }
 
   /**
@@ -44,10 +44,10 @@ export class TraceFile implements TraceSource {
     let torn: Problem | undefined;
     let hasEnded = false;
     try {
-      for (const entry of readLog(this.open, ledger)) {
-        if (torn) throw this.refusal(torn);
+      for (const entry of readLog(this.#open, ledger)) {
+        if (torn) throw this.#refusal(torn);
         if ("problem" in entry) {
-          if (hasEnded || !isTorn(entry)) throw this.refusal(entry);
+          if (hasEnded || !isTorn(entry)) throw this.#refusal(entry);
           torn = entry;
           continue;
         }
@@ -60,10 +60,10 @@ export class TraceFile implements TraceSource {
       throw error instanceof InputError ? new UnreadableTrace(error.diagnostic(this.path)) : error;
     }
     const cut = torn && `skipped line ${torn.line}, which is truncated`;
-    this.remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
+    this.#remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
   }
 
-  private refusal({ line, text, problem, hint }: Problem): UnreadableTrace {
+  #refusal({ line, text, problem, hint }: Problem): UnreadableTrace {
     const span = lineSpan(this.path, line, text);
     return new UnreadableTrace({ rule: "trace-line", span, message: problem, hint });
   }

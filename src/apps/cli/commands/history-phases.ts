@@ -72,32 +72,40 @@ export async function decideHistory(path: string, settings: HistorySettings, hos
 
 class Phases {
   current = "reading";
+  readonly #path: string;
+  readonly #settings: HistorySettings;
+  readonly #host: Host;
+  readonly #watch: Watch;
 
-  constructor(
-    private readonly path: string,
-    private readonly settings: HistorySettings,
-    private readonly host: Host,
-    private readonly watch: Watch,
-  ) {}
+  constructor(path: string, settings: HistorySettings, host: Host, watch: Watch) {
+    this.#path = path;
+    this.#settings = settings;
+    this.#host = host;
+    this.#watch = watch;
+  }
 
   async run(): Promise<Decision> {
-    const { watch, settings } = this;
+    const watch = this.#watch;
+    const settings = this.#settings;
     const isLate = () => settings.maxTime !== undefined && watch.seconds >= settings.maxTime;
-    const opened = await openInput(this.host, this.path, () => watch.limit ?? (isLate() ? "time" : undefined));
+    const opened = await openInput(this.#host, this.#path, () => watch.limit ?? (isLate() ? "time" : undefined));
     if ("diagnostic" in opened) {
       const isMissing = opened.diagnostic.message.endsWith("there is no such file");
       return { diagnostics: [isMissing ? { ...opened.diagnostic, rule: "missing-file" } : opened.diagnostic] };
     }
     if ("stopped" in opened) throw new Ended(watch.limit ?? "time");
     try {
-      return await this.decide(opened.open);
+      return await this.#decide(opened.open);
     } finally {
       opened.close();
     }
   }
 
-  private async decide(open: ByteSource): Promise<Decision> {
-    const { path, settings, host, watch } = this;
+  async #decide(open: ByteSource): Promise<Decision> {
+    const path = this.#path;
+    const settings = this.#settings;
+    const host = this.#host;
+    const watch = this.#watch;
     const { object, initial } = settings;
     const options: HistoryOptions = {
       ...settings,
@@ -106,17 +114,17 @@ class Phases {
       ignoredFields: settings.ignoreField,
       ignoredResults: settings.ignoreResult,
     };
-    const file = await this.phase("reading", () => readHistory(path, open, options));
-    const input = await this.phase("preparing", () => prepareHistory(path, open, options, file));
+    const file = await this.#phase("reading", () => readHistory(path, open, options));
+    const input = await this.#phase("preparing", () => prepareHistory(path, open, options, file));
     const { about, diagnostics } = input;
     if (!about) return { diagnostics };
 
-    const check = await this.search(about);
+    const check = await this.#search(about);
     /** The check that determines the verdict. If any interpretation of the history is undecided, so is the history. */
     let deciding = check;
     for (const other of input.otherReadings) {
       if (deciding.verdict === "unknown") break;
-      const otherCheck = await this.search(other);
+      const otherCheck = await this.#search(other);
       if (otherCheck.verdict === "unknown") deciding = otherCheck;
       else if (otherCheck.verdict !== check.verdict)
         return { diagnostics: [other.disagreement(otherCheck.verdict === "linearizable")] };
@@ -144,15 +152,15 @@ class Phases {
       return { diagnostics: [...diagnostics, { rule: "history-operation", message: overflow }] };
     let explained: Partial<HistoryAccount> = {};
     try {
-      const result = await this.phase("explaining", () => check.result());
+      const result = await this.#phase("explaining", () => check.result());
       explained = { result };
       const objectFor = (some: Reading["operations"]) => about.specification.objectFor(some, options.initial, options);
       explained = {
-        result: await this.phase("explaining", () => locateViolation(result, about.operations, objectFor)),
+        result: await this.#phase("explaining", () => locateViolation(result, about.operations, objectFor)),
       };
       const hint = () =>
         initial === undefined ? firstValue(about.operations, about.specification, options) : undefined;
-      explained = { ...explained, firstValue: await this.phase("explaining", hint) };
+      explained = { ...explained, firstValue: await this.#phase("explaining", hint) };
     } catch (error) {
       if (!(error instanceof Ended)) throw error;
       explained = { ...explained, limit: reasons[error.limit] };
@@ -161,18 +169,18 @@ class Phases {
   }
 
   /** Runs synchronous work as a cancellable phase. Throws `Ended` when a limit is reached. */
-  private async phase<T>(name: string, work: () => T): Promise<T> {
+  async #phase<T>(name: string, work: () => T): Promise<T> {
     this.current = name;
-    await this.host.breathe();
-    if (this.watch.limit === "interrupted") throw new Ended("interrupted");
-    return this.watch.endable(work);
+    await this.#host.breathe();
+    if (this.#watch.limit === "interrupted") throw new Ended("interrupted");
+    return this.#watch.endable(work);
   }
 
   /** Searches until there is a verdict or a limit is reached. */
-  private async search({ operations, object }: Reading): Promise<HistoryCheck> {
-    const { watch } = this;
-    const maxConfigurations = this.settings.maxStates;
-    const check = await this.phase("preparing", () => new HistoryCheck(operations, { object, maxConfigurations }));
+  async #search({ operations, object }: Reading): Promise<HistoryCheck> {
+    const watch = this.#watch;
+    const maxConfigurations = this.#settings.maxStates;
+    const check = await this.#phase("preparing", () => new HistoryCheck(operations, { object, maxConfigurations }));
     watch.enter("searching");
     try {
       while (!check.finished && !(await watch.pause())) {

@@ -12,30 +12,30 @@ interface Common {
 const deepest = 12;
 
 export class Alignment {
-  private readonly common: Common[] = [];
+  readonly #common: Common[] = [];
 
   constructor(before: string, after: string) {
-    this.align(before, after, 0, 0, 0);
+    this.#align(before, after, 0, 0, 0);
   }
 
   /** Maps an offset in the old text to the new text. Returns undefined if the character was deleted. */
   forward(offset: number): number | undefined {
-    const part = this.common.find(({ before, length }) => before <= offset && offset < before + length);
+    const part = this.#common.find(({ before, length }) => before <= offset && offset < before + length);
     return part && offset - part.before + part.after;
   }
 
   back(offset: number): number | undefined {
-    const part = this.common.find(({ after, length }) => after <= offset && offset < after + length);
+    const part = this.#common.find(({ after, length }) => after <= offset && offset < after + length);
     return part && offset - part.after + part.before;
   }
 
-  private align(one: string, other: string, before: number, after: number, depth: number): void {
+  #align(one: string, other: string, before: number, after: number, depth: number): void {
     const shorter = Math.min(one.length, other.length);
     let head = 0;
     while (head < shorter && one[head] === other[head]) head++;
     let tail = 0;
     while (tail < shorter - head && one.at(-1 - tail) === other.at(-1 - tail)) tail++;
-    this.common.push(
+    this.#common.push(
       { before, after, length: head },
       { before: before + one.length - tail, after: after + other.length - tail, length: tail },
     );
@@ -43,8 +43,8 @@ export class Alignment {
     const anchor = depth < deepest ? anchorOf(left, right) : undefined;
     if (!anchor) return;
     const [i, j] = anchor;
-    this.align(left.slice(0, i), right.slice(0, j), before + head, after + head, depth + 1);
-    this.align(left.slice(i), right.slice(j), before + head + i, after + head + j, depth + 1);
+    this.#align(left.slice(0, i), right.slice(0, j), before + head, after + head, depth + 1);
+    this.#align(left.slice(i), right.slice(j), before + head + i, after + head + j, depth + 1);
   }
 }
 

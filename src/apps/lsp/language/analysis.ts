@@ -49,11 +49,11 @@ export class FileAnalysis {
   mistakes: readonly Diagnostic[] = [];
   /** The deprecation warnings of this file and its dependencies. */
   deprecations: readonly Diagnostic[] = [];
-  private readonly byStart = new Map<number, readonly NameOccurrence[]>();
-  private readonly library: Library;
+  readonly #byStart = new Map<number, readonly NameOccurrence[]>();
+  readonly #library: Library;
 
   static of(source: Source, library: Library, parsed: Phase<File>): Sliced<FileAnalysis> {
-    return new FileAnalysis(source, library, parsed).fill(parsed);
+    return new FileAnalysis(source, library, parsed).#fill(parsed);
   }
 
   private constructor(
@@ -62,7 +62,7 @@ export class FileAnalysis {
     parsed: Phase<File>,
   ) {
     this.file = parsed.value;
-    this.library = {
+    this.#library = {
       resolve: (use, from) => library.resolve(use, from),
       load: (path) => {
         if (path === source.path) return { file: this.file, failed: parsed.diagnostics.length > 0 };
@@ -72,9 +72,9 @@ export class FileAnalysis {
     };
   }
 
-  private *fill(parsed: Phase<File>): Sliced<FileAnalysis> {
+  *#fill(parsed: Phase<File>): Sliced<FileAnalysis> {
     const { source } = this;
-    const linked = link(source.path, this.library);
+    const linked = link(source.path, this.#library);
     this.program = linked.value;
     const suspects: Suspect[] = linked.diagnostics.length > 0 ? [{}] : [];
     const resolved = [];
@@ -91,7 +91,7 @@ export class FileAnalysis {
         ({ span }) => span.source.path === source.path && start <= span.start && span.start < end,
       );
     });
-    for (const one of this.occurrences) this.byStart.set(one.span.start, [...this.at(one.span.start), one]);
+    for (const one of this.occurrences) this.#byStart.set(one.span.start, [...this.at(one.span.start), one]);
     this.namesakes = resolved.flatMap(({ namesakes }) => namesakes);
     const elsewhere = [...this.used.values()].flatMap((one) =>
       one?.failed && one.file ? parse(one.file.span.source).diagnostics : [],
@@ -102,15 +102,15 @@ export class FileAnalysis {
     const meaning: Diagnostic[] = [];
     for (const suspect of asked) {
       yield;
-      meaning.push(...this.askCommand(suspect));
+      meaning.push(...this.#askCommand(suspect));
     }
     this.mistakes = worthTelling(syntax, onceEach(meaning));
     return this;
   }
 
-  private askCommand(suspect: Suspect): readonly Diagnostic[] {
+  #askCommand(suspect: Suspect): readonly Diagnostic[] {
     const choice = { ...suspect, all: false, only: [], settings: [], families: true };
-    return selectJobs(this.source.path, this.library, choice).diagnostics;
+    return selectJobs(this.source.path, this.#library, choice).diagnostics;
   }
 
   /** Whether the dependencies are unchanged since the analysis. */
@@ -120,7 +120,7 @@ export class FileAnalysis {
   }
 
   at(start: number): readonly NameOccurrence[] {
-    return this.byStart.get(start) ?? [];
+    return this.#byStart.get(start) ?? [];
   }
 }
 

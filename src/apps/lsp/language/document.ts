@@ -31,33 +31,35 @@ import { SpecWorkspace } from "./workspace.ts";
 
 /** Unlike `openDocument`, this class lets internal errors propagate, so that tests see them. */
 export class EditedFile implements SpecDocument {
-  private latest?: FileAnalysis;
-  private good?: FileAnalysis;
+  #latest?: FileAnalysis;
+  #good?: FileAnalysis;
   /** The lexemes and the syntax tree of the current text, computed on demand. */
-  private cached: { lexemes?: readonly Lexeme[]; parsed?: Phase<File> } = {};
-  private readonly alignments = new Map<FileAnalysis, Alignment>();
+  #cached: { lexemes?: readonly Lexeme[]; parsed?: Phase<File> } = {};
+  readonly #alignments = new Map<FileAnalysis, Alignment>();
+  #source: Source;
+  readonly #library: Library;
 
-  constructor(
-    private source: Source,
-    private readonly library: Library,
-  ) {}
+  constructor(source: Source, library: Library) {
+    this.#source = source;
+    this.#library = library;
+  }
 
   update(text: string): void {
-    if (text === this.source.text) return;
-    this.source = { path: this.source.path, text };
-    this.cached = {};
-    this.alignments.clear();
+    if (text === this.#source.text) return;
+    this.#source = { path: this.#source.path, text };
+    this.#cached = {};
+    this.#alignments.clear();
   }
 
   diagnostics() {
-    return problemsOf(this.analyse(), this.library);
+    return problemsOf(this.#analyse(), this.#library);
   }
 
   hover(offset: number) {
-    const word = this.lexemeAt(offset);
+    const word = this.#lexemeAt(offset);
     if (!word) return undefined;
     const { start, end, text } = word;
-    const found = this.lookUp(word)?.occurrences[0];
+    const found = this.#lookUp(word)?.occurrences[0];
     if (found?.symbol) {
       const { symbol, facts, span } = found;
       return {
@@ -71,111 +73,111 @@ export class EditedFile implements SpecDocument {
   }
 
   definition(offset: number): FileRange | undefined {
-    const word = this.lexemeAt(offset);
-    if (word?.kind === "string" && this.lexemes()[this.lexemes().indexOf(word) - 1]?.text === "use") {
-      const path = this.library.resolve(word.text.slice(1, -1), this.source.path);
-      return this.library.load(path) && { path, start: 0, end: 0 };
+    const word = this.#lexemeAt(offset);
+    if (word?.kind === "string" && this.#lexemes()[this.#lexemes().indexOf(word) - 1]?.text === "use") {
+      const path = this.#library.resolve(word.text.slice(1, -1), this.#source.path);
+      return this.#library.load(path) && { path, start: 0, end: 0 };
     }
-    const known = word && this.lookUp(word);
+    const known = word && this.#lookUp(word);
     const found = known?.occurrences.at(-1);
     const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
-    return known && span && this.present(span, known.analysis);
+    return known && span && this.#present(span, known.analysis);
   }
 
   completions(offset: number) {
-    if (!this.latest?.program) this.analyse();
+    if (!this.#latest?.program) this.#analyse();
     return completionsAt(
-      this.source.text,
-      this.lexemes(),
+      this.#source.text,
+      this.#lexemes(),
       offset,
-      this.analyses().flatMap(({ program }) => program ?? []),
+      this.#analyses().flatMap(({ program }) => program ?? []),
     );
   }
 
   tokens() {
-    return classified(this.lexemes(), (word) => {
-      const symbol = this.recall(word)?.occurrences[0]?.symbol;
+    return classified(this.#lexemes(), (word) => {
+      const symbol = this.#recall(word)?.occurrences[0]?.symbol;
       return symbol && (symbol.span ? kindOfRole[symbol.role] : "builtin");
     });
   }
 
   outline() {
-    return outlineOf(this.parsed().value);
+    return outlineOf(this.#parsed().value);
   }
 
   lenses() {
-    return lensesOf(this.parsed().value);
+    return lensesOf(this.#parsed().value);
   }
 
   format() {
-    const { value, diagnostics } = this.parsed();
-    return value && diagnostics.length === 0 ? withLineEndsOf(this.source, print(value)) : undefined;
+    const { value, diagnostics } = this.#parsed();
+    return value && diagnostics.length === 0 ? withLineEndsOf(this.#source, print(value)) : undefined;
   }
 
   references(offset: number, others: readonly Source[] = []) {
-    const found = this.occurrenceNow(offset);
+    const found = this.#occurrenceNow(offset);
     if (!found?.symbol?.span) return [];
-    return this.workspace(others)
+    return this.#workspace(others)
       .tiedTo(occurrenceKey(found), found.symbol.name)
       .map(({ span, declares }) => ({ ...fileRange(span), declares }));
   }
 
   renamable(offset: number) {
-    const found = asRenamable(this.occurrenceNow(offset));
+    const found = asRenamable(this.#occurrenceNow(offset));
     return "refused" in found ? found : { start: found.span.start, end: found.span.start + found.symbol.name.length };
   }
 
   rename(offset: number, name: string, others?: readonly Source[]) {
-    const found = asRenamable(this.occurrenceNow(offset));
-    const mayChange = (path: string) => !others || [this.source, ...others].some((one) => one.path === path);
-    return "refused" in found ? found : renameIn(this.workspace(others ?? []), found, name, mayChange);
+    const found = asRenamable(this.#occurrenceNow(offset));
+    const mayChange = (path: string) => !others || [this.#source, ...others].some((one) => one.path === path);
+    return "refused" in found ? found : renameIn(this.#workspace(others ?? []), found, name, mayChange);
   }
 
-  private lexemes(): readonly Lexeme[] {
-    this.cached.lexemes ??= lexemesOf(this.source.text);
-    return this.cached.lexemes;
+  #lexemes(): readonly Lexeme[] {
+    this.#cached.lexemes ??= lexemesOf(this.#source.text);
+    return this.#cached.lexemes;
   }
 
-  private parsed(): Phase<File> {
-    this.cached.parsed ??= parse(this.source);
-    return this.cached.parsed;
+  #parsed(): Phase<File> {
+    this.#cached.parsed ??= parse(this.#source);
+    return this.#cached.parsed;
   }
 
-  private analyse(): FileAnalysis {
+  #analyse(): FileAnalysis {
     return withoutPause(this.analyseInSlices());
   }
 
   *analyseInSlices(): Sliced<FileAnalysis> {
-    if (this.latest?.source === this.source && this.latest.isCurrent(this.library)) return this.latest;
-    const parsed = this.parsed();
+    if (this.#latest?.source === this.#source && this.#latest.isCurrent(this.#library)) return this.#latest;
+    const parsed = this.#parsed();
     yield;
-    this.latest = yield* FileAnalysis.of(this.source, this.library, parsed);
-    this.alignments.clear();
-    if (parsed.diagnostics.length === 0) this.good = this.latest;
-    return this.latest;
+    this.#latest = yield* FileAnalysis.of(this.#source, this.#library, parsed);
+    this.#alignments.clear();
+    if (parsed.diagnostics.length === 0) this.#good = this.#latest;
+    return this.#latest;
   }
 
-  private analyses(): readonly FileAnalysis[] {
-    const latest = this.latest ?? this.analyse();
-    return this.good && this.good !== latest ? [latest, this.good] : [latest];
+  #analyses(): readonly FileAnalysis[] {
+    const latest = this.#latest ?? this.#analyse();
+    return this.#good && this.#good !== latest ? [latest, this.#good] : [latest];
   }
 
-  private alignment(analysis: FileAnalysis): Alignment {
-    if (!this.alignments.has(analysis))
-      this.alignments.set(analysis, new Alignment(analysis.source.text, this.source.text));
-    return this.alignments.get(analysis)!;
+  #alignment(analysis: FileAnalysis): Alignment {
+    if (!this.#alignments.has(analysis))
+      this.#alignments.set(analysis, new Alignment(analysis.source.text, this.#source.text));
+    return this.#alignments.get(analysis)!;
   }
 
   /** A cursor just after a word counts as being on that word. */
-  private lexemeAt(offset: number): Lexeme | undefined {
-    const touched = this.lexemes().filter(({ start, end }) => start <= offset && offset <= end);
+  #lexemeAt(offset: number): Lexeme | undefined {
+    const touched = this.#lexemes().filter(({ start, end }) => start <= offset && offset <= end);
     return touched.find(({ kind }) => kind === "name" || kind === "keyword") ?? touched.at(-1);
   }
 
   /** Returns what the word resolved to in the most recent analysis that resolved it. */
-  private recall({ start, text }: Lexeme) {
-    for (const analysis of this.analyses()) {
-      const there = analysis.at(this.alignment(analysis).back(start) ?? -1);
+  #recall({ start, text }: Lexeme) {
+    for (const analysis of this.#analyses()) {
+      const there = analysis.at(this.#alignment(analysis).back(start) ?? -1);
       const occurrences = there.filter(({ span, symbol }) => symbol && spanText(span) === text);
       if (occurrences.length > 0) return { analysis, occurrences };
     }
@@ -186,40 +188,41 @@ export class EditedFile implements SpecDocument {
    * Resolves a word. A name typed since the last analysis is looked up in the old tree; a full analysis runs only if
    * its declaration is also new.
    */
-  private lookUp(word: Lexeme) {
-    const known = this.recall(word);
+  #lookUp(word: Lexeme) {
+    const known = this.#recall(word);
     if (known || word.kind !== "name") return known;
-    const { unit } = fragmentAt(this.source.text, this.lexemes(), word);
-    for (const analysis of this.analyses()) {
+    const { unit } = fragmentAt(this.#source.text, this.#lexemes(), word);
+    for (const analysis of this.#analyses()) {
       const all = unit && analysis.program ? graft(analysis.program, unit).occurrences : [];
       const occurrences = all.filter(({ span, symbol }) => symbol && span.start === word.start);
       if (occurrences.length > 0) return { analysis, occurrences };
     }
-    if (this.lexemes().some((other) => other !== word && other.text === word.text)) this.analyse();
-    return this.recall(word);
+    if (this.#lexemes().some((other) => other !== word && other.text === word.text)) this.#analyse();
+    return this.#recall(word);
   }
 
-  private present(span: Span, analysis: FileAnalysis): FileRange | undefined {
+  #present(span: Span, analysis: FileAnalysis): FileRange | undefined {
     const { path } = span.source;
     // A fragment has no path, and its offsets refer to the current text.
-    if (path === "") return { ...fileRange(span), path: this.source.path };
-    const text = path === this.source.path ? this.source.text : (this.library.load(path)?.file?.span.source.text ?? "");
-    const alignment = path === this.source.path ? this.alignment(analysis) : new Alignment(span.source.text, text);
+    if (path === "") return { ...fileRange(span), path: this.#source.path };
+    const text =
+      path === this.#source.path ? this.#source.text : (this.#library.load(path)?.file?.span.source.text ?? "");
+    const alignment = path === this.#source.path ? this.#alignment(analysis) : new Alignment(span.source.text, text);
     const start = alignment.forward(span.start);
     return start !== undefined && text.startsWith(spanText(span), start)
       ? { path, start, end: start + span.end - span.start }
       : undefined;
   }
 
-  private occurrenceNow(offset: number) {
-    return this.analyse()
-      .at(this.lexemeAt(offset)?.start ?? -1)
+  #occurrenceNow(offset: number) {
+    return this.#analyse()
+      .at(this.#lexemeAt(offset)?.start ?? -1)
       .at(-1);
   }
 
-  private workspace(others: readonly Source[]): SpecWorkspace {
-    const workspace = new SpecWorkspace([...others, this.source], this.library);
-    workspace.add(this.analyse());
+  #workspace(others: readonly Source[]): SpecWorkspace {
+    const workspace = new SpecWorkspace([...others, this.#source], this.#library);
+    workspace.add(this.#analyse());
     return workspace;
   }
 }

@@ -19,18 +19,18 @@ export class TypeFacts implements LoweringListener {
    * as.
    */
   readonly declaredFields = new Map<Span, Field>();
-  private readonly heard = new Set<Span>();
+  readonly #heard = new Set<Span>();
 
   constructor(readonly ties = new Ties()) {}
 
   expression({ span }: Expression, type: Type, expected: Type | undefined): void {
-    this.heard.add(span);
+    this.#heard.add(span);
     keepFirst(this.types, span, type);
     if (expected) keepFirst(this.expected, span, expected);
   }
 
   hasHeardOf({ span }: Expression): boolean {
-    return this.heard.has(span);
+    return this.#heard.has(span);
   }
 
   typed(span: Span, type: Type): void {

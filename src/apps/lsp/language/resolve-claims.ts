@@ -99,7 +99,7 @@ export class ClaimResolver extends StatementResolver {
       const ours = symbolNamed(this.symbols, name, role);
       if (ours && named.includes(role === "members" ? `${name}#` : name)) this.tie(span!, ours);
     }
-    this.noteNamesakes(node, theirs);
+    this.#noteNamesakes(node, theirs);
   }
 
   protected history(node: HistoryDeclaration): void {
@@ -119,10 +119,10 @@ export class ClaimResolver extends StatementResolver {
         ]);
       this.expressions(this.top, setting.value);
     }
-    this.noteNamesakes(node, theirs);
+    this.#noteNamesakes(node, theirs);
   }
 
-  private noteNamesakes(node: Namesake["node"], symbols: SpecSymbols): void {
+  #noteNamesakes(node: Namesake["node"], symbols: SpecSymbols): void {
     for (const [theirs, type] of this.facts.namesakes.get(node) ?? []) {
       const text = node.kind === "history" && theirs.text === "Client" ? node.by.text : theirs.text;
       const span = withRole(this.symbols, "type", "process", "param").find(({ name }) => name === text)?.span;
@@ -136,10 +136,10 @@ export class ClaimResolver extends StatementResolver {
 
   protected fault(fault: Name, settings: readonly Setting[]): void {
     this.refer(fault, builtIn.faults);
-    for (const setting of settings) this.budget(fault, namesOf(setting).at(-1), setting.value);
+    for (const setting of settings) this.#budget(fault, namesOf(setting).at(-1), setting.value);
   }
 
-  private budget(fault: Name, name: Name | undefined, value: Expression): void {
+  #budget(fault: Name, name: Name | undefined, value: Expression): void {
     if (name) this.refer(name, builtIn.budgets);
     const isOfMessages = name?.text === "forges" || fault.text === "loss" || fault.text === "duplication";
     const listed = withRole(this.symbols, isOfMessages ? "message" : "process");
@@ -157,7 +157,7 @@ export class ClaimResolver extends StatementResolver {
       const [first, second] = namesOf(setting);
       if (first && second) this.fault(first, [setting]);
       else if (first) {
-        this.set(this.refer(first, [...parameters, ...builtIn.faults]), setting);
+        this.#set(this.refer(first, [...parameters, ...builtIn.faults]), setting);
         this.expressions(this.top, setting.value);
       }
     }
@@ -165,17 +165,17 @@ export class ClaimResolver extends StatementResolver {
       ...checks,
       ...outcomes.flatMap((outcome) => (outcome.kind === "violates" ? outcome.properties : [])),
     ];
-    for (const name of named) this.refer(name, this.properties());
+    for (const name of named) this.refer(name, this.#properties());
   }
 
   /** Links the type of a setting's value with that of its target, since no lowering sees both. */
-  private set(symbol: SpecSymbol | undefined, { value }: Setting): void {
+  #set(symbol: SpecSymbol | undefined, { value }: Setting): void {
     const [own, given] = [symbol?.typeAt, value.span].map((at) => at && this.facts.types.get(at));
     if (own && given) this.facts.met(own, given);
   }
 
   /** Returns all properties that a check can name. A refinement is a property named after the other model. */
-  private properties(): SpecSymbols {
+  #properties(): SpecSymbols {
     const { theories, models } = this.program;
     const borrowed = this.whole.declarations.flatMap((node) => {
       if (node.kind === "refines") return [models.get(node.target.text) ?? []].flat().map(unitSymbol);
@@ -190,15 +190,16 @@ export class ClaimResolver extends StatementResolver {
   }
 
   protected runTarget(target: RunTarget): void {
-    const picked = target.kind === "action" ? this.actionStep(target) : this.handlerStep(target);
+    const picked = target.kind === "action" ? this.#actionStep(target) : this.#handlerStep(target);
     for (const setting of target.picks) {
-      for (const symbol of namesOf(setting).flatMap((name) => this.referToAll(name, picked))) this.set(symbol, setting);
+      for (const symbol of namesOf(setting).flatMap((name) => this.referToAll(name, picked)))
+        this.#set(symbol, setting);
       this.expressions(this.top, setting.value);
     }
   }
 
   /** `actionStep` and `handlerStep` return the names that the step's code binds with `pick`. */
-  private actionStep(target: Extract<RunTarget, { kind: "action" }>): SpecSymbols {
+  #actionStep(target: Extract<RunTarget, { kind: "action" }>): SpecSymbols {
     const processes = withRole(this.symbols, "process");
     const processOf = (member?: SpecSymbol) => processes.find(({ typeAt }) => typeAt === member?.span);
     const members = this.symbols.filter(processOf);
@@ -208,19 +209,19 @@ export class ClaimResolver extends StatementResolver {
       target.process ? actionsAmong(process?.parts) : [...actionsAmong(this.symbols), ...members],
     );
     this.expressions(this.top, ...target.arguments);
-    return target.picks.length > 0 ? this.picksIn(action?.node, process) : [];
+    return target.picks.length > 0 ? this.#picksIn(action?.node, process) : [];
   }
 
-  private handlerStep(target: Exclude<RunTarget, { kind: "action" }>): SpecSymbols {
+  #handlerStep(target: Exclude<RunTarget, { kind: "action" }>): SpecSymbols {
     if (target.kind === "message") this.message(this.top, target.message);
     this.expressions(this.top, ...(target.kind === "message" ? [target.from, target.to] : [target.subject]));
     if (target.picks.length === 0) return [];
-    return this.handlers(target.kind === "message" ? target.message.name.text : target.verb).flatMap(
-      ({ code, process }) => this.picksIn(code, process),
+    return this.#handlers(target.kind === "message" ? target.message.name.text : target.verb).flatMap(
+      ({ code, process }) => this.#picksIn(code, process),
     );
   }
 
-  private handlers(event: string) {
+  #handlers(event: string) {
     return this.whole.declarations
       .filter((node) => node.kind === "process")
       .flatMap(({ name, body }) =>
@@ -234,13 +235,13 @@ export class ClaimResolver extends StatementResolver {
       );
   }
 
-  private picksIn(code: unknown, process: SpecSymbol | undefined, seen = new Set<unknown>()): SpecSymbols {
+  #picksIn(code: unknown, process: SpecSymbol | undefined, seen = new Set<unknown>()): SpecSymbols {
     if (seen.has(code)) return [];
     seen.add(code);
     return (nodesIn(code) as readonly (Statement | Expression)[]).flatMap((node) => {
       if (node.kind === "pick") return node.binders.map(localAt);
       if (!("callee" in node) || node.callee.kind !== "name") return [];
-      return this.picksIn(symbolNamed(this.procedures(process), node.callee.name, "procedure")?.node, process, seen);
+      return this.#picksIn(symbolNamed(this.procedures(process), node.callee.name, "procedure")?.node, process, seen);
     });
   }
 }

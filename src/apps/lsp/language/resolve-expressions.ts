@@ -89,7 +89,7 @@ export class ExpressionResolver {
 
   protected refer({ text, span }: Name, candidates: SpecSymbols): SpecSymbol | undefined {
     const symbol =
-      candidates.find(({ name, role }) => name === text && role !== "members") ?? this.member(text, candidates);
+      candidates.find(({ name, role }) => name === text && role !== "members") ?? this.#member(text, candidates);
     this.occurrences.push({ span, symbol, declares: false, candidates, facts: this.facts });
     if (symbol) this.tie(span, symbol);
     return symbol;
@@ -108,7 +108,7 @@ export class ExpressionResolver {
   }
 
   /** `s4` resolves to a member of `s[1..N]` even if it exists only in another configuration. */
-  private member(text: string, candidates: SpecSymbols): SpecSymbol | undefined {
+  #member(text: string, candidates: SpecSymbols): SpecSymbol | undefined {
     const alike = withRole(candidates, "members").filter(
       ({ name }) => text.startsWith(name) && /^\d+$/.test(text.slice(name.length)),
     );
@@ -169,18 +169,18 @@ export class ExpressionResolver {
   }
 
   protected expressions(scope: LexicalScope, ...nodes: readonly (Expression | undefined)[]): void {
-    for (const node of nodes) if (node) for (const part of this.expression(scope, node)) this.expressions(scope, part);
+    for (const node of nodes) if (node) for (const part of this.#expression(scope, node)) this.expressions(scope, part);
   }
 
   /** Resolves one expression node, and returns the subexpressions that remain to be resolved in the same scope. */
-  private expression(scope: LexicalScope, node: Expression): readonly (Expression | undefined)[] {
+  #expression(scope: LexicalScope, node: Expression): readonly (Expression | undefined)[] {
     const { types, expected } = this.facts;
     switch (node.kind) {
       case "integer":
       case "boolean":
         return [];
       case "name":
-        this.value(asName(node), scope.values);
+        this.#value(asName(node), scope.values);
         return [];
       case "unary":
         return [node.operand];
@@ -200,7 +200,7 @@ export class ExpressionResolver {
       case "map":
         return node.entries.flatMap(({ key, value }) => [key, value]);
       case "is":
-        this.refer(node.case, this.casesAt(node.case));
+        this.refer(node.case, this.#casesAt(node.case));
         return [node.operand];
       case "at":
         this.refer(node.label, [
@@ -234,19 +234,19 @@ export class ExpressionResolver {
         return node.fields.map(({ value }) => value);
       }
       case "field":
-        this.select(node.field, types.get(node.object.span));
+        this.#select(node.field, types.get(node.object.span));
         return [node.object];
       case "with":
         return [
           node.object,
           ...node.settings.flatMap(({ target, value }) => {
             if (target.kind === "key") return [target.key, value];
-            for (const name of target.names) this.select(name);
+            for (const name of target.names) this.#select(name);
             return [value];
           }),
         ];
       case "call":
-        return this.call(scope, node);
+        return this.#call(scope, node);
       default:
         return unreachable(node);
     }
@@ -256,12 +256,12 @@ export class ExpressionResolver {
    * Resolves a value. A case is looked up in its own type, because several types, possibly of other units, may have a
    * case with that name.
    */
-  private value(name: Name, values: SpecSymbols): SpecSymbol | undefined {
+  #value(name: Name, values: SpecSymbols): SpecSymbol | undefined {
     const owner = this.facts.owners.get(name.span);
     return this.refer(name, owner ? caseSymbols(owner) : values);
   }
 
-  private select(name: Name, object?: Type): void {
+  #select(name: Name, object?: Type): void {
     const owner = object ?? this.facts.owners.get(name.span);
     if (owner?.kind === "process")
       this.refer(name, withRole(this.processOf(owner)?.parts, "variable", "timer", "define"));
@@ -278,26 +278,26 @@ export class ExpressionResolver {
     else this.refer(name, fieldSymbols(owner));
   }
 
-  private casesAt({ span }: Name): SpecSymbols {
+  #casesAt({ span }: Name): SpecSymbols {
     const owner = this.facts.owners.get(span);
     if (!owner) return withRole(this.top.values, "case");
     return owner.kind === "option" ? builtIn.options : caseSymbols(owner);
   }
 
   protected pattern(scope: LexicalScope, { name, arguments: parts }: Pattern, isInner = false): LexicalScope {
-    const cases = [...this.casesAt(name), ...builtIn.wildcard];
+    const cases = [...this.#casesAt(name), ...builtIn.wildcard];
     if (isInner && !parts && !cases.some((one) => one.name === name.text)) return this.bind(scope, name);
     this.refer(name, cases);
     return (parts ?? []).reduce((inner, part) => this.pattern(inner, part, true), scope);
   }
 
-  private call(
+  #call(
     scope: LexicalScope,
     { callee, arguments: given }: Extract<Expression, { kind: "call" }>,
   ): readonly Expression[] {
     if (callee.kind !== "name") return [callee, ...given];
-    const called = this.value(asName(callee), withRole(scope.values, "define", "case"));
-    if (callee.name === "enabled" || callee.name === "taken") return given.flatMap((one) => this.action(scope, one));
+    const called = this.#value(asName(callee), withRole(scope.values, "define", "case"));
+    if (callee.name === "enabled" || callee.name === "taken") return given.flatMap((one) => this.#action(scope, one));
     const [first, ...rest] = given;
     if (first?.kind !== "name" || !called || !builtIn.functions.includes(called)) return given;
     if (["inbox", "inFlight"].includes(callee.name)) this.refer(asName(first), withRole(this.symbols, "message"));
@@ -307,7 +307,7 @@ export class ExpressionResolver {
     return rest;
   }
 
-  private action(scope: LexicalScope, node: Expression): readonly Expression[] {
+  #action(scope: LexicalScope, node: Expression): readonly Expression[] {
     const of = (process?: SpecSymbol) => [
       ...actionsAmong(process?.parts),
       ...actionsAmong(this.symbols),
@@ -330,7 +330,7 @@ export class ExpressionResolver {
     for (const { name, value } of fields) {
       this.refer(name, notYetGiven(declared, name, fields));
       if (value) this.expressions(scope, value);
-      else this.value(name, scope.values);
+      else this.#value(name, scope.values);
     }
   }
 }

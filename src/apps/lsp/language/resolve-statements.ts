@@ -8,7 +8,7 @@ import { type SpecSymbol, type SpecSymbols, withRole } from "./symbols.ts";
 export class StatementResolver extends ExpressionResolver {
   protected block(scope: LexicalScope, block: Block | undefined): void {
     let inner = scope;
-    for (const node of block?.statements ?? []) inner = this.statement(inner, node);
+    for (const node of block?.statements ?? []) inner = this.#statement(inner, node);
   }
 
   protected procedures(process: SpecSymbol | undefined): SpecSymbols {
@@ -16,7 +16,7 @@ export class StatementResolver extends ExpressionResolver {
   }
 
   /** Resolves a statement, and returns the scope for the next one. */
-  private statement(scope: LexicalScope, node: Statement): LexicalScope {
+  #statement(scope: LexicalScope, node: Statement): LexicalScope {
     switch (node.kind) {
       case "let":
         this.type(node.type);

@@ -31,15 +31,15 @@ export class UnitResolver extends ClaimResolver {
    */
   unit(written: Unit, declarations: readonly Declaration[]): this {
     this.declare(unitSymbol(written));
-    for (const node of declarations) this.declaration(this.top, node);
+    for (const node of declarations) this.#declaration(this.top, node);
     if (written.variant) {
       const base = symbolsOfUnit(this.otherUnit(written.variant.base, "from"));
-      this.edits(written.variant.edits, base, withRole(base, "message"));
+      this.#edits(written.variant.edits, base, withRole(base, "message"));
     }
     return this;
   }
 
-  private declaration(scope: LexicalScope, node: Declaration): void {
+  #declaration(scope: LexicalScope, node: Declaration): void {
     for (const symbol of declaredSymbol(node)) this.declare(symbol);
     switch (node.kind) {
       case "param":
@@ -62,12 +62,12 @@ export class UnitResolver extends ClaimResolver {
         this.declare(aliasSymbol(node));
         this.expressions(scope, node.range);
         const inner = this.inside(symbolNamed(this.symbols, node.name.text, "process"));
-        for (const part of node.body) this.declaration(inner, part);
+        for (const part of node.body) this.#declaration(inner, part);
         break;
       }
       case "handler":
       case "action": {
-        const inner = node.kind === "action" ? this.binders(scope, node.binders) : this.event(scope, node);
+        const inner = node.kind === "action" ? this.binders(scope, node.binders) : this.#event(scope, node);
         this.expressions(inner, node.guard, node.bound);
         this.block(inner, node.body);
         break;
@@ -82,21 +82,21 @@ export class UnitResolver extends ClaimResolver {
         break;
       }
       case "procedure":
-        this.block(this.parameters(scope, node.parameters), node.body);
+        this.block(this.#parameters(scope, node.parameters), node.body);
         break;
       case "define":
         this.type(node.result);
-        this.expressions(this.parameters(scope, node.parameters ?? []), node.value);
+        this.expressions(this.#parameters(scope, node.parameters ?? []), node.value);
         break;
       case "object": {
-        for (const field of node.fields) this.declaration(scope, field);
+        for (const field of node.fields) this.#declaration(scope, field);
         const inner = {
           values: [...node.fields.flatMap(declaredSymbol), ...scope.values.filter(({ role }) => role !== "variable")],
         };
         for (const operation of node.operations) {
           this.declare(symbolAt(operation.name, "op", { node: operation }));
           this.type(operation.result);
-          this.block(this.parameters(inner, operation.parameters), operation.body);
+          this.block(this.#parameters(inner, operation.parameters), operation.body);
         }
         break;
       }
@@ -136,16 +136,12 @@ export class UnitResolver extends ClaimResolver {
     }
   }
 
-  private parameters(scope: LexicalScope, parameters: readonly TypedName[]): LexicalScope {
+  #parameters(scope: LexicalScope, parameters: readonly TypedName[]): LexicalScope {
     for (const { type } of parameters) this.type(type);
     return parameters.reduce((inner, { name, type }) => this.bind(inner, name, type.span), scope);
   }
 
-  private event(
-    scope: LexicalScope,
-    { event }: Pick<HandlerDeclaration, "event">,
-    messages = this.messages,
-  ): LexicalScope {
+  #event(scope: LexicalScope, { event }: Pick<HandlerDeclaration, "event">, messages = this.messages): LexicalScope {
     if (event.kind === "round") this.expressions(scope, event.index);
     if (event.kind !== "message") return scope;
     this.refer(event.message, messages);
@@ -154,17 +150,17 @@ export class UnitResolver extends ClaimResolver {
   }
 
   /** `base` lists the base's symbols in the scope that these edits apply to. */
-  private edits(edits: readonly (VariantEdit | Edit<TaskStep>)[], base: SpecSymbols, messages: SpecSymbols): void {
+  #edits(edits: readonly (VariantEdit | Edit<TaskStep>)[], base: SpecSymbols, messages: SpecSymbols): void {
     const declared = base.filter(({ node, role }) => node && role !== "check" && role !== "run");
     for (const edit of edits) {
-      if (edit.kind === "remove") this.removal(edit.target, declared, messages);
+      if (edit.kind === "remove") this.#removal(edit.target, declared, messages);
       else if (edit.kind === "replace") {
         const alike = "kind" in edit.by ? declaredSymbol(edit.by).flatMap(({ role }) => withRole(declared, role)) : [];
         if ("name" in edit.by) this.refer(edit.by.name, [...alike, ...declared]);
       } else {
         const parts =
           this.refer(edit.name, withRole(declared, edit.kind === "open task" ? "task" : "process"))?.parts ?? [];
-        this.edits(edit.edits, parts, messages);
+        this.#edits(edit.edits, parts, messages);
         // A task that only gains steps is written like a new task.
         for (const node of edit.kind === "open process" ? edit.body : [])
           if (node.kind === "task" && symbolNamed(parts, node.name.text, "task"))
@@ -173,9 +169,9 @@ export class UnitResolver extends ClaimResolver {
     }
   }
 
-  private removal(target: RemovalTarget, declared: SpecSymbols, messages: SpecSymbols): void {
+  #removal(target: RemovalTarget, declared: SpecSymbols, messages: SpecSymbols): void {
     if (target.kind === "name") this.refer(target.name, declared);
-    else if (target.kind === "handler") this.event(this.top, target, messages);
+    else if (target.kind === "handler") this.#event(this.top, target, messages);
     else if (target.kind === "fault") this.fault(target.fault, []);
     else this.otherUnit(target.target, target.kind);
   }

@@ -12,8 +12,8 @@ export class SpecWorkspace implements Library {
   readonly sources: ReadonlyMap<string, Source>;
   readonly analyses = new Map<string, FileAnalysis>();
   readonly ties = new Ties();
-  private readonly users = new Map<string, string[]>();
-  private readonly trees = new Map<string, Phase<File>>();
+  readonly #users = new Map<string, string[]>();
+  readonly #trees = new Map<string, Phase<File>>();
 
   /** If two sources have the same path, the later one wins. */
   constructor(
@@ -25,7 +25,7 @@ export class SpecWorkspace implements Library {
       // A regular expression is enough here: a false match in a comment is harmless.
       for (const [, use = ""] of text.matchAll(/\buse\s*"([^"\n]*)"/g)) {
         const target = library.resolve(use, path);
-        this.users.set(target, [...(this.users.get(target) ?? []), path]);
+        this.#users.set(target, [...(this.#users.get(target) ?? []), path]);
         const source = sources.get(target) ?? library.load(target)?.file?.span.source;
         if (source) sources.set(target, source);
       }
@@ -39,18 +39,19 @@ export class SpecWorkspace implements Library {
 
   load(path: string): ReturnType<Library["load"]> {
     if (!this.sources.has(path)) return this.library.load(path);
-    const { value, diagnostics } = this.tree(path);
+    const { value, diagnostics } = this.#tree(path);
     return { file: value, failed: diagnostics.length > 0 };
   }
 
-  private tree(path: string): Phase<File> {
-    if (!this.trees.has(path)) this.trees.set(path, parse(this.sources.get(path)!));
-    return this.trees.get(path)!;
+  #tree(path: string): Phase<File> {
+    if (!this.#trees.has(path)) this.#trees.set(path, parse(this.sources.get(path)!));
+    return this.#trees.get(path)!;
   }
 
   analysis(path: string): FileAnalysis {
     return (
-      this.analyses.get(path) ?? this.add(withoutPause(FileAnalysis.of(this.sources.get(path)!, this, this.tree(path))))
+      this.analyses.get(path) ??
+      this.add(withoutPause(FileAnalysis.of(this.sources.get(path)!, this, this.#tree(path))))
     );
   }
 
@@ -69,7 +70,7 @@ export class SpecWorkspace implements Library {
       known = this.analyses.size;
       const paths = this.ties.filesOf(key);
       for (const path of paths) {
-        for (const user of this.users.get(path) ?? []) paths.add(user);
+        for (const user of this.#users.get(path) ?? []) paths.add(user);
         if (this.sources.get(path)?.text.includes(word)) this.analysis(path);
       }
     }

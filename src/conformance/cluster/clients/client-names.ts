@@ -7,51 +7,51 @@ import { randomBytes } from "node:crypto";
 import type { System } from "../node/system.ts";
 
 export class ClientNames {
-  private readonly life = `client-${randomBytes(4).toString("hex")}`;
-  private readonly system: System;
-  private readonly processes: readonly string[];
-  private readonly taken = new Set<string>();
-  private count = 0;
+  readonly #life = `client-${randomBytes(4).toString("hex")}`;
+  readonly #system: System;
+  readonly #processes: readonly string[];
+  readonly #taken = new Set<string>();
+  #count = 0;
 
   constructor(system: System) {
-    this.system = system;
-    this.processes = system.outside.askers().flatMap(({ members }) => members);
+    this.#system = system;
+    this.#processes = system.outside.askers().flatMap(({ members }) => members);
   }
 
   /** Marks a name as used. */
   take(name: string): void {
-    this.taken.add(name);
+    this.#taken.add(name);
   }
 
   /** Returns an unused name, or undefined if the model has no more clients. */
   next(): string | undefined {
-    const free = this.processes.length === 0 ? this.nameless() : this.free[0];
-    if (free !== undefined) this.taken.add(free);
+    const free = this.#processes.length === 0 ? this.nameless() : this.#free[0];
+    if (free !== undefined) this.#taken.add(free);
     return free;
   }
 
   /** The number of names still available. */
   get left(): number {
-    return this.processes.length === 0 ? Number.POSITIVE_INFINITY : this.free.length;
+    return this.#processes.length === 0 ? Number.POSITIVE_INFINITY : this.#free.length;
   }
 
   /** A hint for when there are too few clients. */
   get remedy(): string {
-    const { name, outside, sizes } = this.system;
+    const { name, outside, sizes } = this.#system;
     const [size] = outside.askers().flatMap((kind) => sizes.get(kind.name) ?? []);
-    const has = `the number of clients in ${name} is ${this.processes.length}`;
+    const has = `the number of clients in ${name} is ${this.#processes.length}`;
     return size === undefined ? `${has}, and no parameter changes it` : `${has} (raise it with \`--set ${size}=…\`)`;
   }
 
   /** Returns a fresh name for a client that is not a model process. */
-  nameless = (): string => `${this.life}-${++this.count}`;
+  nameless = (): string => `${this.#life}-${++this.#count}`;
 
-  isNameless = (name: string): boolean => name.startsWith(this.life);
+  isNameless = (name: string): boolean => name.startsWith(this.#life);
 
   /** Returns the name to use in histories, which must be unique across runs of this program. */
-  inHistory = (name: string): string => (this.isNameless(name) ? name : `${name}-${this.life.slice(-8)}`);
+  inHistory = (name: string): string => (this.isNameless(name) ? name : `${name}-${this.#life.slice(-8)}`);
 
-  private get free(): readonly string[] {
-    return this.processes.filter((name) => !this.taken.has(name));
+  get #free(): readonly string[] {
+    return this.#processes.filter((name) => !this.#taken.has(name));
   }
 }

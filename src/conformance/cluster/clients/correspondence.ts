@@ -41,22 +41,22 @@ const patience = { taking: 10_000, looking: 20 };
 
 export class Correspondence {
   readonly links: NodeLinks<object, NodeAnswer>;
-  private readonly settings: CorrespondenceSettings;
-  private readonly listening = new Set<string>();
+  readonly #settings: CorrespondenceSettings;
+  readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */
-  private readonly waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
+  readonly #waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
   /** By the id of a request, for as long as its progress may be reported. */
-  private readonly observers = new Map<number, (progress: RequestProgress) => void>();
-  private lastId = 0;
+  readonly #observers = new Map<number, (progress: RequestProgress) => void>();
+  #lastId = 0;
 
   constructor(settings: CorrespondenceSettings) {
-    this.settings = settings;
+    this.#settings = settings;
     this.links = new NodeLinks(settings.system.name, settings.reach, answerShape);
   }
 
   /** Validates a request as the node would, so that an invalid one is never sent. */
   problemWith({ to, message }: Outgoing): string | undefined {
-    const { system } = this.settings;
+    const { system } = this.#settings;
     const read = system.codec.read(system.codec.send(message));
     const { kinds = [] } = system.nodeCalled(to) ?? {};
     return isRecord(read) ? system.outside.problemWithRequest(kinds, { ...read, type: message.type }) : undefined;
@@ -67,12 +67,12 @@ export class Correspondence {
    * the request's progress.
    */
   send({ to, message }: Outgoing, id?: number): boolean {
-    const { system, traceOf } = this.settings;
+    const { system, traceOf } = this.#settings;
     const client = message.from;
     const node = system.nodeCalled(to)?.me.name ?? to;
-    this.listen(client);
+    this.#listen(client);
     if (!this.links.reaches(node)) return false;
-    const trace = this.isPlayed(client) ? traceOf(client) : undefined;
+    const trace = this.#isPlayed(client) ? traceOf(client) : undefined;
     if (trace && system.outside.isMessage(message.type))
       trace.write(trace.place([{ action: null, msg: { sent: [viewOf({ to, message })] } }], undefined));
     const clock = trace ? { clock: trace.clock } : {};
@@ -84,10 +84,10 @@ export class Correspondence {
   }
 
   /** Reconnects immediately if the node is known to be running. Returns whether a connection is expected shortly. */
-  seek = (to: string): boolean => this.links.seek(this.settings.system.nodeCalled(to)?.me.name ?? to);
+  seek = (to: string): boolean => this.links.seek(this.#settings.system.nodeCalled(to)?.me.name ?? to);
 
   /** The number of times that the connection to this process's node has been lost. */
-  cutsOf = (to: string): number => this.links.cutsOf(this.settings.system.nodeCalled(to)?.me.name ?? to);
+  cutsOf = (to: string): number => this.links.cutsOf(this.#settings.system.nodeCalled(to)?.me.name ?? to);
 
   /**
    * Sends a request. Resolves once the node has confirmed it and its immediate answers have arrived, or with the reason
@@ -95,18 +95,18 @@ export class Correspondence {
    */
   async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
     const { to, message } = outgoing;
-    const node = this.settings.system.nodeCalled(to)?.me.name ?? to;
-    const end = performance.now() + Math.max(patience.taking, this.settings.answerTimeout);
+    const node = this.#settings.system.nodeCalled(to)?.me.name ?? to;
+    const end = performance.now() + Math.max(patience.taking, this.#settings.answerTimeout);
     const pause = () => new Promise((resolve) => setTimeout(resolve, patience.looking));
     let reply: { readonly problem: string | undefined } | undefined;
-    const id = ++this.lastId;
+    const id = ++this.#lastId;
     const refuse = (problem: string) => {
       reply = { problem };
     };
-    this.waiting.set(message.from, { id, refuse });
-    this.observers.set(id, (progress) => {
+    this.#waiting.set(message.from, { id, refuse });
+    this.#observers.set(id, (progress) => {
       reply ??= { problem: undefined };
-      if (progress.timer === undefined) this.observers.delete(id);
+      if (progress.timer === undefined) this.#observers.delete(id);
       observe(progress);
     });
     while (!this.send(outgoing, id)) {
@@ -116,7 +116,7 @@ export class Correspondence {
     }
     const cuts = this.links.cutsOf(node);
     while (!reply && performance.now() < end && this.links.cutsOf(node) === cuts) await pause();
-    this.waiting.delete(message.from);
+    this.#waiting.delete(message.from);
     return reply ? reply.problem : "it may or may not have arrived";
   }
 
@@ -124,16 +124,16 @@ export class Correspondence {
     this.links.close();
   }
 
-  private isPlayed = (name: string): boolean =>
-    [...this.settings.system.clients.values()].some((members) => members.includes(name));
+  #isPlayed = (name: string): boolean =>
+    [...this.#settings.system.clients.values()].some((members) => members.includes(name));
 
-  private listen(client: string): void {
-    if (this.listening.has(client)) return;
-    this.listening.add(client);
+  #listen(client: string): void {
+    if (this.#listening.has(client)) return;
+    this.#listening.add(client);
     this.links.listen(client, (from, answer) => {
-      if ("taken" in answer) this.observers.get(answer.id ?? this.waiting.get(client)?.id ?? 0)?.(answer);
-      else if ("problem" in answer) this.refuse(client, from, answer.problem);
-      else this.receive(client, from, answer);
+      if ("taken" in answer) this.#observers.get(answer.id ?? this.#waiting.get(client)?.id ?? 0)?.(answer);
+      else if ("problem" in answer) this.#refuse(client, from, answer.problem);
+      else this.#receive(client, from, answer);
     });
   }
 
@@ -141,19 +141,19 @@ export class Correspondence {
    * Handles a rejection that `validate` did not predict, which means that the node runs a different version of the
    * code.
    */
-  private refuse(client: string, node: string, problem: string): void {
-    const wait = this.waiting.get(client);
+  #refuse(client: string, node: string, problem: string): void {
+    const wait = this.#waiting.get(client);
     if (wait) wait.refuse(problem);
-    else this.settings.reach.tell?.(`${node} rejected a request from ${client}: ${problem}`);
+    else this.#settings.reach.tell?.(`${node} rejected a request from ${client}: ${problem}`);
   }
 
-  private receive(client: string, from: string, { message: packed, clock }: Written): void {
-    const { system, traceOf, hear } = this.settings;
+  #receive(client: string, from: string, { message: packed, clock }: Written): void {
+    const { system, traceOf, hear } = this.#settings;
     const read = system.codec.read(packed);
     if (!isRecord(read) || typeof read.type !== "string") return;
     const sender = String(read.from);
     const message = { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
-    const trace = this.isPlayed(client) ? traceOf(client) : undefined;
+    const trace = this.#isPlayed(client) ? traceOf(client) : undefined;
     if (trace) {
       const isOfModel = system.outside.isMessage(message.type);
       const events = isOfModel ? [{ action: null, msg: { received: viewOf({ to: client, message }) } }] : [];

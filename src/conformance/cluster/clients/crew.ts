@@ -6,52 +6,54 @@ import type { ObjectOperation } from "../../protocol/runtime/index.ts";
 import type { Worker } from "./worker.ts";
 
 export class Crew {
-  private readonly makeWorker: () => Worker | undefined;
-  private all: readonly Worker[] = [];
+  readonly #makeWorker: () => Worker | undefined;
+  #all: readonly Worker[] = [];
   /** The client that performs the user's own operations, and may hold a lock for the user. */
-  private chosen: Worker | undefined;
+  #chosen: Worker | undefined;
 
   /** `makeWorker` creates a new client, or returns undefined if no name is left. */
   constructor(makeWorker: () => Worker | undefined) {
-    this.makeWorker = makeWorker;
+    this.#makeWorker = makeWorker;
   }
 
   get workers(): readonly Worker[] {
-    return this.all.filter(({ isSpent }) => !isSpent);
+    return this.#all.filter(({ isSpent }) => !isSpent);
   }
 
   /** Adds a new client. */
   hire(): Worker | undefined {
-    const worker = this.makeWorker();
-    if (worker) this.all = [...this.workers, worker];
+    const worker = this.#makeWorker();
+    if (worker) this.#all = [...this.workers, worker];
     return worker;
   }
 
   /** Retires a client whose name is now used for typed requests, since its state is no longer known. */
   dismiss(name: string): void {
-    this.all = this.workers.filter((worker) => worker.name !== name);
+    this.#all = this.workers.filter((worker) => worker.name !== name);
   }
 
   /** Chooses a client for an operation. A lock is released by its holder, and acquired by a different client. */
   oneFor({ kind }: ObjectOperation): Worker | undefined {
-    const sorted = [...this.workers].sort((one, other) => Number(other === this.chosen) - Number(one === this.chosen));
+    const sorted = [...this.workers].sort(
+      (one, other) => Number(other === this.#chosen) - Number(one === this.#chosen),
+    );
     const holder = sorted.find(({ holds }) => holds);
     const idle = sorted.find(({ holds }) => !holds);
     const worker = (kind === "acquire" ? idle : (holder ?? idle)) ?? this.hire();
-    if (!this.chosen?.holds) this.chosen = worker;
+    if (!this.#chosen?.holds) this.#chosen = worker;
     return worker;
   }
 
   /** The clients available for random operations. This excludes one that holds a lock for the user. */
   get free(): readonly Worker[] {
-    return this.workers.filter((worker) => worker !== this.chosen || !worker.holds);
+    return this.workers.filter((worker) => worker !== this.#chosen || !worker.holds);
   }
 
   /** Returns `count` clients, or fewer if no more can be created. */
   several(count: number): readonly Worker[] {
     while (this.free.length < count && this.hire()) {}
     const found = this.free.slice(0, count);
-    if (this.chosen && found.includes(this.chosen)) this.chosen = undefined;
+    if (this.#chosen && found.includes(this.#chosen)) this.#chosen = undefined;
     return found;
   }
 }

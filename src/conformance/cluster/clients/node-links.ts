@@ -18,66 +18,66 @@ export interface Reach {
 
 export class NodeLinks<Request, Answer> {
   readonly nodes: readonly string[];
-  private readonly protocol: string;
-  private readonly reach: Reach;
-  private readonly shape: Shape<{ readonly client: string; readonly answer: Answer }>;
-  private readonly links = new Map<string, Link>();
-  private readonly listeners = new Map<string, Listener<Answer>>();
-  private readonly cuts = new Map<string, number>();
-  private closed = false;
+  readonly #protocol: string;
+  readonly #reach: Reach;
+  readonly #shape: Shape<{ readonly client: string; readonly answer: Answer }>;
+  readonly #links = new Map<string, Link>();
+  readonly #listeners = new Map<string, Listener<Answer>>();
+  readonly #cuts = new Map<string, number>();
+  #closed = false;
 
   constructor(protocol: string, reach: Reach, answer: Shape<Answer>) {
-    this.protocol = protocol;
-    this.reach = reach;
+    this.#protocol = protocol;
+    this.#reach = reach;
     this.nodes = [...reach.addresses.keys()];
-    this.shape = record({ client: text, answer }) as Shape<{ readonly client: string; readonly answer: Answer }>;
-    for (const [node, address] of reach.addresses) this.links.set(node, this.call(node, address));
+    this.#shape = record({ client: text, answer }) as Shape<{ readonly client: string; readonly answer: Answer }>;
+    for (const [node, address] of reach.addresses) this.#links.set(node, this.#call(node, address));
   }
 
   /** The nodes that may answer: those not known to have exited. Empty after `close`. */
   get living(): readonly string[] {
-    return this.closed ? [] : this.nodes.filter((node) => this.reach.isRunning?.(node) ?? true);
+    return this.#closed ? [] : this.nodes.filter((node) => this.#reach.isRunning?.(node) ?? true);
   }
 
   /** The number of times that the connection was lost, along with any in-flight data. */
-  cutsOf = (node: string): number => this.cuts.get(node) ?? 0;
+  cutsOf = (node: string): number => this.#cuts.get(node) ?? 0;
 
   reaches(node: string): boolean {
-    return this.links.get(node)?.isUp ?? false;
+    return this.#links.get(node)?.isUp ?? false;
   }
 
   /** Reconnects immediately if the node is known to be running but is not connected. Returns whether it did. */
   seek(node: string): boolean {
-    if (this.reaches(node) || !this.reach.isRunning?.(node)) return false;
-    this.links.get(node)?.hurry();
+    if (this.reaches(node) || !this.#reach.isRunning?.(node)) return false;
+    this.#links.get(node)?.hurry();
     return true;
   }
 
   /** Whether the request was handed to the network. */
   ask(node: string, client: string, request: Request): boolean {
-    return this.links.get(node)?.send({ client, request }) ?? false;
+    return this.#links.get(node)?.send({ client, request }) ?? false;
   }
 
   /** Until the returned function is called, answers for `client` go to `listener`. */
   listen(client: string, listener: Listener<Answer>): () => void {
-    this.listeners.set(client, listener);
-    return () => this.listeners.delete(client);
+    this.#listeners.set(client, listener);
+    return () => this.#listeners.delete(client);
   }
 
   close(): void {
-    this.closed = true;
-    for (const link of this.links.values()) link.close();
+    this.#closed = true;
+    for (const link of this.#links.values()) link.close();
   }
 
-  private call(node: string, address: Address): Link {
-    const hello = { protocol: this.protocol, client: true } as const;
-    return new Link(address, this.reach.key, hello, {
-      down: () => this.cuts.set(node, this.cutsOf(node) + 1),
+  #call(node: string, address: Address): Link {
+    const hello = { protocol: this.#protocol, client: true } as const;
+    return new Link(address, this.#reach.key, hello, {
+      down: () => this.#cuts.set(node, this.cutsOf(node) + 1),
       refused: (reason) =>
-        this.reach.tell?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
+        this.#reach.tell?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
       frame: (frame) => {
-        const found = this.shape(frame);
-        if (found) this.listeners.get(found.client)?.(node, found.answer);
+        const found = this.#shape(frame);
+        if (found) this.#listeners.get(found.client)?.(node, found.answer);
       },
     });
   }

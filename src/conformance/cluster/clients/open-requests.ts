@@ -43,93 +43,93 @@ const shortTimer = 100;
 const pollInterval = 5;
 
 export class OpenRequests {
-  private readonly settings: OpenRequestSettings;
-  private open: OpenRequest[] = [];
+  readonly #settings: OpenRequestSettings;
+  #open: OpenRequest[] = [];
 
   constructor(settings: OpenRequestSettings) {
-    this.settings = settings;
+    this.#settings = settings;
   }
 
   /** Sends a request, and resolves when the next command may start: with the reason, if the request has failed. */
   async send(command: string, outgoing: Outgoing): Promise<string | undefined> {
     const request: OpenRequest = { command, outgoing, progressAt: 0, cuts: 0, isAnswered: false };
-    this.open.push(request);
-    const problem = await this.settings.correspondence.ask(outgoing, (progress) => {
+    this.#open.push(request);
+    const problem = await this.#settings.correspondence.ask(outgoing, (progress) => {
       request.progress = { ...progress, problem: request.progress?.problem ?? progress.problem };
       request.progressAt = performance.now();
-      request.cuts = this.settings.correspondence.cutsOf(outgoing.to);
+      request.cuts = this.#settings.correspondence.cutsOf(outgoing.to);
     });
-    if (problem === undefined) await this.waitWhile(() => this.delaysNextCommand(request));
+    if (problem === undefined) await this.#waitWhile(() => this.#delaysNextCommand(request));
     const failure =
-      problem === undefined ? this.failureOf(request) : `${outgoing.to} did not confirm the request: ${problem}`;
+      problem === undefined ? this.#failureOf(request) : `${outgoing.to} did not confirm the request: ${problem}`;
     // An answered request stays while its timers run, because they may still fail.
     const isOver = failure !== undefined || (request.isAnswered && request.progress?.timer === undefined);
-    if (isOver) this.open = this.open.filter((other) => other !== request);
+    if (isOver) this.#open = this.#open.filter((other) => other !== request);
     return failure;
   }
 
   /** A message for `client` answers the request that is being sent, or else the oldest one that waits for an answer. */
   noteAnswer(client: string): void {
-    const waiting = this.open.filter(({ outgoing, isAnswered }) => !isAnswered && outgoing.message.from === client);
+    const waiting = this.#open.filter(({ outgoing, isAnswered }) => !isAnswered && outgoing.message.from === client);
     const request =
-      waiting.find(({ progress }) => !progress) ?? waiting.find((one) => this.needsAnswer(one)) ?? waiting[0];
+      waiting.find(({ progress }) => !progress) ?? waiting.find((one) => this.#needsAnswer(one)) ?? waiting[0];
     if (request) request.isAnswered = true;
   }
 
   hasUnanswered(): boolean {
-    return this.open.some((request) => this.needsAnswer(request));
+    return this.#open.some((request) => this.#needsAnswer(request));
   }
 
   /** Waits for what may still come, and returns the requests that have failed since they were sent. */
   async finish(): Promise<readonly FailedRequest[]> {
-    await this.waitWhile(() => this.open.some((request) => this.delaysEnd(request)));
-    const seconds = this.settings.answerTimeout / 1000;
-    return this.open.splice(0).flatMap((request) => {
+    await this.#waitWhile(() => this.#open.some((request) => this.#delaysEnd(request)));
+    const seconds = this.#settings.answerTimeout / 1000;
+    return this.#open.splice(0).flatMap((request) => {
       const { command, outgoing } = request;
-      const why = this.canBeAnswered() ? `within ${seconds} s` : "before all nodes ended";
-      const silence = this.needsAnswer(request) ? `${outgoing.message.from} got no answer ${why}` : undefined;
-      const reason = this.failureOf(request) ?? silence;
+      const why = this.#canBeAnswered() ? `within ${seconds} s` : "before all nodes ended";
+      const silence = this.#needsAnswer(request) ? `${outgoing.message.from} got no answer ${why}` : undefined;
+      const reason = this.#failureOf(request) ?? silence;
       return reason === undefined ? [] : [{ command, reason }];
     });
   }
 
-  private failureOf(request: OpenRequest): string | undefined {
+  #failureOf(request: OpenRequest): string | undefined {
     const { outgoing, progress, isAnswered } = request;
     if (progress?.problem !== undefined) return `${outgoing.to} failed to handle it: ${progress.problem}`;
-    const isIgnored = progress?.ignored && !isAnswered && this.kindOf(request) === "command";
+    const isIgnored = progress?.ignored && !isAnswered && this.#kindOf(request) === "command";
     return isIgnored ? `${outgoing.to} ignored it: it had no effect and no answer` : undefined;
   }
 
-  private delaysNextCommand(request: OpenRequest): boolean {
-    if (this.isDecided(request)) return false;
-    if (!this.needsAnswer(request)) return this.hasTimer(request, shortTimer);
-    return this.hasTimer(request, this.settings.answerTimeout) || this.isRecent(request);
+  #delaysNextCommand(request: OpenRequest): boolean {
+    if (this.#isDecided(request)) return false;
+    if (!this.#needsAnswer(request)) return this.#hasTimer(request, shortTimer);
+    return this.#hasTimer(request, this.#settings.answerTimeout) || this.#isRecent(request);
   }
 
-  private delaysEnd(request: OpenRequest): boolean {
-    if (this.isDecided(request)) return false;
-    const isElsewhere = request.progress?.forwarded === true && this.isRecent(request);
-    return this.needsAnswer(request) || this.hasTimer(request, this.settings.answerTimeout) || isElsewhere;
+  #delaysEnd(request: OpenRequest): boolean {
+    if (this.#isDecided(request)) return false;
+    const isElsewhere = request.progress?.forwarded === true && this.#isRecent(request);
+    return this.#needsAnswer(request) || this.#hasTimer(request, this.#settings.answerTimeout) || isElsewhere;
   }
 
-  private isDecided = ({ isAnswered, progress }: OpenRequest): boolean => isAnswered || progress?.problem !== undefined;
+  #isDecided = ({ isAnswered, progress }: OpenRequest): boolean => isAnswered || progress?.problem !== undefined;
 
-  private kindOf = ({ outgoing }: OpenRequest): RequestKind => this.settings.kindOf(outgoing.message.type);
+  #kindOf = ({ outgoing }: OpenRequest): RequestKind => this.#settings.kindOf(outgoing.message.type);
 
-  private needsAnswer = (request: OpenRequest): boolean => !request.isAnswered && this.kindOf(request) === "answered";
+  #needsAnswer = (request: OpenRequest): boolean => !request.isAnswered && this.#kindOf(request) === "answered";
 
-  private hasTimer = ({ outgoing, progress, cuts }: OpenRequest, longest: number): boolean =>
+  #hasTimer = ({ outgoing, progress, cuts }: OpenRequest, longest: number): boolean =>
     progress?.timer !== undefined &&
     progress.timer <= longest &&
-    this.settings.correspondence.cutsOf(outgoing.to) === cuts;
+    this.#settings.correspondence.cutsOf(outgoing.to) === cuts;
 
-  private isRecent = ({ progressAt }: OpenRequest): boolean => performance.now() - progressAt < gracePeriod;
+  #isRecent = ({ progressAt }: OpenRequest): boolean => performance.now() - progressAt < gracePeriod;
 
-  private canBeAnswered = (): boolean => this.settings.correspondence.links.living.length > 0;
+  #canBeAnswered = (): boolean => this.#settings.correspondence.links.living.length > 0;
 
-  private async waitWhile(condition: () => boolean): Promise<void> {
+  async #waitWhile(condition: () => boolean): Promise<void> {
     if (!condition()) return;
-    const end = performance.now() + this.settings.answerTimeout;
-    while (condition() && this.canBeAnswered() && performance.now() < end) await sleep(pollInterval);
+    const end = performance.now() + this.#settings.answerTimeout;
+    while (condition() && this.#canBeAnswered() && performance.now() < end) await sleep(pollInterval);
   }
 }

@@ -38,29 +38,29 @@ export function createSystemShell(protocol: Protocol, system: System, settings: 
 
 class SystemShell implements Shell {
   readonly commands: Shell["commands"];
-  private readonly protocol: Protocol;
-  private readonly system: System;
-  private readonly settings: SystemShellSettings;
-  private readonly correspondence: Correspondence;
-  private readonly requests: OpenRequests;
-  private readonly names: ClientNames;
+  readonly #protocol: Protocol;
+  readonly #system: System;
+  readonly #settings: SystemShellSettings;
+  readonly #correspondence: Correspondence;
+  readonly #requests: OpenRequests;
+  readonly #names: ClientNames;
   /** The senders of typed requests. Their answers are printed. */
-  private readonly askers = new Set<string>();
-  private readonly crew = new Crew(() => this.worker());
+  readonly #askers = new Set<string>();
+  readonly #crew = new Crew(() => this.#worker());
   /** For each node that `query` has asked: the client used, and the last answer. */
-  private readonly queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
-  private written = 0;
+  readonly #queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
+  #written = 0;
 
   constructor(protocol: Protocol, system: System, settings: SystemShellSettings) {
-    this.protocol = protocol;
-    this.system = system;
-    this.settings = settings;
-    this.names = new ClientNames(system);
-    for (const name of settings.played ?? []) this.names.take(name);
+    this.#protocol = protocol;
+    this.#system = system;
+    this.#settings = settings;
+    this.#names = new ClientNames(system);
+    for (const name of settings.played ?? []) this.#names.take(name);
     const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
-    const hear = (outgoing: Outgoing) => this.hear(outgoing);
-    this.correspondence = new Correspondence({ system, reach, traceOf, hear, answerTimeout });
-    this.requests = new OpenRequests({ correspondence: this.correspondence, kindOf, answerTimeout });
+    const hear = (outgoing: Outgoing) => this.#hear(outgoing);
+    this.#correspondence = new Correspondence({ system, reach, traceOf, hear, answerTimeout });
+    this.#requests = new OpenRequests({ correspondence: this.#correspondence, kindOf, answerTimeout });
     const { workload } = protocol;
     const { object } = system;
     this.commands = [
@@ -74,58 +74,58 @@ class SystemShell implements Shell {
   }
 
   perform(words: readonly string[]): Promise<Feedback> | undefined {
-    const { workload } = this.protocol;
-    const { object } = this.system;
+    const { workload } = this.#protocol;
+    const { object } = this.#system;
     const [verb, ...numbers] = words;
     const operation = workload && object && operationOf(words, object);
-    if (operation) return this.guarded(() => this.operate(operation));
+    if (operation) return this.#guarded(() => this.#operate(operation));
     if (workload && object && verb === "load" && numbers.length > 0) {
       const [operations = 0, clients] = numbers.map(Number);
       const isRight = [operations, clients ?? 1].every((number) => Number.isSafeInteger(number) && number > 0);
-      return isRight && numbers.length <= 2 ? this.guarded(() => this.load(operations, clients)) : undefined;
+      return isRight && numbers.length <= 2 ? this.#guarded(() => this.#load(operations, clients)) : undefined;
     }
     if (workload && !object && verb === "run" && numbers.length === 0)
-      return this.guarded(() => this.operate(undefined));
-    const request = requestOf(words, this.system, this.names.nameless());
+      return this.#guarded(() => this.#operate(undefined));
+    const request = requestOf(words, this.#system, this.#names.nameless());
     if (request === undefined) return undefined;
     const refuse = async (problem: string): Promise<Feedback> => ({ lines: [problem], mistaken: true });
     if (typeof request === "string") return refuse(request);
-    const problem = this.correspondence.problemWith(request);
-    return problem === undefined ? this.ask(words.join(" "), request) : refuse(problem);
+    const problem = this.#correspondence.problemWith(request);
+    return problem === undefined ? this.#ask(words.join(" "), request) : refuse(problem);
   }
 
   async query(node: string, type: string): Promise<TypedData | undefined> {
-    const query = { client: this.queries.get(node)?.client ?? this.names.nameless(), answer: undefined };
-    this.queries.set(node, query);
-    await this.correspondence.ask({ to: node, message: { type, from: query.client } }, () => {});
+    const query = { client: this.#queries.get(node)?.client ?? this.#names.nameless(), answer: undefined };
+    this.#queries.set(node, query);
+    await this.#correspondence.ask({ to: node, message: { type, from: query.client } }, () => {});
     return query.answer;
   }
 
   finish(): Promise<readonly FailedRequest[]> {
-    return this.requests.finish();
+    return this.#requests.finish();
   }
 
   hasUnanswered(): boolean {
-    return this.requests.hasUnanswered();
+    return this.#requests.hasUnanswered();
   }
 
   close(): void {
-    this.correspondence.close();
+    this.#correspondence.close();
   }
 
-  private async ask(command: string, request: Outgoing): Promise<Feedback> {
+  async #ask(command: string, request: Outgoing): Promise<Feedback> {
     const { from } = request.message;
-    this.askers.add(from);
-    this.names.take(from);
-    this.crew.dismiss(from);
-    const failure = await this.requests.send(command, request);
+    this.#askers.add(from);
+    this.#names.take(from);
+    this.#crew.dismiss(from);
+    const failure = await this.#requests.send(command, request);
     return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
   }
 
   /** Performs one operation or, without one, a client's whole workload. */
-  private async operate(operation: ObjectOperation | undefined): Promise<Feedback> {
-    const worker = operation ? this.crew.oneFor(operation) : this.crew.hire();
-    if (!worker) return this.refuse(1, 0);
+  async #operate(operation: ObjectOperation | undefined): Promise<Feedback> {
+    const worker = operation ? this.#crew.oneFor(operation) : this.#crew.hire();
+    if (!worker) return this.#refuse(1, 0);
     const result = await worker.perform(operation);
     if (result === undefined && !worker.isSpent)
       return { lines: ["the workload skips this operation: no request was sent"], mistaken: true };
@@ -135,14 +135,14 @@ class SystemShell implements Shell {
   }
 
   /** By default, uses `defaultClients` clients, or as many as are available. */
-  private async load(operations: number, clients: number | undefined): Promise<Feedback> {
-    const room = this.crew.free.length + this.names.left;
-    if (room < (clients ?? 1)) return this.refuse(clients ?? 1, room);
+  async #load(operations: number, clients: number | undefined): Promise<Feedback> {
+    const room = this.#crew.free.length + this.#names.left;
+    if (room < (clients ?? 1)) return this.#refuse(clients ?? 1, room);
     const from = performance.now();
-    const workers = this.crew.several(clients ?? Math.min(usualClients, room));
-    const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.crew.hire());
+    const workers = this.#crew.several(clients ?? Math.min(usualClients, room));
+    const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.#crew.hire());
     const seconds = (performance.now() - from) / 1000;
-    const why = isVain ? "the nodes stopped answering" : `no client is left: ${this.names.remedy}`;
+    const why = isVain ? "the nodes stopped answering" : `no client is left: ${this.#names.remedy}`;
     const rest = left === 0 ? "" : `, ${left} not started because ${why}`;
     const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
     const rate = Math.round(done / seconds);
@@ -152,8 +152,8 @@ class SystemShell implements Shell {
     };
   }
 
-  private refuse(wanted: number, free: number): Feedback {
-    const hint = `${this.names.remedy}; a client is unavailable if it sent a typed request, got no answer, holds a lock or has a trace from an earlier run`;
+  #refuse(wanted: number, free: number): Feedback {
+    const hint = `${this.#names.remedy}; a client is unavailable if it sent a typed request, got no answer, holds a lock or has a trace from an earlier run`;
     const needs = wanted === 1 ? "a client" : `${wanted} clients`;
     return {
       lines: [`this needs ${needs}, but ${free === 0 ? "none" : `only ${free}`} ${free > 1 ? "are" : "is"} available`],
@@ -162,12 +162,13 @@ class SystemShell implements Shell {
     };
   }
 
-  private worker(): Worker | undefined {
-    const name = this.names.next();
+  #worker(): Worker | undefined {
+    const name = this.#names.next();
     if (name === undefined) return undefined;
-    const { workload } = this.protocol;
-    const { object } = this.system;
-    const { system, settings } = this;
+    const { workload } = this.#protocol;
+    const { object } = this.#system;
+    const system = this.#system;
+    const settings = this.#settings;
     const client = {
       name,
       workload: workload as never,
@@ -175,27 +176,27 @@ class SystemShell implements Shell {
       nodes: system.nodes[0]?.me.nodes ?? {},
       everybody: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
       random: Math.random,
-      fresh: () => ++this.written,
+      fresh: () => ++this.#written,
     };
-    return new Worker(client, this.correspondence, (line) =>
-      settings.log({ ...line, client: this.names.inHistory(line.client) }),
+    return new Worker(client, this.#correspondence, (line) =>
+      settings.log({ ...line, client: this.#names.inHistory(line.client) }),
     );
   }
 
-  private hear(outgoing: Outgoing): void {
+  #hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
-    for (const worker of this.crew.workers) worker.hear(outgoing);
-    for (const query of this.queries.values()) if (query.client === to) query.answer = message;
-    if (!this.askers.has(to)) return;
-    this.requests.noteAnswer(to);
+    for (const worker of this.#crew.workers) worker.hear(outgoing);
+    for (const query of this.#queries.values()) if (query.client === to) query.answer = message;
+    if (!this.#askers.has(to)) return;
+    this.#requests.noteAnswer(to);
     const { type, from, ...fields } = message;
     const told = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-    const receiver = this.names.isNameless(to) ? [] : [to];
-    this.settings.tell?.([`${from}:`, type, ...told, ...receiver].join(" "));
+    const receiver = this.#names.isNameless(to) ? [] : [to];
+    this.#settings.tell?.([`${from}:`, type, ...told, ...receiver].join(" "));
   }
 
   /** Reports errors in the workload as ordinary feedback. */
-  private async guarded(work: () => Promise<Feedback>): Promise<Feedback> {
+  async #guarded(work: () => Promise<Feedback>): Promise<Feedback> {
     try {
       return await work();
     } catch (problem) {

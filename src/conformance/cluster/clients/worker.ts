@@ -21,15 +21,15 @@ export class Worker {
   readonly name: string;
   /** The outcome of its last operation is unknown, so it performs no more. */
   isSpent = false;
-  private readonly client: WorkloadClient;
-  private readonly draw: OperationDraw | undefined;
-  private wanted: ObjectOperation | undefined;
-  private readonly correspondence: Correspondence;
-  private readonly log: (line: OperationLine) => void;
-  private patience: NodeJS.Timeout | undefined;
-  private again: NodeJS.Timeout | undefined;
-  private finish: (result: Json | undefined) => void = () => {};
-  private fail: (problem: unknown) => void = () => {};
+  readonly #client: WorkloadClient;
+  readonly #draw: OperationDraw | undefined;
+  #wanted: ObjectOperation | undefined;
+  readonly #correspondence: Correspondence;
+  readonly #log: (line: OperationLine) => void;
+  #patience: NodeJS.Timeout | undefined;
+  #again: NodeJS.Timeout | undefined;
+  #finish: (result: Json | undefined) => void = () => {};
+  #fail: (problem: unknown) => void = () => {};
 
   constructor(
     settings: Omit<ClientSettings, "wishes" | "operations">,
@@ -39,19 +39,19 @@ export class Worker {
     const { name, object, random, fresh } = settings;
     this.name = name;
     const draw = object && new OperationDraw(object, random, fresh);
-    this.draw = draw;
+    this.#draw = draw;
     const wishes = draw && {
-      next: () => this.wanted ?? draw.next(),
+      next: () => this.#wanted ?? draw.next(),
       ended: (...end: Parameters<OperationDraw["ended"]>) => draw.ended(...end),
     };
-    this.client = new WorkloadClient({ ...settings, wishes, operations: Number.POSITIVE_INFINITY });
-    this.correspondence = correspondence;
-    this.log = log;
+    this.#client = new WorkloadClient({ ...settings, wishes, operations: Number.POSITIVE_INFINITY });
+    this.#correspondence = correspondence;
+    this.#log = log;
   }
 
   /** Whether it holds the lock, if the object is a lock. */
   get holds(): boolean {
-    return this.draw?.holds ?? false;
+    return this.#draw?.holds ?? false;
   }
 
   /**
@@ -59,27 +59,27 @@ export class Worker {
    * the outcome is unknown or the operation was skipped.
    */
   perform(wanted?: ObjectOperation): Promise<Json | undefined> {
-    this.wanted = wanted;
+    this.#wanted = wanted;
     return new Promise((resolve, reject) => {
-      this.finish = resolve;
-      this.fail = reject;
-      this.act(() => this.client.begin());
+      this.#finish = resolve;
+      this.#fail = reject;
+      this.#act(() => this.#client.begin());
     });
   }
 
   hear(outgoing: Outgoing): void {
-    this.act(() => this.client.hear(outgoing));
+    this.#act(() => this.#client.hear(outgoing));
   }
 
-  private act(move: () => ClientMove | undefined): void {
+  #act(move: () => ClientMove | undefined): void {
     try {
       const next = move();
-      if (next) this.carryOut(next);
+      if (next) this.#carryOut(next);
     } catch (problem) {
-      clearTimeout(this.patience);
-      clearTimeout(this.again);
+      clearTimeout(this.#patience);
+      clearTimeout(this.#again);
       this.isSpent = true;
-      this.fail(problem);
+      this.#fail(problem);
     }
   }
 
@@ -87,30 +87,30 @@ export class Worker {
    * Sends a request, retrying until there is a connection. The answer timeout does not start while a node that has just
    * started is still being connected.
    */
-  private deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
-    const isSent = this.correspondence.send(ask);
-    const isComing = !isSent && tries < mostTries && this.correspondence.seek(ask.to);
-    if (!isComing) this.wait(within);
-    if (!isSent) this.again = setTimeout(() => this.deliver(ask, within, tries + 1), betweenTries);
+  #deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
+    const isSent = this.#correspondence.send(ask);
+    const isComing = !isSent && tries < mostTries && this.#correspondence.seek(ask.to);
+    if (!isComing) this.#wait(within);
+    if (!isSent) this.#again = setTimeout(() => this.#deliver(ask, within, tries + 1), betweenTries);
   }
 
-  private wait(within: number | undefined): void {
-    if (this.patience !== undefined || within === undefined) return;
+  #wait(within: number | undefined): void {
+    if (this.#patience !== undefined || within === undefined) return;
     // If no node is running, give up immediately.
-    const isVain = this.correspondence.links.living.length === 0;
-    this.patience = setTimeout(() => this.act(() => this.client.giveUp()), isVain ? 0 : within);
+    const isVain = this.#correspondence.links.living.length === 0;
+    this.#patience = setTimeout(() => this.#act(() => this.#client.giveUp()), isVain ? 0 : within);
   }
 
-  private carryOut({ told, ask, within }: ClientMove): void {
-    clearTimeout(this.patience);
-    clearTimeout(this.again);
-    this.patience = undefined;
-    const problem = ask && this.correspondence.problemWith(ask);
+  #carryOut({ told, ask, within }: ClientMove): void {
+    clearTimeout(this.#patience);
+    clearTimeout(this.#again);
+    this.#patience = undefined;
+    const problem = ask && this.#correspondence.problemWith(ask);
     if (problem !== undefined) throw new Complaint(`the workload sent ${ask?.to} an invalid request: ${problem}`);
-    for (const line of told) this.log(line);
+    for (const line of told) this.#log(line);
     this.isSpent ||= told.some(({ operation }) => operation === "info");
-    if (ask) this.deliver(ask, within);
-    else this.wait(within);
-    if (within === undefined) this.finish(told.find(({ operation }) => operation === "ok")?.result);
+    if (ask) this.#deliver(ask, within);
+    else this.#wait(within);
+    if (within === undefined) this.#finish(told.find(({ operation }) => operation === "ok")?.result);
   }
 }

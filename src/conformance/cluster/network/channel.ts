@@ -30,33 +30,33 @@ export interface ChannelEvents {
 
 export class Channel {
   readonly socket: Socket;
-  private readonly events: ChannelEvents;
-  private readonly patience: Patience;
-  private readonly hand: { readonly role: Role; readonly key: Uint8Array; readonly nonce: Uint8Array };
-  private heard = Buffer.alloc(0);
-  private said = 0;
-  private isWelcome = false;
-  private reader: FrameReader | undefined;
-  private writer: FrameWriter | undefined;
-  private late: NodeJS.Timeout | undefined;
+  readonly #events: ChannelEvents;
+  readonly #patience: Patience;
+  readonly #hand: { readonly role: Role; readonly key: Uint8Array; readonly nonce: Uint8Array };
+  #heard = Buffer.alloc(0);
+  #said = 0;
+  #isWelcome = false;
+  #reader: FrameReader | undefined;
+  #writer: FrameWriter | undefined;
+  #late: NodeJS.Timeout | undefined;
 
   constructor(socket: Socket, role: Role, key: Uint8Array, events: ChannelEvents, wait: Patience = patience) {
     this.socket = socket;
-    this.events = events;
-    this.patience = wait;
-    this.hand = { role, key, nonce: randomBytes(32) };
-    this.hurry(wait.greeting);
+    this.#events = events;
+    this.#patience = wait;
+    this.#hand = { role, key, nonce: randomBytes(32) };
+    this.#hurry(wait.greeting);
     socket.on("error", () => {}); // the socket closes after an error
-    socket.on("close", () => clearTimeout(this.late));
-    socket.on("data", (piece) => (this.reader ? this.read(piece) : this.greet(piece)));
-    this.greet(Buffer.alloc(0));
+    socket.on("close", () => clearTimeout(this.#late));
+    socket.on("data", (piece) => (this.#reader ? this.#read(piece) : this.#greet(piece)));
+    this.#greet(Buffer.alloc(0));
   }
 
   /** Ends the greeting, and sets the maximum size of later values. */
   welcome(most: number): void {
-    this.hurry(undefined);
-    this.isWelcome = true;
-    if (this.reader) this.reader.longest = most;
+    this.#hurry(undefined);
+    this.#isWelcome = true;
+    if (this.#reader) this.#reader.longest = most;
   }
 
   /**
@@ -64,8 +64,8 @@ export class Channel {
    * bytes are still unsent.
    */
   send(value: unknown, most: number, mostWaiting: number): boolean {
-    if (!this.writer || this.socket.destroyed || this.socket.writableLength > mostWaiting) return false;
-    const frame = this.writer.encode(value, most);
+    if (!this.#writer || this.socket.destroyed || this.socket.writableLength > mostWaiting) return false;
+    const frame = this.#writer.encode(value, most);
     if (frame) this.socket.write(frame);
     return frame !== undefined;
   }
@@ -73,52 +73,52 @@ export class Channel {
   /** Sends a final value and closes. Further input is discarded. */
   end(value: unknown): void {
     this.socket.removeAllListeners("data").resume();
-    const frame = this.writer?.encode(value, longest.greeting);
+    const frame = this.#writer?.encode(value, longest.greeting);
     // A peer that keeps sending, or does not read this, gets no more time than a greeting.
-    this.hurry(this.patience.greeting);
+    this.#hurry(this.#patience.greeting);
     this.socket.end(frame ?? Buffer.alloc(0), () => this.socket.destroy());
   }
 
-  private greet(piece: Buffer): void {
-    this.heard = Buffer.concat([this.heard, piece]);
-    const progress = shakeHands(this.hand, this.heard);
+  #greet(piece: Buffer): void {
+    this.#heard = Buffer.concat([this.#heard, piece]);
+    const progress = shakeHands(this.#hand, this.#heard);
     if (progress.kind === "refused") {
       this.socket.destroy();
-      this.events.failed(progress.why);
+      this.#events.failed(progress.why);
       return;
     }
-    if (progress.says.length > this.said) this.socket.write(progress.says.subarray(this.said));
-    this.said = progress.says.length;
+    if (progress.says.length > this.#said) this.socket.write(progress.says.subarray(this.#said));
+    this.#said = progress.says.length;
     if (progress.kind === "waiting") return;
-    this.reader = new FrameReader(progress.session.receiving, longest.greeting);
-    this.writer = new FrameWriter(progress.session.sending);
-    this.events.proved();
-    const rest = this.heard.subarray(progress.used);
-    this.heard = Buffer.alloc(0);
-    this.read(rest);
+    this.#reader = new FrameReader(progress.session.receiving, longest.greeting);
+    this.#writer = new FrameWriter(progress.session.sending);
+    this.#events.proved();
+    const rest = this.#heard.subarray(progress.used);
+    this.#heard = Buffer.alloc(0);
+    this.#read(rest);
   }
 
-  private read(piece: Buffer): void {
-    const { reader } = this;
+  #read(piece: Buffer): void {
+    const reader = this.#reader;
     if (!reader) return;
     let whole = 0;
     for (const value of reader.push(piece)) {
       if (this.socket.destroyed || this.socket.writableEnded) return;
       if (value === undefined) {
-        this.events.failed("nonsense");
+        this.#events.failed("nonsense");
         return;
       }
       whole++;
-      this.events.value(value);
+      this.#events.value(value);
     }
-    if (!this.isWelcome) return;
-    if (whole > 0 || !reader.isWaiting) this.hurry(undefined);
-    if (reader.isWaiting && this.late === undefined) this.hurry(this.patience.value);
+    if (!this.#isWelcome) return;
+    if (whole > 0 || !reader.isWaiting) this.#hurry(undefined);
+    if (reader.isWaiting && this.#late === undefined) this.#hurry(this.#patience.value);
   }
 
   /** Sets or clears a deadline after which the connection is destroyed. */
-  private hurry(milliseconds: number | undefined): void {
-    clearTimeout(this.late);
-    this.late = milliseconds === undefined ? undefined : setTimeout(() => this.socket.destroy(), milliseconds);
+  #hurry(milliseconds: number | undefined): void {
+    clearTimeout(this.#late);
+    this.#late = milliseconds === undefined ? undefined : setTimeout(() => this.socket.destroy(), milliseconds);
   }
 }

@@ -38,121 +38,121 @@ export interface Quotas extends Patience {
 const usual: Quotas = { ...patience, strangers: 64, clients: 256, waiting: 1024 * 1024 };
 
 export class Entrance {
-  private readonly identity: Identity;
-  private readonly key: Uint8Array;
-  private readonly visitors: Visitors;
-  private readonly limits: Quotas;
-  private readonly server: Server;
+  readonly #identity: Identity;
+  readonly #key: Uint8Array;
+  readonly #visitors: Visitors;
+  readonly #limits: Quotas;
+  readonly #server: Server;
   /** In order of arrival. */
-  private readonly strangers = new Set<Socket>();
-  private readonly clients = new Set<Socket>();
-  private readonly peers = new Map<string, Socket>();
-  private readonly told = new Set<string>();
+  readonly #strangers = new Set<Socket>();
+  readonly #clients = new Set<Socket>();
+  readonly #peers = new Map<string, Socket>();
+  readonly #told = new Set<string>();
 
   constructor(identity: Identity, key: Uint8Array, visitors: Visitors, limits: Quotas = usual) {
-    this.identity = identity;
-    this.key = key;
-    this.visitors = visitors;
-    this.limits = limits;
-    this.server = createServer({ noDelay: true }, (socket) => this.greet(socket));
+    this.#identity = identity;
+    this.#key = key;
+    this.#visitors = visitors;
+    this.#limits = limits;
+    this.#server = createServer({ noDelay: true }, (socket) => this.#greet(socket));
   }
 
   listen(address: Address): Promise<Failure | undefined> {
     return new Promise((resolve) => {
-      this.server.on("error", (error) =>
+      this.#server.on("error", (error) =>
         resolve({ about: "address", failure: `cannot listen on ${showAddress(address)}: ${reasonOf(error)}` }),
       );
-      this.server.listen(address.port, address.host, () => resolve(undefined));
+      this.#server.listen(address.port, address.host, () => resolve(undefined));
     });
   }
 
   close(): void {
-    this.server.close();
-    for (const socket of [...this.strangers, ...this.clients, ...this.peers.values()]) socket.destroy();
+    this.#server.close();
+    for (const socket of [...this.#strangers, ...this.#clients, ...this.#peers.values()]) socket.destroy();
   }
 
   /** The current numbers of connections. */
   get visits(): { readonly strangers: number; readonly clients: number; readonly peers: number } {
-    return { strangers: this.strangers.size, clients: this.clients.size, peers: this.peers.size };
+    return { strangers: this.#strangers.size, clients: this.#clients.size, peers: this.#peers.size };
   }
 
-  private greet(socket: Socket): void {
+  #greet(socket: Socket): void {
     // A caller that knows the key proves it quickly, so at the limit, drop the oldest unidentified connection.
-    const [first] = this.strangers;
-    if (first && this.strangers.size >= this.limits.strangers) this.leave(first);
-    this.strangers.add(socket);
-    socket.on("close", () => this.leave(socket));
+    const [first] = this.#strangers;
+    if (first && this.#strangers.size >= this.#limits.strangers) this.#leave(first);
+    this.#strangers.add(socket);
+    socket.on("close", () => this.#leave(socket));
     let caller: Greeted | undefined;
     const answer: Answer = (value) => {
       // Disconnect a client that does not read its answers; it will retry.
-      if (!channel.send(value, longest.client, this.limits.waiting)) socket.destroy();
+      if (!channel.send(value, longest.client, this.#limits.waiting)) socket.destroy();
     };
-    socket.on("close", () => this.visitors.left(answer));
+    socket.on("close", () => this.#visitors.left(answer));
     const channel = new Channel(
       socket,
       "called",
-      this.key,
+      this.#key,
       {
         proved: () => {},
         value: (value) => {
-          if (caller === undefined) caller = this.admit(channel, value, answer);
-          else if (!this.handOn(caller, value, answer)) this.cutOff(channel, caller);
+          if (caller === undefined) caller = this.#admit(channel, value, answer);
+          else if (!this.#handOn(caller, value, answer)) this.#cutOff(channel, caller);
         },
         failed: (why) => {
-          if (why === "other-key") this.tellOnce("rejected a connection that does not know the key");
-          if (why === "nonsense") this.cutOff(channel, caller);
+          if (why === "other-key") this.#tellOnce("rejected a connection that does not know the key");
+          if (why === "nonsense") this.#cutOff(channel, caller);
         },
       },
-      this.limits,
+      this.#limits,
     );
   }
 
-  private admit(channel: Channel, value: Json, answer: Answer): Greeted | undefined {
+  #admit(channel: Channel, value: Json, answer: Answer): Greeted | undefined {
     const { socket } = channel;
-    const caller = receiveHello(value, this.identity);
-    const isFull = "kind" in caller && caller.kind === "client" && this.clients.size >= this.limits.clients;
+    const caller = receiveHello(value, this.#identity);
+    const isFull = "kind" in caller && caller.kind === "client" && this.#clients.size >= this.#limits.clients;
     if ("refused" in caller || isFull) {
-      channel.end({ refused: "refused" in caller ? caller.refused : `it already has ${this.clients.size} clients` });
+      channel.end({ refused: "refused" in caller ? caller.refused : `it already has ${this.#clients.size} clients` });
       return undefined;
     }
-    this.strangers.delete(socket);
-    if (caller.kind === "client") this.clients.add(socket);
+    this.#strangers.delete(socket);
+    if (caller.kind === "client") this.#clients.add(socket);
     else {
       // Drop the peer's older connection, so that its in-flight messages are lost rather than delivered after newer
       // ones.
-      this.peers.get(caller.name)?.destroy();
-      this.peers.set(caller.name, socket);
+      this.#peers.get(caller.name)?.destroy();
+      this.#peers.set(caller.name, socket);
     }
     channel.welcome(longest[caller.kind]);
-    channel.send({ welcome: this.identity.node }, longest.greeting, this.limits.waiting);
-    if (caller.kind === "client") this.visitors.came?.(answer);
+    channel.send({ welcome: this.#identity.node }, longest.greeting, this.#limits.waiting);
+    if (caller.kind === "client") this.#visitors.came?.(answer);
     return caller;
   }
 
-  private handOn(caller: Greeted, value: Json, answer: Answer): boolean {
-    return caller.kind === "peer" ? this.visitors.message(caller.name, value) : this.visitors.request(value, answer);
+  #handOn(caller: Greeted, value: Json, answer: Answer): boolean {
+    return caller.kind === "peer" ? this.#visitors.message(caller.name, value) : this.#visitors.request(value, answer);
   }
 
-  private cutOff(channel: Channel, caller: Greeted | undefined): void {
+  #cutOff(channel: Channel, caller: Greeted | undefined): void {
     const who = caller?.kind === "peer" ? caller.name : "a client";
-    if (caller) this.visitors.tell(`${who} sent invalid data; connection closed`);
+    if (caller) this.#visitors.tell(`${who} sent invalid data; connection closed`);
     channel.end({ refused: "invalid data" });
   }
 
-  private leave(socket: Socket): void {
-    this.strangers.delete(socket);
-    this.clients.delete(socket);
-    for (const [name, known] of this.peers) {
+  #leave(socket: Socket): void {
+    this.#strangers.delete(socket);
+    this.#clients.delete(socket);
+    for (const [name, known] of this.#peers) {
       if (known !== socket) continue;
-      this.peers.delete(name);
-      this.visitors.lost?.(name);
+      this.#peers.delete(name);
+      this.#visitors.lost?.(name);
     }
     socket.destroy();
   }
 
   /** Logs a message only once, so that repeated connection attempts do not flood the terminal. */
-  private tellOnce(text: string): void {
-    if (!this.told.has(text)) this.visitors.tell(text);
-    this.told.add(text);
+  #tellOnce(text: string): void {
+    if (!this.#told.has(text)) this.#visitors.tell(text);
+    this.#told.add(text);
   }
 }

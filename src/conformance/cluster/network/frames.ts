@@ -16,25 +16,25 @@ const head = 4 + 32;
 
 /** Computes the HMACs for one direction, in sequence. */
 class Sealer {
-  private readonly key: Uint8Array;
-  private count = 0n;
+  readonly #key: Uint8Array;
+  #count = 0n;
 
   constructor(key: Uint8Array) {
-    this.key = key;
+    this.#key = key;
   }
 
   next(text: Uint8Array): Buffer {
     const place = Buffer.alloc(8);
-    place.writeBigUInt64BE(this.count++);
-    return createHmac("sha256", this.key).update(place).update(text).digest();
+    place.writeBigUInt64BE(this.#count++);
+    return createHmac("sha256", this.#key).update(place).update(text).digest();
   }
 }
 
 export class FrameWriter {
-  private readonly sealer: Sealer;
+  readonly #sealer: Sealer;
 
   constructor(key: Uint8Array) {
-    this.sealer = new Sealer(key);
+    this.#sealer = new Sealer(key);
   }
 
   /** Returns undefined if the value exceeds the size limit, since the other side would close the connection. */
@@ -43,7 +43,7 @@ export class FrameWriter {
     if (text.length > longest) return undefined;
     const frame = Buffer.allocUnsafe(head + text.length);
     frame.writeUInt32BE(text.length, 0);
-    this.sealer.next(text).copy(frame, 4);
+    this.#sealer.next(text).copy(frame, 4);
     text.copy(frame, head);
     return frame;
   }
@@ -52,41 +52,41 @@ export class FrameWriter {
 export class FrameReader {
   /** The maximum value size; a larger announced length ends reading. It may change between values. */
   longest: number;
-  private readonly sealer: Sealer;
-  private space = Buffer.alloc(0);
-  private from = 0;
-  private to = 0;
-  private isBroken = false;
+  readonly #sealer: Sealer;
+  #space = Buffer.alloc(0);
+  #from = 0;
+  #to = 0;
+  #isBroken = false;
 
   constructor(key: Uint8Array, longest: number) {
-    this.sealer = new Sealer(key);
+    this.#sealer = new Sealer(key);
     this.longest = longest;
   }
 
   /** Whether a value has been partly received. */
   get isWaiting(): boolean {
-    return this.to > this.from;
+    return this.#to > this.#from;
   }
 
   /** Yields the values completed by this chunk. Yields `undefined` last if the data is invalid. */
   *push(piece: Uint8Array): Generator<Json | undefined, void> {
-    if (this.isBroken) return;
-    this.take(piece);
-    while (!this.isBroken && this.to - this.from >= 4) {
-      const size = this.space.readUInt32BE(this.from);
+    if (this.#isBroken) return;
+    this.#take(piece);
+    while (!this.#isBroken && this.#to - this.#from >= 4) {
+      const size = this.#space.readUInt32BE(this.#from);
       if (size > this.longest) {
-        this.isBroken = true;
+        this.#isBroken = true;
         yield undefined;
         return;
       }
-      const [start, end] = [this.from + head, this.from + head + size];
-      if (end > this.to) return;
-      const text = this.space.subarray(start, end);
-      const isSealed = timingSafeEqual(this.sealer.next(text), this.space.subarray(this.from + 4, start));
+      const [start, end] = [this.#from + head, this.#from + head + size];
+      if (end > this.#to) return;
+      const text = this.#space.subarray(start, end);
+      const isSealed = timingSafeEqual(this.#sealer.next(text), this.#space.subarray(this.#from + 4, start));
       const value = isSealed ? parse(text) : undefined;
-      this.from = end;
-      if (this.from === this.to) [this.space, this.from, this.to] = [Buffer.alloc(0), 0, 0];
-      this.isBroken = value === undefined;
+      this.#from = end;
+      if (this.#from === this.#to) [this.#space, this.#from, this.#to] = [Buffer.alloc(0), 0, 0];
+      this.#isBroken = value === undefined;
       yield value;
     }
   }
@@ -95,15 +95,15 @@ export class FrameReader {
    * Buffers a chunk. The buffer is at most twice the size of the received data, regardless of chunk sizes or announced
    * lengths.
    */
-  private take(piece: Uint8Array): void {
-    if (this.to + piece.length > this.space.length) {
-      const held = this.space.subarray(this.from, this.to);
+  #take(piece: Uint8Array): void {
+    if (this.#to + piece.length > this.#space.length) {
+      const held = this.#space.subarray(this.#from, this.#to);
       const larger = Buffer.allocUnsafe(2 * (held.length + piece.length));
       held.copy(larger);
-      [this.space, this.from, this.to] = [larger, 0, held.length];
+      [this.#space, this.#from, this.#to] = [larger, 0, held.length];
     }
-    this.space.set(piece, this.to);
-    this.to += piece.length;
+    this.#space.set(piece, this.#to);
+    this.#to += piece.length;
   }
 }
 

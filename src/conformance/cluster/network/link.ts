@@ -32,87 +32,87 @@ const failures = {
 } as const;
 
 export class Link {
-  private readonly address: Address;
-  private readonly key: Uint8Array;
-  private readonly hello: PeerHello | ClientHello;
-  private readonly events: LinkEvents;
-  private channel: Channel | undefined;
-  private retry: NodeJS.Timeout | undefined;
-  private wait = waits.first;
-  private open = false;
-  private closed = false;
-  private lastRefusal: string | undefined;
+  readonly #address: Address;
+  readonly #key: Uint8Array;
+  readonly #hello: PeerHello | ClientHello;
+  readonly #events: LinkEvents;
+  #channel: Channel | undefined;
+  #retry: NodeJS.Timeout | undefined;
+  #wait = waits.first;
+  #open = false;
+  #closed = false;
+  #lastRefusal: string | undefined;
 
   constructor(address: Address, key: Uint8Array, hello: PeerHello | ClientHello, events: LinkEvents) {
-    this.address = address;
-    this.key = key;
-    this.hello = hello;
-    this.events = events;
-    this.call();
+    this.#address = address;
+    this.#key = key;
+    this.#hello = hello;
+    this.#events = events;
+    this.#call();
   }
 
   get isUp(): boolean {
-    return this.open;
+    return this.#open;
   }
 
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown): boolean {
-    const most = "client" in this.hello ? longest.client : longest.peer;
-    return this.open && this.channel?.send(frame, most, mostWaiting) === true;
+    const most = "client" in this.#hello ? longest.client : longest.peer;
+    return this.#open && this.#channel?.send(frame, most, mostWaiting) === true;
   }
 
   /** Reconnects immediately if a retry is pending. */
   hurry(): void {
-    if (this.retry === undefined || this.closed) return;
-    clearTimeout(this.retry);
-    this.call();
+    if (this.#retry === undefined || this.#closed) return;
+    clearTimeout(this.#retry);
+    this.#call();
   }
 
   close(): void {
-    this.closed = true;
-    clearTimeout(this.retry);
-    this.channel?.socket.destroy();
+    this.#closed = true;
+    clearTimeout(this.#retry);
+    this.#channel?.socket.destroy();
   }
 
-  private call(): void {
-    this.retry = undefined;
-    const socket = connect({ ...this.address, noDelay: true });
-    socket.on("close", () => this.cut());
-    const channel = new Channel(socket, "caller", this.key, {
-      proved: () => channel.send(this.hello, longest.greeting, mostWaiting),
-      value: (value) => (this.open ? this.events.frame?.(value) : this.answered(channel, value)),
-      failed: (why) => this.refuse(channel, failures[why]),
+  #call(): void {
+    this.#retry = undefined;
+    const socket = connect({ ...this.#address, noDelay: true });
+    socket.on("close", () => this.#cut());
+    const channel = new Channel(socket, "caller", this.#key, {
+      proved: () => channel.send(this.#hello, longest.greeting, mostWaiting),
+      value: (value) => (this.#open ? this.#events.frame?.(value) : this.#answered(channel, value)),
+      failed: (why) => this.#refuse(channel, failures[why]),
     });
-    this.channel = channel;
+    this.#channel = channel;
   }
 
-  private answered(channel: Channel, value: Json): void {
+  #answered(channel: Channel, value: Json): void {
     const answer = welcomeShape(value) ?? { refused: failures.nonsense };
     if ("refused" in answer) {
-      this.refuse(channel, answer.refused);
+      this.#refuse(channel, answer.refused);
       return;
     }
     channel.welcome(longest.client);
-    this.open = true;
-    this.wait = waits.first;
-    this.lastRefusal = undefined;
-    this.events.up?.();
+    this.#open = true;
+    this.#wait = waits.first;
+    this.#lastRefusal = undefined;
+    this.#events.up?.();
   }
 
-  private refuse(channel: Channel, reason: string): void {
-    if (reason !== this.lastRefusal) this.events.refused?.(reason);
-    this.lastRefusal = reason;
-    this.wait = waits.longest;
+  #refuse(channel: Channel, reason: string): void {
+    if (reason !== this.#lastRefusal) this.#events.refused?.(reason);
+    this.#lastRefusal = reason;
+    this.#wait = waits.longest;
     channel.socket.destroy();
   }
 
-  private cut(): void {
-    const was = this.open;
-    this.open = false;
-    if (this.closed) return;
-    if (was) this.events.down?.();
+  #cut(): void {
+    const was = this.#open;
+    this.#open = false;
+    if (this.#closed) return;
+    if (was) this.#events.down?.();
     // Add jitter, so that nodes that were disconnected together do not reconnect together.
-    this.retry = setTimeout(() => this.call(), this.wait * (0.5 + Math.random()));
-    this.wait = Math.min(waits.longest, this.wait * 2);
+    this.#retry = setTimeout(() => this.#call(), this.#wait * (0.5 + Math.random()));
+    this.#wait = Math.min(waits.longest, this.#wait * 2);
   }
 }

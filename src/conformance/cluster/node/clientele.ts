@@ -7,24 +7,24 @@ import type { Answer } from "../network/entrance.ts";
 const most = 10_000;
 
 export class Clientele {
-  private readonly answers = new Map<string, Answer>();
-  private readonly programs = new Set<Answer>();
+  readonly #answers = new Map<string, Answer>();
+  readonly #programs = new Set<Answer>();
 
   welcome(answer: Answer): void {
-    this.programs.add(answer);
+    this.#programs.add(answer);
   }
 
   remember(client: string, answer: Answer): void {
-    this.answers.delete(client);
-    this.answers.set(client, answer);
-    const [oldest] = this.answers.keys();
-    if (oldest !== undefined && this.answers.size > most) this.answers.delete(oldest);
+    this.#answers.delete(client);
+    this.#answers.set(client, answer);
+    const [oldest] = this.#answers.keys();
+    if (oldest !== undefined && this.#answers.size > most) this.#answers.delete(oldest);
   }
 
   /** Removes a connection that has closed. */
   forget(answer: Answer): void {
-    this.programs.delete(answer);
-    for (const [client, known] of this.answers) if (known === answer) this.answers.delete(client);
+    this.#programs.delete(answer);
+    for (const [client, known] of this.#answers) if (known === answer) this.#answers.delete(client);
   }
 
   /**
@@ -32,7 +32,7 @@ export class Clientele {
    * all of them. Each program drops replies for clients that are not its own.
    */
   answer(client: string, value: object): void {
-    const known = this.answers.get(client);
-    for (const answer of known ? [known] : this.programs) answer({ client, answer: value });
+    const known = this.#answers.get(client);
+    for (const answer of known ? [known] : this.#programs) answer({ client, answer: value });
   }
 }

@@ -21,17 +21,17 @@ const least = 256 * 1024;
 const mostTimes = 4;
 
 export class DurableData {
-  private readonly log: NodeLog<Written>;
-  private readonly codec: Codec;
-  private disk: DiskData;
+  readonly #log: NodeLog<Written>;
+  readonly #codec: Codec;
+  #disk: DiskData;
   /** The log size that triggers the next compaction. */
-  private limit: number;
+  #limit: number;
 
   /** Replays the log. Throws an `ImplementationError` if a record cannot be decoded. */
   constructor(log: NodeLog<Written>, codec: Codec) {
-    this.log = log;
-    this.codec = codec;
-    this.disk = log.entries.reduce<DiskData>((before, { record: written }, at) => {
+    this.#log = log;
+    this.#codec = codec;
+    this.#disk = log.entries.reduce<DiskData>((before, { record: written }, at) => {
       const found = codec.read("disk" in written ? written.disk : written.change);
       if (isRecord(found) && "disk" in written) return found;
       if (isRecord(found) && isRecord(found.store) && isRecord(found.append))
@@ -40,11 +40,11 @@ export class DurableData {
         "if it was written with a different `encoding`, give the node a new data folder",
       ]);
     }, {});
-    this.limit = log.size > least ? mostTimes * JSON.stringify(codec.store(this.disk)).length : least;
+    this.#limit = log.size > least ? mostTimes * JSON.stringify(codec.store(this.#disk)).length : least;
   }
 
   get content(): DiskData {
-    return this.disk;
+    return this.#disk;
   }
 
   /**
@@ -52,14 +52,15 @@ export class DurableData {
    * change.
    */
   write({ fields, items }: Pick<Change, "fields" | "items">, disk: DiskData, lines: readonly DurableLine[]): void {
-    const { log, codec } = this;
+    const log = this.#log;
+    const codec = this.#codec;
     // The trace lines of earlier records are already in the trace, so compaction may drop them.
-    if (log.size > this.limit) {
-      log.condense({ disk: codec.store(this.disk) });
-      this.limit = Math.max(least, mostTimes * log.size);
+    if (log.size > this.#limit) {
+      log.condense({ disk: codec.store(this.#disk) });
+      this.#limit = Math.max(least, mostTimes * log.size);
     }
     log.append({ record: { change: codec.store({ store: fields, append: items }) }, events: lines });
     log.sync();
-    this.disk = disk;
+    this.#disk = disk;
   }
 }

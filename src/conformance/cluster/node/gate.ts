@@ -21,26 +21,26 @@ const longestName = 200;
 const anything: Shape<unknown> = (value) => value;
 
 export class Gate {
-  private readonly system: System;
-  private readonly own: SystemNode;
-  private readonly clock: Shape<VectorClock | undefined>;
+  readonly #system: System;
+  readonly #own: SystemNode;
+  readonly #clock: Shape<VectorClock | undefined>;
 
   constructor(system: System, own: SystemNode) {
     const everybody = Object.values<readonly string[]>(own.me.nodes).flat();
-    this.system = system;
-    this.own = own;
-    this.clock = optional(fields(everybody, natural));
+    this.#system = system;
+    this.#own = own;
+    this.#clock = optional(fields(everybody, natural));
   }
 
   /**
    * Validates a message from another node, sent as one of that node's processes. Returns the reason if it is invalid.
    */
   message(value: unknown, node: string): Heard | string {
-    const heard = this.read(value);
+    const heard = this.#read(value);
     if (typeof heard === "string") return heard;
     const { from } = heard.input;
-    if (this.system.nodeCalled(from)?.me.name !== node) return `it claims to come from ${from}`;
-    return this.system.outside.problemWithMessage(this.own.kinds, heard.input) ?? heard;
+    if (this.#system.nodeCalled(from)?.me.name !== node) return `it claims to come from ${from}`;
+    return this.#system.outside.problemWithMessage(this.#own.kinds, heard.input) ?? heard;
   }
 
   /**
@@ -50,20 +50,20 @@ export class Gate {
     const asked = record({ client: shortText(longestName), request: anything })(value);
     if (!asked) return undefined;
     const { client, request } = asked;
-    if (this.system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
-    const heard = this.read(request);
+    if (this.#system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
+    const heard = this.#read(request);
     const problem =
       typeof heard === "string" || heard.input.from !== client
         ? "it is not a valid request from this client"
-        : this.system.outside.problemWithRequest(this.own.kinds, heard.input);
+        : this.#system.outside.problemWithRequest(this.#own.kinds, heard.input);
     return problem === undefined ? (heard as Heard) : { client, problem };
   }
 
-  private read(value: unknown): Heard | string {
-    const found = record({ message: anything, clock: this.clock, confirm: optional(truth), id: optional(natural) })(
+  #read(value: unknown): Heard | string {
+    const found = record({ message: anything, clock: this.#clock, confirm: optional(truth), id: optional(natural) })(
       value,
     );
-    const message = found && this.system.codec.read(found.message as never);
+    const message = found && this.#system.codec.read(found.message as never);
     if (!isRecord(message) || typeof message.type !== "string") return "it is not a valid message";
     return {
       input: { ...message, type: message.type, from: String(message.from) },

@@ -50,115 +50,115 @@ export interface Equipment {
 export class ProcessNode implements Ground {
   /** Resolves when the node has stopped, with the failure that stopped it, if any. Rejects on an internal error. */
   readonly ended: Promise<Failure | undefined>;
-  private readonly equipment: Equipment;
-  private readonly name: string;
-  private readonly live: LiveNode;
-  private readonly gate: Gate;
-  private readonly data: DurableData;
-  private readonly timers: Timers;
+  readonly #equipment: Equipment;
+  readonly #name: string;
+  readonly #live: LiveNode;
+  readonly #gate: Gate;
+  readonly #data: DurableData;
+  readonly #timers: Timers;
   /** The input to deliver when a timer fires, by timer key. */
-  private readonly due = new Map<string, TypedData>();
-  private readonly entrance: Entrance;
-  private readonly links = new Map<string, Link>();
-  private readonly clients = new Clientele();
-  private readonly requests = new RequestTracker();
-  private readonly told = new Set<string>();
-  private end: (failure: Failure | undefined) => void = () => {};
-  private fail: (error: unknown) => void = () => {};
-  private hasBegun = false;
-  private stopped = false;
+  readonly #due = new Map<string, TypedData>();
+  readonly #entrance: Entrance;
+  readonly #links = new Map<string, Link>();
+  readonly #clients = new Clientele();
+  readonly #requests = new RequestTracker();
+  readonly #told = new Set<string>();
+  #end: (failure: Failure | undefined) => void = () => {};
+  #fail: (error: unknown) => void = () => {};
+  #hasBegun = false;
+  #stopped = false;
 
   /** Throws an `ImplementationError` if the log cannot be decoded. */
   constructor(equipment: Equipment) {
     const { own, identity, key, system, log, trace, tell } = equipment;
-    this.equipment = equipment;
-    this.name = own.me.name;
-    this.live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
-    this.gate = new Gate(system, own);
-    this.data = new DurableData(log, system.codec);
+    this.#equipment = equipment;
+    this.#name = own.me.name;
+    this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
+    this.#gate = new Gate(system, own);
+    this.#data = new DurableData(log, system.codec);
     this.ended = new Promise((resolve, reject) => {
-      this.end = resolve;
-      this.fail = reject;
+      this.#end = resolve;
+      this.#fail = reject;
     });
-    this.timers = new Timers((key) => {
-      const input = this.due.get(key);
-      this.due.delete(key);
-      if (input) this.requests.runTimer(key, () => this.take({ input }, false));
+    this.#timers = new Timers((key) => {
+      const input = this.#due.get(key);
+      this.#due.delete(key);
+      if (input) this.#requests.runTimer(key, () => this.#take({ input }, false));
     });
-    this.entrance = new Entrance(identity, key, {
-      message: (from, value) => this.hearPeer(from, value),
+    this.#entrance = new Entrance(identity, key, {
+      message: (from, value) => this.#hearPeer(from, value),
       request: (value, answer) => {
-        const heard = this.gate.request(value);
+        const heard = this.#gate.request(value);
         if (!heard) return false;
         if ("problem" in heard) answer({ client: heard.client, answer: { problem: heard.problem } });
-        else this.hearClient(heard, answer);
+        else this.#hearClient(heard, answer);
         return true;
       },
-      came: (answer) => this.clients.welcome(answer),
-      left: (answer) => this.clients.forget(answer),
-      lost: (peer) => this.reportFailure(peer),
+      came: (answer) => this.#clients.welcome(answer),
+      left: (answer) => this.#clients.forget(answer),
+      lost: (peer) => this.#reportFailure(peer),
       tell,
     });
   }
 
   /** Starts listening, recovers the state from disk, and connects to the other nodes. */
   async begin(): Promise<Failure | undefined> {
-    const { addresses, log, start, system } = this.equipment;
-    const address = addresses.get(this.name);
-    const failure = address ? await this.entrance.listen(address) : undefined;
+    const { addresses, log, start, system } = this.#equipment;
+    const address = addresses.get(this.#name);
+    const failure = address ? await this.#entrance.listen(address) : undefined;
     if (failure) return failure;
     const type = log.starts.length > 0 ? "restart" : "start";
     try {
-      this.live.recover(this.data.content);
+      this.#live.recover(this.#data.content);
       // Record the start only now: a node that failed to listen or recover has not run.
       log.begin(start);
       for (const { me } of system.nodes) {
         const other = addresses.get(me.name);
-        if (me.name !== this.name && other) this.links.set(me.name, this.call(me.name, other));
+        if (me.name !== this.#name && other) this.#links.set(me.name, this.#call(me.name, other));
       }
-      this.hasBegun = true;
-      this.live.carryOut(this.live.ask({ type, from: this.name }));
+      this.#hasBegun = true;
+      this.#live.carryOut(this.#live.ask({ type, from: this.#name }));
       return undefined;
     } catch (problem) {
-      return this.failureOf(problem);
+      return this.#failureOf(problem);
     }
   }
 
   /** Shuts down cleanly. Nothing needs to be synced, because no message depends on data that is not yet durable. */
   stop(failure?: Failure): void {
-    if (this.stopped) return;
-    this.silence();
+    if (this.#stopped) return;
+    this.#silence();
     try {
-      this.equipment.trace?.close();
-      this.equipment.log.close();
-      this.end(failure);
+      this.#equipment.trace?.close();
+      this.#equipment.log.close();
+      this.#end(failure);
     } catch (error) {
-      this.end(failure ?? failureOf("trace", `${this.name} cannot finish its trace`, error));
+      this.#end(failure ?? failureOf("trace", `${this.#name} cannot finish its trace`, error));
     }
   }
 
   /** Stops as if the process were killed, without writing or closing anything. */
   crash(): void {
-    this.silence();
-    this.end(undefined);
+    this.#silence();
+    this.#end(undefined);
   }
 
-  private silence(): void {
-    this.stopped = true;
-    this.timers.stopAll();
-    this.entrance.close();
-    for (const link of this.links.values()) link.close();
+  #silence(): void {
+    this.#stopped = true;
+    this.#timers.stopAll();
+    this.#entrance.close();
+    for (const link of this.#links.values()) link.close();
   }
 
-  private call(peer: string, address: Address): Link {
-    const { identity, key, tell } = this.equipment;
+  #call(peer: string, address: Address): Link {
+    const { identity, key, tell } = this.#equipment;
     const { protocol, nodes } = identity;
-    const hello = { protocol, nodes, from: this.name, to: peer };
+    const hello = { protocol, nodes, from: this.#name, to: peer };
     return new Link(address, key, hello, {
       up: () => tell(`is connected to ${peer}`),
       down: () => {
         tell(`has lost its connection to ${peer}`);
-        this.reportFailure(peer);
+        this.#reportFailure(peer);
       },
       refused: (reason) => tell(`was rejected by ${peer}: ${reason}`),
     });
@@ -166,21 +166,21 @@ export class ProcessNode implements Ground {
 
   // ------------------------------------------------------------------------------------------------------ inputs
 
-  private hearPeer(from: string, value: unknown): boolean {
-    const heard = this.gate.message(value, from);
-    if (typeof heard === "string") this.tellOnce(`rejects a message from ${from}: ${heard}`);
-    else this.take(heard, true);
+  #hearPeer(from: string, value: unknown): boolean {
+    const heard = this.#gate.message(value, from);
+    if (typeof heard === "string") this.#tellOnce(`rejects a message from ${from}: ${heard}`);
+    else this.#take(heard, true);
     return typeof heard !== "string";
   }
 
-  private hearClient(heard: Heard, answer: Answer): void {
+  #hearClient(heard: Heard, answer: Answer): void {
     const { input, confirm, id } = heard;
-    this.clients.remember(input.from, answer);
-    const step = () => this.take(heard, this.equipment.system.outside.isMessage(input.type));
+    this.#clients.remember(input.from, answer);
+    const step = () => this.#take(heard, this.#equipment.system.outside.isMessage(input.type));
     const report = (progress: object) => {
-      if (confirm && !this.stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
+      if (confirm && !this.#stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
     };
-    if (id !== undefined) this.requests.runRequest(report, step);
+    if (id !== undefined) this.#requests.runRequest(report, step);
     else report({ problem: step() });
   }
 
@@ -188,116 +188,116 @@ export class ProcessNode implements Ground {
    * Notifies the code's failure detector of a closed connection. A dead process closes its connections, whereas a slow
    * one does not. Either direction counts, because it may be the only one established so far.
    */
-  private reportFailure(peer: string): void {
-    const report = this.equipment.own.code.detector?.(peer);
-    if (report) this.take({ input: { ...report, from: this.name } }, false);
+  #reportFailure(peer: string): void {
+    const report = this.#equipment.own.code.detector?.(peer);
+    if (report) this.#take({ input: { ...report, from: this.#name } }, false);
   }
 
   /**
    * Delivers an input to the code. Inputs are ignored until the node has started. Returns the error message if the code
    * threw.
    */
-  private take(
+  #take(
     { input, clock }: Heard | { readonly input: TypedData; readonly clock?: VectorClock },
     isMessage: boolean,
   ): string | undefined {
-    if (this.stopped || !this.hasBegun) return undefined;
+    if (this.#stopped || !this.#hasBegun) return undefined;
     // Receiving a message establishes causality, even if it changes nothing.
-    if (clock) this.equipment.trace?.hear(clock);
+    if (clock) this.#equipment.trace?.hear(clock);
     let call: ReturnType<LiveNode["ask"]> | undefined;
     try {
-      call = this.live.ask(input);
-      if (call.after !== call.before) this.requests.noteEffect();
-      this.live.carryOut(call, isMessage);
+      call = this.#live.ask(input);
+      if (call.after !== call.before) this.#requests.noteEffect();
+      this.#live.carryOut(call, isMessage);
     } catch (problem) {
       if (!call && problem instanceof Complaint) {
         // The step had no effect, so treat the input as lost.
-        this.tellOnce([this.ownWords(problem), ...problem.details].join("; "));
-        return this.ownWords(problem);
+        this.#tellOnce([this.#ownWords(problem), ...problem.details].join("; "));
+        return this.#ownWords(problem);
       }
-      this.halt(problem);
+      this.#halt(problem);
     }
     return undefined;
   }
 
   /** Stops the node immediately. After a disk error, it must not continue as if the write were durable. */
-  private halt(problem: unknown): void {
-    this.silence();
+  #halt(problem: unknown): void {
+    this.#silence();
     try {
-      this.end(this.failureOf(problem));
+      this.#end(this.#failureOf(problem));
     } catch (mistake) {
-      this.fail(mistake);
+      this.#fail(mistake);
     }
   }
 
-  private failureOf(problem: unknown): Failure {
+  #failureOf(problem: unknown): Failure {
     if (problem instanceof Complaint)
       return { about: "protocol", failure: problem.message, hint: problem.details.join("; ") || undefined };
     if (problem instanceof Error && "syscall" in problem)
-      return failureOf("data", `${this.name} cannot write its data`, problem);
+      return failureOf("data", `${this.#name} cannot write its data`, problem);
     throw problem;
   }
 
   /** Removes the node's name from the start of a message, because status lines already show it. */
-  private ownWords({ message }: Complaint): string {
-    const { name } = this;
+  #ownWords({ message }: Complaint): string {
+    const name = this.#name;
     const own = [`${name}: `, `${name} `].find((beginning) => message.startsWith(beginning)) ?? "";
     return message.slice(own.length);
   }
 
   /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */
-  private tellOnce(text: string): void {
-    if (!this.told.has(text)) this.equipment.tell(text);
-    this.told.add(text);
+  #tellOnce(text: string): void {
+    if (!this.#told.has(text)) this.#equipment.tell(text);
+    this.#told.add(text);
   }
 
   // ------------------------------------------------------------------------------------------------ step effects
 
   isUp(): boolean {
-    if (!this.stopped && this.equipment.crashPoint()) this.crash();
-    return !this.stopped;
+    if (!this.#stopped && this.#equipment.crashPoint()) this.crash();
+    return !this.#stopped;
   }
 
   write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void {
-    const lines = notes.flatMap((note) => this.place(note));
-    this.requests.noteEffect();
-    this.data.write(change, disk, lines);
-    if (lines.length > 0 && this.isUp()) this.equipment.trace?.write(lines);
+    const lines = notes.flatMap((note) => this.#place(note));
+    this.#requests.noteEffect();
+    this.#data.write(change, disk, lines);
+    if (lines.length > 0 && this.isUp()) this.#equipment.trace?.write(lines);
   }
 
   note(note: TraceNote): void {
-    this.equipment.trace?.write(this.place(note));
+    this.#equipment.trace?.write(this.#place(note));
   }
 
   send({ to, message }: Outgoing): void {
-    const { system, trace } = this.equipment;
+    const { system, trace } = this.#equipment;
     const node = system.nodeCalled(to);
     // A node that implements several processes needs to know which one is the receiver.
     const told = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = { message: system.codec.send(told), ...(trace ? { clock: trace.clock } : {}) };
     const receiver = node?.me.name;
-    this.requests.noteEffect();
-    if (node) this.requests.noteMessageToNode();
-    if (receiver === undefined) this.clients.answer(to, packed);
-    else if (receiver === this.name) setImmediate(() => this.hearPeer(receiver, packed));
-    else this.links.get(receiver)?.send(packed);
+    this.#requests.noteEffect();
+    if (node) this.#requests.noteMessageToNode();
+    if (receiver === undefined) this.#clients.answer(to, packed);
+    else if (receiver === this.#name) setImmediate(() => this.#hearPeer(receiver, packed));
+    else this.#links.get(receiver)?.send(packed);
   }
 
   later({ key, input }: Timer, after: unknown): void {
     if (after === null) {
-      this.due.delete(key);
-      this.timers.stop(key);
-      this.requests.noteTimer(key, undefined);
+      this.#due.delete(key);
+      this.#timers.stop(key);
+      this.#requests.noteTimer(key, undefined);
       return;
     }
-    this.due.set(key, input);
-    const wait = waitOf(after, this.equipment.waits);
-    this.timers.start(key, wait);
-    this.requests.noteTimer(key, wait[1]);
+    this.#due.set(key, input);
+    const wait = waitOf(after, this.#equipment.waits);
+    this.#timers.start(key, wait);
+    this.#requests.noteTimer(key, wait[1]);
   }
 
-  private place(note: TraceNote): readonly DurableLine[] {
-    const { trace, log } = this.equipment;
+  #place(note: TraceNote): readonly DurableLine[] {
+    const { trace, log } = this.#equipment;
     return trace?.place(note, log.starts.length + 1) ?? [];
   }
 }

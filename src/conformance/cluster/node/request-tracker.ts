@@ -29,55 +29,55 @@ interface TrackedRequest {
 type Step = () => string | undefined;
 
 export class RequestTracker {
-  private readonly byTimer = new Map<string, TrackedRequest>();
-  private current: TrackedRequest | undefined;
+  readonly #byTimer = new Map<string, TrackedRequest>();
+  #current: TrackedRequest | undefined;
 
   runRequest(report: TrackedRequest["report"], step: Step): void {
-    this.run({ report, running: new Map(), started: new Set(), hadEffect: false, forwarded: false }, step);
+    this.#run({ report, running: new Map(), started: new Set(), hadEffect: false, forwarded: false }, step);
   }
 
   runTimer(key: string, step: Step): void {
-    const request = this.release(key);
-    if (request) this.run(request, step);
+    const request = this.#release(key);
+    if (request) this.#run(request, step);
     else step();
   }
 
   noteEffect(): void {
-    if (this.current) this.current.hadEffect = true;
+    if (this.#current) this.#current.hadEffect = true;
   }
 
   noteMessageToNode(): void {
-    if (this.current) this.current.forwarded = true;
+    if (this.#current) this.#current.forwarded = true;
   }
 
   /** A timer was started, or stopped if there is no `duration`. Either cancels a running timer with the same key. */
   noteTimer(key: string, duration: number | undefined): void {
-    const { current } = this;
-    const previous = this.release(key);
-    if (previous && previous !== current) this.report(previous);
+    const current = this.#current;
+    const previous = this.#release(key);
+    if (previous && previous !== current) this.#report(previous);
     if (!current) return;
     current.hadEffect = true;
     if (duration === undefined || (current.started.has(key) && previous !== current)) return;
     current.started.add(key);
     current.running.set(key, duration);
-    this.byTimer.set(key, current);
+    this.#byTimer.set(key, current);
   }
 
-  private run(request: TrackedRequest, step: Step): void {
-    this.current = request;
+  #run(request: TrackedRequest, step: Step): void {
+    this.#current = request;
     const problem = step();
-    this.current = undefined;
-    this.report(request, problem);
+    this.#current = undefined;
+    this.#report(request, problem);
   }
 
-  private release(key: string): TrackedRequest | undefined {
-    const request = this.byTimer.get(key);
-    this.byTimer.delete(key);
+  #release(key: string): TrackedRequest | undefined {
+    const request = this.#byTimer.get(key);
+    this.#byTimer.delete(key);
     request?.running.delete(key);
     return request;
   }
 
-  private report({ report, running, hadEffect, forwarded }: TrackedRequest, problem?: string): void {
+  #report({ report, running, hadEffect, forwarded }: TrackedRequest, problem?: string): void {
     const timer = running.size > 0 ? Math.min(...running.values()) : undefined;
     report({ ignored: !hadEffect, forwarded, timer, problem });
   }

@@ -22,13 +22,13 @@ export interface RecordSettings {
 }
 
 export class ClientRecords {
-  private readonly settings: RecordSettings;
-  private readonly history: HistoryWriter;
-  private readonly traces = new Map<string, NodeTrace>();
+  readonly #settings: RecordSettings;
+  readonly #history: HistoryWriter;
+  readonly #traces = new Map<string, NodeTrace>();
 
   private constructor(settings: RecordSettings, history: HistoryWriter) {
-    this.settings = settings;
-    this.history = history;
+    this.#settings = settings;
+    this.#history = history;
   }
 
   static open(settings: RecordSettings): ClientRecords | Failure {
@@ -41,7 +41,7 @@ export class ClientRecords {
   }
 
   get files(): readonly string[] {
-    return ["clients", ...this.old, ...this.traces.keys()].map((name) => this.pathOf(name));
+    return ["clients", ...this.old, ...this.#traces.keys()].map((name) => this.#pathOf(name));
   }
 
   /**
@@ -49,44 +49,44 @@ export class ClientRecords {
    * them.
    */
   get old(): readonly string[] {
-    const { continues, clients } = this.settings;
-    return clients.filter((name) => continues && !this.traces.has(name) && existsSync(this.pathOf(name)));
+    const { continues, clients } = this.#settings;
+    return clients.filter((name) => continues && !this.#traces.has(name) && existsSync(this.#pathOf(name)));
   }
 
   add(line: OperationLine): void {
-    this.guard("clients", () => this.history.add(line));
+    this.#guard("clients", () => this.#history.add(line));
   }
 
   /** Returns the trace of a process that a client acts as, opening it on first use. */
   traceOf(name: string): NodeTrace | undefined {
-    const known = this.traces.get(name);
+    const known = this.#traces.get(name);
     if (known) return known;
-    const { continues, header } = this.settings;
-    const path = this.pathOf(name);
+    const { continues, header } = this.#settings;
+    const path = this.#pathOf(name);
     const past = { events: [], restarted: continues && existsSync(path), complete: true };
-    const trace = this.guard(name, () =>
-      NodeTrace.open(this.guarded(openFile(path), name), path, name, header(name), past),
+    const trace = this.#guard(name, () =>
+      NodeTrace.open(this.#guarded(openFile(path), name), path, name, header(name), past),
     );
-    if (isFailure(trace)) this.settings.fail(trace);
-    else if (trace) this.traces.set(name, trace);
-    return this.traces.get(name);
+    if (isFailure(trace)) this.#settings.fail(trace);
+    else if (trace) this.#traces.set(name, trace);
+    return this.#traces.get(name);
   }
 
   close(): void {
-    this.guard("clients", () => this.history.close());
-    for (const [name, trace] of this.traces) this.guard(name, () => trace.close());
+    this.#guard("clients", () => this.#history.close());
+    for (const [name, trace] of this.#traces) this.#guard(name, () => trace.close());
   }
 
-  private pathOf = (name: string): string => join(this.settings.folder, `${name}.jsonl`);
+  #pathOf = (name: string): string => join(this.#settings.folder, `${name}.jsonl`);
 
-  private guarded(storage: Storage, name: string): Storage {
-    return { ...storage, append: (bytes) => void this.guard(name, () => storage.append(bytes)) };
+  #guarded(storage: Storage, name: string): Storage {
+    return { ...storage, append: (bytes) => void this.#guard(name, () => storage.append(bytes)) };
   }
 
-  private guard<Value>(name: string, work: () => Value): Value | undefined {
-    const done = attempt("trace", `cannot write \`${this.pathOf(name)}\``, work);
+  #guard<Value>(name: string, work: () => Value): Value | undefined {
+    const done = attempt("trace", `cannot write \`${this.#pathOf(name)}\``, work);
     if (!isFailure(done)) return done;
-    this.settings.fail(done);
+    this.#settings.fail(done);
     return undefined;
   }
 }

@@ -176,13 +176,13 @@ class TraceInput {
   ended = false;
   /** Whether the current line is the first to reveal the file's node, or its first operation. */
   fresh = false;
-  private number = 0;
-  private readonly lines: Iterator<SourceLine, undefined>;
+  #number = 0;
+  readonly #lines: Iterator<SourceLine, undefined>;
 
   constructor(source: TraceSource) {
     this.path = source.path;
-    this.lines = source.lines()[Symbol.iterator]();
-    const header = this.lines.next().value?.line;
+    this.#lines = source.lines()[Symbol.iterator]();
+    const header = this.#lines.next().value?.line;
     if (!header || !("trace" in header))
       throw new Unmergeable(`\`${this.path}\` is not a trace, because it has no header`);
     this.header = header;
@@ -190,58 +190,58 @@ class TraceInput {
 
   /** Moves to the next line to copy to the merged trace. */
   advance(): void {
-    const next = this.lines.next().value;
+    const next = this.#lines.next().value;
     this.text = "";
     if (!next) return;
     const { line } = next;
-    this.number = next.number;
-    if ("trace" in line) throw this.problem("unexpected second header; put each trace in its own file");
-    if ("end" in line) this.finish(line.end);
+    this.#number = next.number;
+    if ("trace" in line) throw this.#problem("unexpected second header; put each trace in its own file");
+    if ("end" in line) this.#finish(line.end);
     else {
       this.text = next.text;
-      this.take(line, next.begin);
+      this.#take(line, next.begin);
     }
   }
 
   /**
    * Validates the `end` line. The merged trace gets a new one, which must not hide missing or extra lines in this file.
    */
-  private finish(end: EndLine["end"]): void {
+  #finish(end: EndLine["end"]): void {
     this.ended = true;
     for (const node of new Set([...Object.keys(end), ...this.counts.keys()])) {
       const [stated, found] = [end[node] ?? 0, this.counts.get(node) ?? 0];
       if (stated !== found && stated !== this.last.get(node)?.i)
-        throw this.problem(`\`end\` counts ${stated} events of ${node}, but the file has ${found}`);
+        throw this.#problem(`\`end\` counts ${stated} events of ${node}, but the file has ${found}`);
     }
-    const after = this.lines.next().value;
+    const after = this.#lines.next().value;
     if (!after) return;
-    this.number = after.number;
-    throw this.problem("unexpected line after `end`; put each trace in its own file");
+    this.#number = after.number;
+    throw this.#problem("unexpected line after `end`; put each trace in its own file");
   }
 
-  private problem(message: string): Unmergeable {
-    return new Unmergeable(`line ${this.number} of \`${this.path}\`: ${message}`);
+  #problem(message: string): Unmergeable {
+    return new Unmergeable(`line ${this.#number} of \`${this.path}\`: ${message}`);
   }
 
-  private take(line: TraceLine, begin: bigint | undefined): void {
+  #take(line: TraceLine, begin: bigint | undefined): void {
     this.fresh = false;
     if ("i" in line) this.last.set(line.node, { i: line.i, isDown: "fault" in line && line.fault === "crash" });
     if ("action" in line) {
-      this.claim(line.node);
+      this.#claim(line.node);
       this.events++;
       this.counts.set(line.node, (this.counts.get(line.node) ?? 0) + 1);
       const clock = Object.values(line.vc ?? {});
       if (this.clock === "ts" && begin !== undefined) this.weight = begin;
       else if (line.vc) this.weight = clock.reduce((sum, count) => sum + count, 0);
     } else if ("operation" in line) this.fresh = this.operations++ === 0;
-    else if ("gap" in line) this.claim(line.gap);
-    else if ("node" in line) this.claim(line.node);
+    else if ("gap" in line) this.#claim(line.gap);
+    else if ("node" in line) this.#claim(line.node);
   }
 
-  private claim(node: string): void {
+  #claim(node: string): void {
     if (!this.counts.has(node)) this.counts.set(node, 0);
     if (this.node !== undefined && this.node !== node && !this.isOfMany)
-      throw this.problem(`a file may contain only one node, and this one belongs to ${this.node}`);
+      throw this.#problem(`a file may contain only one node, and this one belongs to ${this.node}`);
     this.fresh = this.node === undefined;
     this.node ??= node;
   }

@@ -29,25 +29,25 @@ export interface Past {
 type AfterRestart = Pick<FaultLine & { fault: "restart" }, "set" | "msg" | "continues">;
 
 export class NodeTrace {
-  private readonly node: string;
-  private readonly storage: Storage;
-  private readonly tellsTime: boolean;
-  private i = 0;
-  private written = 0;
-  private known: VectorClock = {};
+  readonly #node: string;
+  readonly #storage: Storage;
+  readonly #tellsTime: boolean;
+  #i = 0;
+  #written = 0;
+  #known: VectorClock = {};
   /** The number of the last start recorded in the trace. */
-  private start = 0;
+  #start = 0;
 
   private constructor(node: string, storage: Storage, tellsTime: boolean) {
-    this.node = node;
-    this.tellsTime = tellsTime;
-    this.storage = storage;
+    this.#node = node;
+    this.#tellsTime = tellsTime;
+    this.#storage = storage;
   }
 
   /** Continues an existing trace, or starts a new one. */
   static open(storage: Storage, path: string, node: string, header: HeaderLine, past: Past): NodeTrace | Failure {
     const trace = new NodeTrace(node, storage, header.watched !== undefined);
-    const lines = trace.readLines();
+    const lines = trace.#readLines();
     const [first, ...rest] = lines ?? [];
     if (!lines || (first && !isDeepStrictEqual(first, header))) {
       const hint = "choose another file, or delete it";
@@ -57,15 +57,15 @@ export class NodeTrace {
     const begins = !first || !past.restarted;
     if (begins) {
       storage.truncate(0);
-      trace.put(header);
-    } else for (const line of rest) trace.count(line);
-    for (const line of past.events) trace.makeUp(line);
-    if (past.restarted && (!past.complete || begins)) trace.gap();
+      trace.#put(header);
+    } else for (const line of rest) trace.#count(line);
+    for (const line of past.events) trace.#makeUp(line);
+    if (past.restarted && (!past.complete || begins)) trace.#gap();
     return trace;
   }
 
   get clock(): VectorClock {
-    return this.known;
+    return this.#known;
   }
 
   /**
@@ -73,18 +73,18 @@ export class NodeTrace {
    * message.
    */
   place(events: readonly LoggedEvent[], seen: VectorClock | undefined): readonly EventLine[] {
-    if (seen) this.known = mergeClocks(this.known, seen);
+    if (seen) this.#known = mergeClocks(this.#known, seen);
     // Microseconds, on a clock that all processes of the machine share.
     const now = Number(process.hrtime.bigint() / 1000n);
     return events.map((event) => {
-      this.i++;
-      this.known = { ...this.known, [this.node]: this.i };
+      this.#i++;
+      this.#known = { ...this.#known, [this.#node]: this.#i };
       return {
-        node: this.node,
-        i: this.i,
+        node: this.#node,
+        i: this.#i,
         ...event,
-        vc: this.known,
-        ...(this.tellsTime && { ts: [now, now] as const }),
+        vc: this.#known,
+        ...(this.#tellsTime && { ts: [now, now] as const }),
       };
     });
   }
@@ -92,65 +92,65 @@ export class NodeTrace {
   /** Writes the lines that `stamp` returned, in a single append. */
   write(events: readonly EventLine[]): void {
     if (events.length === 0) return;
-    this.written += events.length;
-    this.storage.append(Buffer.from(events.map((event) => `${JSON.stringify(event)}\n`).join(""), "utf8"));
+    this.#written += events.length;
+    this.#storage.append(Buffer.from(events.map((event) => `${JSON.stringify(event)}\n`).join(""), "utf8"));
   }
 
   /** Builds the restart line for start number `start`, without writing it. */
   placeRestart({ set, msg, continues }: AfterRestart, start: number): RestartLine {
     const after = { ...(set ? { set } : {}), ...(msg ? { msg } : {}), ...(continues ? { continues } : {}) };
-    return { fault: "restart", node: this.node, i: this.i, start, ...after };
+    return { fault: "restart", node: this.#node, i: this.#i, start, ...after };
   }
 
   /** Writes the crash together with the restart, because a node can record its crash only afterwards. */
   writeRestart(line: RestartLine): void {
-    this.start = line.start;
-    this.put({ fault: "crash", node: line.node, i: line.i });
-    this.put(line);
+    this.#start = line.start;
+    this.#put({ fault: "crash", node: line.node, i: line.i });
+    this.#put(line);
   }
 
   close(): void {
-    this.put({ end: { [this.node]: this.written } });
-    this.storage.close();
+    this.#put({ end: { [this.#node]: this.#written } });
+    this.#storage.close();
   }
 
-  private put(line: TraceLine): void {
-    this.storage.append(Buffer.from(`${JSON.stringify(line)}\n`, "utf8"));
+  #put(line: TraceLine): void {
+    this.#storage.append(Buffer.from(`${JSON.stringify(line)}\n`, "utf8"));
   }
 
-  private gap(to?: number): void {
-    const from = this.i + 1;
-    this.i = to ?? from;
-    this.put(to === undefined ? { gap: this.node, from } : { gap: this.node, from, to });
+  #gap(to?: number): void {
+    const from = this.#i + 1;
+    this.#i = to ?? from;
+    this.#put(to === undefined ? { gap: this.#node, from } : { gap: this.#node, from, to });
   }
 
   /** Restores a line that became durable before the process died, if the trace lacks it. */
-  private makeUp(line: DurableLine): void {
+  #makeUp(line: DurableLine): void {
     if ("fault" in line) {
-      if (line.start > this.start) this.writeRestart(line);
+      if (line.start > this.#start) this.writeRestart(line);
       return;
     }
-    if (line.i <= this.i) return;
-    if (line.i > this.i + 1) this.gap(line.i - 1);
-    this.count(line);
-    this.put(line);
+    if (line.i <= this.#i) return;
+    if (line.i > this.#i + 1) this.#gap(line.i - 1);
+    this.#count(line);
+    this.#put(line);
   }
 
-  private count(line: TraceLine): void {
-    if ("gap" in line) this.i = line.to ?? line.from;
-    if ("fault" in line && line.fault === "restart") this.start = line.start ?? this.start;
+  #count(line: TraceLine): void {
+    if ("gap" in line) this.#i = line.to ?? line.from;
+    if ("fault" in line && line.fault === "restart") this.#start = line.start ?? this.#start;
     if (!("action" in line)) return;
-    this.i = line.i;
-    this.written++;
-    this.known = line.vc ?? this.known;
+    this.#i = line.i;
+    this.#written++;
+    this.#known = line.vc ?? this.#known;
   }
 
   /**
    * Reads the existing lines, and truncates a torn last line and the `end` line so that the trace can continue.
    * Undefined if the file is not JSON Lines.
    */
-  private readLines(): readonly TraceLine[] | undefined {
-    const bytes = this.storage.read();
+  #readLines(): readonly TraceLine[] | undefined {
+    const bytes = this.#storage.read();
     let whole = bytes.lastIndexOf(0x0a) + 1;
     const lines: TraceLine[] = [];
     let from = 0;
@@ -162,7 +162,7 @@ export class NodeTrace {
       else lines.push(line);
       from = to;
     }
-    if (whole < bytes.length) this.storage.truncate(whole);
+    if (whole < bytes.length) this.#storage.truncate(whole);
     return lines;
   }
 }

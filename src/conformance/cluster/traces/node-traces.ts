@@ -8,44 +8,44 @@ import type { DurableLine } from "../disk/node-log.ts";
 import type { NodeTrace } from "./node-trace.ts";
 
 export class NodeTraces {
-  private readonly traces: ReadonlyMap<string, NodeTrace>;
-  private known: VectorClock = {};
+  readonly #traces: ReadonlyMap<string, NodeTrace>;
+  #known: VectorClock = {};
 
   /** `traces` is keyed by process. */
   constructor(traces: ReadonlyMap<string, NodeTrace>) {
-    this.traces = traces;
+    this.#traces = traces;
     for (const { clock } of traces.values()) this.hear(clock);
   }
 
   get clock(): VectorClock {
-    return this.known;
+    return this.#known;
   }
 
   /** Merges a received vector clock into the node's. */
   hear(clock: VectorClock): void {
-    this.known = mergeClocks(this.known, clock);
+    this.#known = mergeClocks(this.#known, clock);
   }
 
   /** Numbers a line without writing it. `start` is the number of the node's current start. */
   place(note: TraceNote, start: number): readonly DurableLine[] {
-    const trace = this.traces.get(note.node);
+    const trace = this.#traces.get(note.node);
     if (!trace) return [];
     if ("fault" in note) return [trace.placeRestart(note, start)];
     const { node: _, ...event } = note;
-    const placed = trace.place([event], this.known);
-    this.known = trace.clock;
+    const placed = trace.place([event], this.#known);
+    this.#known = trace.clock;
     return placed;
   }
 
   write(lines: readonly DurableLine[]): void {
     for (const line of lines) {
-      const trace = this.traces.get(line.node);
+      const trace = this.#traces.get(line.node);
       if ("fault" in line) trace?.writeRestart(line);
       else trace?.write([line satisfies EventLine]);
     }
   }
 
   close(): void {
-    for (const trace of this.traces.values()) trace.close();
+    for (const trace of this.#traces.values()) trace.close();
   }
 }

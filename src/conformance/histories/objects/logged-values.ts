@@ -38,7 +38,7 @@ export class LoggedValues {
     if (this.open.has(type)) return json;
     if (type.kind === "int" && typeof json === "bigint") return json;
     if (type.kind === "option") return json === null ? null : this.plain(type.item, json);
-    if (type.kind === "seq") return this.hasTexts && typeof json === "string" ? json || [] : this.items(json);
+    if (type.kind === "seq") return this.hasTexts && typeof json === "string" ? json || [] : this.#items(json);
     return this.value(type, json) === undefined ? undefined : json;
   }
 
@@ -67,15 +67,15 @@ export class LoggedValues {
         const [tag, ...rest] = isFields(json) ? [json.kind] : isList(json) ? json : [json];
         const index = type.cases.findIndex(({ name }) => isWord(tag, name));
         const found = type.cases[index];
-        const items = found && this.fields(found.fields, isFields(json) ? json : (rest as Datum[]));
+        const items = found && this.#fields(found.fields, isFields(json) ? json : (rest as Datum[]));
         return items && variant(found.name, index, items);
       }
       case "record": {
-        const items = this.fields(type.fields, json);
+        const items = this.#fields(type.fields, json);
         return items && ImmutableMap(type.fields.map(({ name }, at) => [name, items[at]!]));
       }
       case "tuple": {
-        const items = this.fields(
+        const items = this.#fields(
           type.items.map((item, at) => ({ name: String(at), type: item })),
           json,
         );
@@ -84,25 +84,25 @@ export class LoggedValues {
       case "seq":
       case "set":
       case "bag": {
-        const items = whole(this.items(json).map((item) => this.value(type.item, item)));
+        const items = whole(this.#items(json).map((item) => this.value(type.item, item)));
         if (!items || items.length > (type.max ?? items.length)) return undefined;
         if (type.kind === "bag") return bagValue(List(items).countBy((item) => item));
         return type.kind === "seq" ? List(items) : ImmutableSet(items);
       }
       case "map":
-        return this.map(type, json);
+        return this.#map(type, json);
       case "never":
         return undefined;
     }
   }
 
-  private items(json: Datum): readonly Datum[] {
+  #items(json: Datum): readonly Datum[] {
     if (json === null || isList(json)) return json ?? [];
     return this.hasTexts && typeof json === "string" ? [...json] : [json];
   }
 
   /** Reads fields by name from a record, or by position from a list. */
-  private fields(fields: readonly Field[], json: Datum): Value[] | undefined {
+  #fields(fields: readonly Field[], json: Datum): Value[] | undefined {
     const given = isFields(json) ? fields.map(({ name }) => json[name] ?? null) : json;
     if (!isList(given) || given.length !== fields.length) return undefined;
     return whole(fields.map(({ type }, at) => this.value(type, given[at]!)));
@@ -112,7 +112,7 @@ export class LoggedValues {
    * Reads a map from pairs or from a record, with `null` for omitted keys. Any other value becomes the value of every
    * key.
    */
-  private map(type: Extract<Type, { kind: "map" }>, json: Datum): Value | undefined {
+  #map(type: Extract<Type, { kind: "map" }>, json: Datum): Value | undefined {
     const keyOf = (name: string): Datum => (type.key.kind === "int" ? Number(name) : name);
     const pairs = isFields(json)
       ? Object.entries(json).map(([name, value]) => [keyOf(name), value])

@@ -46,13 +46,13 @@ export function setObject(
 
 /** Gives each element a bit. */
 class Elements {
-  private readonly all: Datum[] = [];
-  private readonly bits = new Map<string, number>();
+  readonly #all: Datum[] = [];
+  readonly #bits = new Map<string, number>();
 
   bitOf(element: Datum): number {
     const key = canonical(element);
-    if (!this.bits.has(key)) this.bits.set(key, this.all.push(element) - 1);
-    return this.bits.get(key)!;
+    if (!this.#bits.has(key)) this.#bits.set(key, this.#all.push(element) - 1);
+    return this.#bits.get(key)!;
   }
 
   /** `null` is the empty set. */
@@ -60,8 +60,8 @@ class Elements {
     if (set === null) return 0n;
     if (!isList(set) || set.includes(null)) return undefined;
     const bits = set.map((element) => this.bitOf(element));
-    const digits = new Array<number>(this.all.length + 1).fill(0);
-    for (const bit of bits) digits[this.all.length - bit] = 1;
+    const digits = new Array<number>(this.#all.length + 1).fill(0);
+    for (const bit of bits) digits[this.#all.length - bit] = 1;
     return BigInt(`0b${digits.join("")}`);
   }
 
@@ -71,7 +71,7 @@ class Elements {
     const last: string[] = [];
     let others = 0;
     for (let at = digits.indexOf("1"); at >= 0; at = digits.indexOf("1", at + 1)) {
-      if (last.length < maxShown) last.unshift(shown(this.all[digits.length - 1 - at]!));
+      if (last.length < maxShown) last.unshift(shown(this.#all[digits.length - 1 - at]!));
       else others++;
     }
     return `${last.join(", ")}${others > 0 ? ` and ${others} more` : ""}`;

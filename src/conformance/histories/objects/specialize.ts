@@ -59,13 +59,16 @@ export function isUnlimited(type: Type, open: ReadonlySet<Type>): boolean {
 }
 
 export class Specializer {
-  constructor(
-    private readonly field: Variable,
-    private readonly open: ReadonlySet<Type>,
-  ) {}
+  readonly #field: Variable;
+  readonly #open: ReadonlySet<Type>;
+
+  constructor(field: Variable, open: ReadonlySet<Type>) {
+    this.#field = field;
+    this.#open = open;
+  }
 
   get initial(): Datum | undefined {
-    const term = this.term(this.field.initial.value, { needs: [], terms: new Map() });
+    const term = this.#term(this.#field.initial.value, { needs: [], terms: new Map() });
     return term?.kind === "set" ? term.value : undefined;
   }
 
@@ -76,11 +79,11 @@ export class Specializer {
     answer: Datum | undefined,
   ): Primitive | undefined {
     const terms: Path["terms"] = new Map(parameters.map((parameter, at) => [parameter, known(given[at]!)]));
-    const paths = this.paths(body, { needs: [], terms: terms.set(this.field, keep) });
+    const paths = this.#paths(body, { needs: [], terms: terms.set(this.#field, keep) });
     if (!paths) return undefined;
     const found: Primitive[] = [];
     for (const path of paths) {
-      const update = path.terms.get(this.field)!;
+      const update = path.terms.get(this.#field)!;
       if (!isUpdate(update)) return undefined;
       // A pending operation that changes nothing is equivalent to one that never happened.
       if (!isAnswered && update.kind === "keep") continue;
@@ -93,21 +96,21 @@ export class Specializer {
     return found[0] ?? (isAnswered ? impossibleAnswer : { needs: [], update: keep });
   }
 
-  private paths(statements: readonly Stmt[], path: Path): readonly Path[] | undefined {
+  #paths(statements: readonly Stmt[], path: Path): readonly Path[] | undefined {
     for (const [at, statement] of statements.entries()) {
       if (statement.kind === "leave") break;
       if (statement.kind === "if") {
         const rest = statements.slice(at + 1);
-        const test = this.term(statement.condition, path);
-        const then = this.given(test, [...statement.then, ...rest], path);
-        const otherwise = this.given(opposite(test), [...statement.otherwise, ...rest], path);
+        const test = this.#term(statement.condition, path);
+        const then = this.#given(test, [...statement.then, ...rest], path);
+        const otherwise = this.#given(opposite(test), [...statement.otherwise, ...rest], path);
         return then && otherwise && [...then, ...otherwise];
       }
       if (statement.kind === "require")
-        return this.given(this.term(statement.condition, path), statements.slice(at + 1), path);
+        return this.#given(this.#term(statement.condition, path), statements.slice(at + 1), path);
       if (statement.kind !== "let" && (statement.kind !== "assign" || statement.place.path.length > 0))
         return undefined;
-      const term = this.term(statement.value, path);
+      const term = this.#term(statement.value, path);
       if (!term) return undefined;
       path.terms.set(statement.kind === "let" ? statement.local : statement.place.root.variable, term);
     }
@@ -115,22 +118,18 @@ export class Specializer {
   }
 
   /** The paths on which `test` is true. */
-  private given(
-    test: Term | undefined,
-    statements: readonly Stmt[],
-    { needs, terms }: Path,
-  ): readonly Path[] | undefined {
-    if (test?.kind === "test") return this.paths(statements, { needs: [...needs, test.need], terms: new Map(terms) });
+  #given(test: Term | undefined, statements: readonly Stmt[], { needs, terms }: Path): readonly Path[] | undefined {
+    if (test?.kind === "test") return this.#paths(statements, { needs: [...needs, test.need], terms: new Map(terms) });
     if (test?.kind !== "set") return undefined;
-    return test.value ? this.paths(statements, { needs: [...needs], terms: new Map(terms) }) : [];
+    return test.value ? this.#paths(statements, { needs: [...needs], terms: new Map(terms) }) : [];
   }
 
-  private term(expr: Expr, path: Path): Term | undefined {
+  #term(expr: Expr, path: Path): Term | undefined {
     if (expr.kind === "match")
-      return this.term(expr.subject, path) === keep && isOrEmpty(expr) ? { kind: "items" } : undefined;
+      return this.#term(expr.subject, path) === keep && isOrEmpty(expr) ? { kind: "items" } : undefined;
     if (expr.kind === "read" || expr.kind === "local")
       return path.terms.get(expr.kind === "read" ? expr.variable : expr.local);
-    const parts = partsOf(expr).map((part) => this.term(part, path));
+    const parts = partsOf(expr).map((part) => this.#term(part, path));
     if (parts.includes(undefined)) return undefined;
     const [first, second] = parts as [Term, Term];
     switch (expr.kind) {
@@ -139,7 +138,7 @@ export class Specializer {
       case "sequence":
         return parts.length === 0 ? known(noItems) : undefined;
       case "checked":
-        return isUnlimited(expr.type, this.open) ? first : undefined;
+        return isUnlimited(expr.type, this.#open) ? first : undefined;
       case "construct":
         if (expr.type.kind !== "option" || expr.type.item.kind === "option") return undefined;
         return expr.caseIndex === 0 ? known(null) : { ...first, isSome: true };

@@ -13,34 +13,34 @@ const spellingOf = (value: Datum): string => (typeof value === "string" ? wordOf
 
 /** The arguments and the initial value of a history. Each summary of them is made when it is first needed. */
 export class WrittenValues {
-  private readonly collect: () => Iterable<Datum>;
-  private readonly summaries = new Map<(value: Datum) => string, Set<string>>();
+  readonly #collect: () => Iterable<Datum>;
+  readonly #summaries = new Map<(value: Datum) => string, Set<string>>();
 
   constructor(collect: () => Iterable<Datum>) {
-    this.collect = collect;
+    this.#collect = collect;
   }
 
   has(value: Datum): boolean {
-    return this.summary(canonical).has(canonical(value));
+    return this.#summary(canonical).has(canonical(value));
   }
 
   /** Whether a value of the same shape was written. All lists have one shape, as do records with the same fields. */
   hasShapeOf(value: Datum): boolean {
-    return this.summary(shapeOf).has(shapeOf(value));
+    return this.#summary(shapeOf).has(shapeOf(value));
   }
 
   /** Whether the value was written only as another type: `1` for `"1"`. */
   hasOnlyInAnotherType(value: Datum): boolean {
-    if (this.hasShapeOf(value) && this.summary(shapeOf).size === 1) return false;
-    return !this.has(value) && this.summary(spellingOf).has(spellingOf(value));
+    if (this.hasShapeOf(value) && this.#summary(shapeOf).size === 1) return false;
+    return !this.has(value) && this.#summary(spellingOf).has(spellingOf(value));
   }
 
-  private summary(textOf: (value: Datum) => string): ReadonlySet<string> {
-    let texts = this.summaries.get(textOf);
+  #summary(textOf: (value: Datum) => string): ReadonlySet<string> {
+    let texts = this.#summaries.get(textOf);
     if (texts) return texts;
     texts = new Set();
-    for (const value of this.collect()) if (value !== null) texts.add(textOf(value));
-    this.summaries.set(textOf, texts);
+    for (const value of this.#collect()) if (value !== null) texts.add(textOf(value));
+    this.#summaries.set(textOf, texts);
     return texts;
   }
 }

@@ -25,13 +25,13 @@ export interface Taken {
 }
 
 export class Calls {
-  private readonly contract: readonly (readonly [rule: string, check: (call: Call) => string | undefined])[];
-  private readonly known = new Map<NodeState, Map<string, Taken>>();
+  readonly #contract: readonly (readonly [rule: string, check: (call: Call) => string | undefined])[];
+  readonly #known = new Map<NodeState, Map<string, Taken>>();
   /** Caches the keys of inputs, which recur often. */
-  private readonly texts = new WeakMap<Input, string>();
+  readonly #texts = new WeakMap<Input, string>();
 
   constructor(contract: Protocol["contract"] = {}) {
-    this.contract = Object.entries(contract);
+    this.#contract = Object.entries(contract);
   }
 
   /**
@@ -39,15 +39,15 @@ export class Calls {
    * with the input.
    */
   take(node: CodeNode, state: NodeState, input: Input, shared?: object): Taken {
-    const ownText = cached(this.texts, input, () => node.keyOf(input));
+    const ownText = cached(this.#texts, input, () => node.keyOf(input));
     const text = shared ? `${ownText} ${dataText(shared, "shared memory")}` : ownText;
-    const known = cached(this.known, state, () => new Map<string, Taken>());
-    return cached(known, text, () => this.call(node, state, input, shared));
+    const known = cached(this.#known, state, () => new Map<string, Taken>());
+    return cached(known, text, () => this.#call(node, state, input, shared));
   }
 
   /** Returns the first contract rule that a call violates. */
   breachOf(call: Call): Breach | undefined {
-    for (const [rule, check] of this.contract) {
+    for (const [rule, check] of this.#contract) {
       const why = checked(rule, () => check(call));
       if (why !== undefined) return { rule, why };
     }
@@ -64,7 +64,7 @@ export class Calls {
    * arguments.
    */
   breachOfStep(node: CodeNode, call: Call): Breach | undefined {
-    if (this.contract.length === 0) return undefined;
+    if (this.#contract.length === 0) return undefined;
     const breachOfSteps = (before: unknown, input: object, steps: Call["steps"]) => {
       const { state: after = before } = steps.findLast(({ state }) => state !== undefined) ?? {};
       return this.breachOf({ me: call.me, before, input, steps, after });
@@ -77,7 +77,7 @@ export class Calls {
     return breach;
   }
 
-  private call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): Taken {
+  #call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): Taken {
     const before = ready(node, state, plain);
     const input = shared ? { ...plain, shared } : plain;
     const { whole, parts } = node.step(before, input);

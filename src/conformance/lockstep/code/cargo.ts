@@ -46,37 +46,37 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
  * leave them unchanged.
  */
 export class CargoKeys {
-  private readonly keys = new WeakMap<object, string>();
-  private readonly numbers = new Map<Content | string, number>();
+  readonly #keys = new WeakMap<object, string>();
+  readonly #numbers = new Map<Content | string, number>();
 
   of(cargo: Cargo): string {
     if (!cargo) return "";
-    return cached(this.keys, cargo, () =>
+    return cached(this.#keys, cargo, () =>
       [...cargo]
-        .map(([message, content]) => this.numberOf(message, content))
+        .map(([message, content]) => this.#numberOf(message, content))
         .sort((one, other) => one - other)
         .join(),
     );
   }
 
   /** Each `Content` object belongs to a single message, so it can be cached by identity. */
-  private numberOf(message: string, content: Content): number {
-    const { numbers } = this;
+  #numberOf(message: string, content: Content): number {
+    const numbers = this.#numbers;
     return cached(numbers, content, () => cached(numbers, `${message}\n${content.key}`, () => numbers.size));
   }
 }
 
 /** Converts in-flight messages to the inputs that nodes receive, reusing one object per distinct message. */
 export class ArrivingInputs {
-  private readonly mail: Mail;
-  private readonly inputs = new WeakMap<Envelope | Content, Input>();
+  readonly #mail: Mail;
+  readonly #inputs = new WeakMap<Envelope | Content, Input>();
 
   constructor(mail: Mail) {
-    this.mail = mail;
+    this.#mail = mail;
   }
 
   at(node: CodeNode, envelope: Envelope, cargo: Cargo): Input {
-    const content = cargo?.get(this.mail.textOf(envelope));
-    return cached(this.inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
+    const content = cargo?.get(this.#mail.textOf(envelope));
+    return cached(this.#inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
   }
 }

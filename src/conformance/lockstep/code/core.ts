@@ -46,22 +46,22 @@ export class Core {
   readonly me: Me;
   /** The variants of the node's memory and disk. */
   readonly domain: Domain;
-  private readonly payloads: Payloads;
-  private readonly modelView: ModelView;
-  private readonly hiddenState: HiddenState | undefined;
+  readonly #payloads: Payloads;
+  readonly #modelView: ModelView;
+  readonly #hiddenState: HiddenState | undefined;
   /** Memoized results, keyed by the classes of the arguments. */
-  private readonly known = new Map<string, unknown>();
-  private readonly writes = new Set<string>();
-  private readonly imprints = new WeakMap<object, Imprint>();
-  private readonly prober = new Prober();
-  private readonly calls: Repeatable[] = [];
+  readonly #known = new Map<string, unknown>();
+  readonly #writes = new Set<string>();
+  readonly #imprints = new WeakMap<object, Imprint>();
+  readonly #prober = new Prober();
+  readonly #calls: Repeatable[] = [];
 
   constructor(process: Processes[string], me: Me, payloads: Payloads, modelView: ModelView, hiddenState?: HiddenState) {
     this.process = process;
     this.me = me;
-    this.payloads = payloads;
-    this.modelView = modelView;
-    this.hiddenState = hiddenState;
+    this.#payloads = payloads;
+    this.#modelView = modelView;
+    this.#hiddenState = hiddenState;
     this.domain = new Domain(payloads.variants);
     if (hiddenState) payloads.variants.constants = hiddenState.constants;
   }
@@ -71,27 +71,27 @@ export class Core {
    * search's states.
    */
   separate(): Core {
-    const core = new Core(this.process, this.me, new Payloads(new Variants()), this.modelView, this.hiddenState);
+    const core = new Core(this.process, this.me, new Payloads(new Variants()), this.#modelView, this.#hiddenState);
     core.domain.makeExact();
-    core.payloads.domain.makeExact();
+    core.#payloads.domain.makeExact();
     return core;
   }
 
   recover(disk: object): unknown {
     const variant = this.domain.variantOf(disk, "the disk");
     const key = `${variant.of.id}`;
-    if (this.known.has(key)) return this.known.get(key);
-    return this.call("recover", key, [variant], (...data) => data);
+    if (this.#known.has(key)) return this.#known.get(key);
+    return this.#call("recover", key, [variant], (...data) => data);
   }
 
   /** Returns the steps that the implementation produces for an input: none, one or several. */
   steps(state: unknown, input: object): readonly Step[] {
     const memory = this.domain.variantOf(state, `the state of ${this.me.name}`);
-    const payload = this.payloads.of(input);
+    const payload = this.#payloads.of(input);
     const key = `${memory.of.id} ${payload.key}`;
-    const answer = this.known.has(key)
-      ? this.known.get(key)
-      : this.call("step", key, [memory, payload.variant], (data, other) => [
+    const answer = this.#known.has(key)
+      ? this.#known.get(key)
+      : this.#call("step", key, [memory, payload.variant], (data, other) => [
           data,
           other === payload.variant.data ? input : withPayload(input, other),
         ]);
@@ -100,7 +100,7 @@ export class Core {
 
   /** Like `steps`, but bypasses the cache, so the result shares its unchanged parts with this exact `state`. */
   uncachedSteps(state: unknown, input: object): readonly Step[] {
-    return stepsOf(this.ask("step", [state, input])) as readonly Step[];
+    return stepsOf(this.#ask("step", [state, input])) as readonly Step[];
   }
 
   /** Requires that `holds` is true of the step for every other variant of its arguments. */
@@ -109,8 +109,8 @@ export class Core {
     input: object,
     holds: (state: unknown, input: object, steps: readonly Step[]) => boolean,
   ): void {
-    const given = [this.domain.variantOf(state, "a state"), this.payloads.of(input).variant];
-    this.payloads.variants.require(given, (data, payload) => {
+    const given = [this.domain.variantOf(state, "a state"), this.#payloads.of(input).variant];
+    this.#payloads.variants.require(given, (data, payload) => {
       const other = withPayload(input, payload);
       return holds(data, other, this.uncachedSteps(data, other));
     });
@@ -126,9 +126,9 @@ export class Core {
     const after = diskAfter(disk, write);
     const given = [this.domain.variantOf(disk, "the disk"), this.domain.variantOf(write, "a write")];
     const key = given.map(({ of }) => of.id).join();
-    if (!this.writes.has(key)) {
-      this.writes.add(key);
-      this.payloads.variants.require(
+    if (!this.#writes.has(key)) {
+      this.#writes.add(key);
+      this.#payloads.variants.require(
         given,
         (one, other) => this.idOf(diskAfter(one as Disk, other as Store), "the disk") === this.idOf(after, "the disk"),
       );
@@ -144,16 +144,16 @@ export class Core {
   /** Repeats the recorded calls in several orders, to detect code that keeps state outside its arguments. */
   repeat(): void {
     const isChild = isProgram(this.process);
-    const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.calls.length + 1)));
+    const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.#calls.length + 1)));
     for (let round = 1; round <= rounds; round++) {
       if (isChild && round <= freshRounds) endProgram(this.process);
       // Reversing puts every pair of calls in the opposite order.
-      for (const call of round === 1 ? this.calls.toReversed() : shuffled(this.calls, round)) call.again();
+      for (const call of round === 1 ? this.#calls.toReversed() : shuffled(this.#calls, round)) call.again();
       // One call may have modified the arguments of another.
       const intact = new Set<Imprint>();
-      for (const call of this.calls) call.refuseChanges(intact);
+      for (const call of this.#calls) call.refuseChanges(intact);
     }
-    this.hiddenState?.check();
+    this.#hiddenState?.check();
   }
 
   /** Returns an id that is equal for equivalent data. */
@@ -163,11 +163,11 @@ export class Core {
 
   /** Whether two results of `step` have the same effects, up to variants. */
   isEquivalent(one: unknown, other: unknown): boolean {
-    return this.effectsText(one) === this.effectsText(other);
+    return this.#effectsText(one) === this.#effectsText(other);
   }
 
-  private effectsText(answer: unknown): string {
-    const { payloads } = this;
+  #effectsText(answer: unknown): string {
+    const payloads = this.#payloads;
     const partText = (part: StepPart): string => {
       switch (part.kind) {
         case "state":
@@ -175,9 +175,9 @@ export class Core {
         case "store":
           return `${this.idOf(part, "a write")}`;
         case "share":
-          return `${dataText(part.writes, "a write")} ${this.modelView(part)}`;
+          return `${dataText(part.writes, "a write")} ${this.#modelView(part)}`;
         case "send":
-          return `${payloads.of(part.message).key} ${this.modelView(part)}`;
+          return `${payloads.of(part.message).key} ${this.#modelView(part)}`;
         case "later":
           return `${payloads.of(part.input).key} ${dataText(part.after, "`after`")}`;
       }
@@ -188,33 +188,34 @@ export class Core {
   }
 
   /** Snapshots are cached because the same objects recur. Each call verifies that its arguments are unchanged. */
-  private imprintOf(data: unknown): Imprint {
+  #imprintOf(data: unknown): Imprint {
     if (typeof data !== "object" || data === null) return new Imprint(data, "an argument");
-    return cached(this.imprints, data, () => new Imprint(data, "an argument"));
+    return cached(this.#imprints, data, () => new Imprint(data, "an argument"));
   }
 
   /** Makes one call, and repeats it with other values if it reads a clock or a random source. */
-  private ask(name: "recover" | "step", given: readonly unknown[], describe = () => name as string): unknown {
+  #ask(name: "recover" | "step", given: readonly unknown[], describe = () => name as string): unknown {
     const { process, me } = this;
     const call = () => (process[name] as (...all: readonly unknown[]) => unknown)(...given, me);
-    return this.prober.call(call, me.name, describe);
+    return this.#prober.call(call, me.name, describe);
   }
 
   /** Makes and verifies a new call. `argumentsOf` builds the function's arguments from the data of any variants. */
-  private call(
+  #call(
     name: "recover" | "step",
     key: string,
     variants: readonly Variant[],
     argumentsOf: (...data: readonly unknown[]) => readonly unknown[],
   ): unknown {
-    const { process, me, payloads } = this;
+    const { process, me } = this;
+    const payloads = this.#payloads;
     const given = argumentsOf(...variants.map(({ data }) => data));
-    const imprints = given.map((one) => this.imprintOf(one));
+    const imprints = given.map((one) => this.#imprintOf(one));
     const textOf = (all: readonly string[]) => `${name}(${all.join(", ")})`;
     const callText = () => textOf(imprints.map(({ text }) => text));
     const ask = (): unknown => {
       try {
-        return this.ask(name, given, callText);
+        return this.#ask(name, given, callText);
       } catch (problem) {
         throw problem instanceof NoFunction ? problem : complaintOf(me.name, problem, callText());
       }
@@ -255,16 +256,16 @@ export class Core {
       ]);
     };
     again();
-    const repeatable = { refuseChanges, again, start: name === "step" ? this.start : undefined };
-    if (this.calls.length < mostRepeated) this.calls.push(repeatable);
-    if (!isProgram(process)) this.hiddenState?.record(repeatable);
-    this.known.set(key, answer);
-    payloads.variants.require(variants, (...data) => isEquivalent(this.ask(name, argumentsOf(...data))));
+    const repeatable = { refuseChanges, again, start: name === "step" ? this.#start : undefined };
+    if (this.#calls.length < mostRepeated) this.#calls.push(repeatable);
+    if (!isProgram(process)) this.#hiddenState?.record(repeatable);
+    this.#known.set(key, answer);
+    payloads.variants.require(variants, (...data) => isEquivalent(this.#ask(name, argumentsOf(...data))));
     return answer;
   }
 
   /** The call that always precedes a node's first step. */
-  private readonly start = (): void => void this.process.recover({}, this.me);
+  readonly #start = (): void => void this.process.recover({}, this.me);
 }
 
 /** Shuffles deterministically, using the round number as the seed. */

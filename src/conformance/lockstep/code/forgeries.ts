@@ -24,50 +24,50 @@ interface Made {
 type InFlight = ReadonlyMap<string, Content> | undefined;
 
 export class Forgeries {
-  private readonly forgery: NonNullable<Protocol["forgery"]>;
-  private readonly nodes: readonly CodeNode[];
-  private readonly made = new WeakMap<Envelope, Made[]>();
+  readonly #forgery: NonNullable<Protocol["forgery"]>;
+  readonly #nodes: readonly CodeNode[];
+  readonly #made = new WeakMap<Envelope, Made[]>();
   /** Interns `Overheard` objects so that they can be compared by identity. */
-  private readonly known = new Map<string, Overheard>();
-  private last: { readonly cargo?: InFlight; readonly byType: Map<string, Overheard> } = { byType: new Map() };
+  readonly #known = new Map<string, Overheard>();
+  #last: { readonly cargo?: InFlight; readonly byType: Map<string, Overheard> } = { byType: new Map() };
 
   constructor(forgery: NonNullable<Protocol["forgery"]>, nodes: readonly CodeNode[]) {
-    this.forgery = forgery;
-    this.nodes = nodes;
+    this.#forgery = forgery;
+    this.#nodes = nodes;
   }
 
   at(node: CodeNode, envelope: Envelope, cargo: InFlight): Input {
-    const all = cached(this.made, envelope, () => []);
-    const found = all.findLast(({ from }) => from.every(([type, then]) => this.overheard(type, cargo) === then));
-    if (!found) all.push(this.make(node, envelope, cargo));
+    const all = cached(this.#made, envelope, () => []);
+    const found = all.findLast(({ from }) => from.every(([type, then]) => this.#overheard(type, cargo) === then));
+    if (!found) all.push(this.#make(node, envelope, cargo));
     return (found ?? all.at(-1)!).input;
   }
 
-  private make(node: CodeNode, envelope: Envelope, cargo: InFlight): Made {
+  #make(node: CodeNode, envelope: Envelope, cargo: InFlight): Made {
     const { from: liar, to: _, ...message } = node.inputOf(envelope);
     const asked = new Map<string, Overheard>();
-    const overhear = (type: string) => asked.set(type, this.overheard(type, cargo)).get(type)!.messages;
+    const overhear = (type: string) => asked.set(type, this.#overheard(type, cargo)).get(type)!.messages;
     try {
-      const fields = this.forgery(message, overhear, this.nodes.find((one) => one.isCalled(liar))!.me);
+      const fields = this.#forgery(message, overhear, this.#nodes.find((one) => one.isCalled(liar))!.me);
       return { input: node.inputOf(envelope, fields), from: [...asked] };
     } catch (problem) {
       throw complaintOf("the definition", problem, `forgery(${dataText(message, message.type)})`);
     }
   }
 
-  private overheard(type: string, cargo: InFlight): Overheard {
-    if (this.last.cargo !== cargo) this.last = { cargo, byType: new Map() };
-    let overheard = this.last.byType.get(type);
+  #overheard(type: string, cargo: InFlight): Overheard {
+    if (this.#last.cargo !== cargo) this.#last = { cargo, byType: new Map() };
+    let overheard = this.#last.byType.get(type);
     if (!overheard) {
       const contents = [...(cargo?.values() ?? [])].filter((content) => content.type === type);
       const byText = new Map(contents.map((content) => [`${content.from} ${content.text}`, content]));
       const texts = [...byText.keys()].sort();
       const key = texts.join("\n");
-      overheard = this.known.get(key) ?? {
+      overheard = this.#known.get(key) ?? {
         messages: texts.map((text) => byText.get(text)!).map(({ fields, from }) => ({ ...fields, from })),
       };
-      this.known.set(key, overheard);
-      this.last.byType.set(type, overheard);
+      this.#known.set(key, overheard);
+      this.#last.byType.set(type, overheard);
     }
     return overheard;
   }

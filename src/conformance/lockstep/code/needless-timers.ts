@@ -11,37 +11,37 @@ type Call = readonly [memory: unknown, input: TypedData];
 const mostCalls = 200;
 
 export class NeedlessTimers {
-  private readonly comesAnyway: (timer: TypedData) => boolean;
-  private readonly isAlike: (...call: Call) => boolean;
+  readonly #comesAnyway: (timer: TypedData) => boolean;
+  readonly #isAlike: (...call: Call) => boolean;
   /** Calls with inputs from other senders, by input type. */
-  private readonly calls = new Map<string, Call[]>();
-  private readonly started = new Set<string>();
+  readonly #calls = new Map<string, Call[]>();
+  readonly #started = new Set<string>();
   readonly toldApart = new Set<string>();
 
   /** `isAlike` tests whether the code behaves the same if the input comes from the node itself. */
   constructor(comesAnyway: (timer: TypedData) => boolean, isAlike: (...call: Call) => boolean) {
-    this.comesAnyway = comesAnyway;
-    this.isAlike = isAlike;
+    this.#comesAnyway = comesAnyway;
+    this.#isAlike = isAlike;
   }
 
   has(timer: TypedData): boolean {
     const { type } = timer;
-    if (this.toldApart.has(type) || !this.comesAnyway(timer)) return false;
-    if (!this.started.has(type)) for (const call of this.calls.get(type) ?? []) this.compare(call);
-    this.started.add(type);
+    if (this.toldApart.has(type) || !this.#comesAnyway(timer)) return false;
+    if (!this.#started.has(type)) for (const call of this.#calls.get(type) ?? []) this.#compare(call);
+    this.#started.add(type);
     return !this.toldApart.has(type);
   }
 
   /** Records an input that did not come from the node itself. */
   see(memory: unknown, input: TypedData): void {
-    const calls = this.calls.get(input.type) ?? [];
+    const calls = this.#calls.get(input.type) ?? [];
     if (calls.length >= mostCalls) return;
-    this.calls.set(input.type, calls);
+    this.#calls.set(input.type, calls);
     calls.push([memory, input]);
-    if (this.started.has(input.type)) this.compare([memory, input]);
+    if (this.#started.has(input.type)) this.#compare([memory, input]);
   }
 
-  private compare([memory, input]: Call): void {
-    if (!this.isAlike(memory, input)) this.toldApart.add(input.type);
+  #compare([memory, input]: Call): void {
+    if (!this.#isAlike(memory, input)) this.toldApart.add(input.type);
   }
 }

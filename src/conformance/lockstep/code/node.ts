@@ -92,52 +92,52 @@ export class CodeNode {
   readonly name: string;
   /** The node's processes: one, or several with `also`. The first has the node's name. */
   readonly parts: readonly Part[];
-  private readonly core: Core;
-  private readonly model: Model;
-  private readonly values: Values;
-  private readonly memory: SharedVariables;
-  private readonly compared: ComparedFields;
-  private readonly actions: readonly Action[];
-  private readonly needless: NeedlessTimers;
-  private readonly sender: Sender;
+  readonly #core: Core;
+  readonly #model: Model;
+  readonly #values: Values;
+  readonly #memory: SharedVariables;
+  readonly #compared: ComparedFields;
+  readonly #actions: readonly Action[];
+  readonly #needless: NeedlessTimers;
+  readonly #sender: Sender;
   /** Interns the node's states. */
-  private readonly known = new Map<string, NodeState>();
+  readonly #known = new Map<string, NodeState>();
   /** Caches the model's variables for each class of memory. */
-  private readonly looks = new Map<number, NodeState["shown"]>();
-  private isWalked = false;
+  readonly #looks = new Map<number, NodeState["shown"]>();
+  #isWalked = false;
 
   constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
-    this.core = new Core(process, me, values.payloads, (part) => this.modelView(part), hiddenState);
+    this.#core = new Core(process, me, values.payloads, (part) => this.#modelView(part), hiddenState);
     this.name = me.name;
     this.parts = Object.entries(me.names).map(([kind, name]) => ({
       name: name as string,
       kind: model.processes.find((one) => one.name === kind)!,
     }));
-    this.model = model;
-    this.values = values;
-    this.memory = new SharedVariables(model, this.uses);
-    this.compared = comparedFields(model, this);
-    this.sender = new Sender(this, model, values);
+    this.#model = model;
+    this.#values = values;
+    this.#memory = new SharedVariables(model, this.uses);
+    this.#compared = comparedFields(model, this);
+    this.#sender = new Sender(this, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
-    this.actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
+    this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
     const textOf = ({ from: _whoever, ...input }: object & { readonly from?: unknown }) => dataText(input, "an input");
     const own = this.ownInputs()?.map(textOf);
-    this.needless = new NeedlessTimers(
-      (timer) => own?.includes(textOf(timer)) ?? comesAnyway(timer, this.actions, values),
+    this.#needless = new NeedlessTimers(
+      (timer) => own?.includes(textOf(timer)) ?? comesAnyway(timer, this.#actions, values),
       (memory, input) => {
-        const [one, other] = [input, { ...input, from: this.name }].map((each) => this.core.steps(memory, each));
-        return dataText(one, "a step") === dataText(other, "a step") && this.core.isEquivalent(one, other);
+        const [one, other] = [input, { ...input, from: this.name }].map((each) => this.#core.steps(memory, each));
+        return dataText(one, "a step") === dataText(other, "a step") && this.#core.isEquivalent(one, other);
       },
     );
   }
 
   /** The global model variables that the code reads and writes. */
   get uses(): readonly string[] {
-    return this.core.process.uses ?? [];
+    return this.#core.process.uses ?? [];
   }
 
   get isProgram(): boolean {
-    return isProgram(this.core.process);
+    return isProgram(this.#core.process);
   }
 
   /** Whether the node behaves differently if it starts after others have written to shared memory. */
@@ -145,8 +145,8 @@ export class CodeNode {
 
   /** Counts the discoveries that invalidate previously reached states. The search restarts when this grows. */
   get lessons(): number {
-    const exact = Number(this.core.domain.isExact) + Number(this.values.payloads.domain.isExact);
-    return this.needless.toldApart.size + exact + Number(this.startsLater);
+    const exact = Number(this.#core.domain.isExact) + Number(this.#values.payloads.domain.isExact);
+    return this.#needless.toldApart.size + exact + Number(this.startsLater);
   }
 
   /**
@@ -154,8 +154,8 @@ export class CodeNode {
    * them.
    */
   keepExactStates(): void {
-    this.isWalked = true;
-    this.core.domain.makeExact();
+    this.#isWalked = true;
+    this.#core.domain.makeExact();
   }
 
   /**
@@ -163,25 +163,25 @@ export class CodeNode {
    * change.
    */
   isUnchanged(before: NodeState, after: NodeState): boolean {
-    if (before === after || !this.isWalked) return before === after;
+    if (before === after || !this.#isWalked) return before === after;
     const textOf = ({ memory, disk, timers, told }: NodeState) =>
-      `${dataText([memory, disk, timers], "a state")}${this.toldText(told)}`;
+      `${dataText([memory, disk, timers], "a state")}${this.#toldText(told)}`;
     return textOf(before) === textOf(after);
   }
 
   /** Returns a key that is equal for equivalent inputs. */
   keyOf(input: object): string {
-    return this.values.payloads.of(input).key;
+    return this.#values.payloads.of(input).key;
   }
 
   /** See `Implementation.uncachedSteps`. */
   uncachedSteps(memory: unknown, input: object): readonly Step[] {
-    return this.core.uncachedSteps(memory, input);
+    return this.#core.uncachedSteps(memory, input);
   }
 
   /** Requires that `holds` is true of a step for every other variant of its arguments. */
   requireOfVariants(...given: Parameters<Core["requireOfVariants"]>): void {
-    this.core.requireOfVariants(...given);
+    this.#core.requireOfVariants(...given);
   }
 
   isCalled(name: string): boolean {
@@ -190,22 +190,22 @@ export class CodeNode {
 
   /** Returns the initial state, with an empty disk. */
   first(): NodeState {
-    return this.state(this.core.recover({}), {}, [], []);
+    return this.#state(this.#core.recover({}), {}, [], []);
   }
 
   recovered({ disk, told }: Pick<NodeState, "disk" | "told">): NodeState {
-    return this.state(this.core.recover(disk), disk, [], told);
+    return this.#state(this.#core.recover(disk), disk, [], told);
   }
 
   crashed({ disk, told }: Pick<NodeState, "disk" | "told">): NodeState {
-    return this.once(`down ${this.core.idOf(disk, "the disk")}${this.toldText(told)}`, () => {
+    return this.#once(`down ${this.#core.idOf(disk, "the disk")}${this.#toldText(told)}`, () => {
       const { shown } = this.recovered({ disk, told });
       return { up: false, memory: undefined, disk, timers: [], told, shown, kept: shown };
     });
   }
 
   get me(): Me {
-    return this.core.me;
+    return this.#core.me;
   }
 
   /**
@@ -213,7 +213,7 @@ export class CodeNode {
    * used.
    */
   ownInputs(): readonly object[] | undefined {
-    const { process, me } = this.core;
+    const { process, me } = this.#core;
     return process.inputs?.(me);
   }
 
@@ -223,7 +223,7 @@ export class CodeNode {
    */
   inputs(ofModel: () => readonly { readonly type: string }[]): readonly object[] {
     const own = this.ownInputs();
-    const report = this.core.process.detector?.(this.name);
+    const report = this.#core.process.detector?.(this.name);
     return own && report ? [...own, ...ofModel().filter(({ type }) => type === report.type)] : (own ?? ofModel());
   }
 
@@ -232,9 +232,9 @@ export class CodeNode {
    * before or after the step.
    */
   step(before: NodeState, input: Input): { readonly whole: Deed; readonly parts: readonly Deed[] } {
-    const steps = this.core.steps(before.memory, input);
-    if (input.from !== this.name) this.needless.see(before.memory, input);
-    const effects = this.core.partsOf(steps).flatMap(oneByOne);
+    const steps = this.#core.steps(before.memory, input);
+    if (input.from !== this.name) this.#needless.see(before.memory, input);
+    const effects = this.#core.partsOf(steps).flatMap(oneByOne);
     const lasting = effects.filter(({ kind }) => kind !== "state" && kind !== "later").length;
     let { memory, disk, timers, told } = before;
     const sent: SentEnvelope[] = [];
@@ -244,14 +244,14 @@ export class CodeNode {
     let performed = 0;
     for (const effect of effects) {
       if (effect.kind === "state") memory = effect.state;
-      else if (effect.kind === "later") timers = this.timersAfter(timers, effect);
+      else if (effect.kind === "later") timers = this.#timersAfter(timers, effect);
       else {
-        if (effect.kind === "store") disk = this.core.stored(disk, effect);
-        else if (effect.kind === "share") writes = new Map([...writes, ...this.writesOf(effect.writes)]);
+        if (effect.kind === "store") disk = this.#core.stored(disk, effect);
+        else if (effect.kind === "share") writes = new Map([...writes, ...this.#writesOf(effect.writes)]);
         else {
-          const envelopes = this.sender.envelopesOf(effect.message);
+          const envelopes = this.#sender.envelopesOf(effect.message);
           sent.push(...envelopes);
-          told = this.toldAfter(told, envelopes);
+          told = this.#toldAfter(told, envelopes);
           if (envelopes.length === 0) answers.push(answerText(this.name, effect.message));
         }
         performed++;
@@ -273,31 +273,31 @@ export class CodeNode {
         effect.kind === "later" && effect.after !== null ? [[effect.input.type, effect.after]] : [],
       ),
     );
-    const asked = askedBy(input, this.actions, this.values);
-    const after = effects.length === 0 ? before : this.state(memory, disk, timers, told);
+    const asked = askedBy(input, this.#actions, this.#values);
+    const after = effects.length === 0 ? before : this.#state(memory, disk, timers, told);
     return { whole: { after, steps, sent, answers, writes, started, asked }, parts };
   }
 
   /** Returns the steps and effects for an input without checking them against the model's bounds. */
   ask(memory: unknown, input: Input): { readonly steps: readonly Step[]; readonly effects: readonly StepPart[] } {
-    const steps = this.core.steps(memory, input);
-    return { steps, effects: this.core.partsOf(steps) };
+    const steps = this.#core.steps(memory, input);
+    return { steps, effects: this.#core.partsOf(steps) };
   }
 
   /** Normalizes an outgoing message, using the model's representation for its values where possible. */
   outgoing({ type, to, ...given }: TypedData): { readonly to: readonly string[]; readonly message: Input } {
-    const message = this.model.messages.find(({ name }) => name === type);
-    const { from, fields } = this.sender.sent(message, given);
+    const message = this.#model.messages.find(({ name }) => name === type);
+    const { from, fields } = this.#sender.sent(message, given);
     return {
       to: (Array.isArray(to) ? to : [to]) as readonly string[],
-      message: { type, from, ...this.written(message, fields) },
+      message: { type, from, ...this.#written(message, fields) },
     };
   }
 
-  private written(message: Message | undefined, fields: object): object {
-    if (!message || message.name in this.values.views) return fields;
+  #written(message: Message | undefined, fields: object): object {
+    if (!message || message.name in this.#values.views) return fields;
     try {
-      return this.values.writeFields(message.fields, this.values.readFields(message.fields, fields));
+      return this.#values.writeFields(message.fields, this.#values.readFields(message.fields, fields));
     } catch (problem) {
       if (problem instanceof Misread) return fields;
       throw problem;
@@ -306,72 +306,67 @@ export class CodeNode {
 
   /** Returns the state with only these timers. */
   without({ memory, disk, told }: NodeState, timers: readonly object[]): NodeState {
-    return this.state(memory, disk, timers, told);
+    return this.#state(memory, disk, timers, told);
   }
 
   /** Converts a model message to an input. A node that implements several processes also gets the recipient in `to`. */
   inputOf({ message, from, to, fields }: Envelope, content?: object): Input {
     const receiver = this.parts.length > 1 ? { to } : {};
-    return { type: message.name, from, ...receiver, ...(content ?? this.values.writeFields(message.fields, fields)) };
+    return { type: message.name, from, ...receiver, ...(content ?? this.#values.writeFields(message.fields, fields)) };
   }
 
   /** See `Implementation.separate`. */
   separateCore(): Core {
-    return this.core.separate();
+    return this.#core.separate();
   }
 
   repeat(): void {
-    this.core.repeat();
+    this.#core.repeat();
   }
 
   end(): void {
-    this.core.end();
+    this.#core.end();
   }
 
   /** Returns a key that is equal for equivalent memories. */
-  textOf = (memory: unknown): string => `${this.core.idOf(memory, `the state of ${this.name}`)}`;
+  textOf = (memory: unknown): string => `${this.#core.idOf(memory, `the state of ${this.name}`)}`;
 
-  private state(
-    memory: unknown,
-    disk: NodeState["disk"],
-    timers: readonly object[],
-    told: readonly Envelope[],
-  ): NodeState {
-    const own = `${this.textOf(memory)} ${this.core.idOf(disk, "the disk")}`;
-    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.toldText(told)}`;
-    return this.once(text, () => {
-      const kept = this.look(this.core.recover(disk));
-      return { up: true, memory, disk, timers, told, shown: this.look(memory), kept };
+  #state(memory: unknown, disk: NodeState["disk"], timers: readonly object[], told: readonly Envelope[]): NodeState {
+    const own = `${this.textOf(memory)} ${this.#core.idOf(disk, "the disk")}`;
+    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#toldText(told)}`;
+    return this.#once(text, () => {
+      const kept = this.#look(this.#core.recover(disk));
+      return { up: true, memory, disk, timers, told, shown: this.#look(memory), kept };
     });
   }
 
-  private once(text: string, create: () => Omit<NodeState, "id">): NodeState {
-    return cached(this.known, text, () => Object.assign(create(), { id: this.known.size }));
+  #once(text: string, create: () => Omit<NodeState, "id">): NodeState {
+    return cached(this.#known, text, () => Object.assign(create(), { id: this.#known.size }));
   }
 
-  private toldAfter(told: readonly Envelope[], sent: readonly Envelope[]): readonly Envelope[] {
+  #toldAfter(told: readonly Envelope[], sent: readonly Envelope[]): readonly Envelope[] {
     const kept = sent.filter(
-      ({ message, to }) => this.isCalled(to) && this.model.networks[message.network]?.discipline === "set",
+      ({ message, to }) => this.isCalled(to) && this.#model.networks[message.network]?.discipline === "set",
     );
     return [...told, ...kept.filter((one) => !told.some((other) => isSame(one, other)))];
   }
 
-  private toldText(told: readonly Envelope[]): string {
+  #toldText(told: readonly Envelope[]): string {
     const texts = told.map(({ message, from, to, fields }) => {
-      const content = dataText(this.values.writeFields(message.fields, fields), message.name);
+      const content = dataText(this.#values.writeFields(message.fields, fields), message.name);
       return `${message.name} ${from} ${to} ${content}`;
     });
     return texts.length === 0 ? "" : ` ${texts.sort().join(" ")}`;
   }
 
   /** Abstracts a memory to the model's variables. Every variant of the memory must give the same values. */
-  private look(memory: unknown): NodeState["shown"] {
-    const variant = this.core.domain.variantOf(memory, `the state of ${this.name}`);
-    return cached(this.looks, variant.of.id, () => {
-      const { variants } = this.values;
+  #look(memory: unknown): NodeState["shown"] {
+    const variant = this.#core.domain.variantOf(memory, `the state of ${this.name}`);
+    return cached(this.#looks, variant.of.id, () => {
+      const { variants } = this.#values;
       try {
-        const shown = this.variablesOf(memory);
-        variants.require([variant], (other) => this.variablesOf(other).every((value, at) => is(value, shown[at])));
+        const shown = this.#variablesOf(memory);
+        variants.require([variant], (other) => this.#variablesOf(other).every((value, at) => is(value, shown[at])));
         return shown;
       } catch (problem) {
         variants.separate([variant]);
@@ -381,73 +376,73 @@ export class CodeNode {
   }
 
   /** The model's view of an effect. Variants can differ in it, for example if the model reads a set as a sequence. */
-  private modelView(part: Parameters<ModelView>[0]): string {
+  #modelView(part: Parameters<ModelView>[0]): string {
     try {
       if (part.kind === "share") {
-        const writes = this.writesOf(part.writes);
-        const written = this.memory.places.filter(({ name }) => writes.has(name));
+        const writes = this.#writesOf(part.writes);
+        const written = this.#memory.places.filter(({ name }) => writes.has(name));
         return dataText(
-          written.map(({ name, variable }) => this.values.write(variable.type, writes.get(name)!)),
+          written.map(({ name, variable }) => this.#values.write(variable.type, writes.get(name)!)),
           "a write",
         );
       }
       const { type, to: _receivers, ...given } = part.message;
-      const message = this.model.messages.find(({ name }) => name === type);
+      const message = this.#model.messages.find(({ name }) => name === type);
       if (!message) return "";
-      const seen = fieldsSeen(this.values.views, type, this.sender.sent(message, given).fields);
-      return dataText(this.values.writeFields(message.fields, this.values.readFields(message.fields, seen)), type);
+      const seen = fieldsSeen(this.#values.views, type, this.#sender.sent(message, given).fields);
+      return dataText(this.#values.writeFields(message.fields, this.#values.readFields(message.fields, seen)), type);
     } catch (problem) {
       if (problem instanceof Misread || problem instanceof Complaint) return "no value of the model";
       throw problem;
     }
   }
 
-  private variablesOf(memory: unknown): NodeState["shown"] {
-    return this.compared.map((_field, at) => {
-      const value = this.lookAt(memory, at);
+  #variablesOf(memory: unknown): NodeState["shown"] {
+    return this.#compared.map((_field, at) => {
+      const value = this.#lookAt(memory, at);
       return value instanceof Misread ? undefined : value;
     });
   }
 
   /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
   misreading(memory: unknown, at: number): string | undefined {
-    const value = this.lookAt(memory, at);
+    const value = this.#lookAt(memory, at);
     return value instanceof Misread ? value.message : undefined;
   }
 
-  private lookAt(memory: unknown, at: number): Value | Misread {
-    const { name, type, process } = this.compared[at]!.variable;
+  #lookAt(memory: unknown, at: number): Value | Misread {
+    const { name, type, process } = this.#compared[at]!.variable;
     try {
-      return this.values.read(type, shownBy(this.core.process.shows, name, memory, process?.name));
+      return this.#values.read(type, shownBy(this.#core.process.shows, name, memory, process?.name));
     } catch (problem) {
       if (problem instanceof Misread) return problem;
       throw problem;
     }
   }
 
-  private timersAfter(timers: readonly object[], { input, after }: StepPart & { readonly kind: "later" }) {
-    if (this.needless.has(input)) return timers;
+  #timersAfter(timers: readonly object[], { input, after }: StepPart & { readonly kind: "later" }) {
+    if (this.#needless.has(input)) return timers;
     const text = dataText(input, "a timer");
     const others = timers.filter((timer) => dataText(timer, "a timer") !== text);
     return after === null ? others : [...others, input].sort((a, b) => (dataText(a, "") < dataText(b, "") ? -1 : 1));
   }
 
-  private writesOf(given: { readonly [name: string]: unknown }): Writes {
+  #writesOf(given: { readonly [name: string]: unknown }): Writes {
     const data = new Map<string, unknown>();
     for (const [name, value] of Object.entries(given))
-      if (!this.model.processes.some(({ members }) => members.includes(name))) data.set(name, value);
+      if (!this.#model.processes.some(({ members }) => members.includes(name))) data.set(name, value);
       else for (const [field, inner] of Object.entries(value as object)) data.set(`${name}.${field}`, inner);
     const writes = new Map<string, Value>();
     for (const [name, value] of data) {
-      const place = this.memory.places.find((one) => one.name === name);
+      const place = this.#memory.places.find((one) => one.name === name);
       const what = `${this.name} writes ${name} to shared memory`;
       if (!place)
         throw new Complaint(`${what}, but the model does not share it`, [
-          `shared     ${this.memory.places.map((one) => one.name).join(", ")}`,
+          `shared     ${this.#memory.places.map((one) => one.name).join(", ")}`,
           "why        it must be declared `shared` in a process, or be a global variable that the code lists in `uses`",
         ]);
       try {
-        writes.set(name, this.values.read(place.variable.type, value));
+        writes.set(name, this.#values.read(place.variable.type, value));
       } catch (problem) {
         if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
         throw problem;

@@ -17,7 +17,7 @@ export class Payloads {
   readonly variants: Variants;
   readonly domain: Domain;
   /** Two caches: for before and after the domain becomes exact. */
-  private readonly known = [new WeakMap<object, Payload>(), new WeakMap<object, Payload>()] as const;
+  readonly #known = [new WeakMap<object, Payload>(), new WeakMap<object, Payload>()] as const;
 
   constructor(variants: Variants) {
     this.variants = variants;
@@ -25,7 +25,7 @@ export class Payloads {
   }
 
   of(input: object): Payload {
-    return cached(this.known[this.domain.isExact ? 1 : 0], input, () => {
+    return cached(this.#known[this.domain.isExact ? 1 : 0], input, () => {
       const { type, from, to, shared, ...fields } = input as { readonly [field: string]: unknown };
       const variant = this.domain.variantOf({ type, ...fields }, `a ${String(type)}`);
       return { variant, key: `${variant.of.id} ${exactText([from, to, shared], { aliases: false })}` };

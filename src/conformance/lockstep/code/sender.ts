@@ -22,22 +22,22 @@ export interface Content {
 export type SentEnvelope = Envelope & { readonly content?: Content };
 
 export class Sender {
-  private readonly node: Actor;
-  private readonly model: Model;
-  private readonly values: Values;
+  readonly #node: Actor;
+  readonly #model: Model;
+  readonly #values: Values;
 
   constructor(node: Actor, model: Model, values: Values) {
-    this.node = node;
-    this.model = model;
-    this.values = values;
+    this.#node = node;
+    this.#model = model;
+    this.#values = values;
   }
 
   /** Returns one envelope per recipient, or none if the message goes to a client outside the model. */
   envelopesOf({ type, to, ...given }: (StepPart & { readonly kind: "send" })["message"]): readonly SentEnvelope[] {
     const receivers = (Array.isArray(to) ? to : [to]).filter((name) =>
-      this.model.processes.some(({ members }) => members.includes(name as string)),
+      this.#model.processes.some(({ members }) => members.includes(name as string)),
     ) as readonly string[];
-    const message = this.model.messages.find(({ name }) => name === type);
+    const message = this.#model.messages.find(({ name }) => name === type);
     const { from, fields } = this.sent(message, given);
     const what = `${from} sends ${type} ${to === undefined ? "without `to`" : `to ${(receivers.length > 0 ? receivers : [to]).map(String).join(", ")}`}`;
     if (!message) {
@@ -46,15 +46,15 @@ export class Sender {
     }
     if (receivers.length === 0 && !isEmpty(to))
       throw new Complaint(to === undefined ? what : `${what}, which is not a process in the model`);
-    const seen = fieldsSeen(this.values.views, type, fields);
+    const seen = fieldsSeen(this.#values.views, type, fields);
     return receivers.map((receiver) => {
       if (!isOf(message.from, from) || !isOf(message.to, receiver))
         throw new Complaint(`${what}; in the model it goes from ${kindsOf(message.from)} to ${kindsOf(message.to)}`);
       try {
-        const envelope = { message, from, to: receiver, fields: this.values.readFields(message.fields, seen) };
+        const envelope = { message, from, to: receiver, fields: this.#values.readFields(message.fields, seen) };
         if (seen === fields) return envelope;
         const text = dataText(fields, type);
-        const { key } = this.values.payloads.of({ type, ...fields });
+        const { key } = this.#values.payloads.of({ type, ...fields });
         return { ...envelope, content: { type, from, fields, text, key } };
       } catch (problem) {
         if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
@@ -71,12 +71,12 @@ export class Sender {
     const { from, ...fields } = given as { readonly from?: unknown };
     if (
       typeof from === "string" &&
-      this.node.parts.some(({ name }) => name === from) &&
+      this.#node.parts.some(({ name }) => name === from) &&
       !message?.fields.some(({ name }) => name === "from")
     )
       return { from, fields };
-    const able = this.node.parts.find(({ name }) => message && isOf(message.from, name));
-    return { from: able?.name ?? this.node.name, fields: given };
+    const able = this.#node.parts.find(({ name }) => message && isOf(message.from, name));
+    return { from: able?.name ?? this.#node.name, fields: given };
   }
 }
 

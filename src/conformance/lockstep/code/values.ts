@@ -24,17 +24,17 @@ export class Values {
   /** The variants of the data of all nodes. */
   readonly variants = new Variants();
   readonly payloads = new Payloads(this.variants);
-  private readonly given: Options["values"];
-  private readonly meanings: Meanings;
+  readonly #given: Options["values"];
+  readonly #meanings: Meanings;
 
   constructor(given: Options["values"] = {}, views: Projections = {}) {
     this.views = views;
-    this.given = given;
-    this.meanings = {
+    this.#given = given;
+    this.#meanings = {
       process: (name) => name,
       member: (type, data) => {
         const text = dataText(data, type.name);
-        const member = type.members.find((name, at) => dataText(this.memberOf(type.name, name, at), name) === text);
+        const member = type.members.find((name, at) => dataText(this.#memberOf(type.name, name, at), name) === text);
         return member ?? misread(data, type.members.join(", "));
       },
       absentIsNone: true,
@@ -43,17 +43,17 @@ export class Values {
 
   /** Throws `ConversionError` if the data is not a value of the type. */
   read(type: Type, data: unknown): Value {
-    return modelValue(type, data, this.meanings);
+    return modelValue(type, data, this.#meanings);
   }
 
   readFields(fields: readonly Field[], data: object): List<Value> {
-    return List(readFields(fields, data, this.meanings));
+    return List(readFields(fields, data, this.#meanings));
   }
 
   write(type: Type, value: Value): unknown {
     switch (type.kind) {
       case "symmetric":
-        return this.memberOf(type.name, value as string, type.members.indexOf(value as string));
+        return this.#memberOf(type.name, value as string, type.members.indexOf(value as string));
       case "variant": {
         const { tag, index, arguments: given } = value as Variant;
         const fields = type.cases[index]?.fields ?? [];
@@ -99,8 +99,8 @@ export class Values {
     return Object.fromEntries([...values].map((value, at) => [fields[at]!.name, this.write(fields[at]!.type, value)]));
   }
 
-  private memberOf(type: string, name: string, at: number): unknown {
-    return this.given?.[type]?.(at + 1) ?? name;
+  #memberOf(type: string, name: string, at: number): unknown {
+    return this.#given?.[type]?.(at + 1) ?? name;
   }
 }
 

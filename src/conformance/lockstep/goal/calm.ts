@@ -59,148 +59,148 @@ export interface Standstill {
 }
 
 export class Calm {
-  private readonly calls: CalmCalls;
-  private readonly goal: Goal;
-  private readonly nodes: CalmNode[];
-  private first: CalmStart["first"];
+  readonly #calls: CalmCalls;
+  readonly #goal: Goal;
+  readonly #nodes: CalmNode[];
+  #first: CalmStart["first"];
   /** In-flight messages, in the order sent. */
-  private letters: readonly Letter[];
-  private readonly timers: Countdown[][];
-  private readonly silent: readonly number[];
-  private shared: object | undefined;
-  private sharedText: string;
-  private silence: number;
+  #letters: readonly Letter[];
+  readonly #timers: Countdown[][];
+  readonly #silent: readonly number[];
+  #shared: object | undefined;
+  #sharedText: string;
+  #silence: number;
   /** The index of the current request, and the number of nodes it was offered to since time last advanced. */
-  private request = 0;
-  private asked = 0;
+  #request = 0;
+  #asked = 0;
 
   constructor(calls: CalmCalls, goal: Goal, start: CalmStart) {
     const { nodes, timers, first, letters, silent, shared, silence } = start;
-    this.calls = calls;
-    this.goal = goal;
-    this.nodes = [...nodes];
-    this.first = first.filter(([at]) => !silent.includes(at));
-    this.letters = letters;
-    this.timers = timers.map((list, at) =>
-      silent.includes(at) ? [] : list.map((timer) => this.countdown(at, timer)).sort(byText),
+    this.#calls = calls;
+    this.#goal = goal;
+    this.#nodes = [...nodes];
+    this.#first = first.filter(([at]) => !silent.includes(at));
+    this.#letters = letters;
+    this.#timers = timers.map((list, at) =>
+      silent.includes(at) ? [] : list.map((timer) => this.#countdown(at, timer)).sort(byText),
     );
-    this.silence = silence;
-    this.silent = silent;
-    this.shared = shared;
-    this.sharedText = textOfShared(shared);
+    this.#silence = silence;
+    this.#silent = silent;
+    this.#shared = shared;
+    this.#sharedText = textOfShared(shared);
   }
 
   get key(): string {
     let key = "";
-    for (const { id } of this.nodes) key += `${id},`;
-    for (const [at, { type }] of this.first) key += `!${at}${type}`;
-    for (const { id } of this.letters) key += `;${id}`;
-    for (const list of this.timers) {
+    for (const { id } of this.#nodes) key += `${id},`;
+    for (const [at, { type }] of this.#first) key += `!${at}${type}`;
+    for (const { id } of this.#letters) key += `;${id}`;
+    for (const list of this.#timers) {
       key += "|";
       for (const { id, left } of list) key += `${id} ${left},`;
     }
-    return `${key}|${this.silence} ${this.request} ${this.asked} ${this.silent.join()}${this.sharedText}`;
+    return `${key}|${this.#silence} ${this.#request} ${this.#asked} ${this.#silent.join()}${this.#sharedText}`;
   }
 
   /** Performs the next step. Returns undefined if time must advance first. */
   advance(): CalmStep | undefined {
-    return this.begin() ?? this.arrive() ?? this.fire() ?? this.ask();
+    return this.#begin() ?? this.#arrive() ?? this.#fire() ?? this.#ask();
   }
 
   /** Describes the part of the goal that is not reached. Call it only when no step is possible before time advances. */
   missing(): string | undefined {
-    const honest = this.nodes.filter((_node, at) => !this.silent.includes(at));
+    const honest = this.#nodes.filter((_node, at) => !this.#silent.includes(at));
     const states = new Map(honest.map(({ node, memory }) => [node.name, memory]));
-    const lack = guarded("missing", () => this.goal.missing(states, this.shared));
-    const request = this.goal.requests?.[this.request];
+    const lack = guarded("missing", () => this.#goal.missing(states, this.#shared));
+    const request = this.#goal.requests?.[this.#request];
     return lack ?? (request && `no node answered ${request.type}`);
   }
 
   /** Whether any timer is running. */
   get isWaiting(): boolean {
-    return this.timers.some((list) => list.length > 0);
+    return this.#timers.some((list) => list.length > 0);
   }
 
   /** Advances time until the next timer expires. */
   wait(): void {
-    const passed = Math.min(...this.timers.flat().map(({ left }) => left));
-    for (const timer of this.timers.flat()) timer.left -= passed;
-    if (this.silence > 0) this.silence--;
-    this.asked = 0;
+    const passed = Math.min(...this.#timers.flat().map(({ left }) => left));
+    for (const timer of this.#timers.flat()) timer.left -= passed;
+    if (this.#silence > 0) this.#silence--;
+    this.#asked = 0;
   }
 
-  private begin(): CalmStep | undefined {
-    const [next, ...rest] = this.first;
+  #begin(): CalmStep | undefined {
+    const [next, ...rest] = this.#first;
     if (!next) return undefined;
-    this.first = rest;
+    this.#first = rest;
     const [at, input] = next;
-    return this.give(at, input, input.type);
+    return this.#give(at, input, input.type);
   }
 
-  private arrive(): CalmStep | undefined {
-    const next = this.letters.findIndex(({ to }) => !this.silent.includes(to));
-    const letter = this.letters[next];
+  #arrive(): CalmStep | undefined {
+    const next = this.#letters.findIndex(({ to }) => !this.#silent.includes(to));
+    const letter = this.#letters[next];
     if (!letter) return undefined;
-    this.letters = this.letters.slice(next + 1);
-    return this.give(letter.to, letter.input, `${letter.id}`);
+    this.#letters = this.#letters.slice(next + 1);
+    return this.#give(letter.to, letter.input, `${letter.id}`);
   }
 
-  private fire(): CalmStep | undefined {
-    const at = this.timers.findIndex((list) => list.some(({ left }) => left <= 0));
-    const due = this.timers[at]?.find(({ left }) => left <= 0);
+  #fire(): CalmStep | undefined {
+    const at = this.#timers.findIndex((list) => list.some(({ left }) => left <= 0));
+    const due = this.#timers[at]?.find(({ left }) => left <= 0);
     if (!due) return undefined;
-    this.timers[at] = this.timers[at]!.filter((timer) => timer !== due);
-    return this.give(at, { ...due.input, from: this.nodes[at]!.node.name }, `timer ${due.id}`);
+    this.#timers[at] = this.#timers[at]!.filter((timer) => timer !== due);
+    return this.#give(at, { ...due.input, from: this.#nodes[at]!.node.name }, `timer ${due.id}`);
   }
 
-  private ask(): CalmStep | undefined {
-    const request = this.goal.requests?.[this.request];
+  #ask(): CalmStep | undefined {
+    const request = this.#goal.requests?.[this.#request];
     if (!request) return undefined;
     const { to, once, ...input } = request;
-    while (this.asked < this.nodes.length) {
-      const at = this.asked++;
-      const isLast = this.asked === this.nodes.length;
-      const isMeant = !this.silent.includes(at) && (to === undefined || isCalled(this.nodes[at]!, to));
-      const step = isMeant ? this.give(at, { from: "client", ...input }, `request ${this.request}`) : undefined;
-      if (once && isLast) this.goOn();
+    while (this.#asked < this.#nodes.length) {
+      const at = this.#asked++;
+      const isLast = this.#asked === this.#nodes.length;
+      const isMeant = !this.#silent.includes(at) && (to === undefined || isCalled(this.#nodes[at]!, to));
+      const step = isMeant ? this.#give(at, { from: "client", ...input }, `request ${this.#request}`) : undefined;
+      if (once && isLast) this.#goOn();
       if (step) return step;
     }
     return undefined;
   }
 
   /** Applies an input to a node. `name` must be equal for equal inputs. */
-  private give(at: number, input: Input, name: string): CalmStep {
-    const before = this.nodes[at]!;
-    const call = this.shared
-      ? this.calls.take(before, { ...input, shared: this.shared }, `${name} ${this.sharedText}`)
-      : this.calls.take(before, input, name);
-    this.nodes[at] = call.after;
+  #give(at: number, input: Input, name: string): CalmStep {
+    const before = this.#nodes[at]!;
+    const call = this.#shared
+      ? this.#calls.take(before, { ...input, shared: this.#shared }, `${name} ${this.#sharedText}`)
+      : this.#calls.take(before, input, name);
+    this.#nodes[at] = call.after;
     for (const writes of call.shared) {
-      this.shared = { ...this.shared, ...writes };
-      this.sharedText = textOfShared(this.shared);
+      this.#shared = { ...this.#shared, ...writes };
+      this.#sharedText = textOfShared(this.#shared);
     }
-    if (this.silence === 0 && call.sent.length > 0) this.letters = [...this.letters, ...call.sent];
+    if (this.#silence === 0 && call.sent.length > 0) this.#letters = [...this.#letters, ...call.sent];
     for (const timer of call.timers) {
-      const others = this.timers[at]!.filter(({ text }) => text !== timer.text);
-      this.timers[at] = timer.after === null ? others : [...others, this.countdown(at, timer)].sort(byText);
+      const others = this.#timers[at]!.filter(({ text }) => text !== timer.text);
+      this.#timers[at] = timer.after === null ? others : [...others, this.#countdown(at, timer)].sort(byText);
     }
-    const request = this.goal.requests?.[this.request];
+    const request = this.#goal.requests?.[this.#request];
     if (
       request &&
       !request.once &&
-      call.answers.some((answer) => guarded("isAnswer", () => this.goal.isAnswer?.(answer, request) ?? true))
+      call.answers.some((answer) => guarded("isAnswer", () => this.#goal.isAnswer?.(answer, request) ?? true))
     )
-      this.goOn();
-    return { before, input, call, isUnheard: this.silence > 0 };
+      this.#goOn();
+    return { before, input, call, isUnheard: this.#silence > 0 };
   }
 
-  private goOn(): void {
-    this.request++;
-    this.asked = 0;
+  #goOn(): void {
+    this.#request++;
+    this.#asked = 0;
   }
 
-  private countdown(at: number, { input, text, after }: RunningTimer): Countdown {
-    return { input, text, id: this.calls.numberOf(text), left: this.calls.milliseconds(after, at) };
+  #countdown(at: number, { input, text, after }: RunningTimer): Countdown {
+    return { input, text, id: this.#calls.numberOf(text), left: this.#calls.milliseconds(after, at) };
   }
 }
 

@@ -16,12 +16,12 @@ interface Known {
 }
 
 export class KnownSteps {
-  private readonly machine: Machine;
-  private readonly views = new Map<string, NodeView>();
-  private readonly known = new Map<string, Known>();
+  readonly #machine: Machine;
+  readonly #views = new Map<string, NodeView>();
+  readonly #known = new Map<string, Known>();
 
   constructor(machine: Machine) {
-    this.machine = machine;
+    this.#machine = machine;
   }
 
   /** Returns the steps of all of the node's spontaneous actions. */
@@ -29,9 +29,9 @@ export class KnownSteps {
     return this.of(state, actor, "", isMeant, () =>
       actor.parts.flatMap(({ name: self, kind }) =>
         (["action", "step"] as const).flatMap((what) =>
-          this.machine.model.actions
+          this.#machine.model.actions
             .filter((action) => action.kind === what && action.process?.name === kind.name)
-            .flatMap((action) => this.machine.take(state, { action, self }).steps),
+            .flatMap((action) => this.#machine.take(state, { action, self }).steps),
         ),
       ),
     );
@@ -48,21 +48,21 @@ export class KnownSteps {
     isMeant: (step: Step) => boolean,
     find: () => readonly Step[],
   ): readonly Step[] {
-    const view = cached(this.views, actor.name, () => new NodeView(this.machine, actor, isOfCode));
+    const view = cached(this.#views, actor.name, () => new NodeView(this.#machine, actor, isOfCode));
     const text = view.wholeTextOf(state);
     if (text === undefined) return find().filter(isMeant);
     const key = `${actor.name} ${which}\n${text}`;
-    const known = this.known.get(key);
+    const known = this.#known.get(key);
     if (!known) {
       const steps = find();
-      this.known.set(key, { before: state, steps });
+      this.#known.set(key, { before: state, steps });
       return steps.filter(isMeant);
     }
     const { before, steps } = known;
-    known.changes ??= steps.map((step) => this.machine.changes(before, [step]));
+    known.changes ??= steps.map((step) => this.#machine.changes(before, [step]));
     const { changes } = known;
     return steps.flatMap((step, at) =>
-      isMeant(step) ? [{ ...step, target: this.machine.changed(state, changes[at]!) }] : [],
+      isMeant(step) ? [{ ...step, target: this.#machine.changed(state, changes[at]!) }] : [],
     );
   }
 }

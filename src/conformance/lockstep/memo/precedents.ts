@@ -32,14 +32,14 @@ interface Precedent {
 }
 
 export class Precedents {
-  private readonly machine: Machine;
-  private readonly known = new Map<object, Map<string, Precedent>>();
-  private readonly answers = new Map<object, Map<string, unknown>>();
-  private readonly views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
+  readonly #machine: Machine;
+  readonly #known = new Map<object, Map<string, Precedent>>();
+  readonly #answers = new Map<object, Map<string, unknown>>();
+  readonly #views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
 
   constructor(machine: Machine, nodes: readonly Actor[]) {
-    this.machine = machine;
-    this.views = new Map(
+    this.#machine = machine;
+    this.#views = new Map(
       nodes.map((node) => {
         const steps = new NodeView(machine, node, isOfCode);
         const all = new NodeView(machine, node);
@@ -62,55 +62,58 @@ export class Precedents {
     states: readonly State[],
     find: () => Ruling<Why>,
   ): Ruling<Why> {
-    const key = this.keyOf(query, states);
+    const key = this.#keyOf(query, states);
     if (key === undefined) return find();
     const [state] = states;
-    const known = cached(this.known, about, () => new Map<string, Precedent>());
+    const known = cached(this.#known, about, () => new Map<string, Precedent>());
     const precedent = known.get(key);
     if (precedent) {
       const { ruling, changes } = precedent;
       if (ruling.found.length === 0) return ruling as Ruling<Why>;
-      const found = ruling.found.map(({ steps }, at) => ({ state: this.machine.changed(state!, changes[at]!), steps }));
+      const found = ruling.found.map(({ steps }, at) => ({
+        state: this.#machine.changed(state!, changes[at]!),
+        steps,
+      }));
       return { ...(ruling as Ruling<Why>), found };
     }
     const ruling = find();
-    known.set(key, { ruling, changes: ruling.found.map(({ steps }) => this.machine.changes(state!, steps)) });
+    known.set(key, { ruling, changes: ruling.found.map(({ steps }) => this.#machine.changes(state!, steps)) });
     return ruling;
   }
 
   /** Like `lookUp`, for answers that do not contain model steps. */
   once<Answer>(about: object, query: Query, states: readonly State[], find: () => Answer): Answer {
-    const key = this.keyOf(query, states);
+    const key = this.#keyOf(query, states);
     if (key === undefined) return find();
-    const known = cached(this.answers, about, () => new Map<string, unknown>());
+    const known = cached(this.#answers, about, () => new Map<string, unknown>());
     if (!known.has(key)) known.set(key, find());
     return known.get(key) as Answer;
   }
 
-  private keyOf({ node, text, on }: Query, [state, ...others]: readonly State[]): string | undefined {
-    const view = state && others.length === 0 ? this.views.get(node)![on].of(state) : undefined;
+  #keyOf({ node, text, on }: Query, [state, ...others]: readonly State[]): string | undefined {
+    const view = state && others.length === 0 ? this.#views.get(node)![on].of(state) : undefined;
     return view === undefined ? undefined : `${text} ${on} ${view}`;
   }
 }
 
 /** Interns the texts of views as numbers, because they are long and are requested often. */
 class View {
-  private readonly textOf: (state: State) => string | undefined;
-  private readonly numbers = new Map<string | undefined, number | undefined>([[undefined, undefined]]);
+  readonly #textOf: (state: State) => string | undefined;
+  readonly #numbers = new Map<string | undefined, number | undefined>([[undefined, undefined]]);
   /** A one-entry cache: queries about one state arrive together. */
-  private last: { readonly state: State; readonly number: number | undefined } | undefined;
+  #last: { readonly state: State; readonly number: number | undefined } | undefined;
 
   constructor(textOf: (state: State) => string | undefined) {
-    this.textOf = textOf;
+    this.#textOf = textOf;
   }
 
   /** Returns a number that is equal for states with the same view, or undefined if the view cannot be determined. */
   of(state: State): number | undefined {
-    if (this.last?.state !== state) {
-      const text = this.textOf(state);
-      if (!this.numbers.has(text)) this.numbers.set(text, this.numbers.size);
-      this.last = { state, number: this.numbers.get(text) };
+    if (this.#last?.state !== state) {
+      const text = this.#textOf(state);
+      if (!this.#numbers.has(text)) this.#numbers.set(text, this.#numbers.size);
+      this.#last = { state, number: this.#numbers.get(text) };
     }
-    return this.last.number;
+    return this.#last.number;
   }
 }

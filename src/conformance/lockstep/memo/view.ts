@@ -14,17 +14,17 @@ import type { Actor } from "../model/adversary.ts";
 type Place = readonly [variable: Variable, owner?: string];
 
 export class NodeView {
-  private readonly machine: Machine;
-  private readonly names: ReadonlySet<string>;
+  readonly #machine: Machine;
+  readonly #names: ReadonlySet<string>;
   /** The variables that the code exposes, and all others. Undefined if a step may depend on the whole state. */
-  private readonly places: { readonly shown: readonly Place[]; readonly others: readonly Place[] } | undefined;
+  readonly #places: { readonly shown: readonly Place[]; readonly others: readonly Place[] } | undefined;
   /** The message types that actions query, regardless of sender. */
-  private readonly messages: ReadonlySet<Message>;
+  readonly #messages: ReadonlySet<Message>;
   /** The networks on which the node's own messages matter, and those on which the number of messages matters. */
-  private readonly own: ReadonlySet<Network>;
-  private readonly counted: readonly Network[];
-  private readonly lists = new WeakMap<object, number>();
-  private readonly numbers = new Map<string, number>();
+  readonly #own: ReadonlySet<Network>;
+  readonly #counted: readonly Network[];
+  readonly #lists = new WeakMap<object, number>();
+  readonly #numbers = new Map<string, number>();
 
   /** `isIncluded` selects the actions that may be taken. */
   constructor(machine: Machine, actor: Actor, isMeant: (action: Action) => boolean = () => true) {
@@ -38,8 +38,8 @@ export class NodeView {
     if (byzantine) found.variables.set(byzantine.variable, false);
     const compared = new Set(comparedFields(machine.model, actor).map(({ variable }) => variable));
     const isSimple = networks.every(({ discipline }) => discipline !== "synchronous") && !found.looksFurther;
-    this.machine = machine;
-    this.names = new Set(members.values());
+    this.#machine = machine;
+    this.#names = new Set(members.values());
     const places = [...found.variables].flatMap(([variable, isOwn]): readonly Place[] => {
       const { process } = variable;
       if (!process) return [[variable]];
@@ -48,13 +48,13 @@ export class NodeView {
     });
     const isShown = ([variable, owner]: Place) =>
       compared.has(variable) && owner === members.get(variable.process?.name ?? "");
-    this.places = isSimple
+    this.#places = isSimple
       ? { shown: places.filter(isShown), others: places.filter((place) => !isShown(place)) }
       : undefined;
-    this.messages = found.messages;
+    this.#messages = found.messages;
     // A set ignores duplicates, a queue preserves order, and a capacity may leave room for only some messages.
-    this.own = new Set(networks.filter(({ discipline, each }) => discipline !== "unordered" || each));
-    this.counted = networks.filter(({ capacity, each }) => capacity !== undefined && !each);
+    this.#own = new Set(networks.filter(({ discipline, each }) => discipline !== "unordered" || each));
+    this.#counted = networks.filter(({ capacity, each }) => capacity !== undefined && !each);
   }
 
   /**
@@ -62,44 +62,44 @@ export class NodeView {
    * are equal. Undefined if that cannot be determined.
    */
   textOf(state: State): string | undefined {
-    if (!this.places) return undefined;
-    let text = this.valuesOf(state, this.places.others);
-    for (const { id } of this.counted) text += `${state.envelopes(id).reduce((sum, { count }) => sum + count, 0)};`;
-    for (const network of this.machine.model.networks) text += `${this.numberOf(network, state)};`;
+    if (!this.#places) return undefined;
+    let text = this.#valuesOf(state, this.#places.others);
+    for (const { id } of this.#counted) text += `${state.envelopes(id).reduce((sum, { count }) => sum + count, 0)};`;
+    for (const network of this.#machine.model.networks) text += `${this.#numberOf(network, state)};`;
     return text;
   }
 
   /** Like `textOf`, but also includes the exposed variables. */
   wholeTextOf(state: State): string | undefined {
     const text = this.textOf(state);
-    return text === undefined ? undefined : `${text}${this.valuesOf(state, this.places!.shown)}`;
+    return text === undefined ? undefined : `${text}${this.#valuesOf(state, this.#places!.shown)}`;
   }
 
   /**
    * Returns an id for the relevant messages of a network. It is cached, because their text is long and many states
    * share one list.
    */
-  private numberOf(network: Network, state: State): number {
+  #numberOf(network: Network, state: State): number {
     const parcels = state.envelopes(network.id);
-    return cached(this.lists, parcels, () => {
+    return cached(this.#lists, parcels, () => {
       let text = "";
       for (const { envelope, count } of parcels) {
         const { message, from, to, fields } = envelope;
-        if (this.counts(envelope, network))
-          text += `${count}*${message.id} ${from}>${to} ${this.machine.show(fields)};`;
+        if (this.#counts(envelope, network))
+          text += `${count}*${message.id} ${from}>${to} ${this.#machine.show(fields)};`;
       }
-      return cached(this.numbers, text, () => this.numbers.size);
+      return cached(this.#numbers, text, () => this.#numbers.size);
     });
   }
 
-  private valuesOf(state: State, places: readonly Place[]): string {
+  #valuesOf(state: State, places: readonly Place[]): string {
     let text = "";
-    for (const [variable, owner] of places) text += `${this.machine.show(state.get(variable, owner))};`;
+    for (const [variable, owner] of places) text += `${this.#machine.show(state.get(variable, owner))};`;
     return text;
   }
 
-  private counts({ message, from }: Envelope, network: Network): boolean {
-    return this.messages.has(message) || (this.own.has(network) && this.names.has(from));
+  #counts({ message, from }: Envelope, network: Network): boolean {
+    return this.#messages.has(message) || (this.#own.has(network) && this.#names.has(from));
   }
 }
 

@@ -36,17 +36,17 @@ export interface Actor {
 type Misfortune = "crash" | "restart" | "pause" | "resume";
 
 export class Adversary {
-  private readonly machine: Machine;
-  private readonly nodes: readonly Actor[];
+  readonly #machine: Machine;
+  readonly #nodes: readonly Actor[];
   /** The actions that belong to no implemented process. */
-  private readonly actions: readonly Action[];
+  readonly #actions: readonly Action[];
 
   /** `nodes` are the implemented nodes. */
   constructor(machine: Machine, nodes: readonly Actor[]) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
-    this.machine = machine;
-    this.nodes = nodes;
-    this.actions = machine.model.actions.filter(
+    this.#machine = machine;
+    this.#nodes = nodes;
+    this.#actions = machine.model.actions.filter(
       ({ process, kind }) => kind !== "round" && (!process || !kinds.has(process.name)),
     );
   }
@@ -56,13 +56,13 @@ export class Adversary {
     const found: Explained[] = [];
     let cut = 0;
     for (const state of states) {
-      for (const action of this.actions) {
-        const attempt = this.machine.take(state, { action });
+      for (const action of this.#actions) {
+        const attempt = this.#machine.take(state, { action });
         cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
-        const steps = attempt.steps.filter((step) => !this.nodes.some((node) => this.tearsApart(state, step, node)));
+        const steps = attempt.steps.filter((step) => !this.#nodes.some((node) => this.#tearsApart(state, step, node)));
         found.push(...steps.map((step) => ({ state: step.target, steps: [step] })));
       }
-      for (const node of this.nodes)
+      for (const node of this.#nodes)
         for (const fault of ["pause", "resume"] as const) found.push(...this.befall({ state, steps: [] }, node, fault));
     }
     return { found, cut };
@@ -74,7 +74,7 @@ export class Adversary {
       (all, { name: self, kind }) =>
         all.flatMap(({ state, steps }) =>
           this.actionsOf(kind, fault).flatMap((action) =>
-            this.machine
+            this.#machine
               .take(state, { action, self })
               .steps.map((step) => ({ state: step.target, steps: [...steps, step] })),
           ),
@@ -87,42 +87,42 @@ export class Adversary {
   mayBefall(state: State, { parts }: Actor, fault: Misfortune): boolean {
     return parts.every(({ name, kind }) =>
       this.actionsOf(kind, fault).some(({ conditions }) =>
-        conditions.every(({ condition }) => this.machine.value(condition, state, undefined, undefined, name)),
+        conditions.every(({ condition }) => this.#machine.value(condition, state, undefined, undefined, name)),
       ),
     );
   }
 
   /** Whether a node is Byzantine. If so, all of its processes are. */
-  isByzantine = (state: State, { parts }: Actor): boolean => this.byzantineParts(state, parts).length > 0;
+  isByzantine = (state: State, { parts }: Actor): boolean => this.#byzantineParts(state, parts).length > 0;
 
   /** Whether the state is consistent with the nodes: no node is Byzantine in only some of its processes. */
   isOfNodes = (state: State): boolean =>
-    this.nodes.every(({ parts }) => [0, parts.length].includes(this.byzantineParts(state, parts).length));
+    this.#nodes.every(({ parts }) => [0, parts.length].includes(this.#byzantineParts(state, parts).length));
 
-  private byzantineParts(state: State, parts: Actor["parts"]): Actor["parts"] {
-    const { byzantine } = this.machine.model;
+  #byzantineParts(state: State, parts: Actor["parts"]): Actor["parts"] {
+    const { byzantine } = this.#machine.model;
     const liars = byzantine && (state.get(byzantine.variable) as ImmutableSet<Value>);
     return liars ? parts.filter(({ name }) => liars.has(name)) : [];
   }
 
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
-    this.machine.model.actions.filter((action) => action.process?.name === kind.name && action.kind === what);
+    this.#machine.model.actions.filter((action) => action.process?.name === kind.name && action.kind === what);
 
   /** Whether a fault would split a node. Its processes share one clock and are never partitioned from each other. */
-  private tearsApart(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
+  #tearsApart(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
     if (parts.length < 2 || (action.kind !== "partition" && action.kind !== "drift")) return false;
-    const fault = this.machine.model.faults.find(({ kind }) => kind === action.kind);
+    const fault = this.#machine.model.faults.find(({ kind }) => kind === action.kind);
     const concerned = parts.filter(
       (part) =>
-        fault?.of.includes(part.kind.name) && (action.kind === "partition" || this.hasRunningTimer(state, part)),
+        fault?.of.includes(part.kind.name) && (action.kind === "partition" || this.#hasRunningTimer(state, part)),
     );
     const side = parameters[0]?.value as ImmutableSet<Value>;
     const inside = concerned.filter(({ name }) => side.has(name));
     return inside.length > 0 && inside.length < concerned.length;
   }
 
-  private hasRunningTimer(state: State, { name, kind }: Actor["parts"][number]): boolean {
-    const timers = this.machine.model.variables.filter(
+  #hasRunningTimer(state: State, { name, kind }: Actor["parts"][number]): boolean {
+    const timers = this.#machine.model.variables.filter(
       ({ role, process }) => role === "timer" && process?.name === kind.name,
     );
     return timers.some((timer) => ![none, some(0)].some((stopped) => equal(state.get(timer, name), stopped)));

@@ -45,11 +45,11 @@ interface Duration {
 }
 
 export class Clocks {
-  private readonly machine: Machine;
-  private readonly durations = new Map<string, Duration>();
+  readonly #machine: Machine;
+  readonly #durations = new Map<string, Duration>();
 
   constructor(machine: Machine) {
-    this.machine = machine;
+    this.#machine = machine;
   }
 
   /**
@@ -57,20 +57,20 @@ export class Clocks {
    * expired, is not running or does not exist. In the last two cases the timer is private to the code.
    */
   due(states: readonly State[], actor: Actor, name: string): readonly State[] {
-    const timers = this.timersOf(actor).filter(({ variable }) => variable.name === name);
+    const timers = this.#timersOf(actor).filter(({ variable }) => variable.name === name);
     return states.filter((state) => timers.every((timer) => ticksLeft(state, timer) === 0));
   }
 
   /** Whether the model has a timer of this name. */
-  has = (actor: Actor, name: string): boolean => this.timersOf(actor).some(({ variable }) => variable.name === name);
+  has = (actor: Actor, name: string): boolean => this.#timersOf(actor).some(({ variable }) => variable.name === name);
 
   /** Returns an enabled urgent action, which the node must take before time passes. */
   urgent(state: State, { parts }: Actor): Action | undefined {
-    const urgent = this.machine.model.actions.filter((action) => action.urgent);
+    const urgent = this.#machine.model.actions.filter((action) => action.urgent);
     return urgent.find((action) =>
       parts.some(
         ({ name, kind }) =>
-          action.process?.name === kind.name && this.machine.take(state, { action, self: name }).steps.length > 0,
+          action.process?.name === kind.name && this.#machine.take(state, { action, self: name }).steps.length > 0,
       ),
     );
   }
@@ -80,15 +80,15 @@ export class Clocks {
    * takes the order of expiries from the model.
    */
   measure(found: readonly Explained[], actor: Actor, started: CodeTimers["started"], waits: Waits): void {
-    for (const timer of this.timersOf(actor)) {
+    for (const timer of this.#timersOf(actor)) {
       const after = started.get(timer.variable.name);
       const ticks = found.map(({ state }) => ticksLeft(state, timer)).filter((left) => left > 0);
       if (ticks.length === 0 || after === undefined || (typeof after === "string" && !waits?.[after])) continue;
       const name = `${timer.owner}.${timer.variable.name}`;
       const duration: Duration = { name, ticks: [Math.min(...ticks), Math.max(...ticks)], wait: waitOf(after, waits) };
       const key = `${name} ${duration.ticks.join()} ${duration.wait.join()}`;
-      if (this.durations.has(key)) continue;
-      const other = [...this.durations.values()].find((one) => isShorter(one, duration) || isShorter(duration, one));
+      if (this.#durations.has(key)) continue;
+      const other = [...this.#durations.values()].find((one) => isShorter(one, duration) || isShorter(duration, one));
       if (other)
         throw new Complaint(
           `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
@@ -99,7 +99,7 @@ export class Clocks {
             "why  unless a tick is equally long for both, the model cannot determine which one expires first",
           ],
         );
-      this.durations.set(key, duration);
+      this.#durations.set(key, duration);
     }
   }
 
@@ -109,7 +109,7 @@ export class Clocks {
    */
   *differences(explained: Explained, actor: Actor, code: CodeTimers): Generator<ClockDifference> {
     const { state, origin } = explained;
-    for (const timer of this.timersOf(actor)) {
+    for (const timer of this.#timersOf(actor)) {
       const { variable, owner } = timer;
       const left = ticksLeft(state, timer);
       // A timer that has expired or is not running in the model is private to the code.
@@ -117,7 +117,7 @@ export class Clocks {
       const told = { what: `timer ${owner}.${variable.name}`, variable };
       const isChanged = !origin || !equal(origin.get(variable, owner), state.get(variable, owner));
       if (code.started.has(variable.name)) {
-        if (!isChanged && !this.isSetAnew(explained, timer))
+        if (!isChanged && !this.#isSetAnew(explained, timer))
           yield { ...told, code: "restarts", model: `keeps running, ${left} left` };
       } else if (isChanged)
         yield { ...told, code: code.running.has(variable.name) ? "keeps running" : "is not running", model: "starts" };
@@ -129,18 +129,18 @@ export class Clocks {
    * Whether the steps restarted a timer with the value that it already had. This is tested by replaying them from a
    * different value.
    */
-  private isSetAnew({ steps, origin }: Explained, timer: Timer): boolean {
+  #isSetAnew({ steps, origin }: Explained, timer: Timer): boolean {
     const left = ticksLeft(origin!, timer);
     // The timer is at its maximum, so no time has passed since it was started.
     if (left === mostTicks(timer.variable.type)) return true;
     const value = origin!.get(timer.variable, timer.owner);
-    let states: readonly State[] = [this.with(origin!, timer, some(left + 1))];
+    let states: readonly State[] = [this.#with(origin!, timer, some(left + 1))];
     for (const { label, target } of steps) {
       const parameters = new Map(label.parameters.map((one) => [one.name, one.value]));
       const isSame = (state: State) =>
-        this.machine.key(this.with(state, timer, value)) === this.machine.key(this.with(target, timer, value));
+        this.#machine.key(this.#with(state, timer, value)) === this.#machine.key(this.#with(target, timer, value));
       states = states.flatMap((state) =>
-        this.machine
+        this.#machine
           .take(state, { action: label.action, ...(label.self ? { self: label.self } : {}), parameters })
           .steps.map((step) => step.target)
           .filter(isSame),
@@ -149,8 +149,8 @@ export class Clocks {
     return states.some((state) => ticksLeft(state, timer) === left);
   }
 
-  private with(state: State, { variable, owner }: Timer, value: Value): State {
-    const { variables, networks } = this.machine.model;
+  #with(state: State, { variable, owner }: Timer, value: Value): State {
+    const { variables, networks } = this.#machine.model;
     const values = variables.map((one) =>
       (one.process?.members ?? [undefined]).map((member) =>
         one === variable && member === owner ? value : state.get(one, member),
@@ -159,12 +159,12 @@ export class Clocks {
     const envelopes = networks.map(({ id }) =>
       state.envelopes(id).flatMap(({ envelope, count }) => Array.from({ length: count }, () => envelope)),
     );
-    return this.machine.stateWith(values, envelopes);
+    return this.#machine.stateWith(values, envelopes);
   }
 
-  private timersOf({ parts }: Actor): readonly Timer[] {
+  #timersOf({ parts }: Actor): readonly Timer[] {
     return parts.flatMap(({ name: owner, kind }) =>
-      this.machine.model.variables
+      this.#machine.model.variables
         .filter(({ role, process }) => role === "timer" && process?.name === kind.name)
         .map((variable) => ({ variable, owner })),
     );

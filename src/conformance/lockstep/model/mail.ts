@@ -18,14 +18,14 @@ const nobody = ImmutableSet<Value>();
 export class Mail {
   /** Whether every network retains all messages forever. */
   readonly keepsAll: boolean;
-  private readonly machine: Machine;
-  private readonly texts = new WeakMap<State, readonly string[]>();
-  private readonly envelopeTexts = new WeakMap<Envelope, string>();
+  readonly #machine: Machine;
+  readonly #texts = new WeakMap<State, readonly string[]>();
+  readonly #envelopeTexts = new WeakMap<Envelope, string>();
   /** Caches forged messages by Byzantine set and recipients. */
-  private readonly lies = new Map<string, readonly Envelope[]>();
+  readonly #lies = new Map<string, readonly Envelope[]>();
 
   constructor(machine: Machine) {
-    this.machine = machine;
+    this.#machine = machine;
     const { networks, actions } = machine.model;
     this.keepsAll = networks.every(({ discipline }) => discipline === "set") && !actions.some(({ befalls }) => befalls);
   }
@@ -33,7 +33,7 @@ export class Mail {
   /** Returns the distinct messages that may be delivered to these processes now, including forged ones. */
   deliverable(state: State, receivers: readonly string[]): readonly Envelope[] {
     return [...this.sentTo(state, receivers), ...this.forged(state, receivers)].filter(
-      (envelope) => !this.isOfRound(envelope) && this.isConnected(state, envelope),
+      (envelope) => !this.isOfRound(envelope) && this.#isConnected(state, envelope),
     );
   }
 
@@ -41,7 +41,7 @@ export class Mail {
    * Returns the messages addressed to these processes. On a FIFO network, only the head of each channel is included.
    */
   sentTo(state: State, receivers: readonly string[]): readonly Envelope[] {
-    return this.machine.model.networks.flatMap(({ id, discipline }) => {
+    return this.#machine.model.networks.flatMap(({ id, discipline }) => {
       const mine = state.envelopes(id).filter(({ envelope }) => receivers.includes(envelope.to));
       if (discipline !== "fifo") return mine.map(({ envelope }) => envelope);
       const channels = mine.map(({ envelope: { from, to } }) => `${from}>${to}`);
@@ -52,17 +52,17 @@ export class Mail {
 
   /** Whether the message is delivered with the next synchronous round rather than individually. */
   isOfRound = ({ message }: Envelope): boolean =>
-    this.machine.model.networks[message.network]?.discipline === "synchronous";
+    this.#machine.model.networks[message.network]?.discipline === "synchronous";
 
   /** Whether the network retains the message after delivery. */
-  keeps = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "set";
+  keeps = ({ message }: Envelope): boolean => this.#machine.model.networks[message.network]?.discipline === "set";
 
   /** Whether a `set` network already contains the message, so that sending it again has no effect. */
   isKept = (state: State, envelope: Envelope): boolean =>
     this.keeps(envelope) && this.inFlight(state).includes(this.textOf(envelope));
 
   /** Whether the message blocks later ones on its channel until it is received. */
-  isAhead = ({ message }: Envelope): boolean => this.machine.model.networks[message.network]?.discipline === "fifo";
+  isAhead = ({ message }: Envelope): boolean => this.#machine.model.networks[message.network]?.discipline === "fifo";
 
   /** Whether receiving the message leaves the network unchanged, because it is retained or was forged. */
   isUnmoved = (state: State, envelope: Envelope): boolean =>
@@ -83,7 +83,7 @@ export class Mail {
       const isOnce = this.keeps(envelope) || this.isOfRound(envelope);
       if (!isOnce || !texts.includes(text)) texts.push(text);
     }
-    return this.arranged(texts);
+    return this.#arranged(texts);
   }
 
   /**
@@ -111,74 +111,74 @@ export class Mail {
       } else if (isInner(envelope) && this.keeps(envelope) && !texts.includes(text) && received.includes(text))
         texts.push(text);
     }
-    return this.arranged(texts);
+    return this.#arranged(texts);
   }
 
   find(state: State, text: string): Envelope | undefined {
-    return this.machine.model.networks
+    return this.#machine.model.networks
       .flatMap(({ id }) => state.envelopes(id))
       .find(({ envelope }) => this.textOf(envelope) === text)?.envelope;
   }
 
   textOf = (envelope: Envelope): string => {
-    const known = this.envelopeTexts.get(envelope);
+    const known = this.#envelopeTexts.get(envelope);
     if (known !== undefined) return known;
     const { message, from, to, fields } = envelope;
-    const queue = this.machine.model.networks[message.network]?.discipline === "fifo" ? `#${message.network} ` : "";
-    const content = message.fields.length === 0 ? "" : `${this.machine.show(fields)}`;
+    const queue = this.#machine.model.networks[message.network]?.discipline === "fifo" ? `#${message.network} ` : "";
+    const content = message.fields.length === 0 ? "" : `${this.#machine.show(fields)}`;
     const text = `${queue}${from}→${to} ${message.name}${content}`;
-    this.envelopeTexts.set(envelope, text);
+    this.#envelopeTexts.set(envelope, text);
     return text;
   };
 
   /** Returns the texts of all in-flight messages, with duplicates. Queues keep their order. */
   inFlight(state: State): readonly string[] {
-    let texts = this.texts.get(state);
+    let texts = this.#texts.get(state);
     if (!texts) {
       const all: string[] = [];
-      for (const { id } of this.machine.model.networks)
+      for (const { id } of this.#machine.model.networks)
         for (const { envelope, count } of state.envelopes(id))
           for (let copy = 0; copy < count; copy++) all.push(this.textOf(envelope));
-      texts = this.arranged(all);
-      this.texts.set(state, texts);
+      texts = this.#arranged(all);
+      this.#texts.set(state, texts);
     }
     return texts;
   }
 
   /** Returns the Byzantine processes. */
   byzantine(state: State): ImmutableSet<Value> {
-    const { byzantine } = this.machine.model;
+    const { byzantine } = this.#machine.model;
     return byzantine ? (state.get(byzantine.variable) as ImmutableSet<Value>) : nobody;
   }
 
   /** Returns every message that Byzantine processes may send to these recipients. */
   forged(state: State, receivers: readonly string[]): readonly Envelope[] {
-    const { byzantine } = this.machine.model;
+    const { byzantine } = this.#machine.model;
     const liars = this.byzantine(state);
     if (!byzantine || liars.size === 0) return [];
     const among = (names: readonly string[], { kinds }: Message["to"]) =>
       names.filter((name) => kinds.some(({ members }) => members.includes(name)));
     const key = `${liars.join()} ${receivers.join()}`;
     const lies =
-      this.lies.get(key) ??
+      this.#lies.get(key) ??
       byzantine.forges.flatMap((message) => {
-        const contents = this.contentsOf(message, state);
+        const contents = this.#contentsOf(message, state);
         return among([...liars] as readonly string[], message.from).flatMap((from) =>
           among(receivers, message.to).flatMap((to) =>
             contents.map((fields) => ({ message, from, to, fields: List(fields) })),
           ),
         );
       });
-    this.lies.set(key, lies);
+    this.#lies.set(key, lies);
     return lies;
   }
 
   /** Returns one example per sender of each message type that these processes can receive. */
   examples(state: State, receivers: readonly string[]): readonly Envelope[] {
     const members = ({ kinds }: Message["to"]) => kinds.flatMap((kind) => kind.members);
-    return this.machine.model.messages.flatMap((message) => {
+    return this.#machine.model.messages.flatMap((message) => {
       const fields = message.fields.flatMap(
-        (field) => this.contentsOf({ ...message, fields: [field] }, state)[0] ?? [],
+        (field) => this.#contentsOf({ ...message, fields: [field] }, state)[0] ?? [],
       );
       const to = receivers.filter((name) => members(message.to).includes(name));
       if (fields.length < message.fields.length) return [];
@@ -189,11 +189,11 @@ export class Mail {
   }
 
   /** Enumerates all combinations of values for the message's fields. */
-  private contentsOf({ fields, span }: Message, state: State): readonly (readonly Value[])[] {
+  #contentsOf({ fields, span }: Message, state: State): readonly (readonly Value[])[] {
     return fields.reduce<readonly (readonly Value[])[]>(
       (rows, { type }) => {
         const domain: Expr = { kind: "domain", of: type, type: { kind: "set", item: type }, span };
-        return rows.flatMap((row) => (this.machine.items(domain, state) ?? []).map((item) => [...row, item]));
+        return rows.flatMap((row) => (this.#machine.items(domain, state) ?? []).map((item) => [...row, item]));
       },
       [[]],
     );
@@ -203,18 +203,18 @@ export class Mail {
    * Whether no partition separates sender and recipient. This is read from the handler's conditions, ignoring its
    * guard.
    */
-  private isConnected(state: State, { message, from, to }: Envelope): boolean {
-    const { actions, variables } = this.machine.model;
+  #isConnected(state: State, { message, from, to }: Envelope): boolean {
+    const { actions, variables } = this.#machine.model;
     if (!variables.some(({ role }) => role === "side")) return true;
     const handler = actions.find(
       ({ receives, process }) => receives?.message === message && process?.members.includes(to),
     );
     if (!handler?.receives) return true;
     const sender = new Map([[handler.receives.sender.id, from]]);
-    return handler.conditions.every(({ condition }) => this.machine.value(condition, state, undefined, sender, to));
+    return handler.conditions.every(({ condition }) => this.#machine.value(condition, state, undefined, sender, to));
   }
 
-  private arranged(texts: readonly string[]): readonly string[] {
+  #arranged(texts: readonly string[]): readonly string[] {
     if (!texts.some((text) => text.startsWith("#"))) return texts.toSorted();
     const place = (text: string) => (text.startsWith("#") ? (/^#\d+ \S+/.exec(text)?.[0] ?? text) : text);
     return [...texts].sort((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));

@@ -14,23 +14,23 @@ import type { SharedVariables } from "./shared-variables.ts";
 const seen: ReadonlySet<Variable["role"]> = new Set(["up", "budget", "paused", "side", "byzantine", "round", "over"]);
 
 export class Sight {
-  private readonly machine: Machine;
-  private readonly mail: Mail;
-  private readonly memory: SharedVariables;
-  private readonly kinds: ReadonlySet<string>;
-  private readonly ghosts: boolean;
+  readonly #machine: Machine;
+  readonly #mail: Mail;
+  readonly #memory: SharedVariables;
+  readonly #kinds: ReadonlySet<string>;
+  readonly #ghosts: boolean;
   /** The unobservable variables, excluding ghosts, which no action reads. */
-  private readonly hidden: ReadonlySet<Variable>;
+  readonly #hidden: ReadonlySet<Variable>;
 
   /** `kinds` holds the implemented process types. */
   constructor(machine: Machine, mail: Mail, memory: SharedVariables, kinds: ReadonlySet<string>) {
     const { variables } = machine.model;
-    this.machine = machine;
-    this.mail = mail;
-    this.memory = memory;
-    this.kinds = kinds;
-    this.ghosts = variables.some(({ storage }) => storage === "ghost");
-    this.hidden = new Set(
+    this.#machine = machine;
+    this.#mail = mail;
+    this.#memory = memory;
+    this.#kinds = kinds;
+    this.#ghosts = variables.some(({ storage }) => storage === "ghost");
+    this.#hidden = new Set(
       variables.filter((variable) => {
         const { process, role, storage } = variable;
         if (storage === "ghost" || seen.has(role) || memory.has(variable)) return false;
@@ -41,12 +41,12 @@ export class Sight {
 
   /** Whether each implementation state corresponds to exactly one model state. */
   get isClear(): boolean {
-    return this.hidden.size === 0;
+    return this.#hidden.size === 0;
   }
 
   /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
-    return groupsOf(list, ({ state }) => this.outside(state)).map((group) => this.distinct(group));
+    return groupsOf(list, ({ state }) => this.#outside(state)).map((group) => this.distinct(group));
   }
 
   /**
@@ -55,19 +55,19 @@ export class Sight {
    */
   worlds(initial: readonly State[]): readonly (readonly State[])[] {
     const isOfRest = (variable: Variable) =>
-      !this.hidden.has(variable) &&
-      (this.memory.has(variable) || !(variable.process && this.kinds.has(variable.process.name)));
-    return groupsOf(initial, (state) => this.textOf(state, isOfRest));
+      !this.#hidden.has(variable) &&
+      (this.#memory.has(variable) || !(variable.process && this.#kinds.has(variable.process.name)));
+    return groupsOf(initial, (state) => this.#textOf(state, isOfRest));
   }
 
   /** Returns a key that is equal for states that the implementation cannot distinguish. */
-  private outside(state: State): string {
-    return this.hidden.size === 0 ? this.key(state) : this.textOf(state, (variable) => !this.hidden.has(variable));
+  #outside(state: State): string {
+    return this.#hidden.size === 0 ? this.key(state) : this.#textOf(state, (variable) => !this.#hidden.has(variable));
   }
 
   /** Returns a key that is equal for states that differ only in ghosts, which no action reads. */
   key(state: State): string {
-    return this.ghosts ? this.textOf(state, ({ storage }) => storage !== "ghost") : this.machine.key(state);
+    return this.#ghosts ? this.#textOf(state, ({ storage }) => storage !== "ghost") : this.#machine.key(state);
   }
 
   distinct(list: readonly Explained[]): readonly Explained[] {
@@ -80,14 +80,14 @@ export class Sight {
     return [...known.values()];
   }
 
-  private textOf(state: State, isShown: (variable: Variable) => boolean): string {
+  #textOf(state: State, isShown: (variable: Variable) => boolean): string {
     const texts: string[] = [];
-    for (const variable of this.machine.model.variables) {
+    for (const variable of this.#machine.model.variables) {
       if (variable.storage === "ghost" || !isShown(variable)) continue;
       for (const member of variable.process?.members ?? [undefined])
-        texts.push(this.machine.show(state.get(variable, member)));
+        texts.push(this.#machine.show(state.get(variable, member)));
     }
-    return [...texts, ...this.mail.inFlight(state)].join(";");
+    return [...texts, ...this.#mail.inFlight(state)].join(";");
   }
 }
 

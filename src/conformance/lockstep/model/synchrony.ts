@@ -15,21 +15,21 @@ import type { Explained } from "./adversary.ts";
 import type { Mail } from "./mail.ts";
 
 export class Synchrony {
-  private readonly machine: Machine;
-  private readonly mail: Mail;
+  readonly #machine: Machine;
+  readonly #mail: Mail;
 
   constructor(machine: Machine, mail: Mail) {
-    this.machine = machine;
-    this.mail = mail;
+    this.#machine = machine;
+    this.#mail = mail;
   }
 
   /** Returns every possible outcome of the next round, or none after the last round. */
   ways(states: readonly State[]): { readonly ways: readonly Explained[]; readonly cut: number } {
     const ways: Explained[] = [];
     let cut = 0;
-    for (const action of this.machine.model.actions.filter(({ kind }) => kind === "round"))
+    for (const action of this.#machine.model.actions.filter(({ kind }) => kind === "round"))
       for (const state of states) {
-        const attempt = this.machine.take(state, { action });
+        const attempt = this.#machine.take(state, { action });
         cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
         ways.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
       }
@@ -38,7 +38,7 @@ export class Synchrony {
 
   /** The number of the next round. */
   next(state: State): unknown {
-    const variable = this.machine.model.variables.find(({ role }) => role === "round");
+    const variable = this.#machine.model.variables.find(({ role }) => role === "round");
     return variable && state.get(variable);
   }
 
@@ -47,12 +47,12 @@ export class Synchrony {
    * messages.
    */
   inboxes(state: State, receivers: readonly string[]): readonly (readonly Envelope[])[] {
-    const { isOfRound } = this.mail;
-    const sent = this.mail.sentTo(state, receivers).filter(isOfRound);
+    const { isOfRound } = this.#mail;
+    const sent = this.#mail.sentTo(state, receivers).filter(isOfRound);
     // Nothing can have been sent before the first round.
     if (this.next(state) === 0) return [sent];
     const lies = new Map<string, Envelope[]>();
-    for (const lie of this.mail.forged(state, receivers).filter(isOfRound))
+    for (const lie of this.#mail.forged(state, receivers).filter(isOfRound))
       lies.set(channelOf(lie), [...(lies.get(channelOf(lie)) ?? []), lie]);
     return [...lies.values()].reduce<readonly (readonly Envelope[])[]>(
       (rows, some) => rows.flatMap((row) => [row, ...some.map((lie) => [...row, lie])]),
@@ -64,8 +64,8 @@ export class Synchrony {
    * Returns the messages that must be in flight after a round that sent `sent`. The previous round's messages are gone.
    */
   after(before: State, sent: readonly Envelope[]): readonly string[] {
-    const everybody = this.machine.model.processes.flatMap(({ members }) => members);
-    return this.mail.after(before, this.mail.sentTo(before, everybody).filter(this.mail.isOfRound), sent);
+    const everybody = this.#machine.model.processes.flatMap(({ members }) => members);
+    return this.#mail.after(before, this.#mail.sentTo(before, everybody).filter(this.#mail.isOfRound), sent);
   }
 
   /**

@@ -51,30 +51,30 @@ const roundNumbers = [1e3, 2 ** 16, 1e6, 2 ** 31, 1e10];
 export class HiddenState {
   /** Numbers the objects that existed before the first call. */
   readonly constants: ReadonlyMap<object, number>;
-  private readonly inspector: Inspector;
-  private readonly reachable: Reachable;
-  private readonly observer: Observer;
-  private readonly calls: RepeatableCall[] = [];
-  private checked = 0;
+  readonly #inspector: Inspector;
+  readonly #reachable: Reachable;
+  readonly #observer: Observer;
+  readonly #calls: RepeatableCall[] = [];
+  #checked = 0;
 
   constructor(inspector: Inspector, reachable: Reachable, observer: Observer) {
-    this.inspector = inspector;
-    this.reachable = reachable;
-    this.observer = observer;
+    this.#inspector = inspector;
+    this.#reachable = reachable;
+    this.#observer = observer;
     this.constants = new Map([...reachable.objects.keys()].map(({ object }, at) => [object, at]));
   }
 
   record(call: RepeatableCall): void {
-    if (this.calls.length < maxCalls) this.calls.push(call);
+    if (this.#calls.length < maxCalls) this.#calls.push(call);
   }
 
   /** Throws `NoFunction` if a recorded call depends on hidden state. */
   check(): void {
-    if (this.checked === this.calls.length) return;
-    this.checked = this.calls.length;
-    const changes = [...this.changedVariables(), ...this.changedFields()];
-    this.findCells(changes);
-    const latest = [...this.reachable.objects.keys()].map((first) => [first, first.retake()] as const);
+    if (this.#checked === this.#calls.length) return;
+    this.#checked = this.#calls.length;
+    const changes = [...this.#changedVariables(), ...this.#changedFields()];
+    this.#findCells(changes);
+    const latest = [...this.#reachable.objects.keys()].map((first) => [first, first.retake()] as const);
     const objects = latest.flatMap(([first, now]) => (first.equals(now) ? [] : [first]));
     if (changes.length + objects.length === 0) return;
     const cells = changes.flatMap(({ cell }) => cell ?? []);
@@ -89,9 +89,9 @@ export class HiddenState {
     };
     pendingRestore = putBack;
     try {
-      this.checkFromStart(changes, objects, reset);
+      this.#checkFromStart(changes, objects, reset);
       putBack();
-      this.checkCounters([...cells, ...objects.flatMap((first) => this.numbersOf(first))]);
+      this.#checkCounters([...cells, ...objects.flatMap((first) => this.#numbersOf(first))]);
     } catch (problem) {
       // Another search in this process must find the same error.
       pendingRestore = reset;
@@ -104,11 +104,11 @@ export class HiddenState {
   /**
    * Scopes have no identity, so two variables are considered the same if their names, values and sibling names agree.
    */
-  private changedVariables(): readonly Change[] {
+  #changedVariables(): readonly Change[] {
     const byScope = new Map<string, Change[]>();
-    for (const [fn, before] of this.reachable.variables) {
+    for (const [fn, before] of this.#reachable.variables) {
       if (before.length === 0) continue;
-      const { scopes } = this.inspector.internalsOf(fn);
+      const { scopes } = this.#inspector.internalsOf(fn);
       const now = variablesIn(
         scopes,
         before.map(({ name }) => name),
@@ -116,7 +116,7 @@ export class HiddenState {
       for (const { name, value: latest, depth } of now) {
         const first = before.find((variable) => variable.name === name)!.value;
         // A function changes when it is replaced with a hook.
-        if (Object.is(first, latest) || this.reachable.captures.some(({ value }) => value === first)) continue;
+        if (Object.is(first, latest) || this.#reachable.captures.some(({ value }) => value === first)) continue;
         const known = cached(byScope, `${name} ${Object.keys(scopes[depth]!.object).join()}`, () => []);
         const same = known.find((change) => Object.is(change.first, first) && Object.is(change.latest, latest));
         if (same) same.holders.push(fn);
@@ -126,22 +126,22 @@ export class HiddenState {
     return [...byScope.values()].flat();
   }
 
-  private changedFields(): readonly Change[] {
+  #changedFields(): readonly Change[] {
     const current = new Map<object, ReadonlyMap<string, unknown>>();
-    return this.reachable.privateFields.flatMap((field) => {
+    return this.#reachable.privateFields.flatMap((field) => {
       const { owner, key, name, value: first } = field;
-      const latest = cached(current, owner, () => new Map(this.inspector.privateFieldsOf(owner))).get(key);
+      const latest = cached(current, owner, () => new Map(this.#inspector.privateFieldsOf(owner))).get(key);
       if (Object.is(first, latest)) return [];
-      const holders = [...this.reachable.variables.keys()].filter((fn) => String(fn).includes(`.${key}`));
+      const holders = [...this.#reachable.variables.keys()].filter((fn) => String(fn).includes(`.${key}`));
       return [{ name, first, latest, holders, field }];
     });
   }
 
   /** A getter and a setter for a variable can only be made inside a function that sees it, so calls are repeated until one runs. */
-  private findCells(changes: readonly Change[]): void {
+  #findCells(changes: readonly Change[]): void {
     const isMissing = () => changes.some(({ cell }) => !cell);
     for (const holder of new Set(changes.flatMap(({ holders }) => holders)))
-      this.inspector.onEntry(holder, (entry) => {
+      this.#inspector.onEntry(holder, (entry) => {
         for (const change of changes.filter(({ cell, holders }) => !cell && holders.includes(holder))) {
           const { name, field } = change;
           const place = field ? `owner$.${field.key}` : name;
@@ -150,18 +150,18 @@ export class HiddenState {
           if (cell && isAssignable(cell)) change.cell = { ...cell, name };
         }
       });
-    for (const call of this.calls) {
+    for (const call of this.#calls) {
       if (!isMissing()) break;
       call.again(dependsOn(changes.map(({ name }) => name)));
     }
   }
 
-  private checkFromStart(
+  #checkFromStart(
     changes: readonly Change[],
     objects: readonly Snapshot[],
     reset: (resetsWeak: boolean) => void,
   ): void {
-    const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.reachable.objects.get(one)!)];
+    const names = [...changes.map(({ name }) => name), ...objects.map((one) => this.#reachable.objects.get(one)!)];
     const why = `${dependsOn(names)}; the second result is from a freshly loaded module`;
     const work = objects.reduce((sum, { size }) => sum + size, 1);
     const weak = objects.filter(({ isWeak }) => isWeak).length;
@@ -169,13 +169,13 @@ export class HiddenState {
     const isWeakNeeded = weak > 0 && (weak === objects.length || changes.length > 0);
     const count = Math.min(Math.ceil(maxResetWork / work), isWeakNeeded ? maxWeakResets : maxCalls);
     try {
-      for (const [at, { start, again }] of this.calls.slice(0, count).entries()) {
+      for (const [at, { start, again }] of this.#calls.slice(0, count).entries()) {
         reset(at < maxWeakResets);
         start?.();
         again(why);
       }
     } catch (problem) {
-      if (changes.some(({ cell }) => !cell)) this.warn(names);
+      if (changes.some(({ cell }) => !cell)) this.#warn(names);
       else if (problem instanceof NoFunction) throw problem;
       else {
         const details = problem instanceof Complaint ? problem.details : [];
@@ -192,11 +192,11 @@ export class HiddenState {
    * Tests large counter values: a number that grows whenever the same calls are repeated becomes arbitrarily large in a
    * long-running node.
    */
-  private checkCounters(cells: readonly Cell[]): void {
+  #checkCounters(cells: readonly Cell[]): void {
     const numbers = cells.filter((cell) => Number.isSafeInteger(cell.get()));
     if (numbers.length === 0) return;
-    const stride = Math.ceil(this.calls.length / maxCounterCalls);
-    const calls = this.calls.filter((_, at) => at % stride === 0);
+    const stride = Math.ceil(this.#calls.length / maxCounterCalls);
+    const calls = this.#calls.filter((_, at) => at % stride === 0);
     const drift = () => {
       const before = numbers.map((cell) => cell.get() as number);
       for (const { again } of calls) again(dependsOn(numbers.map(({ name }) => name)));
@@ -208,10 +208,10 @@ export class HiddenState {
       if (second[at] !== 0 && second[at] === third[at]) advance(cell, Math.sign(second[at]!), calls);
   }
 
-  private numbersOf(first: Snapshot): readonly Cell[] {
+  #numbersOf(first: Snapshot): readonly Cell[] {
     const { object } = first;
     const keys = [...first.retake().properties.keys()].filter((key) => !(Array.isArray(object) && key === "length"));
-    const name = this.reachable.objects.get(first)!;
+    const name = this.#reachable.objects.get(first)!;
     return [
       ...keys.map((key) => ({
         name: `${name}.${String(key)}`,
@@ -226,9 +226,9 @@ export class HiddenState {
     ];
   }
 
-  private warn(names: readonly string[]): void {
+  #warn(names: readonly string[]): void {
     const message = `the code changes ${listed(names)} outside its state and may depend on it; it could not be fully reset to check this`;
-    this.observer.warnings.set("hidden state", { message, call: names[0]! });
+    this.#observer.warnings.set("hidden state", { message, call: names[0]! });
   }
 }
 

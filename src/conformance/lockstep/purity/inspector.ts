@@ -42,12 +42,12 @@ const boxName = "lockstep.inspector";
 
 /** A session in this thread, where every request is answered before `post` returns. */
 export class Inspector {
-  private readonly session: Session;
+  readonly #session: Session;
   /** Carries values between this program and the inspector. */
-  private readonly box: { value?: unknown } = {};
-  private readonly boxId: string;
-  private readonly breakpoints = new Map<string, Breakpoint>();
-  private isDebugging = false;
+  readonly #box: { value?: unknown } = {};
+  readonly #boxId: string;
+  readonly #breakpoints = new Map<string, Breakpoint>();
+  #isDebugging = false;
 
   /** Undefined where there is no inspector, as under Node's permission model. */
   static open(): Inspector | undefined {
@@ -59,24 +59,24 @@ export class Inspector {
   }
 
   private constructor() {
-    this.session = new (builtin("node:inspector")!.Session)();
-    this.session.connect();
-    const objectId = this.boxIdIn(globalThis, "Runtime.evaluate", {});
+    this.#session = new (builtin("node:inspector")!.Session)();
+    this.#session.connect();
+    const objectId = this.#boxIdIn(globalThis, "Runtime.evaluate", {});
     if (objectId === undefined) {
       this.close();
       throw new Error("this program runs in a different context from its inspector");
     }
-    this.boxId = objectId;
-    this.session.on("Debugger.paused", ({ params }) => this.paused(params));
+    this.#boxId = objectId;
+    this.#session.on("Debugger.paused", ({ params }) => this.#paused(params));
   }
 
   close(): void {
-    this.session.disconnect();
+    this.#session.disconnect();
   }
 
   internalsOf(fn: AnyFunction): Internals {
-    const { internalProperties = [] } = this.propertiesOf(fn);
-    const read = (name: string) => this.valueOf(internalProperties.find((one) => one.name === name)?.value);
+    const { internalProperties = [] } = this.#propertiesOf(fn);
+    const read = (name: string) => this.#valueOf(internalProperties.find((one) => one.name === name)?.value);
     const target = read("[[TargetFunction]]") as AnyFunction | undefined;
     if (target)
       return { scopes: [], bound: { target, self: read("[[BoundThis]]"), given: read("[[BoundArgs]]") as [] } };
@@ -89,105 +89,105 @@ export class Inspector {
   }
 
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {
-    const { privateProperties = [] } = this.propertiesOf(instance);
-    return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.valueOf(value)] as const] : []));
+    const { privateProperties = [] } = this.#propertiesOf(instance);
+    return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.#valueOf(value)] as const] : []));
   }
 
   /** Returns the entries of a `WeakMap` or `WeakSet`. The members of a set are their own keys. */
   weakEntriesOf(collection: object): readonly (readonly [unknown, unknown])[] {
-    const list = this.propertiesOf(collection).internalProperties?.find(({ name }) => name === "[[Entries]]");
-    const entries = (this.valueOf(list?.value) ?? []) as readonly { key?: unknown; value: unknown }[];
+    const list = this.#propertiesOf(collection).internalProperties?.find(({ name }) => name === "[[Entries]]");
+    const entries = (this.#valueOf(list?.value) ?? []) as readonly { key?: unknown; value: unknown }[];
     return Array.from(entries, ({ key, value }) => [key ?? value, value]);
   }
 
   /** Calls `handler` when `fn` is next entered. */
   onEntry(fn: AnyFunction, handler: (entry: Entry) => void): void {
-    const known = [...this.breakpoints.values()].find((breakpoint) => breakpoint.fn === fn);
+    const known = [...this.#breakpoints.values()].find((breakpoint) => breakpoint.fn === fn);
     if (known) {
       known.handlers.push(handler);
       return;
     }
-    if (!this.isDebugging) this.post("Debugger.enable", {});
-    this.isDebugging = true;
+    if (!this.#isDebugging) this.#post("Debugger.enable", {});
+    this.#isDebugging = true;
     try {
-      const request = { objectId: this.idOf(fn) };
-      const { breakpointId } = this.post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request);
+      const request = { objectId: this.#idOf(fn) };
+      const { breakpointId } = this.#post<{ breakpointId: string }>("Debugger.setBreakpointOnFunctionCall", request);
       const { realm = globalThis } = this.internalsOf(fn);
-      this.breakpoints.set(breakpointId, { fn, realm, handlers: [handler] });
+      this.#breakpoints.set(breakpointId, { fn, realm, handlers: [handler] });
     } catch {
       // V8 cannot stop in it: the caller sees that `handler` was never called.
     }
   }
 
-  private paused({ callFrames: [frame], hitBreakpoints = [] }: Debugger.PausedEventDataType): void {
+  #paused({ callFrames: [frame], hitBreakpoints = [] }: Debugger.PausedEventDataType): void {
     try {
       for (const breakpointId of hitBreakpoints) {
-        const breakpoint = this.breakpoints.get(breakpointId);
+        const breakpoint = this.#breakpoints.get(breakpointId);
         if (!breakpoint) continue;
-        this.breakpoints.delete(breakpointId);
-        this.post("Debugger.removeBreakpoint", { breakpointId });
-        const entry = this.entryOf(frame!, breakpoint.realm);
+        this.#breakpoints.delete(breakpointId);
+        this.#post("Debugger.removeBreakpoint", { breakpointId });
+        const entry = this.#entryOf(frame!, breakpoint.realm);
         for (const handler of breakpoint.handlers) handler(entry);
       }
     } finally {
-      this.post("Debugger.resume", {});
+      this.#post("Debugger.resume", {});
     }
   }
 
-  private entryOf({ callFrameId, scopeChain }: Debugger.CallFrame, realm: typeof globalThis): Entry {
-    const boxId = this.boxIdIn(realm, "Debugger.evaluateOnCallFrame", { callFrameId });
+  #entryOf({ callFrameId, scopeChain }: Debugger.CallFrame, realm: typeof globalThis): Entry {
+    const boxId = this.#boxIdIn(realm, "Debugger.evaluateOnCallFrame", { callFrameId });
     return {
       evaluate: (expression) => {
         const request = { callFrameId, expression, silent: true };
-        const answer = this.post<Debugger.EvaluateOnCallFrameReturnType>("Debugger.evaluateOnCallFrame", request);
-        return answer.exceptionDetails ? undefined : this.valueOf(answer.result, boxId);
+        const answer = this.#post<Debugger.EvaluateOnCallFrameReturnType>("Debugger.evaluateOnCallFrame", request);
+        return answer.exceptionDetails ? undefined : this.#valueOf(answer.result, boxId);
       },
       replace: (variableName, expected, value) => {
         const scopeNumber = scopeChain.findIndex(
           ({ type, object }) =>
-            type !== "global" && (this.valueOf(object, boxId) as Scope["object"])[variableName] === expected,
+            type !== "global" && (this.#valueOf(object, boxId) as Scope["object"])[variableName] === expected,
         );
-        const request = { callFrameId, scopeNumber, variableName, newValue: { objectId: this.idOf(value, boxId) } };
-        if (scopeNumber >= 0) this.session.post("Debugger.setVariableValue", request);
+        const request = { callFrameId, scopeNumber, variableName, newValue: { objectId: this.#idOf(value, boxId) } };
+        if (scopeNumber >= 0) this.#session.post("Debugger.setVariableValue", request);
       },
     };
   }
 
   /** An object's id is valid in one context only, and Jest runs each test file in a context of its own. */
-  private boxIdIn(realm: typeof globalThis, method: string, request: object): string | undefined {
+  #boxIdIn(realm: typeof globalThis, method: string, request: object): string | undefined {
     const key = Symbol.for(boxName);
     const expression = `globalThis[Symbol.for("${boxName}")]`;
-    Reflect.set(realm, key, this.box);
+    Reflect.set(realm, key, this.#box);
     try {
-      return this.post<Runtime.EvaluateReturnType>(method, { ...request, expression }).result.objectId;
+      return this.#post<Runtime.EvaluateReturnType>(method, { ...request, expression }).result.objectId;
     } finally {
       Reflect.deleteProperty(realm, key);
     }
   }
 
-  private propertiesOf(object: object): Properties {
-    return this.post("Runtime.getProperties", { objectId: this.idOf(object), ownProperties: true });
+  #propertiesOf(object: object): Properties {
+    return this.#post("Runtime.getProperties", { objectId: this.#idOf(object), ownProperties: true });
   }
 
-  private idOf(value: object, boxId = this.boxId): string {
-    this.box.value = value;
+  #idOf(value: object, boxId = this.#boxId): string {
+    this.#box.value = value;
     const request = { objectId: boxId, functionDeclaration: "function () { return this.value; }" };
-    return this.post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", request).result.objectId!;
+    return this.#post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", request).result.objectId!;
   }
 
-  private valueOf(remote: Runtime.RemoteObject | undefined, boxId = this.boxId): unknown {
+  #valueOf(remote: Runtime.RemoteObject | undefined, boxId = this.#boxId): unknown {
     if (remote?.objectId === undefined) return remote?.value;
-    this.post("Runtime.callFunctionOn", {
+    this.#post("Runtime.callFunctionOn", {
       objectId: boxId,
       functionDeclaration: "function (value) { this.value = value; }",
       arguments: [{ objectId: remote.objectId }],
     });
-    return this.box.value;
+    return this.#box.value;
   }
 
-  private post<Result>(method: string, request: object): Result {
+  #post<Result>(method: string, request: object): Result {
     let answer: { readonly error: Error | null; readonly result: unknown } | undefined;
-    this.session.post(method, request, (error, result) => {
+    this.#session.post(method, request, (error, result) => {
       answer = { error, result };
     });
     if (!answer || answer.error) throw answer?.error ?? new Error(`the inspector did not answer ${method}`);

@@ -63,7 +63,7 @@ function readingsOf({ time, stride, random, alternates }: Probe): Readings {
 }
 
 export class Prober {
-  private probed = 0;
+  #probed = 0;
 
   /**
    * Returns the result of `call`, and throws if a probe yields a different one. `subject` and `describe` name the
@@ -87,7 +87,7 @@ export class Prober {
         return `throws ${problem instanceof Error ? problem.message : String(problem)}`;
       }
     };
-    for (const index of this.nextProbes()) {
+    for (const index of this.#nextProbes()) {
       const probe = probeAt(index);
       const other = outcomeOf(probe);
       if (other === undefined) continue;
@@ -104,8 +104,8 @@ export class Prober {
     return result;
   }
 
-  private nextProbes(): readonly number[] {
-    const turn = this.probed++;
+  #nextProbes(): readonly number[] {
+    const turn = this.#probed++;
     const all = Array.from({ length: probeCount }, (_, index) => index);
     if (turn < maxFullyProbed) return all;
     const start = times.length + ((turn * extraProbes) % (probeCount - times.length));

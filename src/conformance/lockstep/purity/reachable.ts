@@ -57,52 +57,52 @@ export class Reachable {
   readonly unreplaceable = new Map<string, Source>();
   /** Whether the code may call a source by a name that it has imported from one of Node's modules. */
   mayImportSources = false;
-  private readonly inspector: Inspector;
-  private readonly sources = new Map<unknown, Source>();
+  readonly #inspector: Inspector;
+  readonly #sources = new Map<unknown, Source>();
   /** Includes Lockstep's own functions and the runtime's objects, whose state must never be reset. */
-  private readonly seen = new Set<unknown>([persistentMap, isSame, effectsOf]);
-  private readonly queue: (readonly [value: object, name: string])[] = [];
+  readonly #seen = new Set<unknown>([persistentMap, isSame, effectsOf]);
+  readonly #queue: (readonly [value: object, name: string])[] = [];
   /** For the global object and compiled modules: the properties that the code refers to. Only these are tracked. */
-  private readonly sharedProperties = new Map<object, Set<string>>();
-  private size = 0;
+  readonly #sharedProperties = new Map<object, Set<string>>();
+  #size = 0;
 
   /** `roots` maps names to the values from which to start. */
   constructor(inspector: Inspector, roots: object) {
-    this.inspector = inspector;
-    this.addRealm(globalThis);
-    for (const [name, root] of Object.entries(roots)) this.add(root, name);
-    for (const [value, name] of this.queue) {
-      if (this.size >= maxValues || this.variables.size >= maxFunctions) {
+    this.#inspector = inspector;
+    this.#addRealm(globalThis);
+    for (const [name, root] of Object.entries(roots)) this.#add(root, name);
+    for (const [value, name] of this.#queue) {
+      if (this.#size >= maxValues || this.variables.size >= maxFunctions) {
         this.mayImportSources = true;
         break;
       }
-      if (typeof value === "function") this.visitFunction(value as AnyFunction, name);
-      else this.visitObject(value, name);
+      if (typeof value === "function") this.#visitFunction(value as AnyFunction, name);
+      else this.#visitObject(value, name);
     }
-    for (const [owner, keys] of this.sharedProperties)
+    for (const [owner, keys] of this.#sharedProperties)
       for (const key of keys)
         this.objects.set(new Snapshot(owner, inspector, [key]), "globalThis" in owner ? `globalThis.${key}` : key);
   }
 
-  private addRealm(realm: typeof globalThis): void {
+  #addRealm(realm: typeof globalThis): void {
     const sources = currentSources(realm);
-    for (const source of sources) this.sources.set(Reflect.get(source.owner, source.key), source);
-    for (const owner of [realm, realm.console, ...sources.map(({ owner }) => owner)]) this.seen.add(owner);
+    for (const source of sources) this.#sources.set(Reflect.get(source.owner, source.key), source);
+    for (const owner of [realm, realm.console, ...sources.map(({ owner }) => owner)]) this.#seen.add(owner);
     if (realm !== globalThis) this.otherRealms.push(...sources);
   }
 
-  private add(value: unknown, name: string): void {
-    if (Object(value) !== value || this.seen.has(value) || this.sources.has(value)) return;
-    this.seen.add(value);
-    if (!builtin("node:util")?.types.isProxy(value)) this.queue.push([value as object, name]);
+  #add(value: unknown, name: string): void {
+    if (Object(value) !== value || this.#seen.has(value) || this.#sources.has(value)) return;
+    this.#seen.add(value);
+    if (!builtin("node:util")?.types.isProxy(value)) this.#queue.push([value as object, name]);
   }
 
-  private visitFunction(fn: AnyFunction, name: string): void {
+  #visitFunction(fn: AnyFunction, name: string): void {
     if (isProgramCall(fn) || isImmutable(Object(fn.prototype))) return;
-    const { scopes, bound, realm = globalThis } = this.inspector.internalsOf(fn);
-    if (!this.seen.has(realm)) this.addRealm(realm);
-    if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.add(part, name);
-    for (const argument of bound?.given ?? []) this.noteUnreplaceable(argument, name);
+    const { scopes, bound, realm = globalThis } = this.#inspector.internalsOf(fn);
+    if (!this.#seen.has(realm)) this.#addRealm(realm);
+    if (bound) for (const part of [bound.target, bound.self, ...bound.given]) this.#add(part, name);
+    for (const argument of bound?.given ?? []) this.#noteUnreplaceable(argument, name);
     const text = Function.prototype.toString.call(fn);
     if (text.endsWith("{ [native code] }")) return;
     const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
@@ -113,86 +113,86 @@ export class Reachable {
     for (const variable of variables) {
       // The frozen copy of the built-in functions that Node's own modules use.
       if (variable.name === "primordials") continue;
-      if (isModule(variable.value)) this.visitModule(variable.value, words);
-      else this.follow(variable.value, variable.name, fn, true);
+      if (isModule(variable.value)) this.#visitModule(variable.value, words);
+      else this.#follow(variable.value, variable.name, fn, true);
     }
     for (const [, global] of text.matchAll(/\bglobal(?:This)?\)?\.([\w$]+)/g)) {
       if (typeof Reflect.get(realm, global!) === "function") continue;
-      cached(this.sharedProperties, realm, () => new Set()).add(global!);
-      this.add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
+      cached(this.#sharedProperties, realm, () => new Set()).add(global!);
+      this.#add(Reflect.getOwnPropertyDescriptor(realm, global!)?.value, global!);
     }
-    if (/\bstatic\s+#/.test(text)) this.visitPrivateFields(fn, name);
+    if (/\bstatic\s+#/.test(text)) this.#visitPrivateFields(fn, name);
     // `super()` in a subclass of `Date` reads the clock.
     for (let child: object | null = fn; child; child = Object.getPrototypeOf(child)) {
       const parent: unknown = Object.getPrototypeOf(child);
-      if (this.sources.has(parent)) this.follow(parent, "__proto__", child, false);
+      if (this.#sources.has(parent)) this.#follow(parent, "__proto__", child, false);
     }
-    this.keep(fn, name);
+    this.#keep(fn, name);
   }
 
   /** Compilers turn imports into properties of the module: only those that the function names are followed. */
-  private visitModule(module: object, words: ReadonlySet<string>): void {
+  #visitModule(module: object, words: ReadonlySet<string>): void {
     for (const name of Object.keys(module).filter((key) => words.has(key))) {
       const value = valueIn(module, name);
-      if (this.sources.has(value)) this.mayImportSources = true;
-      else if (!isNamespace(module)) cached(this.sharedProperties, module, () => new Set()).add(name);
-      this.follow(value, name, module, false);
+      if (this.#sources.has(value)) this.mayImportSources = true;
+      else if (!isNamespace(module)) cached(this.#sharedProperties, module, () => new Set()).add(name);
+      this.#follow(value, name, module, false);
     }
   }
 
-  private visitObject(object: object, name: string): void {
+  #visitObject(object: object, name: string): void {
     if (isModule(object) || isImmutable(object) || isOfRuntime(object)) return;
     const prototype = Object.getPrototypeOf(object) as object | null;
     if (prototype && isUserClass(prototype)) {
-      this.add(prototype, name);
-      this.visitPrivateFields(object, name);
+      this.#add(prototype, name);
+      this.#visitPrivateFields(object, name);
     }
-    this.keep(object, name);
+    this.#keep(object, name);
   }
 
-  private visitPrivateFields(owner: object, ownerName: string): void {
-    for (const [key, value] of this.inspector.privateFieldsOf(owner)) {
+  #visitPrivateFields(owner: object, ownerName: string): void {
+    for (const [key, value] of this.#inspector.privateFieldsOf(owner)) {
       const name = `${ownerName}.${key}`;
-      const source = typeof value === "function" ? this.sourceOf(value as AnyFunction) : undefined;
+      const source = typeof value === "function" ? this.#sourceOf(value as AnyFunction) : undefined;
       const field = { owner, key, name, value };
       if (source) this.capturingFields.push({ ...field, source });
       else {
         this.privateFields.push(field);
-        this.add(value, name);
+        this.#add(value, name);
       }
     }
   }
 
-  private keep(object: object, name: string): void {
-    const snapshot = new Snapshot(object, this.inspector);
+  #keep(object: object, name: string): void {
+    const snapshot = new Snapshot(object, this.#inspector);
     this.objects.set(snapshot, name);
-    this.size += 1 + snapshot.size;
+    this.#size += 1 + snapshot.size;
     for (const [key, value] of snapshot.properties)
-      if (typeof key === "string") this.follow(value, key, object, false, `${name}.${key}`);
-    for (const entry of snapshot.entries) for (const part of entry) this.add(part, name);
-    for (const [, value] of snapshot.entries) this.noteUnreplaceable(value, name);
-    if (Object.isFrozen(object)) for (const value of snapshot.properties.values()) this.noteUnreplaceable(value, name);
+      if (typeof key === "string") this.#follow(value, key, object, false, `${name}.${key}`);
+    for (const entry of snapshot.entries) for (const part of entry) this.#add(part, name);
+    for (const [, value] of snapshot.entries) this.#noteUnreplaceable(value, name);
+    if (Object.isFrozen(object)) for (const value of snapshot.properties.values()) this.#noteUnreplaceable(value, name);
     if (ArrayBuffer.isView(object) || Array.isArray(object)) return;
-    for (const { get } of Object.values(Object.getOwnPropertyDescriptors(object))) this.add(get, name);
+    for (const { get } of Object.values(Object.getOwnPropertyDescriptors(object))) this.#add(get, name);
   }
 
-  private follow(value: unknown, name: string, holder: object, isVariable: boolean, path = name): void {
+  #follow(value: unknown, name: string, holder: object, isVariable: boolean, path = name): void {
     const fn = value as AnyFunction;
-    const source = typeof value === "function" ? this.sourceOf(fn) : undefined;
+    const source = typeof value === "function" ? this.#sourceOf(fn) : undefined;
     if (source) this.captures.push({ source, value: fn, name, holder, isVariable });
-    else this.add(value, path);
+    else this.#add(value, path);
   }
 
   /** `Date` itself is left out: tables of constructors hold it without reading the clock. */
-  private noteUnreplaceable(value: unknown, holderName: string): void {
-    const source = typeof value === "function" ? this.sourceOf(value as AnyFunction) : undefined;
+  #noteUnreplaceable(value: unknown, holderName: string): void {
+    const source = typeof value === "function" ? this.#sourceOf(value as AnyFunction) : undefined;
     if (source && source.kind !== "timer" && source.name !== "Date") this.unreplaceable.set(holderName, source);
   }
 
-  private sourceOf(fn: AnyFunction): Source | undefined {
+  #sourceOf(fn: AnyFunction): Source | undefined {
     if (isHook(fn)) return undefined;
     const isBound = Reflect.getOwnPropertyDescriptor(fn, "name")?.value?.startsWith?.("bound ");
-    return this.sources.get(isBound ? this.inspector.internalsOf(fn).bound?.target : fn);
+    return this.#sources.get(isBound ? this.#inspector.internalsOf(fn).bound?.target : fn);
   }
 }
 

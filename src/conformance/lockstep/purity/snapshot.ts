@@ -11,18 +11,18 @@ export class Snapshot {
   readonly properties = new Map<string | symbol, unknown>();
   /** The entries of a `Map`, `Set`, `WeakMap` or `WeakSet`. */
   readonly entries: readonly (readonly [unknown, unknown])[];
-  private readonly bytes: Uint8Array | undefined;
-  private readonly inspector: Inspector;
-  private readonly only: readonly string[] | undefined;
+  readonly #bytes: Uint8Array | undefined;
+  readonly #inspector: Inspector;
+  readonly #only: readonly string[] | undefined;
 
   /** `only` restricts the snapshot to these properties. */
   constructor(object: object, inspector: Inspector, only?: readonly string[]) {
     this.object = object;
-    this.inspector = inspector;
-    this.only = only;
-    this.bytes = bytesOf(object)?.slice();
+    this.#inspector = inspector;
+    this.#only = only;
+    this.#bytes = bytesOf(object)?.slice();
     this.entries = isCollection(object) ? [...object.entries()] : this.isWeak ? inspector.weakEntriesOf(object) : [];
-    if (this.bytes) return;
+    if (this.#bytes) return;
     for (const key of only ?? Reflect.ownKeys(object)) {
       const descriptor = Reflect.getOwnPropertyDescriptor(object, key);
       if (descriptor && "value" in descriptor) this.properties.set(key, descriptor.value);
@@ -34,24 +34,25 @@ export class Snapshot {
   }
 
   get size(): number {
-    return this.properties.size + this.entries.length + (this.bytes?.length ?? 0) / 64;
+    return this.properties.size + this.entries.length + (this.#bytes?.length ?? 0) / 64;
   }
 
   /** Takes a new snapshot of the same object. */
   retake(): Snapshot {
-    return new Snapshot(this.object, this.inspector, this.only);
+    return new Snapshot(this.object, this.#inspector, this.#only);
   }
 
   equals(other: Snapshot): boolean {
     return (
       isSameList([...this.properties], [...other.properties]) &&
       isSameList(this.entries, other.entries) &&
-      (this.bytes?.every((byte, at) => byte === other.bytes?.[at]) ?? true)
+      (this.#bytes?.every((byte, at) => byte === other.#bytes?.[at]) ?? true)
     );
   }
 
   restore(): void {
-    const { object, properties, entries, bytes } = this;
+    const { object, properties, entries } = this;
+    const bytes = this.#bytes;
     if (bytes) bytesOf(object)?.set(bytes);
     if (Array.isArray(object)) Reflect.set(object, "length", properties.get("length"));
     const now = this.retake();

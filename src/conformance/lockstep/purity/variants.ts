@@ -44,12 +44,12 @@ interface Use {
 export class Variants {
   /** See `exactText`. */
   constants: ReadonlyMap<object, number> | undefined;
-  private classCount = 0;
-  private readonly pending = new Set<Use>();
-  private isRunning = false;
+  #classCount = 0;
+  readonly #pending = new Set<Use>();
+  #isRunning = false;
 
   nextId(): number {
-    return this.classCount++;
+    return this.#classCount++;
   }
 
   /** A function has been applied to `given`. `isEquivalent` applies it to other variants, and compares the result. */
@@ -66,20 +66,20 @@ export class Variants {
 
   /** Runs the uses on the variants that they have not seen yet, and repeats for any variants that this produces. */
   run(uses: readonly Use[]): void {
-    for (const use of uses) this.pending.add(use);
-    if (this.isRunning) return;
-    this.isRunning = true;
+    for (const use of uses) this.#pending.add(use);
+    if (this.#isRunning) return;
+    this.#isRunning = true;
     try {
-      for (const use of this.pending) {
-        this.pending.delete(use);
-        this.cover(use);
+      for (const use of this.#pending) {
+        this.#pending.delete(use);
+        this.#cover(use);
       }
     } finally {
-      this.isRunning = false;
+      this.#isRunning = false;
     }
   }
 
-  private cover(use: Use): void {
+  #cover(use: Use): void {
     const { given, covered } = use;
     const counts = given.map(({ of }) => of.variants.length);
     use.covered = counts;
@@ -118,54 +118,54 @@ function* combinationsBeyond(covered: readonly number[], counts: readonly number
 /** Data that become exact together: the memory and disk of one node, or all messages. */
 export class Domain {
   isExact = false;
-  private readonly all: Variants;
-  private readonly byText = new Map<string, DataClass>();
-  private readonly byExactText = new Map<string, Variant>();
-  private byObject = new WeakMap<object, Variant>();
-  private variantCount = 0;
-  private variantText = 0;
+  readonly #all: Variants;
+  readonly #byText = new Map<string, DataClass>();
+  readonly #byExactText = new Map<string, Variant>();
+  #byObject = new WeakMap<object, Variant>();
+  #variantCount = 0;
+  #variantText = 0;
 
   constructor(all: Variants) {
-    this.all = all;
+    this.#all = all;
   }
 
   /**
    * Records that the data occurs, and returns its variant. `what` describes the data in the error if it is not plain.
    */
   variantOf(data: unknown, what: string): Variant {
-    if (typeof data !== "object" || data === null) return this.find(data, what);
-    const known = this.byObject.get(data);
+    if (typeof data !== "object" || data === null) return this.#find(data, what);
+    const known = this.#byObject.get(data);
     if (known) return known;
     const { isExact } = this;
-    const variant = this.find(data, what);
-    if (isExact === this.isExact) this.byObject.set(data, variant);
+    const variant = this.#find(data, what);
+    if (isExact === this.isExact) this.#byObject.set(data, variant);
     return variant;
   }
 
   makeExact(): void {
     if (this.isExact) return;
     this.isExact = true;
-    this.byText.clear();
-    this.byExactText.clear();
-    this.byObject = new WeakMap();
+    this.#byText.clear();
+    this.#byExactText.clear();
+    this.#byObject = new WeakMap();
   }
 
-  private find(data: unknown, what: string): Variant {
-    const exact = exactText(data, { constants: this.all.constants });
-    const known = this.byExactText.get(exact);
+  #find(data: unknown, what: string): Variant {
+    const exact = exactText(data, { constants: this.#all.constants });
+    const known = this.#byExactText.get(exact);
     if (known) return known;
     const text = dataText(data, what);
-    const create = (): DataClass => ({ id: this.all.nextId(), text, domain: this, variants: [], uses: [] });
-    const variant = { data, of: this.isExact ? create() : cached(this.byText, text, create) };
+    const create = (): DataClass => ({ id: this.#all.nextId(), text, domain: this, variants: [], uses: [] });
+    const variant = { data, of: this.isExact ? create() : cached(this.#byText, text, create) };
     const { variants, uses } = variant.of;
     variants.push(variant);
-    this.byExactText.set(exact, variant);
+    this.#byExactText.set(exact, variant);
     if (variants.length > 1) {
-      this.variantCount++;
-      this.variantText += exact.length;
+      this.#variantCount++;
+      this.#variantText += exact.length;
     }
-    if (this.variantCount > maxVariants || this.variantText > maxVariantText) this.makeExact();
-    else if (uses.length > 0) this.all.run(uses);
+    if (this.#variantCount > maxVariants || this.#variantText > maxVariantText) this.makeExact();
+    else if (uses.length > 0) this.#all.run(uses);
     return variant;
   }
 }

@@ -16,7 +16,7 @@ export class Damage {
   readonly path: string;
   /** The number of errors, including those beyond `maxDiagnostics`. */
   count = 0;
-  private contradictions = 0;
+  #contradictions = 0;
 
   constructor(path: string) {
     this.path = path;
@@ -24,15 +24,15 @@ export class Damage {
 
   /** Whether the log is complete and readable but contradicts itself, so that no run can have produced it. */
   get isContradiction(): boolean {
-    return this.contradictions > 0 && this.contradictions === this.count;
+    return this.#contradictions > 0 && this.#contradictions === this.count;
   }
 
   get hasContradiction(): boolean {
-    return this.contradictions > 0;
+    return this.#contradictions > 0;
   }
 
   contradict(line: number | undefined, text: string, message: string, hint?: string): void {
-    this.contradictions += 1;
+    this.#contradictions += 1;
     this.report("trace-order", line, text, message, hint);
   }
 

@@ -73,110 +73,110 @@ interface Queue {
 }
 
 export class LogItems {
-  private readonly queues: readonly Queue[];
-  private readonly lines: Iterator<Entry, undefined>;
-  private readonly places: ReadonlyMap<string, number>;
-  private readonly skipped: ReadonlySet<number>;
-  private kept = 0;
-  private over = false;
+  readonly #queues: readonly Queue[];
+  readonly #lines: Iterator<Entry, undefined>;
+  readonly #places: ReadonlyMap<string, number>;
+  readonly #skipped: ReadonlySet<number>;
+  #kept = 0;
+  #over = false;
 
   /** Nodes are identified by their index in the header's list. */
   constructor(open: ByteSource, survey: Survey) {
     const names = [...survey.nodes.keys()];
-    this.places = new Map(names.map((name, place) => [name, place]));
-    this.skipped = survey.skipped;
-    this.queues = names.map((name) => {
+    this.#places = new Map(names.map((name, place) => [name, place]));
+    this.#skipped = survey.skipped;
+    this.#queues = names.map((name) => {
       const node = survey.nodes.get(name);
       const missing = node && !node.openGap ? node.known.missing() : [];
       return { items: [], forgotten: 0, next: 1, early: new Map(), open: undefined, missing };
     });
-    this.lines = entries(open, survey.header);
+    this.#lines = entries(open, survey.header);
   }
 
   /** Returns the item of `node` at `position`, or undefined past the node's last item. */
   at(node: number, position: number): Item | undefined {
-    const queue = this.queues[node];
+    const queue = this.#queues[node];
     if (!queue) return undefined;
-    while (!this.over && position - queue.forgotten >= queue.items.length) this.readOn();
+    while (!this.#over && position - queue.forgotten >= queue.items.length) this.#readOn();
     return queue.items[position - queue.forgotten];
   }
 
   /** Allows the items of `node` before `position` to be discarded. */
   forget(node: number, position: number): void {
-    const queue = this.queues[node];
+    const queue = this.#queues[node];
     // Discard in batches, because each removal shifts the remaining items.
     if (!queue || position - queue.forgotten < 1000) return;
     const count = position - queue.forgotten;
     queue.items.splice(0, count);
     queue.forgotten = position;
-    this.kept -= count;
+    this.#kept -= count;
   }
 
-  private readOn(): void {
-    const { value, done } = this.lines.next();
+  #readOn(): void {
+    const { value, done } = this.#lines.next();
     if (done || !value) {
-      this.over = true;
-      for (const queue of this.queues) this.cut(queue);
+      this.#over = true;
+      for (const queue of this.#queues) this.#cut(queue);
       return;
     }
-    if (this.skipped.has(value.index)) return;
+    if (this.#skipped.has(value.index)) return;
     const name = value.kind === "event" ? value.event.node : value.kind === "fault" ? value.fault.node : value.node;
-    const queue = this.queues[this.places.get(name) ?? -1];
+    const queue = this.#queues[this.#places.get(name) ?? -1];
     if (!queue) return;
-    if (value.kind === "event") this.placeAt(queue, value.event.i, value);
-    else if (value.kind === "fault") this.put(queue, value);
+    if (value.kind === "event") this.#placeAt(queue, value.event.i, value);
+    else if (value.kind === "fault") this.#put(queue, value);
     else {
       const { line, index, from, to } = value;
-      this.placeAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
+      this.#placeAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
     }
-    if (this.kept > mostKept)
+    if (this.#kept > mostKept)
       throw new LogTooWide(`more than ${mostKept} events are waiting for events of other nodes`);
   }
 
   /** Enqueues an event or a gap that starts at sequence number `i`. */
-  private placeAt(queue: Queue, i: number, item: Item): void {
+  #placeAt(queue: Queue, i: number, item: Item): void {
     const missing = queue.missing.find(([from, to]) => from <= queue.next && queue.next <= to);
-    if (i > queue.next && !missing && !this.endsOpenGap(queue)) {
+    if (i > queue.next && !missing && !this.#endsOpenGap(queue)) {
       queue.early.set(i, [...(queue.early.get(i) ?? []), item]);
       return;
     }
     if (i > queue.next && missing) {
       const to = Math.min(i - 1, missing[1]);
-      this.put(queue, { kind: "gap", line: item.line, index: item.index, from: queue.next, to });
+      this.#put(queue, { kind: "gap", line: item.line, index: item.index, from: queue.next, to });
       queue.next = to + 1;
-      this.placeAt(queue, i, item);
+      this.#placeAt(queue, i, item);
       return;
     }
-    this.put(queue, item);
+    this.#put(queue, item);
     queue.next = item.kind === "gap" ? (item.to ?? item.from) + 1 : i + 1;
     for (const waiting of queue.early.get(queue.next) ?? []) {
       queue.early.delete(queue.next);
-      this.placeAt(queue, queue.next, waiting);
+      this.#placeAt(queue, queue.next, waiting);
     }
   }
 
-  private endsOpenGap(queue: Queue): boolean {
+  #endsOpenGap(queue: Queue): boolean {
     const last = queue.items.at(-1);
     return last?.kind === "gap" && last.to === undefined;
   }
 
-  private put(queue: Queue, next: Item): void {
+  #put(queue: Queue, next: Item): void {
     const { open } = queue;
-    if (next.kind !== "event") this.cut(queue);
+    if (next.kind !== "event") this.#cut(queue);
     queue.open = undefined;
     const item = open && next.kind === "event" ? joinEvents(open, next) : next;
     if (goesOn(item)) queue.open = item;
-    else this.push(queue, item);
+    else this.#push(queue, item);
   }
 
-  private cut(queue: Queue): void {
-    if (queue.open) this.push(queue, { ...queue.open, isCut: true });
+  #cut(queue: Queue): void {
+    if (queue.open) this.#push(queue, { ...queue.open, isCut: true });
     queue.open = undefined;
   }
 
-  private push(queue: Queue, item: Item): void {
+  #push(queue: Queue, item: Item): void {
     queue.items.push(item);
-    this.kept += 1;
+    this.#kept += 1;
   }
 }
 

@@ -4,22 +4,22 @@
  */
 export class Numbers {
   /** Inclusive ranges, sorted and non-adjacent. */
-  private readonly ranges: [number, number][] = [];
+  readonly #ranges: [number, number][] = [];
   size = 0;
 
   /** The largest member, or 0 if the set is empty. */
   get last(): number {
-    return this.ranges.at(-1)?.[1] ?? 0;
+    return this.#ranges.at(-1)?.[1] ?? 0;
   }
 
   has(number: number): boolean {
-    return this.find(number) !== undefined;
+    return this.#find(number) !== undefined;
   }
 
   add(number: number): void {
     if (this.has(number)) return;
     this.size += 1;
-    const { ranges } = this;
+    const ranges = this.#ranges;
     let place = ranges.length;
     while (place > 0 && (ranges[place - 1]?.[0] ?? 0) > number) place -= 1;
     const [before, after] = [ranges[place - 1], ranges[place]];
@@ -35,24 +35,24 @@ export class Numbers {
 
   /** Adds all integers from `from` through `to`. */
   addRange(from: number, to: number): void {
-    const touching = this.ranges.filter(([low, high]) => low <= to + 1 && high >= from - 1);
+    const touching = this.#ranges.filter(([low, high]) => low <= to + 1 && high >= from - 1);
     const low = Math.min(from, ...touching.map(([start]) => start));
     const high = Math.max(to, ...touching.map(([, end]) => end));
-    const place = this.ranges.findIndex(([, end]) => end >= from - 1);
-    this.ranges.splice(place < 0 ? this.ranges.length : place, touching.length, [low, high]);
+    const place = this.#ranges.findIndex(([, end]) => end >= from - 1);
+    this.#ranges.splice(place < 0 ? this.#ranges.length : place, touching.length, [low, high]);
     this.size += high - low + 1 - touching.reduce((sum, [start, end]) => sum + end - start + 1, 0);
   }
 
   /** Returns the ranges between 1 and the largest member that are not in the set. */
   missing(): readonly (readonly [number, number])[] {
-    return this.ranges.flatMap(([from], at) => {
-      const before = this.ranges[at - 1]?.[1] ?? 0;
+    return this.#ranges.flatMap(([from], at) => {
+      const before = this.#ranges[at - 1]?.[1] ?? 0;
       return from > before + 1 ? [[before + 1, from - 1] as const] : [];
     });
   }
 
-  private find(number: number): [number, number] | undefined {
-    const { ranges } = this;
+  #find(number: number): [number, number] | undefined {
+    const ranges = this.#ranges;
     const last = ranges.at(-1);
     if (!last || number > last[1]) return undefined;
     let [low, high] = [0, ranges.length - 1];

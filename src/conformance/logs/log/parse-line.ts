@@ -60,48 +60,48 @@ class LineProblem {
 
 class LogFormat implements JsonFormat<ParsedLine> {
   readonly resembles = resemblesLogLine;
-  private nodes: ReadonlySet<Json | undefined> = new Set();
-  private variables: ReadonlySet<string> = new Set();
-  private hasClocks = false;
+  #nodes: ReadonlySet<Json | undefined> = new Set();
+  #variables: ReadonlySet<string> = new Set();
+  #hasClocks = false;
 
   interpret({ value, duplicates, isWrapped = false }: JsonRecord): Interpretation<ParsedLine> {
     const record = duplicates ? withOwnValues(value, duplicates) : value;
     const newer = newerLogProblem(record.trace);
     if (newer) return newer;
-    const kind = kindOf(record, this.nodes, isWrapped);
+    const kind = kindOf(record, this.#nodes, isWrapped);
     if (kind === undefined) return { skip: skipReasons.otherJson };
     try {
       if (duplicates) refuseDuplicates(duplicates, kinds[kind]);
-      return { value: this.parse(record, kind) };
+      return { value: this.#parse(record, kind) };
     } catch (error) {
       if (!(error instanceof LineProblem)) throw error;
       return error.hint === undefined ? { problem: error.problem } : { problem: error.problem, hint: error.hint };
     }
   }
 
-  private parse(record: JsonObject, kind: Kind): ParsedLine {
+  #parse(record: JsonObject, kind: Kind): ParsedLine {
     const ignored: string[] = [];
     const line = ownFields(record, kinds[kind], kind, ignored);
     if (kind === "fault") checkFault(line, ignored);
     else if (kind === "action") {
       line.action ??= null;
       if (line.msg !== undefined) line.msg = ownMessages(line.msg as JsonObject, ignored);
-      if (line !== record) for (const key in record) if (!kinds.action.has(key)) this.checkIgnored(key, record, line);
-    } else if (kind === "trace") this.enterHeader(line);
+      if (line !== record) for (const key in record) if (!kinds.action.has(key)) this.#checkIgnored(key, record, line);
+    } else if (kind === "trace") this.#enterHeader(line);
     return { line: line as unknown as TraceLine, record, ts: record.ts ?? undefined, ignored };
   }
 
-  private enterHeader(line: Record<string, Json>): void {
+  #enterHeader(line: Record<string, Json>): void {
     line.logged = Object.fromEntries(Object.entries(line.logged as JsonObject).filter(([, value]) => value !== null));
-    if (this.nodes.size > 0) return;
+    if (this.#nodes.size > 0) return;
     const { nodes, logged, order } = line as unknown as HeaderLine;
-    this.hasClocks = order.includes("vc");
-    this.nodes = new Set(nodes);
-    this.variables = new Set(Object.values(logged.variables).flat());
+    this.#hasClocks = order.includes("vc");
+    this.#nodes = new Set(nodes);
+    this.#variables = new Set(Object.values(logged.variables).flat());
   }
 
   /** Rejects an event if an unknown field appears to hold data that the event lacks, or would make it a fault line. */
-  private checkIgnored(key: string, record: JsonObject, event: JsonObject): void {
+  #checkIgnored(key: string, record: JsonObject, event: JsonObject): void {
     const value = record[key];
     if (isFault(value) && intendedField(key, record, kinds.fault) === "fault") throw misspelt(key, "fault");
     if (typeof value !== "object" || value === null) return;
@@ -109,8 +109,8 @@ class LogFormat implements JsonFormat<ParsedLine> {
     if (event.msg === undefined && parts.some(isMessage)) throw misspelt(key, "msg");
     const names = isObject(value) ? Object.keys(value) : [];
     if (names.length === 0) return;
-    if (event.set === undefined && names.every((name) => this.variables.has(name))) throw misspelt(key, "set");
-    if (event.vc === undefined && this.hasClocks && names.every((name) => this.nodes.has(name)))
+    if (event.set === undefined && names.every((name) => this.#variables.has(name))) throw misspelt(key, "set");
+    if (event.vc === undefined && this.#hasClocks && names.every((name) => this.#nodes.has(name)))
       throw misspelt(key, "vc");
   }
 }

@@ -59,74 +59,83 @@ const isBare = ({ line, record }: ParsedLine): boolean =>
   Object.keys(record).some((key) => !(key in line));
 
 class Surveyor {
-  private readonly damage: Damage;
-  private header: HeaderLine | undefined;
-  private readonly nodes = new Map<string, NodeSurvey>();
-  private readonly last = new Map<string, EventLine>();
-  private readonly actions = new Map<string, { count: number; readonly line: number }>();
-  private readonly losses: MessageView[] = [];
-  private readonly duplications: MessageView[] = [];
-  private readonly faults = new Map<FaultLine["fault"], number>();
-  private readonly skipped = new Set<number>();
-  private readonly clocks = new Map<string, { readonly count: number; readonly line: number }>();
-  private readonly ledger = new Ledger();
-  private readonly ignored = new Set<string>();
-  private times: TimeCheck | undefined;
+  readonly #damage: Damage;
+  #header: HeaderLine | undefined;
+  readonly #nodes = new Map<string, NodeSurvey>();
+  readonly #last = new Map<string, EventLine>();
+  readonly #actions = new Map<string, { count: number; readonly line: number }>();
+  readonly #losses: MessageView[] = [];
+  readonly #duplications: MessageView[] = [];
+  readonly #faults = new Map<FaultLine["fault"], number>();
+  readonly #skipped = new Set<number>();
+  readonly #clocks = new Map<string, { readonly count: number; readonly line: number }>();
+  readonly #ledger = new Ledger();
+  readonly #ignored = new Set<string>();
+  #times: TimeCheck | undefined;
   /** The first event that may really be an ordinary log line, and the number of such events. */
-  private doubtful: { readonly line: number; readonly text: string; count: number } | undefined;
-  private hasRepeatedEvent = false;
+  #doubtful: { readonly line: number; readonly text: string; count: number } | undefined;
+  #hasRepeatedEvent = false;
   /** The number of non-blank entries skipped before the header, and between the header and `end`. */
-  private skippedBefore = 0;
-  private skippedInside = 0;
-  private index = 0;
-  private operations = 0;
-  private events = 0;
-  private ended: number | undefined;
-  private number = 0;
-  private text = "";
+  #skippedBefore = 0;
+  #skippedInside = 0;
+  #index = 0;
+  #operations = 0;
+  #events = 0;
+  #ended: number | undefined;
+  #number = 0;
+  #text = "";
 
   constructor(damage: Damage) {
-    this.damage = damage;
+    this.#damage = damage;
   }
 
   read(open: ByteSource): Survey | undefined {
-    for (const entry of readLog(open, this.ledger)) if (!this.readEntry(entry)) return undefined;
-    const { header, nodes, events, operations, actions, losses, duplications, faults, skipped } = this;
-    const input = this.ledger.summary();
+    for (const entry of readLog(open, this.#ledger)) if (!this.#readEntry(entry)) return undefined;
+    const header = this.#header;
+    const nodes = this.#nodes;
+    const events = this.#events;
+    const operations = this.#operations;
+    const actions = this.#actions;
+    const losses = this.#losses;
+    const duplications = this.#duplications;
+    const faults = this.#faults;
+    const skipped = this.#skipped;
+    const input = this.#ledger.summary();
     if (!header) {
-      if (this.damage.count === 0) this.reportNoHeader(input);
+      if (this.#damage.count === 0) this.#reportNoHeader(input);
       return undefined;
     }
-    this.text = "";
-    this.checkWhole();
-    if (this.reportDoubt()) return undefined;
-    const ignored = [...this.ignored].map((name) => `\`${name}\``);
+    this.#text = "";
+    this.#checkWhole();
+    if (this.#reportDoubt()) return undefined;
+    const ignored = [...this.#ignored].map((name) => `\`${name}\``);
     const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
     const notes = [
       ...(ignored.length > 0 ? [`ignored fields that are not part of the log format: ${shown}`] : []),
-      ...(this.times?.finish() ?? []),
+      ...(this.#times?.finish() ?? []),
     ];
     const { lines } = input;
     return { header, lines, nodes, events, operations, actions, losses, duplications, faults, skipped, input, notes };
   }
 
-  private reportNoHeader({ lines }: InputSummary): void {
-    const isEmpty = this.skippedEntries() === 0;
+  #reportNoHeader({ lines }: InputSummary): void {
+    const isEmpty = this.#skippedEntries() === 0;
     const message = isEmpty
       ? "the log is empty: it has no header"
       : `the log has no header and no events: ${lines === 1 ? "its only line is" : `all ${lines} lines are`} unrelated output`;
     const hint = isEmpty ? undefined : 'a log begins with a JSON object that has `"trace":"lockstep/1"`';
-    this.damage.report("trace-header", undefined, "", message, hint);
+    this.#damage.report("trace-header", undefined, "", message, hint);
   }
 
   /**
    * Reports a suspect line if it may have caused a contradiction: the system is not at fault if an ordinary log line
    * was mistaken for an event.
    */
-  private reportDoubt(): boolean {
-    const { doubtful, damage } = this;
+  #reportDoubt(): boolean {
+    const doubtful = this.#doubtful;
+    const damage = this.#damage;
     if (!doubtful || !damage.hasContradiction) return false;
-    if (!this.hasRepeatedEvent && doubtful.count === this.events) return false;
+    if (!this.#hasRepeatedEvent && doubtful.count === this.#events) return false;
     const message =
       "the log contradicts itself, possibly because this line was read as an event but is an ordinary log line";
     const hint = "remove lines that only quote or resemble events, or rename their fields `node` and `i`";
@@ -134,26 +143,26 @@ class Surveyor {
     return true;
   }
 
-  private skippedEntries(): number {
-    const { reasons } = this.ledger.summary();
+  #skippedEntries(): number {
+    const { reasons } = this.#ledger.summary();
     return reasons.reduce((sum, { reason, entries }) => sum + (reason === skipReasons.blank ? 0 : entries), 0);
   }
 
-  private tell(rule: "trace-line" | "trace-order" | "trace-header", message: string, hint?: string): void {
-    this.ledger.reject(this.ledger.lines);
-    this.damage.report(rule, Math.max(1, this.number), this.text, message, hint);
+  #tell(rule: "trace-line" | "trace-order" | "trace-header", message: string, hint?: string): void {
+    this.#ledger.reject(this.#ledger.lines);
+    this.#damage.report(rule, Math.max(1, this.#number), this.#text, message, hint);
   }
 
-  private contradict(message: string): void {
-    this.damage.contradict(Math.max(1, this.number), this.text, message);
+  #contradict(message: string): void {
+    this.#damage.contradict(Math.max(1, this.#number), this.#text, message);
   }
 
   /** Reports missing events. This is a contradiction, unless a skipped line may be a damaged event. */
-  private reportMissing(line: number | undefined, message: string, hint?: string): void {
-    const text = line === undefined ? "" : this.text;
-    if (this.skippedInside === 0) this.damage.contradict(line, text, message, hint);
+  #reportMissing(line: number | undefined, message: string, hint?: string): void {
+    const text = line === undefined ? "" : this.#text;
+    if (this.#skippedInside === 0) this.#damage.contradict(line, text, message, hint);
     else
-      this.damage.report(
+      this.#damage.report(
         "trace-order",
         line,
         text,
@@ -163,155 +172,155 @@ class Surveyor {
   }
 
   /** Returns false if reading should stop. */
-  private readEntry(entry: LogEntry): boolean {
-    this.index += 1;
-    this.number = entry.line;
-    this.text = entry.text;
+  #readEntry(entry: LogEntry): boolean {
+    this.#index += 1;
+    this.#number = entry.line;
+    this.#text = entry.text;
     if ("problem" in entry) {
       const message = entry.truncated ? entry.problem.replace("the file", "the log") : entry.problem;
-      this.damage.report(this.header ? "trace-line" : "trace-header", entry.line, entry.text, message, entry.hint);
-      return this.header !== undefined;
+      this.#damage.report(this.#header ? "trace-line" : "trace-header", entry.line, entry.text, message, entry.hint);
+      return this.#header !== undefined;
     }
     const { line, ignored } = entry.value;
-    if (this.ended !== undefined) {
-      this.tell("trace-order", `unexpected line after the \`end\` at line ${this.ended}`);
-      this.skipped.add(this.index);
+    if (this.#ended !== undefined) {
+      this.#tell("trace-order", `unexpected line after the \`end\` at line ${this.#ended}`);
+      this.#skipped.add(this.#index);
       return true;
     }
-    for (const name of ignored) if (this.ignored.size <= maxIgnoredShown) this.ignored.add(name.slice(0, 40));
+    for (const name of ignored) if (this.#ignored.size <= maxIgnoredShown) this.#ignored.add(name.slice(0, 40));
     if ("action" in line && (entry.embedded || isBare(entry.value))) {
-      this.doubtful ??= { line: entry.line, text: entry.text, count: 0 };
-      this.doubtful.count += 1;
+      this.#doubtful ??= { line: entry.line, text: entry.text, count: 0 };
+      this.#doubtful.count += 1;
     }
-    return this.enter(entry.value, entry.loggedAt);
+    return this.#enter(entry.value, entry.loggedAt);
   }
 
-  private enter(parsed: ParsedLine, loggedAt: Json | undefined): boolean {
+  #enter(parsed: ParsedLine, loggedAt: Json | undefined): boolean {
     const { line } = parsed;
     if ("trace" in line) {
-      if (this.header) {
-        this.tell(
+      if (this.#header) {
+        this.#tell(
           "trace-order",
           "the log has a second header",
           "check each log separately, or combine them with `check merge`",
         );
         return true;
       }
-      this.header = line;
-      this.times = new TimeCheck(line, this.damage);
-      this.skippedBefore = this.skippedEntries();
-      for (const node of line.nodes) this.nodeOf(node);
+      this.#header = line;
+      this.#times = new TimeCheck(line, this.#damage);
+      this.#skippedBefore = this.#skippedEntries();
+      for (const node of line.nodes) this.#nodeOf(node);
       return true;
     }
-    if (!this.header) {
-      this.tell("trace-header", "the first line must be the header, with the fields `trace`, `model`, `constants`, …");
+    if (!this.#header) {
+      this.#tell("trace-header", "the first line must be the header, with the fields `trace`, `model`, `constants`, …");
       return false;
     }
     if ("action" in line) {
-      this.enterEvent(line, this.header);
-      this.times?.enter(line, parsed, this.number, this.text, loggedAt);
-    } else if ("fault" in line) this.enterFault(line);
-    else if ("gap" in line) this.enterGap(line.gap, line.from, line.to);
-    else if ("operation" in line) this.operations += 1;
+      this.#enterEvent(line, this.#header);
+      this.#times?.enter(line, parsed, this.#number, this.#text, loggedAt);
+    } else if ("fault" in line) this.#enterFault(line);
+    else if ("gap" in line) this.#enterGap(line.gap, line.from, line.to);
+    else if ("operation" in line) this.#operations += 1;
     else {
-      this.ended = this.number;
-      this.skippedInside = this.skippedEntries() - this.skippedBefore;
-      this.checkEnd(line.end);
+      this.#ended = this.#number;
+      this.#skippedInside = this.#skippedEntries() - this.#skippedBefore;
+      this.#checkEnd(line.end);
     }
     return true;
   }
 
-  private enterEvent(event: EventLine, header: HeaderLine): void {
-    const node = this.known(event.node);
+  #enterEvent(event: EventLine, header: HeaderLine): void {
+    const node = this.#known(event.node);
     if (!node) return;
     if (node.events.has(event.i)) {
-      this.contradict(`event ${event.i} of ${event.node} appears twice; this line is ignored`);
-      this.hasRepeatedEvent = true;
-      this.skipped.add(this.index);
+      this.#contradict(`event ${event.i} of ${event.node} appears twice; this line is ignored`);
+      this.#hasRepeatedEvent = true;
+      this.#skipped.add(this.#index);
       return;
     }
     const before = node.events.last;
     if (event.i < before)
-      this.contradict(
+      this.#contradict(
         `event ${event.i} of ${event.node} appears after event ${before}; it is checked in numerical order`,
       );
     node.events.add(event.i);
     node.known.add(event.i);
-    this.events += 1;
+    this.#events += 1;
     for (const name of typeof event.action === "string" || event.action === null ? [event.action] : event.action) {
       node.lastOf.set(name, Math.max(event.i, node.lastOf.get(name) ?? 0));
-      const action = this.actions.get(name ?? "");
+      const action = this.#actions.get(name ?? "");
       if (action) action.count += 1;
-      else if (name !== null) this.actions.set(name, { count: 1, line: this.number });
+      else if (name !== null) this.#actions.set(name, { count: 1, line: this.#number });
     }
-    if (header.order.includes("vc")) this.checkClock(event);
-    this.last.set(event.node, event);
+    if (header.order.includes("vc")) this.#checkClock(event);
+    this.#last.set(event.node, event);
   }
 
-  private checkClock({ node, i, vc }: EventLine): void {
+  #checkClock({ node, i, vc }: EventLine): void {
     if (!vc) {
-      this.contradict("the header declares vector clocks (`vc`), but this event has none");
+      this.#contradict("the header declares vector clocks (`vc`), but this event has none");
       return;
     }
     if (vc[node] !== i)
-      this.contradict(
+      this.#contradict(
         `the node's own entry in the vector clock is ${vc[node] ?? 0}, but must equal \`i\`, which is ${i}`,
       );
-    const before = this.last.get(node);
+    const before = this.#last.get(node);
     const past = before && before.i < i ? (before.vc ?? {}) : {};
-    for (const other in vc) this.checkClockEntry(other, vc[other] ?? 0, past[other] ?? 0);
-    for (const other in past) if (vc[other] === undefined) this.checkClockEntry(other, 0, past[other] ?? 0);
+    for (const other in vc) this.#checkClockEntry(other, vc[other] ?? 0, past[other] ?? 0);
+    for (const other in past) if (vc[other] === undefined) this.#checkClockEntry(other, 0, past[other] ?? 0);
   }
 
-  private checkClockEntry(node: string, count: number, earlier: number): void {
-    if (!this.known(node)) return;
+  #checkClockEntry(node: string, count: number, earlier: number): void {
+    if (!this.#known(node)) return;
     if (count < earlier)
-      this.contradict(`the vector clock goes backwards: the entry for ${node} drops from ${earlier} to ${count}`);
-    if (count > (this.clocks.get(node)?.count ?? 0)) this.clocks.set(node, { count, line: this.number });
+      this.#contradict(`the vector clock goes backwards: the entry for ${node} drops from ${earlier} to ${count}`);
+    if (count > (this.#clocks.get(node)?.count ?? 0)) this.#clocks.set(node, { count, line: this.#number });
   }
 
-  private enterFault(fault: FaultLine): void {
-    this.faults.set(fault.fault, (this.faults.get(fault.fault) ?? 0) + 1);
-    if (fault.fault === "loss") this.losses.push(fault.msg);
-    else if (fault.fault === "duplication") this.duplications.push(fault.msg);
+  #enterFault(fault: FaultLine): void {
+    this.#faults.set(fault.fault, (this.#faults.get(fault.fault) ?? 0) + 1);
+    if (fault.fault === "loss") this.#losses.push(fault.msg);
+    else if (fault.fault === "duplication") this.#duplications.push(fault.msg);
     else if ("node" in fault) {
-      const node = this.known(fault.node);
+      const node = this.#known(fault.node);
       if (!node) return;
       if (fault.fault === "crash") node.crashes += 1;
       if (node.events.last > fault.i)
-        this.contradict(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
+        this.#contradict(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
     }
   }
 
-  private enterGap(name: string, from: number, to: number | undefined): void {
-    const node = this.known(name);
+  #enterGap(name: string, from: number, to: number | undefined): void {
+    const node = this.#known(name);
     if (!node) return;
     if (to !== undefined && to < from) {
-      this.tell("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
-      this.skipped.add(this.index);
+      this.#tell("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
+      this.#skipped.add(this.#index);
       return;
     }
     if (to === undefined) node.openGap = true;
     node.known.addRange(from, to ?? from);
   }
 
-  private known(name: string): NodeSurvey | undefined {
-    const node = this.nodes.get(name);
+  #known(name: string): NodeSurvey | undefined {
+    const node = this.#nodes.get(name);
     if (!node) {
-      this.tell(
+      this.#tell(
         "trace-line",
         `the node \`${name}\` is not listed in the header`,
-        `the header lists ${[...this.nodes.keys()].join(", ")}`,
+        `the header lists ${[...this.#nodes.keys()].join(", ")}`,
       );
-      this.skipped.add(this.index);
+      this.#skipped.add(this.#index);
     }
     return node;
   }
 
-  private nodeOf(name: string): void {
-    if (this.nodes.has(name)) this.tell("trace-header", `the node \`${name}\` is listed twice`);
+  #nodeOf(name: string): void {
+    if (this.#nodes.has(name)) this.#tell("trace-header", `the node \`${name}\` is listed twice`);
     else
-      this.nodes.set(name, {
+      this.#nodes.set(name, {
         events: new Numbers(),
         known: new Numbers(),
         lastOf: new Map(),
@@ -320,18 +329,18 @@ class Surveyor {
       });
   }
 
-  private checkEnd(end: { readonly [node: string]: number }): void {
-    for (const [name, node] of this.nodes) {
+  #checkEnd(end: { readonly [node: string]: number }): void {
+    for (const [name, node] of this.#nodes) {
       const told = end[name] ?? 0;
       const read = node.events.size;
-      if (told !== read && this.damage.count === 0)
-        this.reportMissing(
-          this.number,
+      if (told !== read && this.#damage.count === 0)
+        this.#reportMissing(
+          this.#number,
           `\`end\` says that ${name} logged ${told} events, but the log contains ${read}`,
         );
       else if (told > node.known.last && !node.openGap)
-        this.reportMissing(
-          this.number,
+        this.#reportMissing(
+          this.#number,
           `\`end\` says that ${name} logged ${told} events, but its last event in the log is number ${node.events.last}`,
         );
     }
@@ -341,24 +350,24 @@ class Surveyor {
    * Runs the checks that need the whole log: missing sequence numbers, clocks that refer to nonexistent events, and a
    * missing `end`.
    */
-  private checkWhole(): void {
-    for (const [name, node] of this.nodes) {
+  #checkWhole(): void {
+    for (const [name, node] of this.#nodes) {
       for (const [from, to] of node.openGap ? [] : node.known.missing())
-        this.reportMissing(
+        this.#reportMissing(
           undefined,
           from === to ? `event ${from} of ${name} is missing` : `events ${from} to ${to} of ${name} are missing`,
           "if events were dropped deliberately, declare them with a `gap` line",
         );
-      const clock = this.clocks.get(name);
+      const clock = this.#clocks.get(name);
       const { last } = node.known;
-      if (clock && clock.count > last && !node.openGap && this.ended !== undefined)
-        this.damage.contradict(
+      if (clock && clock.count > last && !node.openGap && this.#ended !== undefined)
+        this.#damage.contradict(
           clock.line,
           "",
           `this vector clock refers to event ${clock.count} of ${name}, which has only ${last}`,
         );
     }
-    const cut = `the log was cut off: its last line, ${this.number}, is not an \`end\` line`;
-    if (this.ended === undefined) this.damage.report("trace-order", undefined, "", cut);
+    const cut = `the log was cut off: its last line, ${this.#number}, is not an \`end\` line`;
+    if (this.#ended === undefined) this.#damage.report("trace-order", undefined, "", cut);
   }
 }

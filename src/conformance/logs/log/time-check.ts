@@ -6,45 +6,45 @@ import type { ParsedLine } from "./parse-line.ts";
 import { intervalOf, notationOf } from "./times.ts";
 
 export class TimeCheck {
-  private readonly damage: Damage;
-  private readonly isOrdered: boolean;
-  private readonly followsLines: boolean;
-  private first: { readonly notation: string; readonly line: number } | undefined;
-  private readonly latest = new Map<string, { readonly from: bigint; readonly i: number }>();
-  private latestOfAll: bigint | undefined;
+  readonly #damage: Damage;
+  readonly #isOrdered: boolean;
+  readonly #followsLines: boolean;
+  #first: { readonly notation: string; readonly line: number } | undefined;
+  readonly #latest = new Map<string, { readonly from: bigint; readonly i: number }>();
+  #latestOfAll: bigint | undefined;
   /** The first event whose timestamp is earlier than that of a preceding line. */
-  private againstLines: { readonly line: number; readonly isOwnTime: boolean } | undefined;
-  private untimed = 0;
+  #againstLines: { readonly line: number; readonly isOwnTime: boolean } | undefined;
+  #untimed = 0;
   /** The first event without `ts` that has a logger's time under another name. */
-  private otherField: { readonly name: string; readonly line: number; readonly text: string } | undefined;
+  #otherField: { readonly name: string; readonly line: number; readonly text: string } | undefined;
 
   constructor({ order }: HeaderLine, damage: Damage) {
-    this.damage = damage;
-    this.isOrdered = order.includes("ts");
-    this.followsLines = order.includes("lines");
+    this.#damage = damage;
+    this.#isOrdered = order.includes("ts");
+    this.#followsLines = order.includes("lines");
   }
 
   /** `loggedAt` is the time in the prefix or envelope of the line. */
   enter(event: EventLine, { ts, record }: ParsedLine, line: number, text: string, loggedAt: Json | undefined): void {
-    if (!this.isOrdered) {
-      if (this.followsLines) this.compareWithLines(event.ts ?? timeInFields(record) ?? loggedAt, line, text);
+    if (!this.#isOrdered) {
+      if (this.#followsLines) this.#compareWithLines(event.ts ?? timeInFields(record) ?? loggedAt, line, text);
       return;
     }
     if (ts === undefined) {
-      this.untimed += 1;
-      const name = this.otherField ? undefined : loggerTimeFields.find((field) => record[field]);
-      if (name !== undefined) this.otherField = { name, line, text };
+      this.#untimed += 1;
+      const name = this.#otherField ? undefined : loggerTimeFields.find((field) => record[field]);
+      if (name !== undefined) this.#otherField = { name, line, text };
       return;
     }
-    const report = (message: string, hint?: string) => this.damage.report("trace-line", line, text, message, hint);
+    const report = (message: string, hint?: string) => this.#damage.report("trace-line", line, text, message, hint);
     const interval = intervalOf(ts, text);
     const notation = notationOf(ts);
-    this.first ??= { notation, line };
-    const before = this.latest.get(event.node);
+    this.#first ??= { notation, line };
+    const before = this.#latest.get(event.node);
     if (!interval) report("`ts` must be a number, an ISO 8601 time, or [from, to]");
-    else if (notation !== this.first.notation)
+    else if (notation !== this.#first.notation)
       report(
-        `\`ts\` is ${notation} here and ${this.first.notation} at line ${this.first.line}: they cannot be compared`,
+        `\`ts\` is ${notation} here and ${this.#first.notation} at line ${this.#first.line}: they cannot be compared`,
         "give every event its own `ts`, as [from, to]",
       );
     else if (interval[0] > interval[1]) report("`ts` ends before it begins");
@@ -53,29 +53,29 @@ export class TimeCheck {
         `according to \`ts\`, event ${event.i} of ${event.node} happened before event ${before.i}`,
         "widen the intervals by the clock's uncertainty, or remove \"ts\" from the header's `order`",
       );
-    else this.latest.set(event.node, { from: interval[0], i: event.i });
+    else this.#latest.set(event.node, { from: interval[0], i: event.i });
   }
 
   /** Reports errors that need the whole log, and returns notes for the result. */
   finish(): readonly string[] {
-    if (this.otherField && !this.first) {
-      const { name, line, text } = this.otherField;
+    if (this.#otherField && !this.#first) {
+      const { name, line, text } = this.#otherField;
       const hint = `copy \`${name}\` into \`ts\`, or remove "ts" from the header's \`order\``;
-      this.damage.report("trace-line", line, text, "the header orders events by `ts`, but no event has one", hint);
+      this.#damage.report("trace-line", line, text, "the header orders events by `ts`, but no event has one", hint);
     }
     return [
-      this.first?.notation.startsWith("a single") && "each `ts` is a single time, taken as the moment of its event",
-      this.untimed > 0 && `${this.untimed} of the events had no \`ts\`, and were not ordered by time`,
-      this.againstLines &&
-        `${this.againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the line order at line ${this.againstLines.line}; the line order is used, because the header's \`order\` has no "ts"`,
+      this.#first?.notation.startsWith("a single") && "each `ts` is a single time, taken as the moment of its event",
+      this.#untimed > 0 && `${this.#untimed} of the events had no \`ts\`, and were not ordered by time`,
+      this.#againstLines &&
+        `${this.#againstLines.isOwnTime ? "`ts`" : "the logger's time"} contradicts the line order at line ${this.#againstLines.line}; the line order is used, because the header's \`order\` has no "ts"`,
     ].filter((note) => typeof note === "string");
   }
 
-  private compareWithLines(ts: Json | undefined, line: number, text: string): void {
-    const interval = this.againstLines || ts === undefined ? undefined : intervalOf(ts, text);
+  #compareWithLines(ts: Json | undefined, line: number, text: string): void {
+    const interval = this.#againstLines || ts === undefined ? undefined : intervalOf(ts, text);
     if (!interval) return;
-    if (this.latestOfAll !== undefined && interval[1] < this.latestOfAll)
-      this.againstLines = { line, isOwnTime: Array.isArray(ts) };
-    else if (this.latestOfAll === undefined || interval[0] > this.latestOfAll) this.latestOfAll = interval[0];
+    if (this.#latestOfAll !== undefined && interval[1] < this.#latestOfAll)
+      this.#againstLines = { line, isOwnTime: Array.isArray(ts) };
+    else if (this.#latestOfAll === undefined || interval[0] > this.#latestOfAll) this.#latestOfAll = interval[0];
   }
 }

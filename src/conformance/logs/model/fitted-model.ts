@@ -43,44 +43,47 @@ export interface FittedModel {
 const largestBound = 2 ** 20;
 
 export class ModelFitter {
-  private readonly program: Program;
-  private readonly unit: Unit;
-  private readonly fixed: readonly Setting[];
-  private readonly before = new Map<string, number>();
-  private readonly bounds = new Map<string, number>();
-  private readonly declaredFaults: Model["faults"];
+  readonly #program: Program;
+  readonly #unit: Unit;
+  readonly #fixed: readonly Setting[];
+  readonly #before = new Map<string, number>();
+  readonly #bounds = new Map<string, number>();
+  readonly #declaredFaults: Model["faults"];
   /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(program: Program, unit: Unit, given: readonly Setting[], survey: Survey) {
-    this.program = program;
-    this.unit = unit;
+    this.#program = program;
+    this.#unit = unit;
     const { settings, diagnostics } = constants(unit, survey);
     this.diagnostics = diagnostics;
-    this.fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
-    const set = new Set(this.fixed.map(settingName));
-    this.declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
-    const model = lower(program, unit, this.fixed, { largeSets: true }).value;
+    this.#fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
+    const set = new Set(this.#fixed.map(settingName));
+    this.#declaredFaults = lower(program, unit, [...settings, ...given], { largeSets: true }).value?.faults ?? [];
+    const model = lower(program, unit, this.#fixed, { largeSets: true }).value;
     for (const name of boundingParameters(unit)) {
       const shown = Number(model?.parameters.find((parameter) => parameter.name === name)?.shown);
       if (set.has(name) || !Number.isSafeInteger(shown)) continue;
-      this.before.set(name, shown);
-      this.bounds.set(name, shown);
+      this.#before.set(name, shown);
+      this.#bounds.set(name, shown);
     }
   }
 
   /** Uses the mapping's bounds as the initial values. */
   startWith({ bounds = {} }: Mapping): void {
     for (const [name, bound] of Object.entries(bounds)) {
-      if (!this.before.has(name)) this.before.set(name, bound);
-      this.bounds.set(name, bound);
+      if (!this.#before.has(name)) this.#before.set(name, bound);
+      this.#bounds.set(name, bound);
     }
   }
 
   build(): Phase<FittedModel> {
-    const lifted = [...this.bounds].map(([name, to]) => ({ name, from: this.before.get(name) ?? to, to }));
-    const settings = [...this.fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
-    const { value, diagnostics } = lower(this.program, this.unit, settings, { largeSets: true, looksAt: () => false });
+    const lifted = [...this.#bounds].map(([name, to]) => ({ name, from: this.#before.get(name) ?? to, to }));
+    const settings = [...this.#fixed, ...parsed(lifted.map(({ name, to }) => `${name} = ${to}`))];
+    const { value, diagnostics } = lower(this.#program, this.#unit, settings, {
+      largeSets: true,
+      looksAt: () => false,
+    });
     if (!value) return { diagnostics };
     const span = value.networks.find(({ handshake }) => handshake)?.span;
     if (span) {
@@ -99,7 +102,7 @@ export class ModelFitter {
       .filter(({ name }) => !properties.some((one) => one.name === name))
       .map((property) => ({ property, isAboutHistory: needsMonitor(property) }));
     const whole = withoutBounds({ ...value, properties });
-    const { declaredFaults } = this;
+    const declaredFaults = this.#declaredFaults;
     const budgets = new Map(declaredFaults.map(({ kind, total }) => [kind, total]));
     return {
       value: { whole, lean: leanModel(whole), unevaluated, declaredFaults, budgets, lifted: grown },
@@ -112,10 +115,10 @@ export class ModelFitter {
    * grow.
    */
   grow(limit: number | undefined): boolean {
-    const near = (distance: number) => [...this.bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
-    const candidates = [near(0), near(-1), near(1), [...this.bounds]].find((found) => found.length > 0) ?? [];
+    const near = (distance: number) => [...this.#bounds].filter(([, bound]) => bound === (limit ?? 0) + distance);
+    const candidates = [near(0), near(-1), near(1), [...this.#bounds]].find((found) => found.length > 0) ?? [];
     const growing = candidates.filter(([, bound]) => bound < largestBound);
-    for (const [name, bound] of growing) this.bounds.set(name, Math.max(4, 2 * bound));
+    for (const [name, bound] of growing) this.#bounds.set(name, Math.max(4, 2 * bound));
     return growing.length > 0;
   }
 }

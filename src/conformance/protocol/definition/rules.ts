@@ -140,54 +140,56 @@ class Gathered<K extends Kind, O extends Own> {
   isClosed = false;
   /** Set if the rule returned a promise. Later uses of the turn throw this error. */
   refusal: TypeError | undefined;
-  private readonly rule: string;
-  private readonly timers: LaterOf<InputOf<K, O>>[] = [];
-  private readonly actions: K["actions"][] = [];
-  private readonly drafts: Draft[] = [{}];
-  private isChanged = false;
+  readonly #rule: string;
+  readonly #timers: LaterOf<InputOf<K, O>>[] = [];
+  readonly #actions: K["actions"][] = [];
+  readonly #drafts: Draft[] = [{}];
+  #isChanged = false;
 
   constructor(state: StateOf<K, O>, rule: string) {
     this.state = state;
-    this.rule = rule;
+    this.#rule = rule;
   }
 
   update(changes: Partial<StateOf<K, O>>): void {
-    this.requireOpen();
+    this.#requireOpen();
     this.state = Object.assign({}, this.state, changes);
-    this.isChanged = true;
+    this.#isChanged = true;
   }
 
   write({ store = {}, append = {} }: { readonly store?: object; readonly append?: object }): void {
-    this.requireOpen();
-    const last = this.drafts.at(-1)!;
+    this.#requireOpen();
+    const last = this.#drafts.at(-1)!;
     // Within a step, writes precede sends and `store` precedes `append`. Any other order needs a new step.
     const isLate = last.send || Object.keys(store).some((field) => last.append && field in last.append);
-    const draft = isLate ? this.another() : last;
+    const draft = isLate ? this.#another() : last;
     if (Object.keys(store).length > 0) draft.store = { ...draft.store, ...store };
     for (const [field, items] of Object.entries(append) as [string, readonly unknown[]][])
       draft.append = { ...draft.append, [field]: [...(draft.append?.[field] ?? []), ...items] };
   }
 
   send(messages: readonly unknown[]): void {
-    this.requireOpen();
-    const last = this.drafts.at(-1)!;
+    this.#requireOpen();
+    const last = this.#drafts.at(-1)!;
     if (messages.length > 0) last.send = [...(last.send ?? []), ...messages];
   }
 
   later(timers: readonly LaterOf<InputOf<K, O>>[]): void {
-    this.requireOpen();
-    this.timers.push(...timers);
+    this.#requireOpen();
+    this.#timers.push(...timers);
   }
 
   action(name: K["actions"]): void {
-    this.requireOpen();
-    this.actions.push(name);
+    this.#requireOpen();
+    this.#actions.push(name);
   }
 
   steps(): Some<Step<K, O>> | undefined {
-    const { drafts, timers, actions } = this;
+    const drafts = this.#drafts;
+    const timers = this.#timers;
+    const actions = this.#actions;
     const steps = drafts as Step<K, O>[];
-    if (this.isChanged) steps[0] = { state: this.state, ...steps[0] };
+    if (this.#isChanged) steps[0] = { state: this.state, ...steps[0] };
     if (timers.length > 0) Object.assign(steps.at(-1)!, { later: timers });
     if (actions.length > 0) Object.assign(steps[0]!, { action: actions });
     const [first] = steps;
@@ -195,20 +197,20 @@ class Gathered<K extends Kind, O extends Own> {
     return Object.keys(first!).length > 0 ? first : undefined;
   }
 
-  private requireOpen(): void {
+  #requireOpen(): void {
     if (this.refusal) throw this.refusal;
     if (this.isClosed)
       throw Object.assign(
         new TypeError(
-          `the turn of the rule \`${this.rule}\` is used after the rule has returned: do everything before it returns`,
+          `the turn of the rule \`${this.#rule}\` is used after the rule has returned: do everything before it returns`,
         ),
         { code: lateUseCode },
       );
   }
 
-  private another(): Draft {
+  #another(): Draft {
     const draft = {};
-    this.drafts.push(draft);
+    this.#drafts.push(draft);
     return draft;
   }
 }

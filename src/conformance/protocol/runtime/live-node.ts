@@ -78,16 +78,16 @@ interface PreparedStep {
 
 export class LiveNode {
   readonly me: Self;
-  private readonly code: Code;
-  private readonly ground: Ground;
+  readonly #code: Code;
+  readonly #ground: Ground;
   /** Absent if no trace is written. */
-  private readonly names: ModelNames | undefined;
+  readonly #names: ModelNames | undefined;
   /** For a node with several roles: the process that sends each message type. */
-  private readonly senders: ReadonlyMap<string, string>;
-  private memory: unknown;
-  private disk: DiskData = {};
+  readonly #senders: ReadonlyMap<string, string>;
+  #memory: unknown;
+  #disk: DiskData = {};
   /** The parsed steps of the last call, which is usually applied next. */
-  private asked: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
+  #asked: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
 
   constructor(
     code: Code,
@@ -96,32 +96,33 @@ export class LiveNode {
     names?: ModelNames,
     senders: ReadonlyMap<string, string> = new Map(),
   ) {
-    this.code = code;
+    this.#code = code;
     this.me = me;
-    this.ground = ground;
-    this.names = names;
-    this.senders = senders;
+    this.#ground = ground;
+    this.#names = names;
+    this.#senders = senders;
   }
 
   get state(): unknown {
-    return this.memory;
+    return this.#memory;
   }
 
   /** Rebuilds the in-memory state from `disk`. The caller must then deliver `start` or `restart`. */
   recover(disk: DiskData): unknown {
-    this.disk = disk;
-    this.memory = this.guarded("recover", disk, () => this.code.recover(disk as never, this.me as never));
-    return this.memory;
+    this.#disk = disk;
+    this.#memory = this.#guarded("recover", disk, () => this.#code.recover(disk as never, this.me as never));
+    return this.#memory;
   }
 
   /** Calls the code's `step` and returns its effects without applying them. */
   ask(input: TypedData): StepCall {
-    const { me, memory: before } = this;
-    const answer = this.guarded("step", input, () => this.code.step(before as never, input as never, me as never));
+    const { me } = this;
+    const before = this.#memory;
+    const answer = this.#guarded("step", input, () => this.#code.step(before as never, input as never, me as never));
     const steps = stepsOf(answer) as readonly object[];
     if (steps.length === 0) return { me, before, input, steps, after: before };
     // Validate all steps first, so that an invalid one prevents the whole call.
-    this.asked = { steps, parts: this.partsOf(steps) };
+    this.#asked = { steps, parts: this.#partsOf(steps) };
     const last = steps.findLast((step) => isRecord(step) && step.state !== undefined);
     return { me, before, input, steps, after: isRecord(last) ? last.state : before };
   }
@@ -132,16 +133,16 @@ export class LiveNode {
    */
   carryOut(call: StepCall, isMessage = false): CarriedOut {
     // Fast path: most messages are retransmissions, which have no effect.
-    if (call.steps.length === 0 && !this.names) return { happened: this.ground.isUp(), unsent: [] };
-    for (const [at, step] of this.prepare(call, isMessage).entries()) {
-      const unsent = this.carryOutStep(step);
+    if (call.steps.length === 0 && !this.#names) return { happened: this.#ground.isUp(), unsent: [] };
+    for (const [at, step] of this.#prepare(call, isMessage).entries()) {
+      const unsent = this.#carryOutStep(step);
       if (unsent) return { happened: at > 0 || unsent !== notHappened, unsent };
     }
     return { happened: true, unsent: [] };
   }
 
-  private partsOf(steps: readonly object[]): readonly (readonly StepPart[])[] {
-    if (steps === this.asked?.steps) return this.asked.parts;
+  #partsOf(steps: readonly object[]): readonly (readonly StepPart[])[] {
+    if (steps === this.#asked?.steps) return this.#asked.parts;
     const { name } = this.me;
     const all = steps.map((step) => partsOfStep(step, name));
     if (all.some((parts) => parts.some(({ kind }) => kind === "share")))
@@ -152,19 +153,19 @@ export class LiveNode {
   /**
    * Prepares the steps of a call with their trace events. All events of a process but its last are marked `continues`.
    */
-  private prepare({ input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
-    const { names } = this;
-    const all = this.partsOf(steps);
+  #prepare({ input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
+    const names = this.#names;
+    const all = this.#partsOf(steps);
     let memory = before;
     // An input without effects may still be a step of the model, because it consumes the message.
     const prepared = (steps.length === 0 ? [{}] : steps).map((step, at): PreparedStep => {
       const parts = all[at] ?? [];
       const outgoing: Outgoing[] = [];
-      for (const part of parts) if (part.kind === "send") outgoing.push(...this.outgoing(part.message));
+      for (const part of parts) if (part.kind === "send") outgoing.push(...this.#outgoing(part.message));
       const was = memory;
       for (const part of parts) if (part.kind === "state") memory = part.state;
       const cause = at === 0 ? { input, isMessage } : undefined;
-      const happened = { shows: this.code.shows, cause, step, before: was, after: memory, outgoing };
+      const happened = { shows: this.#code.shows, cause, step, before: was, after: memory, outgoing };
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });
     if (prepared.length === 1) return prepared;
@@ -177,14 +178,15 @@ export class LiveNode {
   }
 
   /** Applies one step. Returns the unsent messages if the node crashed during it, and otherwise `undefined`. */
-  private carryOutStep({ parts, outgoing, memory, notes }: PreparedStep): readonly Outgoing[] | undefined {
-    const { ground, me } = this;
+  #carryOutStep({ parts, outgoing, memory, notes }: PreparedStep): readonly Outgoing[] | undefined {
+    const { me } = this;
+    const ground = this.#ground;
     if (!ground.isUp()) return notHappened;
-    this.memory = memory;
+    this.#memory = memory;
     const change = parts.find((part) => part.kind === "store");
     if (change) {
-      this.disk = diskAfter(this.disk, change);
-      ground.write(change, this.disk, notes);
+      this.#disk = diskAfter(this.#disk, change);
+      ground.write(change, this.#disk, notes);
     } else for (const note of notes) ground.note(note);
     for (const [at, one] of outgoing.entries()) {
       if (!ground.isUp()) return outgoing.slice(at);
@@ -199,9 +201,10 @@ export class LiveNode {
     return undefined;
   }
 
-  private outgoing({ to, ...message }: TypedData): readonly Outgoing[] {
+  #outgoing({ to, ...message }: TypedData): readonly Outgoing[] {
     const receivers: readonly unknown[] = Array.isArray(to) ? to : [to];
-    const { me, senders } = this;
+    const { me } = this;
+    const senders = this.#senders;
     const isOwn = typeof message.from === "string" && Object.values(me.names).includes(message.from);
     const from = isOwn ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
     // Spreading and then adding a field would give each message its own hidden class, which slows down every reader.
@@ -213,7 +216,7 @@ export class LiveNode {
     });
   }
 
-  private guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
+  #guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
     try {
       const answer = call();
       refuseDeferred(answer, name === "step" ? "the result of `step`" : "the result of `recover`");

@@ -36,40 +36,42 @@ export interface ObjectOperation {
 
 /** Generates the operations of one client. `fresh` returns a value that no other client writes. */
 export class OperationDraw {
-  private readonly object: ClientObject;
-  private readonly random: () => number;
-  private readonly fresh: () => number;
+  readonly #object: ClientObject;
+  readonly #random: () => number;
+  readonly #fresh: () => number;
   /** The last value seen for each key, used as the expected value of `cas`. */
-  private readonly seen = new Map<string | undefined, Json>();
-  private hasLock = false;
-  private answered: number | undefined;
+  readonly #seen = new Map<string | undefined, Json>();
+  #hasLock = false;
+  #answered: number | undefined;
 
   constructor(object: ClientObject, random: () => number, fresh: () => number) {
-    this.object = object;
-    this.random = random;
-    this.fresh = fresh;
+    this.#object = object;
+    this.#random = random;
+    this.#fresh = fresh;
   }
 
   /** Whether the client currently holds the lock. */
   get holds(): boolean {
-    return this.hasLock;
+    return this.#hasLock;
   }
 
   next(): ObjectOperation {
-    switch (this.object) {
+    switch (this.#object) {
       case "register":
-        return this.cell("read", "write", {});
+        return this.#cell("read", "write", {});
       case "kv":
-        return this.cell("get", "put", { key: this.pick(["x", "y"]) });
+        return this.#cell("get", "put", { key: this.#pick(["x", "y"]) });
       case "queue":
-        return this.random() < 0.5 ? { kind: "enqueue", value: this.fresh() } : { kind: "dequeue" };
+        return this.#random() < 0.5 ? { kind: "enqueue", value: this.#fresh() } : { kind: "dequeue" };
       case "lock":
-        return { kind: this.hasLock ? "release" : "acquire" };
+        return { kind: this.#hasLock ? "release" : "acquire" };
       case "counter":
-        return this.random() < 0.5 ? { kind: "add", value: this.pick([1, 2, 3]) } : { kind: "read" };
+        return this.#random() < 0.5 ? { kind: "add", value: this.#pick([1, 2, 3]) } : { kind: "read" };
       default: {
-        const { random, fresh, answered } = this;
-        const { name: kind, parameters } = this.pick(this.object);
+        const random = this.#random;
+        const fresh = this.#fresh;
+        const answered = this.#answered;
+        const { name: kind, parameters } = this.#pick(this.#object);
         const given = parameters.map(({ name, draw }) => [name, draw({ random, fresh, answered })]);
         return { kind, ...Object.fromEntries(given) };
       }
@@ -78,21 +80,21 @@ export class OperationDraw {
 
   /** Records the result of an operation. `undefined` means that the outcome is unknown. */
   ended({ kind, key, value }: ObjectOperation, result: Json | undefined): void {
-    if (typeof this.object !== "string") this.answered = Number.isInteger(result) ? Number(result) : this.answered;
-    else if (kind === "acquire") this.hasLock = result !== undefined && result !== false;
-    else if (kind === "release") this.hasLock = false;
-    else if (kind === "read" || kind === "get") this.seen.set(key, result ?? null);
-    else if (result !== undefined && result !== false) this.seen.set(key, value ?? null);
+    if (typeof this.#object !== "string") this.#answered = Number.isInteger(result) ? Number(result) : this.#answered;
+    else if (kind === "acquire") this.#hasLock = result !== undefined && result !== false;
+    else if (kind === "release") this.#hasLock = false;
+    else if (kind === "read" || kind === "get") this.#seen.set(key, result ?? null);
+    else if (result !== undefined && result !== false) this.#seen.set(key, value ?? null);
   }
 
-  private cell(read: string, write: string, key: { readonly key?: string }): ObjectOperation {
-    const kind = this.pick([read, write, "cas"]);
+  #cell(read: string, write: string, key: { readonly key?: string }): ObjectOperation {
+    const kind = this.#pick([read, write, "cas"]);
     if (kind === read) return { kind, ...key };
-    if (kind === write) return { kind, ...key, value: this.fresh() };
-    return { kind, ...key, expected: this.seen.get(key.key) ?? null, value: this.fresh() };
+    if (kind === write) return { kind, ...key, value: this.#fresh() };
+    return { kind, ...key, expected: this.#seen.get(key.key) ?? null, value: this.#fresh() };
   }
 
-  private pick<Item>(items: readonly Item[]): Item {
-    return items[Math.floor(this.random() * items.length)]!;
+  #pick<Item>(items: readonly Item[]): Item {
+    return items[Math.floor(this.#random() * items.length)]!;
   }
 }

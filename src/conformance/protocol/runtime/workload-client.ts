@@ -49,70 +49,71 @@ interface Running {
 }
 
 export class WorkloadClient {
-  private readonly settings: ClientSettings;
-  private readonly draw: Wishes | undefined;
-  private running: Running | undefined;
-  private left: number;
+  readonly #settings: ClientSettings;
+  readonly #draw: Wishes | undefined;
+  #running: Running | undefined;
+  #left: number;
   /** An operation with an unknown outcome may still take effect, so the client continues under a new name. */
-  private lives = 1;
-  private ownName: string;
-  private count = 0;
+  #lives = 1;
+  #ownName: string;
+  #count = 0;
 
   constructor(settings: ClientSettings) {
     const { object, wishes, operations, random, fresh } = settings;
-    this.settings = settings;
-    this.ownName = settings.name;
-    this.draw = wishes ?? (object && new OperationDraw(object, random, fresh));
-    this.left = object ? operations : 1;
+    this.#settings = settings;
+    this.#ownName = settings.name;
+    this.#draw = wishes ?? (object && new OperationDraw(object, random, fresh));
+    this.#left = object ? operations : 1;
   }
 
   get name(): string {
-    return this.ownName;
+    return this.#ownName;
   }
 
   get isDone(): boolean {
-    return this.left === 0 && !this.running;
+    return this.#left === 0 && !this.#running;
   }
 
   /** Whether `name` is the client's current or an earlier name. */
   goesBy(name: string): boolean {
-    return name === this.settings.name || name.startsWith(`${this.settings.name}.`);
+    return name === this.#settings.name || name.startsWith(`${this.#settings.name}.`);
   }
 
   /** Whether an operation is in progress. */
   get isBusy(): boolean {
-    return this.running !== undefined;
+    return this.#running !== undefined;
   }
 
   /** Starts the next operation. */
   begin(): ClientMove {
-    if (this.left === 0 || this.running) return { told: [] };
-    this.left--;
-    this.count++;
-    const { workload, nodes, random } = this.settings;
-    const operation = this.draw?.next();
-    const client = { name: this.name, operation: this.count, nodes, random };
-    const code = this.guarded(() => workload(operation as never, client as never));
-    this.running = { code, operation, hasBegun: false };
-    return this.goOn(undefined);
+    if (this.#left === 0 || this.#running) return { told: [] };
+    this.#left--;
+    this.#count++;
+    const { workload, nodes, random } = this.#settings;
+    const operation = this.#draw?.next();
+    const client = { name: this.name, operation: this.#count, nodes, random };
+    const code = this.#guarded(() => workload(operation as never, client as never));
+    this.#running = { code, operation, hasBegun: false };
+    return this.#goOn(undefined);
   }
 
   /** Delivers a response. Responses addressed to an earlier name of the client are ignored. */
   hear({ to, message }: Outgoing): ClientMove | undefined {
-    return this.running && to === this.name ? this.goOn(message) : undefined;
+    return this.#running && to === this.name ? this.#goOn(message) : undefined;
   }
 
   /** Reports that no response arrived in time. */
   giveUp(): ClientMove {
-    return this.running ? this.goOn(undefined) : { told: [] };
+    return this.#running ? this.#goOn(undefined) : { told: [] };
   }
 
-  private goOn(answer: TypedData | undefined): ClientMove {
-    const running = this.running as Running;
-    const { name: client, count: id } = this;
-    const { done, value } = this.guarded(() => running.code.next(answer as never));
-    if (done) return { told: this.end(running, value) };
-    const { to, request, within } = this.asked(value);
+  #goOn(answer: TypedData | undefined): ClientMove {
+    const running = this.#running as Running;
+    const { name: client } = this;
+    const id = this.#count;
+    const { done, value } = this.#guarded(() => running.code.next(answer as never));
+    if (done) return { told: this.#end(running, value) };
+    const { to, request, within } = this.#asked(value);
     if (!request) return { told: [], within };
     const ask = { to, message: Object.assign({}, request, { from: client }) };
     if (running.hasBegun) return { told: [], ask, within };
@@ -122,21 +123,22 @@ export class WorkloadClient {
     return { told: [{ operation: "invoke", client, id, call: traceValue(call) }], ask, within };
   }
 
-  private end({ operation, hasBegun }: Running, result: unknown): readonly OperationLine[] {
-    const { name: client, count: id } = this;
-    this.running = undefined;
+  #end({ operation, hasBegun }: Running, result: unknown): readonly OperationLine[] {
+    const { name: client } = this;
+    const id = this.#count;
+    this.#running = undefined;
     const known = result === undefined ? undefined : traceValue(result);
-    if (operation) this.draw?.ended(operation, known);
+    if (operation) this.#draw?.ended(operation, known);
     if (!hasBegun) return [];
     if (known !== undefined) return [{ operation: "ok", client, id, result: known }];
-    this.lives++;
-    this.ownName = `${this.settings.name}.${this.lives}`;
-    this.count = 0;
+    this.#lives++;
+    this.#ownName = `${this.#settings.name}.${this.#lives}`;
+    this.#count = 0;
     return [{ operation: "info", client, id }];
   }
 
-  private asked(ask: unknown) {
-    const { everybody, nodes, random } = this.settings;
+  #asked(ask: unknown) {
+    const { everybody, nodes, random } = this.#settings;
     const problem = (what: string) =>
       new Complaint(`the workload yields ${dataText(ask, "the yielded value")}, ${what}`);
     if (!isRecord(ask) || typeof ask.within !== "number")
@@ -150,7 +152,7 @@ export class WorkloadClient {
     return { to, request: request as TypedData | undefined, within };
   }
 
-  private guarded<Answer>(call: () => Answer): Answer {
+  #guarded<Answer>(call: () => Answer): Answer {
     try {
       return call();
     } catch (problem) {

@@ -93,32 +93,36 @@ function pathsOf(statements: readonly Stmt[], after = 1): number {
 }
 
 class Translation {
-  constructor(
-    private readonly terms: Terms,
-    private readonly done: Rest,
-    private readonly impossible: Expr,
-  ) {}
+  readonly #terms: Terms;
+  readonly #done: Rest;
+  readonly #impossible: Expr;
+
+  constructor(terms: Terms, done: Rest, impossible: Expr) {
+    this.#terms = terms;
+    this.#done = done;
+    this.#impossible = impossible;
+  }
 
   block([statement, ...others]: readonly Stmt[], values: Values, after: Rest): Expr {
     if (!statement) return after(values);
-    const { terms } = this;
+    const terms = this.#terms;
     const rest: Rest = (changed) => this.block(others, changed, after);
     const named = (name: Variable | number, value: Expr) =>
       terms.let(value, (known) => rest(new Map(values).set(name, known)));
     switch (statement.kind) {
       case "let":
-        return this.fitting(substitute(statement.value, values), (value) => named(statement.local.id, value));
+        return this.#fitting(substitute(statement.value, values), (value) => named(statement.local.id, value));
       case "assign": {
         const { root, path, span } = statement.place;
         const { type } = root.variable;
-        return this.fitting(substitute(statement.value, values), (value) => {
+        return this.#fitting(substitute(statement.value, values), (value) => {
           if (path.length === 0) return named(root.variable, terms.as(type, value));
           const changes = [{ path: substitute(path, values), value }];
           return named(root.variable, { kind: "with", base: values.get(root.variable)!, changes, type, span });
         });
       }
       case "require":
-        return terms.if(substitute(statement.condition, values), rest(values), this.impossible);
+        return terms.if(substitute(statement.condition, values), rest(values), this.#impossible);
       case "if": {
         const { condition, then, otherwise } = statement;
         return terms.if(
@@ -142,25 +146,25 @@ class Translation {
         return terms.match(substitute(statement.subject, values), arms);
       }
       case "for":
-        return this.unrolled(statement, values, rest);
+        return this.#unrolled(statement, values, rest);
       case "leave":
-        return this.done(values);
+        return this.#done(values);
       default:
         throw new InternalError(`an object has no \`${statement.kind}\``);
     }
   }
 
   /** A range or capacity violation is not a model error here. It only rules out this order of operations. */
-  private fitting(value: Expr, rest: (value: Expr) => Expr): Expr {
+  #fitting(value: Expr, rest: (value: Expr) => Expr): Expr {
     if (value.kind !== "checked") return rest(value);
-    const { terms } = this;
+    const terms = this.#terms;
     return terms.let(value.operand, (raw) =>
-      terms.if(isIn(raw, terms.all(value.type), value.span), rest(terms.as(value.type, raw)), this.impossible),
+      terms.if(isIn(raw, terms.all(value.type), value.span), rest(terms.as(value.type, raw)), this.#impossible),
     );
   }
 
-  private unrolled(loop: Loop, values: Values, rest: Rest): Expr {
-    const { terms } = this;
+  #unrolled(loop: Loop, values: Values, rest: Rest): Expr {
+    const terms = this.#terms;
     const { binders, where, span } = loop;
     const max = turnsOf(loop);
     const row = terms.record(Object.fromEntries(binders.map(({ local }) => [local.name, localOf(local, span)])));

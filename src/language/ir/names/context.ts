@@ -20,9 +20,9 @@ export class Context extends Reporter {
   /** Whether sets too large for a bit set are allowed without a maximum size. True if states are never packed. */
   readonly largeSets: boolean;
   readonly listener: LoweringListener | undefined;
-  private readonly postponed: (() => void)[] = [];
-  private locals = 0;
-  private numbers = 0;
+  readonly #postponed: (() => void)[] = [];
+  #locals = 0;
+  #numbers = 0;
 
   constructor(lowerExpression: LowerExpression, largeSets: boolean, listener?: LoweringListener) {
     super();
@@ -44,20 +44,20 @@ export class Context extends Reporter {
   }
 
   local(name: string, type: Type): Local {
-    return { id: this.locals++, name, type };
+    return { id: this.#locals++, name, type };
   }
 
   number(): number {
-    return this.numbers++;
+    return this.#numbers++;
   }
 
   /** Postpones a check until everything is declared and lowered. */
   later(check: () => void): void {
-    this.postponed.push(check);
+    this.#postponed.push(check);
   }
 
   runPostponed(): void {
-    for (let check = this.postponed.shift(); check; check = this.postponed.shift()) check();
+    for (let check = this.#postponed.shift(); check; check = this.#postponed.shift()) check();
   }
 
   /**

@@ -12,7 +12,7 @@ export class Reporter {
   readonly diagnostics: Diagnostic[] = [];
   readonly deprecations: Deprecation[] = [];
   /** The keys of the diagnostics reported so far. */
-  private readonly reported = new Set<string>();
+  readonly #reported = new Set<string>();
 
   report(
     rule: RuleId,
@@ -21,21 +21,21 @@ export class Reporter {
     more: Partial<Omit<Diagnostic, "rule" | "span" | "message">> = {},
   ): void {
     const found = { rule, span, message, ...more };
-    if (this.reported.has(placeOf(found))) return;
-    this.reported.add(placeOf(found));
+    if (this.#reported.has(placeOf(found))) return;
+    this.#reported.add(placeOf(found));
     this.diagnostics.push(found);
   }
 
   /** Reports a deprecation warning, which does not make the model invalid. */
   deprecate(warning: Deprecation): void {
-    if (this.reported.has(placeOf(warning))) return;
-    this.reported.add(placeOf(warning));
+    if (this.#reported.has(placeOf(warning))) return;
+    this.#reported.add(placeOf(warning));
     this.deprecations.push(warning);
   }
 
   /** Discards all diagnostics after the first `count`. */
   takeBack(count: number): void {
-    for (const taken of this.diagnostics.splice(count)) this.reported.delete(placeOf(taken));
+    for (const taken of this.diagnostics.splice(count)) this.#reported.delete(placeOf(taken));
   }
 
   /** Whether to compute spelling suggestions. They stop after many errors, because each one scans all names. */

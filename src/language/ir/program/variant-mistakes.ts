@@ -11,16 +11,19 @@ export interface Found {
 }
 
 export class VariantMistakes {
-  constructor(
-    private readonly reporter: Reporter,
-    /** The names in text that the parser skipped, which are not reported as missing. */
-    private readonly unread: ReadonlySet<string>,
-  ) {}
+  readonly #reporter: Reporter;
+  /** The names in text that the parser skipped, which are not reported as missing. */
+  readonly #unread: ReadonlySet<string>;
+
+  constructor(reporter: Reporter, unread: ReadonlySet<string>) {
+    this.#reporter = reporter;
+    this.#unread = unread;
+  }
 
   /** Reports a cycle of `from` clauses. */
   circle(base: Name, chain: readonly string[]): void {
     const found = [...chain.slice(Math.max(0, chain.indexOf(base.text))), base.text].join(" from ");
-    this.reporter.report("variant", base.span, `\`${base.text}\` is a variant of itself`, { found });
+    this.#reporter.report("variant", base.span, `\`${base.text}\` is a variant of itself`, { found });
   }
 
   unknownBase({ text, span }: Name, models: ReadonlyMap<string, Unit>, theories: ReadonlyMap<string, Unit>): void {
@@ -31,7 +34,7 @@ export class VariantMistakes {
     const hint = isTheory
       ? `write \`satisfies ${text}\` in the model instead`
       : 'import the models of another file with `use "that.spec"`';
-    this.missing(text, span, message, models.keys(), hint);
+    this.#missing(text, span, message, models.keys(), hint);
   }
 
   /**
@@ -44,12 +47,12 @@ export class VariantMistakes {
     const span = nameSpan(edit.kind === "replace" ? edit.by : edit.target, edit.span);
     if (kind === "check" || kind === "run") {
       const hint = `remove \`replace\`; the checks and runs of ${owner} are not inherited`;
-      this.reporter.report("variant", span, `there is no ${kind} to replace`, { hint });
+      this.#reporter.report("variant", span, `there is no ${kind} to replace`, { hint });
       return [];
     }
     if (name === undefined) {
       const hint = "remove `replace` to add it to the declarations of the base";
-      this.reporter.report("variant", span, `\`${kind}\` declarations have no name, so they cannot be replaced`, {
+      this.#reporter.report("variant", span, `\`${kind}\` declarations have no name, so they cannot be replaced`, {
         hint,
       });
       return [];
@@ -58,11 +61,11 @@ export class VariantMistakes {
     const kinds = [...new Set(found.map(({ part }) => kindOf(part)))];
     if (found.length === 0) {
       const names = partsIn(passages).flatMap((part) => partName(part) ?? []);
-      this.missing(name, span, `${owner} has no \`${name}\` to ${edit.kind}`, names, elsewhere(name, passages));
+      this.#missing(name, span, `${owner} has no \`${name}\` to ${edit.kind}`, names, elsewhere(name, passages));
     }
     if (kinds.length < 2) return found;
     const hint = "give them different names in the base model";
-    this.reporter.report("variant", span, `${owner} has several declarations named \`${name}\`: ${kinds.join(", ")}`, {
+    this.#reporter.report("variant", span, `${owner} has several declarations named \`${name}\`: ${kinds.join(", ")}`, {
       hint,
     });
     return [];
@@ -72,13 +75,13 @@ export class VariantMistakes {
   closed(word: "process" | "task", { text, span }: Name, passages: readonly Passage[], owner: string): void {
     const names = partsIn(passages).flatMap((part) => (kindOf(part) === word ? (partName(part) ?? []) : []));
     const hint = `to add a new ${word}, declare it as usual${word === "process" ? ": `process Name as n[1..3] { … }`" : ""}`;
-    this.missing(text, span, `${owner} has no ${word} \`${text}\` to reopen`, names, hint);
+    this.#missing(text, span, `${owner} has no ${word} \`${text}\` to reopen`, names, hint);
   }
 
   twice(edit: Edit<ModelPart>, first: Edit<ModelPart>): void {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
     const related = [{ span: first.span, message: "first changed here" }];
-    this.reporter.report("variant", edit.span, `\`${name}\` is changed twice`, { related });
+    this.#reporter.report("variant", edit.span, `\`${name}\` is changed twice`, { related });
   }
 
   /** Reports a new declaration whose name the base already uses. */
@@ -90,17 +93,17 @@ export class VariantMistakes {
       : "write `replace` to change it";
     const fix = isProcess ? undefined : replace(before(part.span), "replace ");
     const related = [{ span: nameSpan(known, known.span), message: "declared here" }];
-    this.reporter.report("variant", nameSpan(part, part.span), `${owner} already declares \`${name}\``, {
+    this.#reporter.report("variant", nameSpan(part, part.span), `${owner} already declares \`${name}\``, {
       hint,
       fix,
       related,
     });
   }
 
-  private missing(name: string, span: Span, message: string, names: Iterable<string>, otherwise?: string): void {
-    if (this.unread.has(name.slice(name.lastIndexOf(" ") + 1))) return;
+  #missing(name: string, span: Span, message: string, names: Iterable<string>, otherwise?: string): void {
+    if (this.#unread.has(name.slice(name.lastIndexOf(" ") + 1))) return;
     const near = closest(name, names);
-    this.reporter.report("variant", span, message, didYouMean(near, span, name) ?? { hint: otherwise });
+    this.#reporter.report("variant", span, message, didYouMean(near, span, name) ?? { hint: otherwise });
   }
 }
 

@@ -78,12 +78,14 @@ interface Change {
 
 class Editor {
   readonly warnings: Diagnostic[] = [];
+  readonly #mistakes: VariantMistakes;
+  /** The base's name. */
+  readonly #model: string;
 
-  constructor(
-    private readonly mistakes: VariantMistakes,
-    /** The base's name. */
-    private readonly model: string,
-  ) {}
+  constructor(mistakes: VariantMistakes, model: string) {
+    this.#mistakes = mistakes;
+    this.#model = model;
+  }
 
   /**
    * Applies `edits` to `slots` and appends the `added` declarations. `owner` names the container in messages: `Raft`,
@@ -96,12 +98,12 @@ class Editor {
     owner: string,
   ): readonly Passage[] {
     const result = [...passages];
-    for (const change of this.changes(passages, edits, owner)) this.replace(result, change);
+    for (const change of this.#changes(passages, edits, owner)) this.#replace(result, change);
     for (const edit of edits) {
-      if (edit.kind === "open process") this.open(result, "process", edit, edit.body, owner);
-      if (edit.kind === "open task") this.open(result, "task", edit, edit.steps, owner);
+      if (edit.kind === "open process") this.#open(result, "process", edit, edit.body, owner);
+      if (edit.kind === "open task") this.#open(result, "task", edit, edit.steps, owner);
     }
-    for (const part of added) this.add(result, part, owner);
+    for (const part of added) this.#add(result, part, owner);
     return result;
   }
 
@@ -109,38 +111,38 @@ class Editor {
    * Groups the edits by target. The handlers of a message are replaced together, by any number of handlers; anything
    * else can be edited only once.
    */
-  private changes(passages: readonly Passage[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
+  #changes(passages: readonly Passage[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
     const changes = new Map<number, Change>();
     for (const edit of edits) {
       if (edit.kind !== "replace" && edit.kind !== "remove") continue;
-      const found = this.mistakes.find(edit, passages, owner);
+      const found = this.#mistakes.find(edit, passages, owner);
       const [first] = found;
       if (!first) continue;
       const known = changes.get(first.at);
       if (!known) changes.set(first.at, { edits: [edit], found });
       else if (known.edits.every((one) => one.kind === edit.kind) && kindOf(first.part) === "handler")
         known.edits.push(edit);
-      else this.mistakes.twice(edit, known.edits[0]);
+      else this.#mistakes.twice(edit, known.edits[0]);
     }
     return changes.values();
   }
 
-  private replace(passages: Passage[], { edits, found }: Change): void {
+  #replace(passages: Passage[], { edits, found }: Change): void {
     const [edit] = edits;
     const by = edits.flatMap((one) => (one.kind === "replace" ? [one.by] : []));
     const because = edit.kind === "remove" ? { because: edit.because.value } : {};
     for (const at of new Set(found.map((one) => one.at))) {
       const { now, before } = passages[at]!;
-      const former = { parts: now, model: this.model, span: edit.span, ...because };
+      const former = { parts: now, model: this.#model, span: edit.span, ...because };
       passages[at] = { now: at === found[0]?.at ? by : [], before: [...before, former] };
     }
     const old = found.map(({ part }) => part);
     if (!saysTheSame(old, by)) return;
-    const message = `this replacement is identical to the declaration in ${this.model}, so it changes nothing`;
+    const message = `this replacement is identical to the declaration in ${this.#model}, so it changes nothing`;
     this.warnings.push({ rule: "unchanged", span: edit.span, message });
   }
 
-  private open(
+  #open(
     passages: Passage[],
     word: "process" | "task",
     { name, edits }: Opened,
@@ -149,7 +151,7 @@ class Editor {
   ): void {
     const found = findNamed(passages, name.text, word).find(({ part }) => kindOf(part) === word);
     if (!found) {
-      this.mistakes.closed(word, name, passages, owner);
+      this.#mistakes.closed(word, name, passages, owner);
       return;
     }
     const { at, part } = found;
@@ -159,15 +161,15 @@ class Editor {
     passages[at] = { ...passage, now: [withInnerParts(part, partsIn(within))], within };
   }
 
-  private add(passages: Passage[], part: ModelPart, owner: string): void {
+  #add(passages: Passage[], part: ModelPart, owner: string): void {
     const name = partName(part);
     const known = name === undefined ? undefined : findNamed(passages, name, kindOf(part))[0];
     if (!known) passages.push(passageOf(part));
     // A task with only new steps looks like a new task, so reopen it if it exists. Making it `shared` requires
     // `replace`.
     else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")
-      this.open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
-    else this.mistakes.taken(part, known.part, owner);
+      this.#open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
+    else this.#mistakes.taken(part, known.part, owner);
   }
 }
 

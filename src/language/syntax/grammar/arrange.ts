@@ -33,20 +33,27 @@ type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
  */
 export class Arrangement {
   protected at = 0;
+  /** The offset where the expression visually starts. For the body of a quantifier, this is the quantifier. */
+  readonly #head: number;
+  readonly #columns: Columns;
+  readonly #complain: (diagnostic: Diagnostic) => void;
 
   constructor(
     protected readonly items: readonly InfixPart[],
-    /** The offset where the expression visually starts. For the body of a quantifier, this is the quantifier. */
-    private readonly head: number,
-    private readonly columns: Columns,
-    private readonly complain: (diagnostic: Diagnostic) => void,
-  ) {}
+    head: number,
+    columns: Columns,
+    complain: (diagnostic: Diagnostic) => void,
+  ) {
+    this.#head = head;
+    this.#columns = columns;
+    this.#complain = complain;
+  }
 
   whole(): Expression {
     let expression = this.connected();
     while (this.at < this.items.length) {
       const item = this.items[this.at];
-      if (item?.kind === "operator") this.reject(item);
+      if (item?.kind === "operator") this.#reject(item);
       this.at++;
       if (this.items[this.at]) expression = this.connected();
     }
@@ -77,12 +84,12 @@ export class Arrangement {
    * Parses `next [op next]` for a non-associative level. A second operator is an error, because `a = b = c` is
    * ambiguous. Chained comparisons are then given their mathematical meaning, which avoids follow-on errors.
    */
-  private single(wanted: number, next: () => Expression): Expression {
+  #single(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
     let last = left;
     let operator = this.take(wanted);
     for (let count = 1; operator; count++) {
-      if (count === 2) this.rejectChain(operator);
+      if (count === 2) this.#rejectChain(operator);
       const right = next.call(this);
       if (count >= 2 && wanted === level.relation) {
         const items = [left, this.binary(operator, last, right)];
@@ -102,8 +109,8 @@ export class Arrangement {
       const before = signs.at(-1);
       signs.push(sign);
       parts.push(this.disjunction());
-      if (before && before.operator !== sign.operator) this.rejectMixture(before, sign, parts.slice(-3));
-      else if (before && !sign.operator.chains) this.rejectChain(sign);
+      if (before && before.operator !== sign.operator) this.#rejectMixture(before, sign, parts.slice(-3));
+      else if (before && !sign.operator.chains) this.#rejectChain(sign);
     }
     return parts.reduceRight((right, left, index) => {
       const sign = signs[index];
@@ -112,11 +119,11 @@ export class Arrangement {
   }
 
   protected disjunction(): Expression {
-    return this.junction("or", level.or, this.conjunction);
+    return this.junction("or", level.or, this.#conjunction);
   }
 
-  private conjunction(): Expression {
-    return this.junction("and", level.and, this.test);
+  #conjunction(): Expression {
+    return this.junction("and", level.and, this.#test);
   }
 
   protected junction(operator: "and" | "or", wanted: number, next: () => Expression): Expression {
@@ -133,20 +140,20 @@ export class Arrangement {
     return { kind: "junction", operator, symbol, leading: false, items, span };
   }
 
-  private test(): Expression {
+  #test(): Expression {
     const item = this.items[this.at];
     if (item?.kind === "operator" && item.operator.level === undefined) {
       this.at++;
-      const operand = this.test();
+      const operand = this.#test();
       const operator = item.operator.name as UnaryOperator;
       return { kind: "unary", operator, symbol: item.symbol, operand, span: cover(item.span, operand.span) };
     }
     const start = this.at;
-    let left = this.single(level.relation, this.range);
+    let left = this.#single(level.relation, this.#range);
     let relations = this.items.slice(start, this.at).some(isRelation) ? 1 : 0;
     for (let tested = this.items[this.at]; tested?.kind === "test"; tested = this.items[this.at]) {
       this.at++;
-      if (++relations === 2) this.rejectTest(tested);
+      if (++relations === 2) this.#rejectTest(tested);
       const span = cover(left.span, tested.name.span);
       left =
         tested.test === "is"
@@ -156,19 +163,19 @@ export class Arrangement {
     return left;
   }
 
-  private range(): Expression {
-    return this.single(level.range, this.sum);
+  #range(): Expression {
+    return this.#single(level.range, this.#sum);
   }
 
-  private sum(): Expression {
-    return this.chain(level.sum, this.product);
+  #sum(): Expression {
+    return this.#chain(level.sum, this.#product);
   }
 
-  private product(): Expression {
-    return this.chain(level.product, this.operand);
+  #product(): Expression {
+    return this.#chain(level.product, this.#operand);
   }
 
-  private chain(wanted: number, next: () => Expression): Expression {
+  #chain(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
     for (let operator = this.take(wanted); operator; operator = this.take(wanted)) {
       left = this.binary(operator, left, next.call(this));
@@ -176,7 +183,7 @@ export class Arrangement {
     return left;
   }
 
-  private operand(): Expression {
+  #operand(): Expression {
     const item = this.items[this.at];
     assert(item, "an operator is followed by an operand");
     if (item.kind === "operand") {
@@ -185,14 +192,14 @@ export class Arrangement {
     }
     if (item.kind === "operator" && item.operator.name === "-") {
       this.at++;
-      const operand = this.operand();
+      const operand = this.#operand();
       const span = cover(item.span, operand.span);
       return { kind: "unary", operator: "negate", symbol: item.symbol, operand, span };
     }
     // A prefix operator in a position where it needs parentheses, as in `x + not y`.
-    if (item.kind === "operator") this.reject(item);
+    if (item.kind === "operator") this.#reject(item);
     this.at++;
-    return item.kind === "operator" && item.operator.level === undefined ? this.test() : this.operand();
+    return item.kind === "operator" && item.operator.level === undefined ? this.#test() : this.#operand();
   }
 
   /**
@@ -204,7 +211,7 @@ export class Arrangement {
     const { source, start } = span;
     const from = left.span.start;
     if (!startsLine(source, start)) return;
-    const stands = (offset: number) => compareColumns(this.columns.at(offset), this.columns.at(start)) ?? 1;
+    const stands = (offset: number) => compareColumns(this.#columns.at(offset), this.#columns.at(start)) ?? 1;
     const further = (item: InfixPart) =>
       item.kind === "operator" &&
       item.operator.name === "and" &&
@@ -213,13 +220,13 @@ export class Arrangement {
       startsLine(source, item.span.start) &&
       stands(item.span.start) < 0;
     const report = (message: string, hint: string) =>
-      this.complain({
+      this.#complain({
         rule: "misleading-layout",
         span,
         message: `\`${symbol}\` at the start of this line ${message}`,
         hint,
       });
-    if (from !== this.head && !startsLine(source, from) && stands(from) > 0) {
+    if (from !== this.#head && !startsLine(source, from) && stands(from) > 0) {
       report(
         `applies only to \`${shorten(left)}\``,
         "add parentheses to show the grouping, or move the left operand to its own line",
@@ -229,9 +236,9 @@ export class Arrangement {
     }
   }
 
-  private reject(item: OperatorItem): void {
+  #reject(item: OperatorItem): void {
     const found = `\`${item.symbol}\``;
-    this.complain({
+    this.#complain({
       rule: "operator-order",
       span: item.span,
       message: `${found} needs parentheses here`,
@@ -240,8 +247,8 @@ export class Arrangement {
     });
   }
 
-  private rejectTest({ test, name }: Extract<InfixPart, { kind: "test" }>): void {
-    this.complain({
+  #rejectTest({ test, name }: Extract<InfixPart, { kind: "test" }>): void {
+    this.#complain({
       rule: "operator-chain",
       span: name.span,
       message: `\`${test}\` cannot follow a comparison`,
@@ -250,10 +257,10 @@ export class Arrangement {
     });
   }
 
-  private rejectMixture(first: OperatorItem, second: OperatorItem, parts: readonly Expression[]): void {
+  #rejectMixture(first: OperatorItem, second: OperatorItem, parts: readonly Expression[]): void {
     const [a, b, c] = parts.map(shorten);
     const [one, two] = [first.symbol, second.symbol];
-    this.complain({
+    this.#complain({
       rule: "operator-chain",
       span: second.span,
       message: `mixing \`${one}\` and \`${two}\` requires parentheses, because their precedence differs between languages`,
@@ -261,13 +268,13 @@ export class Arrangement {
     });
   }
 
-  private rejectChain(item: OperatorItem): void {
+  #rejectChain(item: OperatorItem): void {
     const found = `\`${item.symbol}\``;
     const hint =
       item.operator.level === level.relation
         ? `write both comparisons: \`a ${item.symbol} b and b ${item.symbol} c\``
         : "add parentheses to show the grouping";
-    this.complain({ rule: "operator-chain", span: item.span, message: `${found} cannot be chained`, found, hint });
+    this.#complain({ rule: "operator-chain", span: item.span, message: `${found} cannot be chained`, found, hint });
   }
 }
 

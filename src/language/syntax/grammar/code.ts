@@ -74,7 +74,7 @@ export class CodeGrammar extends StatementGrammar {
   protected readonly field = this.RULE("field", (): FieldDeclaration => {
     const doc = this.docHere();
     const first = this.LA(1);
-    const words = this.wordsBeforeFieldName();
+    const words = this.#wordsBeforeFieldName();
     let timer = false;
     let storage = this.OR<FieldDeclaration["storage"]>([
       { ALT: () => this.CONSUME(keywords.state) && "state" },
@@ -95,14 +95,14 @@ export class CodeGrammar extends StatementGrammar {
     });
     const name = this.SUBRULE(this.name);
     if (isMistaken) {
-      const inProcess = this.isInProcess();
+      const inProcess = this.#isInProcess();
       this.complain(storageMistake(words, name, inProcess));
       storage = intendedStorage(words, inProcess);
       timer = words.some(({ text }) => text === "timer");
     }
     this.CONSUME(Colon);
     const type = this.SUBRULE(this.typeDefinition);
-    const initial = this.SUBRULE(this.initial);
+    const initial = this.SUBRULE(this.#initial);
     return { kind: "field", storage, timer, name, type, initial, doc, span: this.spanFrom(first) };
   });
 
@@ -110,7 +110,7 @@ export class CodeGrammar extends StatementGrammar {
    * The storage keywords and `timer` at the current position. The last word before the colon is always the field's
    * name.
    */
-  private wordsBeforeFieldName(): readonly Name[] {
+  #wordsBeforeFieldName(): readonly Name[] {
     if (this.RECORDING_PHASE) return [];
     const { state, ghost, shared, durable, volatile, timer } = keywords;
     const words: Name[] = [];
@@ -123,11 +123,11 @@ export class CodeGrammar extends StatementGrammar {
     return words;
   }
 
-  private isInProcess(): boolean {
+  #isInProcess(): boolean {
     return this.getHumanReadableRuleStack().some((rule) => rule === "process" || rule === "openedProcess");
   }
 
-  private readonly initial = this.RULE("initial", (): FieldDeclaration["initial"] => {
+  readonly #initial = this.RULE("initial", (): FieldDeclaration["initial"] => {
     const symbol = this.LA(1).image;
     let initial: FieldDeclaration["initial"];
     this.OPTION(() =>
@@ -153,16 +153,16 @@ export class CodeGrammar extends StatementGrammar {
     "code",
     (): CodeDeclaration =>
       this.OR<CodeDeclaration>([
-        { ALT: () => this.SUBRULE(this.handler) },
-        { ALT: () => this.SUBRULE(this.action) },
-        { ALT: () => this.SUBRULE(this.task) },
-        { ALT: () => this.SUBRULE(this.procedure) },
-        { ALT: () => this.SUBRULE(this.define) },
+        { ALT: () => this.SUBRULE(this.#handler) },
+        { ALT: () => this.SUBRULE(this.#action) },
+        { ALT: () => this.SUBRULE(this.#task) },
+        { ALT: () => this.SUBRULE(this.#procedure) },
+        { ALT: () => this.SUBRULE(this.#define) },
       ]),
   );
 
   /** `[when P]`. */
-  private readonly guard = this.RULE("guard", (): Expression | undefined => {
+  readonly #guard = this.RULE("guard", (): Expression | undefined => {
     let guard: Expression | undefined;
     this.OPTION(() => {
       this.CONSUME(keywords.when);
@@ -172,19 +172,19 @@ export class CodeGrammar extends StatementGrammar {
   });
 
   /** `[bound P]`. */
-  private readonly bound = this.RULE("bound", (): Expression | undefined =>
+  readonly #bound = this.RULE("bound", (): Expression | undefined =>
     this.OPTION(() => {
       this.CONSUME(keywords.bound);
       return this.SUBRULE(this.expression);
     }),
   );
 
-  private readonly handler = this.RULE("handler", (): CodeDeclaration => {
+  readonly #handler = this.RULE("handler", (): CodeDeclaration => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.on);
     const event = this.SUBRULE(this.event);
-    const guard = this.SUBRULE(this.guard);
-    const bound = this.SUBRULE(this.bound);
+    const guard = this.SUBRULE(this.#guard);
+    const bound = this.SUBRULE(this.#bound);
     const body = this.SUBRULE(this.block);
     return { kind: "handler", event, guard, bound, body, doc, span: this.spanFrom(first) };
   });
@@ -221,7 +221,7 @@ export class CodeGrammar extends StatementGrammar {
       ]),
   );
 
-  private readonly action = this.RULE("action", (): CodeDeclaration => {
+  readonly #action = this.RULE("action", (): CodeDeclaration => {
     const doc = this.docHere();
     const first = this.LA(1);
     let urgent = false;
@@ -239,13 +239,13 @@ export class CodeGrammar extends StatementGrammar {
       });
       this.CONSUME(RightParen);
     });
-    const guard = this.SUBRULE(this.guard);
-    const bound = this.SUBRULE(this.bound);
+    const guard = this.SUBRULE(this.#guard);
+    const bound = this.SUBRULE(this.#bound);
     const body = this.SUBRULE(this.block);
     return { kind: "action", urgent, name, binders, guard, bound, body, doc, span: this.spanFrom(first) };
   });
 
-  private readonly task = this.RULE("task", (): CodeDeclaration => {
+  readonly #task = this.RULE("task", (): CodeDeclaration => {
     const doc = this.docHere();
     const steps: TaskStep[] = [];
     const first = this.LA(1);
@@ -268,12 +268,12 @@ export class CodeGrammar extends StatementGrammar {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.step);
     const name = this.SUBRULE(this.name);
-    const guard = this.SUBRULE(this.guard);
+    const guard = this.SUBRULE(this.#guard);
     const body = this.SUBRULE(this.block);
     return { name, guard, body, doc, span: this.spanFrom(first) };
   });
 
-  private readonly procedure = this.RULE("procedure", (): CodeDeclaration => {
+  readonly #procedure = this.RULE("procedure", (): CodeDeclaration => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.procedure);
     const name = this.SUBRULE(this.name);
@@ -282,7 +282,7 @@ export class CodeGrammar extends StatementGrammar {
     return { kind: "procedure", name, parameters, body, doc, span: this.spanFrom(first) };
   });
 
-  private readonly define = this.RULE("define", (): CodeDeclaration => {
+  readonly #define = this.RULE("define", (): CodeDeclaration => {
     const doc = this.docHere();
     let parameters: TypedName[] | undefined;
     let result: TypeNode | undefined;

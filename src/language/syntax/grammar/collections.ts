@@ -130,7 +130,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     });
     this.CONSUME(RightBracket);
     const span = this.spanFrom(first);
-    const value = this.single(items, comprehension);
+    const value = this.#single(items, comprehension);
     return value && comprehension
       ? { kind: "sequenceOf", value, comprehension, span }
       : { kind: "sequence", items, span };
@@ -145,7 +145,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
       comprehension = this.SUBRULE(this.comprehension);
     });
     this.CONSUME(RightBrace);
-    return this.ACTION(() => this.brace(first, entries, comprehension));
+    return this.ACTION(() => this.#brace(first, entries, comprehension));
   });
 
   protected readonly entry = this.RULE("entry", (): Entry => {
@@ -168,11 +168,11 @@ export abstract class CollectionGrammar extends OperatorGrammar {
   });
 
   /** Classifies a brace literal as a set, record, map or comprehension. */
-  private brace(first: IToken, entries: readonly Entry[], comprehension: Comprehension | undefined): Expression {
+  #brace(first: IToken, entries: readonly Entry[], comprehension: Comprehension | undefined): Expression {
     const span = this.spanFrom(first);
     const expressionOf = (key: Entry["key"]): Expression =>
       "kind" in key ? key : { kind: "name", name: key.text, span: key.span };
-    const only = this.single(entries, comprehension);
+    const only = this.#single(entries, comprehension);
     if (comprehension && only) {
       const key = expressionOf(only.key);
       return only.value
@@ -206,7 +206,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     return { kind: "record", fields, span };
   }
 
-  private single<T>(items: readonly T[], comprehension: Comprehension | undefined): T | undefined {
+  #single<T>(items: readonly T[], comprehension: Comprehension | undefined): T | undefined {
     if (!comprehension || this.RECORDING_PHASE) return undefined;
     if (items.length !== 1) {
       this.complain({

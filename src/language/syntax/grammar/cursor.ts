@@ -50,16 +50,16 @@ export class Cursor extends EmbeddedActionsParser {
   declare protected getHumanReadableRuleStack: () => readonly string[];
   protected source: Source = noSource;
   protected columns = new Columns(noSource);
-  private docs: readonly Comment[] = [];
-  private depths: readonly number[] = [];
+  #docs: readonly Comment[] = [];
+  #depths: readonly number[] = [];
   /** Errors that the parser reported without throwing, because it could continue. */
   readonly complaints: Diagnostic[] = [];
   /** The offsets at which a layout error has been reported. */
-  private readonly misplaced = new Set<number>();
+  readonly #misplaced = new Set<number>();
   /** Names in skipped text. Later phases must not report them as undeclared. */
   readonly skipped: Name[] = [];
   /** The current nesting depth of expressions and statements. */
-  private nesting = 0;
+  #nesting = 0;
   /** The innermost bulleted list whose item is being parsed. */
   protected list: OpenList | undefined;
 
@@ -80,14 +80,14 @@ export class Cursor extends EmbeddedActionsParser {
     this.input = tokens.tokens;
     this.source = source;
     this.columns = new Columns(source);
-    this.docs = tokens.comments.filter((comment) => comment.doc);
+    this.#docs = tokens.comments.filter((comment) => comment.doc);
     this.complaints.length = 0;
-    this.misplaced.clear();
+    this.#misplaced.clear();
     this.skipped.length = 0;
-    this.nesting = 0;
+    this.#nesting = 0;
     this.list = undefined;
     let depth = 0;
-    this.depths = tokens.tokens.map((token) => {
+    this.#depths = tokens.tokens.map((token) => {
       if (token.image === "}" || token.image === ")" || token.image === "]") depth--;
       const here = depth;
       if (token.image === "{" || token.image === "(" || token.image === "[") depth++;
@@ -123,10 +123,10 @@ export class Cursor extends EmbeddedActionsParser {
 
   protected readonly text = this.RULE("text", (): Text => {
     const token = this.CONSUME(TextToken);
-    return this.ACTION(() => this.unescape(token));
+    return this.ACTION(() => this.#unescape(token));
   });
 
-  private unescape(token: IToken): Text {
+  #unescape(token: IToken): Text {
     const span = tokenSpan(this.source, token);
     const inner = token.image.length > 1 && token.image.endsWith('"') ? token.image.slice(1, -1) : token.image.slice(1);
     const value = inner.replace(/\\(.?)/gs, (written, character: string) => {
@@ -146,24 +146,24 @@ export class Cursor extends EmbeddedActionsParser {
 
   /** The `///` doc comment between the previous token and the next. */
   protected docHere(): string | undefined {
-    if (this.docs.length === 0) return undefined;
+    if (this.#docs.length === 0) return undefined;
     const before = this.LA(0);
     const from = before.tokenType === EOF ? 0 : tokenSpan(this.source, before).end;
     const to = tokenSpan(this.source, this.LA(1)).start;
     const lines: string[] = [];
-    let at = this.firstDocFrom(from);
-    for (let doc = this.docs[at]; doc && doc.span.start < to; doc = this.docs[++at]) {
+    let at = this.#firstDocFrom(from);
+    for (let doc = this.#docs[at]; doc && doc.span.start < to; doc = this.#docs[++at]) {
       lines.push(doc.text.startsWith(" ") ? doc.text.slice(1) : doc.text);
     }
     return lines.length > 0 ? lines.join("\n") : undefined;
   }
 
-  private firstDocFrom(offset: number): number {
+  #firstDocFrom(offset: number): number {
     let low = 0;
-    let high = this.docs.length;
+    let high = this.#docs.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((this.docs[middle]?.span.start ?? 0) < offset) low = middle + 1;
+      if ((this.#docs[middle]?.span.start ?? 0) < offset) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -188,7 +188,7 @@ export class Cursor extends EmbeddedActionsParser {
 
   /** The bracket depth at the next token. */
   protected depthHere(): number {
-    return this.depths[this.currIdx + 1] ?? 0;
+    return this.#depths[this.currIdx + 1] ?? 0;
   }
 
   /**
@@ -234,37 +234,37 @@ export class Cursor extends EmbeddedActionsParser {
     if (this.RECORDING_PHASE) return;
     // A misaligned line often breaks several layout rules at once; report only the first.
     const { rule, span } = diagnostic;
-    if (rule === "misleading-layout" && this.misplaced.has(span?.start ?? 0)) return;
-    if (rule === "misleading-layout") this.misplaced.add(span?.start ?? 0);
+    if (rule === "misleading-layout" && this.#misplaced.has(span?.start ?? 0)) return;
+    if (rule === "misleading-layout") this.#misplaced.add(span?.start ?? 0);
     this.complaints.push(diagnostic);
   }
 
   /** Returns a function that backtracks to the current token and discards the errors reported since. */
   protected checkpoint(): () => void {
     const { currIdx, list, errors } = this;
-    const nesting = this.nesting;
+    const nesting = this.#nesting;
     const known = this.complaints.length;
     return () => {
       this.currIdx = currIdx;
-      this.nesting = nesting;
+      this.#nesting = nesting;
       this.list = list;
       this.errors = [...errors];
-      for (const { span } of this.complaints.splice(known)) this.misplaced.delete(span?.start ?? 0);
+      for (const { span } of this.complaints.splice(known)) this.#misplaced.delete(span?.start ?? 0);
     };
   }
 
   /** Runs `parse`. On a syntax error, skips to a line where `resumes` is true and returns undefined. */
   protected recover<T>(parse: () => T, resumes: () => boolean): T | undefined {
     const first = this.currIdx;
-    const depth = this.depths[first + 1] ?? 0;
-    const nesting = this.nesting;
+    const depth = this.#depths[first + 1] ?? 0;
+    const nesting = this.#nesting;
     try {
       return parse();
     } catch (error) {
       if (!(error instanceof Error) || !isRecognitionException(error) || this.errors.length >= 50) throw error;
-      this.nesting = nesting;
+      this.#nesting = nesting;
       this.list = undefined;
-      this.skip(first, depth, resumes);
+      this.#skip(first, depth, resumes);
       return undefined;
     }
   }
@@ -278,15 +278,15 @@ export class Cursor extends EmbeddedActionsParser {
     else while (!this.sees(1, end, EOF)) item();
   }
 
-  private skip(first: number, depth: number, resumes: () => boolean): void {
-    for (let index = first + 1; index <= this.currIdx; index++) this.noteSkipped(this.input[index]);
+  #skip(first: number, depth: number, resumes: () => boolean): void {
+    for (let index = first + 1; index <= this.currIdx; index++) this.#noteSkipped(this.input[index]);
     // Skip at least one token, or the next attempt would fail at the same position.
     let moved = this.currIdx > first;
     while (this.LA(1).tokenType !== EOF) {
-      const here = this.depths[this.currIdx + 1] ?? 0;
+      const here = this.#depths[this.currIdx + 1] ?? 0;
       if (here < depth) return;
-      if (moved && here === depth && this.startsLine(1) && (resumes() || this.alignedWith(first + 1))) return;
-      this.noteSkipped(this.LA(1));
+      if (moved && here === depth && this.startsLine(1) && (resumes() || this.#alignedWith(first + 1))) return;
+      this.#noteSkipped(this.LA(1));
       this.SKIP_TOKEN();
       moved = true;
       if (here === depth && this.sees(0, Semicolon)) return;
@@ -297,14 +297,14 @@ export class Cursor extends EmbeddedActionsParser {
    * Whether the next token is a name indented no further than the token at `index`. It probably starts a sibling with a
    * misspelled keyword.
    */
-  private alignedWith(index: number): boolean {
+  #alignedWith(index: number): boolean {
     const first = this.input[index];
     if (!first || !this.sees(1, NameToken)) return false;
     const column = (token: IToken) => positionAt(this.source, token.startOffset).column;
     return index > 0 && column(this.LA(1)) <= column(first);
   }
 
-  private noteSkipped(token: IToken | undefined): void {
+  #noteSkipped(token: IToken | undefined): void {
     if (token && tokenMatcher(token, NameToken)) this.skipped.push(this.nameOf(token));
   }
 
@@ -316,10 +316,10 @@ export class Cursor extends EmbeddedActionsParser {
 
   /** Runs `parse` one nesting level deeper, and aborts if the nesting limit is exceeded. */
   protected nested<T>(parse: () => T): T {
-    if (this.nesting >= 150 && !this.RECORDING_PHASE) this.giveUp();
-    this.nesting++;
+    if (this.#nesting >= 150 && !this.RECORDING_PHASE) this.giveUp();
+    this.#nesting++;
     const result = parse();
-    this.nesting--;
+    this.#nesting--;
     return result;
   }
 

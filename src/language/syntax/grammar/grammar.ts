@@ -31,7 +31,7 @@ export class Grammar extends VariantGrammar {
       uses.push(this.SUBRULE(this.text));
     });
     const readUnit = () => {
-      const unit = this.SUBRULE(this.unit);
+      const unit = this.SUBRULE(this.#unit);
       if (unit) units.push(unit);
     };
     if (this.RECORDING_PHASE) this.MANY2(readUnit);
@@ -42,13 +42,13 @@ export class Grammar extends VariantGrammar {
   /**
    * A model or theory. Returns undefined if its header does not parse, but still checks its declarations for errors.
    */
-  private readonly unit = this.RULE("unit", (): Unit | undefined => {
+  readonly #unit = this.RULE("unit", (): Unit | undefined => {
     const doc = this.docHere();
     const first = this.LA(1);
     const declarations: Declaration[] = [];
     const edits: VariantEdit[] = [];
     const resumes = () => this.declarationStarts();
-    const header = this.recover(() => this.SUBRULE(this.header, { ARGS: [edits] }), resumes);
+    const header = this.recover(() => this.SUBRULE(this.#header, { ARGS: [edits] }), resumes);
     const declare = () => {
       this.acceptLivenessAxiom();
       const entry = this.recover(() => this.SUBRULE(this.unitEntry), resumes);
@@ -60,7 +60,7 @@ export class Grammar extends VariantGrammar {
     return header && { ...header, declarations, doc, span: this.spanFrom(first) };
   });
 
-  private readonly header = this.RULE("header", (edits: VariantEdit[]): Omit<Unit, "declarations" | "span"> => {
+  readonly #header = this.RULE("header", (edits: VariantEdit[]): Omit<Unit, "declarations" | "span"> => {
     const kind = this.OR({
       ERR_MSG: "`theory` or `model`",
       DEF: [
@@ -70,10 +70,10 @@ export class Grammar extends VariantGrammar {
     });
     const name = this.SUBRULE(this.name);
     const variant = this.SUBRULE(this.variant, { ARGS: [kind, edits] });
-    return { kind, name, variant, cites: this.SUBRULE(this.citations) };
+    return { kind, name, variant, cites: this.SUBRULE(this.#citations) };
   });
 
-  private readonly citations = this.RULE("citations", (): Cites[] => {
+  readonly #citations = this.RULE("citations", (): Cites[] => {
     const cites: Cites[] = [];
     this.MANY(() => {
       const texts: Text[] = [];
@@ -90,17 +90,17 @@ export class Grammar extends VariantGrammar {
     return this.OR<Declaration>({
       ERR_MSG: "a declaration",
       DEF: [
-        { ALT: () => this.SUBRULE(this.param) },
+        { ALT: () => this.SUBRULE(this.#param) },
         {
           ALT: () => {
             this.CONSUME(keywords.assume);
             return { kind: "assume", condition: this.SUBRULE(this.expression), doc, span: this.spanFrom(first) };
           },
         },
-        { ALT: () => this.SUBRULE(this.typeDeclaration) },
-        { ALT: () => this.SUBRULE(this.message) },
-        { ALT: () => this.SUBRULE(this.network) },
-        { ALT: () => this.SUBRULE(this.property) },
+        { ALT: () => this.SUBRULE(this.#typeDeclaration) },
+        { ALT: () => this.SUBRULE(this.#message) },
+        { ALT: () => this.SUBRULE(this.#network) },
+        { ALT: () => this.SUBRULE(this.#property) },
         { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
         { ALT: () => this.SUBRULE(this.process) },
         { ALT: () => this.SUBRULE(this.code) },
@@ -117,16 +117,16 @@ export class Grammar extends VariantGrammar {
         },
         { ALT: () => this.SUBRULE(this.fair) },
         { ALT: () => this.SUBRULE(this.mapping) },
-        { ALT: () => this.SUBRULE(this.condition) },
-        { ALT: () => this.SUBRULE(this.object) },
-        { ALT: () => this.SUBRULE(this.history) },
+        { ALT: () => this.SUBRULE(this.#condition) },
+        { ALT: () => this.SUBRULE(this.#object) },
+        { ALT: () => this.SUBRULE(this.#history) },
         { ALT: () => this.SUBRULE(this.check) },
         { ALT: () => this.SUBRULE(this.run) },
       ],
     });
   });
 
-  private readonly param = this.RULE("param", (): Declaration => {
+  readonly #param = this.RULE("param", (): Declaration => {
     const doc = this.docHere();
     let type: TypeNode | undefined;
     const first = this.CONSUME(keywords.param);
@@ -140,7 +140,7 @@ export class Grammar extends VariantGrammar {
     return { kind: "param", name, type, value, doc, span: this.spanFrom(first) };
   });
 
-  private readonly typeDeclaration = this.RULE("typeDeclaration", (): Declaration => {
+  readonly #typeDeclaration = this.RULE("typeDeclaration", (): Declaration => {
     const doc = this.docHere();
     let definition: TypeNode | undefined;
     const first = this.CONSUME(keywords.type);
@@ -152,7 +152,7 @@ export class Grammar extends VariantGrammar {
     return { kind: "type", name, definition, doc, span: this.spanFrom(first) };
   });
 
-  private readonly message = this.RULE("message", (): Declaration => {
+  readonly #message = this.RULE("message", (): Declaration => {
     const doc = this.docHere();
     let fields: TypedName[] = [];
     let from: Name[] = [];
@@ -164,23 +164,23 @@ export class Grammar extends VariantGrammar {
     });
     this.OPTION2(() => {
       this.CONSUME(keywords.from);
-      from = this.SUBRULE(this.kinds);
+      from = this.SUBRULE(this.#kinds);
     });
     this.OPTION3(() => {
       this.CONSUME(keywords.to);
-      to = this.SUBRULE2(this.kinds);
+      to = this.SUBRULE2(this.#kinds);
     });
     return { kind: "message", name, fields, from, to, doc, span: this.spanFrom(first) };
   });
 
   /** `A | B`. */
-  private readonly kinds = this.RULE("kinds", (): Name[] => {
+  readonly #kinds = this.RULE("kinds", (): Name[] => {
     const names: Name[] = [];
     this.AT_LEAST_ONE_SEP({ SEP: Bar, DEF: () => names.push(this.SUBRULE(this.name)) });
     return names;
   });
 
-  private readonly network = this.RULE("network", (): NetworkDeclaration => {
+  readonly #network = this.RULE("network", (): NetworkDeclaration => {
     const doc = this.docHere();
     let rounds: Expression | undefined;
     let capacity: Expression | undefined;
@@ -239,7 +239,7 @@ export class Grammar extends VariantGrammar {
     return { kind: "network", discipline, rounds, capacity, each, overflow, carries, doc, span };
   });
 
-  private readonly property = this.RULE("property", (): PropertyDeclaration => {
+  readonly #property = this.RULE("property", (): PropertyDeclaration => {
     const doc = this.docHere();
     const first = this.LA(1);
     let modifier: PropertyDeclaration["modifier"];
@@ -256,13 +256,13 @@ export class Grammar extends VariantGrammar {
     ]);
     this.finishLivenessAxiom(first);
     const name = this.SUBRULE(this.name);
-    const cites = this.SUBRULE(this.citations);
+    const cites = this.SUBRULE(this.#citations);
     this.CONSUME(Colon);
     const formula = this.SUBRULE(this.expression);
     return { kind: "property", modifier, form, name, cites, formula, doc, span: this.spanFrom(first) };
   });
 
-  private readonly condition = this.RULE("condition", (): Declaration => {
+  readonly #condition = this.RULE("condition", (): Declaration => {
     const doc = this.docHere();
     const first = this.LA(1);
     const kind = this.OR<"terminal" | "constraint" | "initially">([
@@ -280,7 +280,7 @@ export class Grammar extends VariantGrammar {
     return { kind, condition, doc, span: this.spanFrom(first) };
   });
 
-  private readonly object = this.RULE("object", (): Declaration => {
+  readonly #object = this.RULE("object", (): Declaration => {
     const doc = this.docHere();
     const fields: FieldDeclaration[] = [];
     const operations: ObjectDeclaration["operations"][number][] = [];
@@ -294,7 +294,7 @@ export class Grammar extends VariantGrammar {
             ERR_MSG: "a field or `op`",
             DEF: [
               { ALT: () => fields.push(this.SUBRULE(this.field)) },
-              { ALT: () => operations.push(this.SUBRULE(this.operation)) },
+              { ALT: () => operations.push(this.SUBRULE(this.#operation)) },
               { ALT: () => this.CONSUME(Semicolon) },
             ],
           }),
@@ -305,7 +305,7 @@ export class Grammar extends VariantGrammar {
     return { kind: "object", name, fields, operations, doc, span: this.spanFrom(first) };
   });
 
-  private readonly operation = this.RULE("operation", (): ObjectDeclaration["operations"][number] => {
+  readonly #operation = this.RULE("operation", (): ObjectDeclaration["operations"][number] => {
     let result: TypeNode | undefined;
     const first = this.CONSUME(keywords.op);
     const name = this.SUBRULE(this.name);
@@ -318,7 +318,7 @@ export class Grammar extends VariantGrammar {
     return { name, parameters, result, body, span: this.spanFrom(first) };
   });
 
-  private readonly history = this.RULE("history", (): Declaration => {
+  readonly #history = this.RULE("history", (): Declaration => {
     const doc = this.docHere();
     let settings: Setting[] | undefined;
     const first = this.CONSUME(keywords.history);

@@ -21,25 +21,25 @@ export class LegacyCursor extends Cursor {
   readonly legacyForms: LegacyForm[] = [];
   /** True while parsing an expression under the old rules, which use precedence only and ignore layout. */
   protected ignoresLayout = false;
-  private isInExpression = false;
+  #isInExpression = false;
 
   override load(...input: Parameters<Cursor["load"]>): void {
     super.load(...input);
     this.legacyForms.length = 0;
   }
 
-  private seesWord(distance: number, word: string): boolean {
+  #seesWord(distance: number, word: string): boolean {
     return !this.RECORDING_PHASE && this.LA(distance).image === word;
   }
 
-  private spanOfNext(count: number): Span {
+  #spanOfNext(count: number): Span {
     return cover(tokenSpan(this.source, this.LA(1)), tokenSpan(this.source, this.LA(count)));
   }
 
   /** Call before a declaration. Treats `liveness axiom` as a single `axiom` token. */
   protected acceptLivenessAxiom(): void {
-    if (!this.seesWord(1, "liveness") || !this.sees(2, keywords.axiom)) return;
-    this.legacyForms.push({ kind: "liveness", span: this.spanOfNext(2), owner: this.LA(1).startOffset });
+    if (!this.#seesWord(1, "liveness") || !this.sees(2, keywords.axiom)) return;
+    this.legacyForms.push({ kind: "liveness", span: this.#spanOfNext(2), owner: this.LA(1).startOffset });
     retype(this.LA(1), keywords.axiom);
   }
 
@@ -50,21 +50,21 @@ export class LegacyCursor extends Cursor {
 
   /** Call before a statement. Treats `var` as `let`. */
   protected acceptVar(): void {
-    if (!this.seesWord(1, "var") || !this.sees(2, NameToken) || !this.sees(3, Equal, Colon, Assign)) return;
-    this.legacyForms.push({ kind: "var", span: this.spanOfNext(1), owner: this.LA(1).startOffset });
+    if (!this.#seesWord(1, "var") || !this.sees(2, NameToken) || !this.sees(3, Equal, Colon, Assign)) return;
+    this.legacyForms.push({ kind: "var", span: this.#spanOfNext(1), owner: this.LA(1).startOffset });
     retype(this.LA(1), keywords.let);
   }
 
   /** Call before an expected outcome. Treats `bounded` as `holds`. */
   protected acceptBounded(): void {
-    if (!this.seesWord(1, "bounded") || this.sees(1, keywords.holds)) return;
-    this.legacyForms.push({ kind: "bounded", span: this.spanOfNext(1) });
+    if (!this.#seesWord(1, "bounded") || this.sees(1, keywords.holds)) return;
+    this.legacyForms.push({ kind: "bounded", span: this.#spanOfNext(1) });
     retype(this.LA(1), keywords.holds);
   }
 
   /** Call after `overflow`. Consumes a following `error`, and returns whether there was one. */
   protected acceptOverflowError(overflow: IToken): boolean {
-    if (!this.seesWord(1, "error")) return false;
+    if (!this.#seesWord(1, "error")) return false;
     this.SKIP_TOKEN();
     this.legacyForms.push({ kind: "overflow error", span: this.spanFrom(overflow) });
     return true;
@@ -76,8 +76,8 @@ export class LegacyCursor extends Cursor {
    */
   protected acceptClauses(kind: "assuming" | "at most", first: IToken, expression: () => Expression): void {
     const words = kind.split(" ");
-    while (words.every((word, index) => this.seesWord(index + 1, word))) {
-      const span = this.spanOfNext(words.length);
+    while (words.every((word, index) => this.#seesWord(index + 1, word))) {
+      const span = this.#spanOfNext(words.length);
       for (const _word of words) this.SKIP_TOKEN();
       this.legacyForms.push({ kind, span, owner: first.startOffset, value: expression() });
       if (kind === "at most") return;
@@ -89,7 +89,7 @@ export class LegacyCursor extends Cursor {
    * and the old ones accept it. A currently valid expression therefore never changes meaning.
    */
   protected withLegacyLayout(read: () => Expression): Expression {
-    if (this.RECORDING_PHASE || this.isInExpression) return read();
+    if (this.RECORDING_PHASE || this.#isInExpression) return read();
     const rewind = this.checkpoint();
     const known = this.complaints.length;
     const attempt = (): Expression | undefined => {
@@ -100,7 +100,7 @@ export class LegacyCursor extends Cursor {
         throw error;
       }
     };
-    this.isInExpression = true;
+    this.#isInExpression = true;
     try {
       const current = attempt();
       const problem: Diagnostic | undefined = this.complaints[known];
@@ -116,7 +116,7 @@ export class LegacyCursor extends Cursor {
       rewind();
       return read();
     } finally {
-      this.isInExpression = false;
+      this.#isInExpression = false;
       this.ignoresLayout = false;
     }
   }

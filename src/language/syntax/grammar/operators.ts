@@ -18,7 +18,7 @@ export const longestChain = 500;
 export abstract class OperatorGrammar extends LegacyCursor {
   protected abstract readonly operand: ParserMethod<[], Expression>;
   /** The offset where the current expression visually starts. */
-  private head = 0;
+  #head = 0;
 
   /**
    * Any expression. `isTail` marks the open-ended tail of an enclosing expression (a quantifier's body, an `else`
@@ -26,13 +26,13 @@ export abstract class OperatorGrammar extends LegacyCursor {
    */
   readonly expression = this.RULE(
     "expression",
-    (isEnd?: boolean): Expression => this.withLegacyLayout(() => this.operandsAndOperators(isEnd)),
+    (isEnd?: boolean): Expression => this.withLegacyLayout(() => this.#operandsAndOperators(isEnd)),
   );
 
-  private operandsAndOperators(isEnd?: boolean): Expression {
+  #operandsAndOperators(isEnd?: boolean): Expression {
     const items: InfixPart[] = [];
-    const around = this.head;
-    if (!isEnd) this.head = this.LA(1).startOffset;
+    const around = this.#head;
+    if (!isEnd) this.#head = this.LA(1).startOffset;
     return this.nested(() => {
       this.SUBRULE(this.operandWithPrefixes, { ARGS: [items] });
       this.MANY({
@@ -42,22 +42,22 @@ export abstract class OperatorGrammar extends LegacyCursor {
           this.OR([
             {
               ALT: () => {
-                this.checkLine(items);
-                this.noteOperator(items, this.CONSUME(InfixOperator));
+                this.#checkLine(items);
+                this.#noteOperator(items, this.CONSUME(InfixOperator));
                 this.SUBRULE2(this.operandWithPrefixes, { ARGS: [items] });
               },
             },
             {
               ALT: () => {
-                this.checkLine(items);
+                this.#checkLine(items);
                 const test = this.CONSUME(RelationTest).image === "is" ? "is" : "at";
                 items.push({ kind: "test", test, name: this.SUBRULE(this.name) });
               },
             },
           ]),
       });
-      const expression = this.arrange(items);
-      this.head = around;
+      const expression = this.#arrange(items);
+      this.#head = around;
       return expression;
     });
   }
@@ -65,30 +65,30 @@ export abstract class OperatorGrammar extends LegacyCursor {
   /** An expression with only arithmetic and `..`, such as a binder's domain or a bound of a type. */
   readonly range = this.RULE("range", (isEnd?: boolean): Expression => {
     const items: InfixPart[] = [];
-    const around = this.head;
-    if (!isEnd) this.head = this.LA(1).startOffset;
+    const around = this.#head;
+    if (!isEnd) this.#head = this.LA(1).startOffset;
     return this.nested(() => {
       this.SUBRULE(this.operandWithPrefixes, { ARGS: [items] });
       this.MANY(() => {
-        this.noteOperator(items, this.CONSUME(RangeOperator));
+        this.#noteOperator(items, this.CONSUME(RangeOperator));
         this.SUBRULE2(this.operandWithPrefixes, { ARGS: [items] });
       });
-      const expression = this.arrange(items);
-      this.head = around;
+      const expression = this.#arrange(items);
+      this.#head = around;
       return expression;
     });
   });
 
   protected readonly operandWithPrefixes = this.RULE("operandWithPrefixes", (items: InfixPart[]) => {
     while (this.ignoresLayout && this.sees(1, ListSign)) {
-      this.noteOperator(items, this.LA(1));
+      this.#noteOperator(items, this.LA(1));
       this.SKIP_TOKEN();
     }
-    this.MANY(() => this.noteOperator(items, this.CONSUME(PrefixOperator)));
+    this.MANY(() => this.#noteOperator(items, this.CONSUME(PrefixOperator)));
     const operand = this.OR<Expression>({
       ERR_MSG: "an expression",
       DEF: [
-        { GATE: () => !this.ignoresLayout && this.isRightOfList(), ALT: () => this.SUBRULE(this.bullets) },
+        { GATE: () => !this.ignoresLayout && this.isRightOfList(), ALT: () => this.SUBRULE(this.#bullets) },
         { ALT: () => this.SUBRULE(this.operand) },
       ],
     });
@@ -96,7 +96,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
   });
 
   /** A bulleted list: `∧ a` with `∧ b` aligned below it. Each item is parsed as if in parentheses. */
-  private readonly bullets = this.RULE("bullets", (): Expression => {
+  readonly #bullets = this.RULE("bullets", (): Expression => {
     const items: Expression[] = [];
     const sign = this.LA(1);
     const around = this.list;
@@ -111,7 +111,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     const isNested = around?.depth === list.depth;
     if (isNested && (compareColumns(list.column, around.column) ?? 1) <= 0) this.rejectLeft(around);
     this.AT_LEAST_ONE({
-      GATE: () => items.length === 0 || (this.nextOperator() === operator && this.besideList(list) === 0),
+      GATE: () => items.length === 0 || (this.#nextOperator() === operator && this.besideList(list) === 0),
       DEF: () => {
         this.CONSUME(ListSign);
         this.list = list;
@@ -123,7 +123,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     return { kind: "junction", operator, symbol: sign.image, leading: true, items, span: this.spanFrom(sign) };
   });
 
-  private nextOperator(): string | undefined {
+  #nextOperator(): string | undefined {
     return operatorSpelt(this.LA(1).image)?.name;
   }
 
@@ -132,9 +132,9 @@ export abstract class OperatorGrammar extends LegacyCursor {
   }
 
   /** Reports an operator at the start of a line whose position suggests the wrong left operand. */
-  private checkLine(items: readonly InfixPart[]): void {
+  #checkLine(items: readonly InfixPart[]): void {
     if (this.RECORDING_PHASE) return;
-    const operator = this.nextOperator();
+    const operator = this.#nextOperator();
     const found = `\`${this.LA(1).image}\``;
     const before = items.at(-1);
     const above = before?.kind === "operand" && before.operand.kind === "junction" ? before.operand : undefined;
@@ -164,7 +164,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     }
   }
 
-  private noteOperator(items: InfixPart[], token: IToken): void {
+  #noteOperator(items: InfixPart[], token: IToken): void {
     this.ACTION(() => {
       const operator = operatorSpelt(token.image);
       if (!operator) return;
@@ -174,8 +174,8 @@ export abstract class OperatorGrammar extends LegacyCursor {
     });
   }
 
-  private arrange(items: readonly InfixPart[]): Expression {
+  #arrange(items: readonly InfixPart[]): Expression {
     const Rules = this.ignoresLayout ? LegacyArrangement : Arrangement;
-    return this.ACTION(() => new Rules(items, this.head, this.columns, (mistake) => this.complain(mistake)).whole());
+    return this.ACTION(() => new Rules(items, this.#head, this.columns, (mistake) => this.complain(mistake)).whole());
   }
 }

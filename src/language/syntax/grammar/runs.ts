@@ -50,7 +50,7 @@ export class RunGrammar extends CodeGrammar {
       { ALT: () => this.CONSUME(keywords.weak) && ("weak" as const) },
       { ALT: () => this.CONSUME(keywords.strong) && ("strong" as const) },
     ]);
-    this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => targets.push(this.SUBRULE(this.fairTarget)) });
+    this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => targets.push(this.SUBRULE(this.#fairTarget)) });
     this.OPTION(() => {
       this.CONSUME(keywords.when);
       when = this.SUBRULE(this.expression);
@@ -63,17 +63,17 @@ export class RunGrammar extends CodeGrammar {
     return { kind: "fair", strength, targets, when, forEach, doc, span: this.spanFrom(first) };
   });
 
-  private readonly fairTarget = this.RULE("fairTarget", (): FairTarget => {
+  readonly #fairTarget = this.RULE("fairTarget", (): FairTarget => {
     const first = this.LA(1);
     const atoms: FairAtom[] = [];
     let grouped = false;
     let as: Name | undefined;
     this.OR([
-      { ALT: () => atoms.push(this.SUBRULE(this.fairAtom)) },
+      { ALT: () => atoms.push(this.SUBRULE(this.#fairAtom)) },
       {
         ALT: () => {
           this.CONSUME(LeftParen);
-          this.AT_LEAST_ONE_SEP({ SEP: Bar, DEF: () => atoms.push(this.SUBRULE2(this.fairAtom)) });
+          this.AT_LEAST_ONE_SEP({ SEP: Bar, DEF: () => atoms.push(this.SUBRULE2(this.#fairAtom)) });
           this.CONSUME(RightParen);
           grouped = true;
         },
@@ -86,7 +86,7 @@ export class RunGrammar extends CodeGrammar {
     return { atoms, grouped, as, span: this.spanFrom(first) };
   });
 
-  private readonly fairAtom = this.RULE(
+  readonly #fairAtom = this.RULE(
     "fairAtom",
     (): FairAtom =>
       this.OR<FairAtom>({
@@ -203,11 +203,11 @@ export class RunGrammar extends CodeGrammar {
     });
     this.CONSUME(keywords.expect);
     this.acceptBounded();
-    this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => outcomes.push(this.SUBRULE(this.outcome)) });
+    this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => outcomes.push(this.SUBRULE(this.#outcome)) });
     return { kind: "check", name, family, settings, checks, outcomes, doc, span: this.spanFrom(first) };
   });
 
-  private readonly outcome = this.RULE("outcome", (): ExpectedOutcome => {
+  readonly #outcome = this.RULE("outcome", (): ExpectedOutcome => {
     this.acceptBounded();
     const first = this.LA(1);
     const span = () => this.spanFrom(first);
@@ -245,7 +245,7 @@ export class RunGrammar extends CodeGrammar {
     this.CONSUME(LeftBrace);
     this.repeatUntil(RightBrace, () => {
       const step = this.recover(
-        () => this.SUBRULE(this.runStep),
+        () => this.SUBRULE(this.#runStep),
         () => this.sees(1, NameToken),
       );
       if (step) steps.push(step);
@@ -255,7 +255,7 @@ export class RunGrammar extends CodeGrammar {
     return { kind: "run", name, steps, doc, span: this.spanFrom(first) };
   });
 
-  private readonly runStep = this.RULE("runStep", (): RunStep => {
+  readonly #runStep = this.RULE("runStep", (): RunStep => {
     const first = this.LA(1);
     return this.OR<RunStep>({
       ERR_MSG: "a step or `expect`",
@@ -265,7 +265,7 @@ export class RunGrammar extends CodeGrammar {
           ALT: () => {
             this.CONSUME(keywords.expect);
             this.CONSUME(keywords.disabled);
-            const target = this.SUBRULE(this.runTarget);
+            const target = this.SUBRULE(this.#runTarget);
             return { kind: "expectDisabled", target, span: this.spanFrom(first) };
           },
         },
@@ -277,7 +277,7 @@ export class RunGrammar extends CodeGrammar {
         },
         {
           ALT: () => {
-            const target = this.SUBRULE2(this.runTarget);
+            const target = this.SUBRULE2(this.#runTarget);
             return { kind: "step", target, span: this.spanFrom(first) };
           },
         },
@@ -285,20 +285,20 @@ export class RunGrammar extends CodeGrammar {
     });
   });
 
-  private readonly runTarget = this.RULE("runTarget", (): RunTarget => {
+  readonly #runTarget = this.RULE("runTarget", (): RunTarget => {
     // An action may have the same name as a verb. It is then qualified by a process or followed by arguments.
     const isVerb = () => !this.sees(2, Dot, LeftParen);
     return this.OR<RunTarget>({
       ERR_MSG: "a step",
       DEF: [
-        { GATE: isVerb, ALT: () => this.SUBRULE(this.messageStep) },
-        { GATE: isVerb, ALT: () => this.SUBRULE(this.environmentStep) },
-        { ALT: () => this.SUBRULE(this.actionStep) },
+        { GATE: isVerb, ALT: () => this.SUBRULE(this.#messageStep) },
+        { GATE: isVerb, ALT: () => this.SUBRULE(this.#environmentStep) },
+        { ALT: () => this.SUBRULE(this.#actionStep) },
       ],
     });
   });
 
-  private readonly messageStep = this.RULE("messageStep", (): RunTarget => {
+  readonly #messageStep = this.RULE("messageStep", (): RunTarget => {
     const first = this.LA(1);
     const verb = this.OR(
       messageVerbs.map((word) => ({ ALT: (): MessageVerb => this.CONSUME(keywords[word]) && word })),
@@ -306,12 +306,12 @@ export class RunGrammar extends CodeGrammar {
     const message = this.SUBRULE(this.messageValue);
     const { from, to } = this.SUBRULE(this.ends);
     const given = takePicks(to ?? from);
-    const picks = this.SUBRULE(this.picks, { ARGS: [given.picks] });
+    const picks = this.SUBRULE(this.#picks, { ARGS: [given.picks] });
     const places = to ? { from, to: given.rest } : { from: given.rest, to };
     return { kind: "message", verb, message, ...places, picks, span: this.spanFrom(first) };
   });
 
-  private readonly environmentStep = this.RULE("environmentStep", (): RunTarget => {
+  readonly #environmentStep = this.RULE("environmentStep", (): RunTarget => {
     const first = this.LA(1);
     let subject: Expression | undefined;
     const verb = this.OR<EnvironmentVerb>([
@@ -327,11 +327,11 @@ export class RunGrammar extends CodeGrammar {
       },
     ]);
     const given = takePicks(subject);
-    const picks = this.SUBRULE(this.picks, { ARGS: [given.picks] });
+    const picks = this.SUBRULE(this.#picks, { ARGS: [given.picks] });
     return { kind: "environment", verb, subject: given.rest, picks, span: this.spanFrom(first) };
   });
 
-  private readonly actionStep = this.RULE("actionStep", (): RunTarget => {
+  readonly #actionStep = this.RULE("actionStep", (): RunTarget => {
     const first = this.LA(1);
     let name = this.SUBRULE(this.name);
     let process: Name | undefined;
@@ -344,12 +344,12 @@ export class RunGrammar extends CodeGrammar {
     this.OPTION2(() => {
       items = this.SUBRULE(this.callArguments);
     });
-    const picks = this.SUBRULE(this.picks, { ARGS: [[]] });
+    const picks = this.SUBRULE(this.#picks, { ARGS: [[]] });
     return { kind: "action", process, name, arguments: items, picks, span: this.spanFrom(first) };
   });
 
   /** `[with { pick: value }]`, unless the preceding expression has already consumed it. */
-  private readonly picks = this.RULE("picks", (read: readonly Setting[]): readonly Setting[] => {
+  readonly #picks = this.RULE("picks", (read: readonly Setting[]): readonly Setting[] => {
     let picks = read;
     this.OPTION(() => {
       this.CONSUME(keywords.with);

@@ -31,7 +31,7 @@ export class StatementGrammar extends TypeGrammar {
     this.nested(() =>
       this.repeatUntil(RightBrace, () => {
         const statement = this.recover(
-          () => this.SUBRULE(this.statement),
+          () => this.SUBRULE(this.#statement),
           () => this.sees(1, NameToken, keywords.if, keywords.match, keywords.for, keywords.let, keywords.pick),
         );
         if (statement) statements.push(statement);
@@ -42,7 +42,7 @@ export class StatementGrammar extends TypeGrammar {
     return { statements, span: this.spanFrom(first) };
   });
 
-  private readonly statement = this.RULE("statement", (): Statement => {
+  readonly #statement = this.RULE("statement", (): Statement => {
     this.acceptVar();
     const first = this.LA(1);
     const span = () => this.spanFrom(first);
@@ -52,11 +52,11 @@ export class StatementGrammar extends TypeGrammar {
     return this.OR<Statement>({
       ERR_MSG: "a statement",
       DEF: [
-        { ALT: () => this.SUBRULE(this.conditionalStatement) },
-        { ALT: () => this.SUBRULE(this.matchStatement) },
-        { ALT: () => this.SUBRULE(this.loop) },
-        { ALT: () => this.SUBRULE(this.pick) },
-        { GATE: aboutName, ALT: () => this.SUBRULE(this.local) },
+        { ALT: () => this.SUBRULE(this.#conditionalStatement) },
+        { ALT: () => this.SUBRULE(this.#matchStatement) },
+        { ALT: () => this.SUBRULE(this.#loop) },
+        { ALT: () => this.SUBRULE(this.#pick) },
+        { GATE: aboutName, ALT: () => this.SUBRULE(this.#local) },
         {
           GATE: aboutName,
           ALT: () => {
@@ -86,8 +86,8 @@ export class StatementGrammar extends TypeGrammar {
             return { kind: "reply", message: this.SUBRULE3(this.messageValue), span: span() };
           },
         },
-        { GATE: aboutValue, ALT: () => this.SUBRULE(this.collectionStatement) },
-        { GATE: aboutName, ALT: () => this.SUBRULE(this.historyStatement) },
+        { GATE: aboutValue, ALT: () => this.SUBRULE(this.#collectionStatement) },
+        { GATE: aboutName, ALT: () => this.SUBRULE(this.#historyStatement) },
         {
           GATE: aboutName,
           ALT: () => {
@@ -115,13 +115,13 @@ export class StatementGrammar extends TypeGrammar {
             return { kind: "goto", name: this.SUBRULE3(this.name), span: span() };
           },
         },
-        { GATE: aboutValue, ALT: () => this.SUBRULE(this.demand) },
-        { GATE: () => this.sees(1, NameToken), ALT: () => this.SUBRULE(this.assignment) },
+        { GATE: aboutValue, ALT: () => this.SUBRULE(this.#demand) },
+        { GATE: () => this.sees(1, NameToken), ALT: () => this.SUBRULE(this.#assignment) },
       ],
     });
   });
 
-  private readonly conditionalStatement = this.RULE("conditionalStatement", (): Statement => {
+  readonly #conditionalStatement = this.RULE("conditionalStatement", (): Statement => {
     const first = this.CONSUME(keywords.if);
     const condition = this.SUBRULE(this.expression);
     const then = this.SUBRULE(this.block);
@@ -133,7 +133,7 @@ export class StatementGrammar extends TypeGrammar {
         {
           ALT: () => {
             const next = this.LA(1);
-            const statement = this.nested(() => this.SUBRULE(this.conditionalStatement));
+            const statement = this.nested(() => this.SUBRULE(this.#conditionalStatement));
             elseIf = true;
             otherwise = { statements: [statement], span: this.spanFrom(next) };
           },
@@ -148,7 +148,7 @@ export class StatementGrammar extends TypeGrammar {
     return { kind: "if", condition, then, otherwise, elseIf, span: this.spanFrom(first) };
   });
 
-  private readonly matchStatement = this.RULE("matchStatement", (): Statement => {
+  readonly #matchStatement = this.RULE("matchStatement", (): Statement => {
     const arms: { pattern: Pattern; body: Block }[] = [];
     const first = this.CONSUME(keywords.match);
     const subject = this.SUBRULE(this.expression);
@@ -161,7 +161,7 @@ export class StatementGrammar extends TypeGrammar {
     return { kind: "match", subject, arms, span: this.spanFrom(first) };
   });
 
-  private readonly loop = this.RULE("loop", (): Statement => {
+  readonly #loop = this.RULE("loop", (): Statement => {
     const first = this.CONSUME(keywords.for);
     const binders = this.SUBRULE(this.binders);
     const where = this.SUBRULE(this.where);
@@ -169,7 +169,7 @@ export class StatementGrammar extends TypeGrammar {
     return { kind: "for", binders, where, body, span: this.spanFrom(first) };
   });
 
-  private readonly pick = this.RULE("pick", (): Statement => {
+  readonly #pick = this.RULE("pick", (): Statement => {
     const first = this.CONSUME(keywords.pick);
     const binders = this.SUBRULE(this.binders);
     const where = this.SUBRULE(this.where);
@@ -180,7 +180,7 @@ export class StatementGrammar extends TypeGrammar {
     return { kind: "pick", binders, where, body, span: this.spanFrom(first) };
   });
 
-  private readonly local = this.RULE("local", (): Statement => {
+  readonly #local = this.RULE("local", (): Statement => {
     const first = this.CONSUME(keywords.let);
     const name = this.SUBRULE(this.name);
     let type: TypeNode | undefined;
@@ -188,13 +188,13 @@ export class StatementGrammar extends TypeGrammar {
       this.CONSUME(Colon);
       type = this.SUBRULE(this.type);
     });
-    this.SUBRULE(this.localEquals);
+    this.SUBRULE(this.#localEquals);
     const value = this.SUBRULE(this.expression);
     return { kind: "let", name, type, value, span: this.spanFrom(first) };
   });
 
   /** The `=` of a `let`. A `:=` is reported as an error and then treated as `=`. */
-  private readonly localEquals = this.RULE("localEquals", () => {
+  readonly #localEquals = this.RULE("localEquals", () => {
     const first = this.LA(1);
     this.OR({
       ERR_MSG: "`=`",
@@ -218,7 +218,7 @@ export class StatementGrammar extends TypeGrammar {
     });
   });
 
-  private readonly collectionStatement = this.RULE("collectionStatement", (): Statement => {
+  readonly #collectionStatement = this.RULE("collectionStatement", (): Statement => {
     const first = this.LA(1);
     return this.OR<Statement>([
       {
@@ -248,7 +248,7 @@ export class StatementGrammar extends TypeGrammar {
     ]);
   });
 
-  private readonly historyStatement = this.RULE("historyStatement", (): Statement => {
+  readonly #historyStatement = this.RULE("historyStatement", (): Statement => {
     const first = this.LA(1);
     let value: Expression | undefined;
     return this.OR<Statement>([
@@ -259,7 +259,7 @@ export class StatementGrammar extends TypeGrammar {
           this.CONSUME(Dot);
           const operation = this.SUBRULE(this.word);
           const items = this.SUBRULE(this.callArguments);
-          const by = this.SUBRULE(this.client);
+          const by = this.SUBRULE(this.#client);
           return { kind: "invoke", history, operation, arguments: items, by, span: this.spanFrom(first) };
         },
       },
@@ -271,7 +271,7 @@ export class StatementGrammar extends TypeGrammar {
             this.CONSUME(keywords.with);
             value = this.SUBRULE2(this.expression);
           });
-          const by = this.SUBRULE2(this.client);
+          const by = this.SUBRULE2(this.#client);
           return { kind: "respond", history, value, by, span: this.spanFrom(first) };
         },
       },
@@ -279,7 +279,7 @@ export class StatementGrammar extends TypeGrammar {
   });
 
   /** `[by c]`. A `by := 1`, or a line that starts with `by[`, is the next statement instead. */
-  private readonly client = this.RULE("client", (): Expression | undefined =>
+  readonly #client = this.RULE("client", (): Expression | undefined =>
     this.OPTION({
       GATE: () =>
         !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot) &&
@@ -292,7 +292,7 @@ export class StatementGrammar extends TypeGrammar {
   );
 
   /** `require`, `assert` and `return`. */
-  private readonly demand = this.RULE("demand", (): Statement => {
+  readonly #demand = this.RULE("demand", (): Statement => {
     const first = this.LA(1);
     return this.OR<Statement>([
       {
@@ -326,7 +326,7 @@ export class StatementGrammar extends TypeGrammar {
   });
 
   /** An assignment, or a procedure called for its effect. */
-  private readonly assignment = this.RULE("assignment", (): Statement => {
+  readonly #assignment = this.RULE("assignment", (): Statement => {
     const first = this.LA(1);
     const place = this.SUBRULE(this.operand);
     if (!this.RECORDING_PHASE && place.kind === "call" && !this.sees(1, Assign, PlusAssign, MinusAssign, Equal)) {

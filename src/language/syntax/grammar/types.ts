@@ -36,18 +36,18 @@ export class TypeGrammar extends ExpressionGrammar {
         DEF: [
           {
             GATE: () => this.sees(2, LeftBrace) || this.sees(2, NameToken),
-            ALT: () => this.SUBRULE(this.symmetricType),
+            ALT: () => this.SUBRULE(this.#symmetricType),
           },
           {
-            GATE: () => this.sees(2, LeftBracket) && !this.rangeStarts(),
-            ALT: () => this.SUBRULE(this.memberType, { ARGS: [false, this.LA(1)] }),
+            GATE: () => this.sees(2, LeftBracket) && !this.#rangeStarts(),
+            ALT: () => this.SUBRULE(this.#memberType, { ARGS: [false, this.LA(1)] }),
           },
-          { ALT: () => this.SUBRULE(this.alternatives) },
+          { ALT: () => this.SUBRULE(this.#alternatives) },
         ],
       }),
   );
 
-  private readonly symmetricType = this.RULE("symmetricType", (): TypeNode => {
+  readonly #symmetricType = this.RULE("symmetricType", (): TypeNode => {
     const first = this.CONSUME(keywords.symmetric);
     return this.OR<TypeNode>([
       {
@@ -58,11 +58,11 @@ export class TypeGrammar extends ExpressionGrammar {
           return { kind: "symmetricType", members, span: this.spanFrom(first) };
         },
       },
-      { ALT: () => this.SUBRULE(this.memberType, { ARGS: [true, first] }) },
+      { ALT: () => this.SUBRULE(this.#memberType, { ARGS: [true, first] }) },
     ]);
   });
 
-  private readonly memberType = this.RULE("memberType", (symmetric: boolean, first: IToken): TypeNode => {
+  readonly #memberType = this.RULE("memberType", (symmetric: boolean, first: IToken): TypeNode => {
     let ordered = false;
     const prefix = this.SUBRULE(this.name);
     this.CONSUME(LeftBracket);
@@ -76,29 +76,29 @@ export class TypeGrammar extends ExpressionGrammar {
   });
 
   /** `A | B(x: T)`. A single type with no bar is returned unchanged. */
-  private readonly alternatives = this.RULE("alternatives", (): TypeNode => {
+  readonly #alternatives = this.RULE("alternatives", (): TypeNode => {
     const first = this.LA(1);
     let bars = 0;
     this.OPTION(() => {
       this.CONSUME(Bar);
       bars++;
     });
-    const types = [this.SUBRULE(this.simpleType)];
+    const types = [this.SUBRULE(this.#simpleType)];
     this.MANY(() => {
       this.CONSUME2(Bar);
       bars++;
-      types.push(this.SUBRULE2(this.simpleType));
+      types.push(this.SUBRULE2(this.#simpleType));
     });
     const [only] = types;
     if (bars === 0 && only) return only;
     return this.ACTION(() => ({
       kind: "variantType",
-      cases: types.flatMap((type) => this.caseOf(type)),
+      cases: types.flatMap((type) => this.#caseOf(type)),
       span: this.spanFrom(first),
     }));
   });
 
-  private caseOf(type: TypeNode): readonly CaseNode[] {
+  #caseOf(type: TypeNode): readonly CaseNode[] {
     if (type.kind === "variantType") return type.cases;
     if (type.kind === "namedType" && type.arguments.length === 0) return [{ name: type.name, fields: [] }];
     this.complain({
@@ -115,22 +115,22 @@ export class TypeGrammar extends ExpressionGrammar {
    * field declaration.
    */
   readonly type = this.RULE("type", (): TypeNode => {
-    if (!this.RECORDING_PHASE && this.sees(1, Bar)) return this.inlineVariant(this.LA(1), []);
+    if (!this.RECORDING_PHASE && this.sees(1, Bar)) return this.#inlineVariant(this.LA(1), []);
     const first = this.LA(1);
-    const type = this.SUBRULE(this.simpleType);
-    return !this.RECORDING_PHASE && this.sees(1, Bar) ? this.inlineVariant(first, [type]) : type;
+    const type = this.SUBRULE(this.#simpleType);
+    return !this.RECORDING_PHASE && this.sees(1, Bar) ? this.#inlineVariant(first, [type]) : type;
   });
 
   /** Reports `A | B` nested in another type, and recovers by parsing it as a variant. */
-  private inlineVariant(first: IToken, read: readonly TypeNode[]): TypeNode {
+  #inlineVariant(first: IToken, read: readonly TypeNode[]): TypeNode {
     const types = [...read];
     while (this.sees(1, Bar)) {
       this.SKIP_TOKEN();
-      types.push(this.SUBRULE(this.simpleType));
+      types.push(this.SUBRULE(this.#simpleType));
     }
     const span = this.spanFrom(first);
     const text = spanText(span).replace(/\s+/g, " ");
-    const cases = types.flatMap((type) => this.caseOf(type));
+    const cases = types.flatMap((type) => this.#caseOf(type));
     if (cases.length >= types.length)
       this.complain({
         rule: "syntax",
@@ -141,38 +141,38 @@ export class TypeGrammar extends ExpressionGrammar {
     return { kind: "variantType", cases, span };
   }
 
-  private readonly simpleType = this.RULE(
+  readonly #simpleType = this.RULE(
     "simpleType",
     (): TypeNode =>
       this.nested(() =>
         this.OR<TypeNode>({
           ERR_MSG: "a type",
           DEF: [
-            { GATE: () => this.rangeStarts(), ALT: () => this.SUBRULE(this.rangeType) },
-            { ALT: () => this.SUBRULE(this.namedType) },
-            { ALT: () => this.SUBRULE(this.recordType) },
-            { ALT: () => this.SUBRULE(this.tupleType) },
+            { GATE: () => this.#rangeStarts(), ALT: () => this.SUBRULE(this.#rangeType) },
+            { ALT: () => this.SUBRULE(this.#namedType) },
+            { ALT: () => this.SUBRULE(this.#recordType) },
+            { ALT: () => this.SUBRULE(this.#tupleType) },
           ],
         }),
       ),
   );
 
-  private readonly rangeType = this.RULE("rangeType", (): TypeNode => {
+  readonly #rangeType = this.RULE("rangeType", (): TypeNode => {
     const range = this.SUBRULE(this.range);
     return this.ACTION(() => {
-      const argument = this.rangeOrSize(range);
+      const argument = this.#rangeOrSize(range);
       if (argument.kind === "type") return argument.type;
       this.complain({ rule: "syntax", span: range.span, message: "a number is not a type", expected: "`low..high`" });
       return { kind: "rangeType", low: range, high: range, span: range.span };
     });
   });
 
-  private rangeOrSize(range: Expression): TypeArgument {
+  #rangeOrSize(range: Expression): TypeArgument {
     if (range.kind !== "binary" || range.operator !== "..") return { kind: "size", size: range };
     return { kind: "type", type: { kind: "rangeType", low: range.left, high: range.right, span: range.span } };
   }
 
-  private readonly namedType = this.RULE("namedType", (): TypeNode => {
+  readonly #namedType = this.RULE("namedType", (): TypeNode => {
     const first = this.LA(1);
     const name = this.SUBRULE(this.name);
     const items: TypeArgument[] = [];
@@ -182,7 +182,7 @@ export class TypeGrammar extends ExpressionGrammar {
         {
           ALT: () => {
             this.CONSUME(Less);
-            this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => items.push(this.SUBRULE(this.typeArgument)) });
+            this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => items.push(this.SUBRULE(this.#typeArgument)) });
             this.CONSUME(Greater);
           },
         },
@@ -199,17 +199,17 @@ export class TypeGrammar extends ExpressionGrammar {
       : { kind: "namedType", name, arguments: items, span };
   });
 
-  private readonly typeArgument = this.RULE(
+  readonly #typeArgument = this.RULE(
     "typeArgument",
     (): TypeArgument =>
       this.OR<TypeArgument>({
         ERR_MSG: "a type",
         DEF: [
           {
-            GATE: () => this.rangeStarts(),
+            GATE: () => this.#rangeStarts(),
             ALT: () => {
               const range = this.SUBRULE(this.range);
-              return this.ACTION(() => this.rangeOrSize(range));
+              return this.ACTION(() => this.#rangeOrSize(range));
             },
           },
           { ALT: () => ({ kind: "type", type: this.SUBRULE(this.type) }) },
@@ -217,13 +217,13 @@ export class TypeGrammar extends ExpressionGrammar {
       }),
   );
 
-  private readonly recordType = this.RULE("recordType", (): TypeNode => {
+  readonly #recordType = this.RULE("recordType", (): TypeNode => {
     const first = this.LA(1);
     const fields = this.SUBRULE(this.fields);
     return { kind: "recordType", fields, span: this.spanFrom(first) };
   });
 
-  private readonly tupleType = this.RULE("tupleType", (): TypeNode => {
+  readonly #tupleType = this.RULE("tupleType", (): TypeNode => {
     const items: TypeNode[] = [];
     const first = this.CONSUME(LeftParen);
     this.AT_LEAST_ONE_SEP({ SEP: Comma, DEF: () => items.push(this.SUBRULE(this.type)), ERR_MSG: "a type" });
@@ -236,12 +236,12 @@ export class TypeGrammar extends ExpressionGrammar {
   protected readonly fields = this.RULE("fields", (): TypedName[] => {
     const fields: TypedName[] = [];
     this.CONSUME(LeftBrace);
-    this.MANY_SEP({ SEP: Comma, DEF: () => fields.push(this.SUBRULE(this.typedWord)) });
+    this.MANY_SEP({ SEP: Comma, DEF: () => fields.push(this.SUBRULE(this.#typedWord)) });
     this.CONSUME(RightBrace);
     return fields;
   });
 
-  private readonly typedWord = this.RULE("typedWord", (): TypedName => {
+  readonly #typedWord = this.RULE("typedWord", (): TypedName => {
     const name = this.SUBRULE(this.word);
     this.CONSUME(Colon);
     return { name, type: this.SUBRULE(this.type) };
@@ -264,18 +264,18 @@ export class TypeGrammar extends ExpressionGrammar {
   });
 
   /** Whether the next tokens start an arithmetic expression, as opposed to a type name or tuple type. */
-  private rangeStarts(): boolean {
+  #rangeStarts(): boolean {
     if (this.sees(1, Integer, Minus)) return true;
-    let distance = this.sees(1, LeftParen) ? this.behindBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
+    let distance = this.sees(1, LeftParen) ? this.#behindBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
     if (distance === 0) return false;
     while (this.sees(distance, Dot, LeftParen, LeftBracket)) {
-      distance = this.sees(distance, Dot) ? distance + 2 : this.behindBrackets(distance);
+      distance = this.sees(distance, Dot) ? distance + 2 : this.#behindBrackets(distance);
     }
     return this.sees(distance, RangeOperator);
   }
 
   /** The lookahead distance of the token after the bracketed group that opens at `distance`. */
-  private behindBrackets(distance: number): number {
+  #behindBrackets(distance: number): number {
     let depth = 0;
     for (let at = distance; ; at++) {
       const token = this.LA(at);

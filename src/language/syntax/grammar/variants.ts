@@ -66,23 +66,23 @@ export abstract class VariantGrammar extends RunGrammar {
     return this.OR<Declaration | VariantEdit>({
       ERR_MSG: "a declaration",
       DEF: [
-        { ALT: () => this.SUBRULE(this.replacedDeclaration) },
-        { ALT: () => this.SUBRULE(this.removal) },
-        { GATE: isOpened, ALT: () => this.SUBRULE(this.openedProcess) },
-        { GATE: () => this.isVariant, ALT: () => this.SUBRULE(this.openedTask) as OpenedTask | CodeDeclaration },
+        { ALT: () => this.SUBRULE(this.#replacedDeclaration) },
+        { ALT: () => this.SUBRULE(this.#removal) },
+        { GATE: isOpened, ALT: () => this.SUBRULE(this.#openedProcess) },
+        { GATE: () => this.isVariant, ALT: () => this.SUBRULE(this.#openedTask) as OpenedTask | CodeDeclaration },
         { ALT: () => this.SUBRULE(this.declaration) },
       ],
     });
   });
 
-  private readonly replacedDeclaration = this.RULE("replacedDeclaration", (): Replacement<Declaration> => {
+  readonly #replacedDeclaration = this.RULE("replacedDeclaration", (): Replacement<Declaration> => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.replace);
     const by = this.SUBRULE(this.declaration);
-    return this.replacement({ ...by, doc }, this.spanFrom(first));
+    return this.#replacement({ ...by, doc }, this.spanFrom(first));
   });
 
-  private readonly replacedPart = this.RULE("replacedPart", (): Replacement<FieldDeclaration | CodeDeclaration> => {
+  readonly #replacedPart = this.RULE("replacedPart", (): Replacement<FieldDeclaration | CodeDeclaration> => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.replace);
     const by = this.OR<FieldDeclaration | CodeDeclaration>({
@@ -92,22 +92,22 @@ export abstract class VariantGrammar extends RunGrammar {
         { ALT: () => this.SUBRULE(this.code) },
       ],
     });
-    return this.replacement({ ...by, doc }, this.spanFrom(first));
+    return this.#replacement({ ...by, doc }, this.spanFrom(first));
   });
 
-  private readonly replacedStep = this.RULE("replacedStep", (): Replacement<TaskStep> => {
+  readonly #replacedStep = this.RULE("replacedStep", (): Replacement<TaskStep> => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.replace);
     const by = this.SUBRULE(this.step);
-    return this.replacement({ ...by, doc }, this.spanFrom(first));
+    return this.#replacement({ ...by, doc }, this.spanFrom(first));
   });
 
-  private replacement<Item>(by: Item, span: Span): Replacement<Item> {
-    this.needsBase("replace", span);
+  #replacement<Item>(by: Item, span: Span): Replacement<Item> {
+    this.#needsBase("replace", span);
     return { kind: "replace", by, span };
   }
 
-  private needsBase(word: string, span: Span): void {
+  #needsBase(word: string, span: Span): void {
     if (this.isVariant || this.RECORDING_PHASE) return;
     this.complain({
       rule: "variant",
@@ -117,18 +117,18 @@ export abstract class VariantGrammar extends RunGrammar {
     });
   }
 
-  private readonly removal = this.RULE("removal", (): Removal => {
+  readonly #removal = this.RULE("removal", (): Removal => {
     const doc = this.docHere();
     const first = this.CONSUME(keywords.remove);
-    const target = this.SUBRULE(this.removalTarget);
+    const target = this.SUBRULE(this.#removalTarget);
     this.CONSUME(keywords.because);
     const because = this.SUBRULE(this.text);
     const span = this.spanFrom(first);
-    this.needsBase("remove", span);
+    this.#needsBase("remove", span);
     return { kind: "remove", target, because, doc, span };
   });
 
-  private readonly removalTarget = this.RULE("removalTarget", (): RemovalTarget => {
+  readonly #removalTarget = this.RULE("removalTarget", (): RemovalTarget => {
     // These keywords are also valid names.
     const isKind = () => !(this.sees(2, keywords.because) && this.sees(3, TextToken));
     return this.OR<RemovalTarget>([
@@ -164,7 +164,7 @@ export abstract class VariantGrammar extends RunGrammar {
     ]);
   });
 
-  private readonly openedProcess = this.RULE("openedProcess", (): OpenedProcess => {
+  readonly #openedProcess = this.RULE("openedProcess", (): OpenedProcess => {
     const doc = this.docHere();
     const body: (FieldDeclaration | CodeDeclaration)[] = [];
     const edits: ProcessEdit[] = [];
@@ -177,9 +177,9 @@ export abstract class VariantGrammar extends RunGrammar {
           this.OR<FieldDeclaration | CodeDeclaration | ProcessEdit>({
             ERR_MSG: "a field, an action or a handler",
             DEF: [
-              { ALT: () => this.SUBRULE(this.replacedPart) },
-              { ALT: () => this.SUBRULE(this.removal) },
-              { ALT: () => this.SUBRULE(this.openedTask) },
+              { ALT: () => this.SUBRULE(this.#replacedPart) },
+              { ALT: () => this.SUBRULE(this.#removal) },
+              { ALT: () => this.SUBRULE(this.#openedTask) },
               { GATE: () => !this.seesSharedTask(), ALT: () => this.SUBRULE(this.field) },
               { ALT: () => this.SUBRULE(this.code) },
             ],
@@ -194,7 +194,7 @@ export abstract class VariantGrammar extends RunGrammar {
   });
 
   /** A task in a variant. If it contains edits, it reopens the base model's task. */
-  private readonly openedTask = this.RULE("openedTask", (): OpenedTask | CodeDeclaration => {
+  readonly #openedTask = this.RULE("openedTask", (): OpenedTask | CodeDeclaration => {
     const doc = this.docHere();
     const steps: TaskStep[] = [];
     const edits: Edit<TaskStep>[] = [];
@@ -207,8 +207,8 @@ export abstract class VariantGrammar extends RunGrammar {
           this.OR({
             ERR_MSG: "`step`",
             DEF: [
-              { ALT: () => edits.push(this.SUBRULE(this.replacedStep)) },
-              { ALT: () => edits.push(this.SUBRULE(this.removal)) },
+              { ALT: () => edits.push(this.SUBRULE(this.#replacedStep)) },
+              { ALT: () => edits.push(this.SUBRULE(this.#removal)) },
               { ALT: () => steps.push(this.SUBRULE(this.step)) },
             ],
           }),

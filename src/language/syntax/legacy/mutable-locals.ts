@@ -92,30 +92,35 @@ export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions):
 }
 
 class Rewriter {
-  constructor(
-    private readonly types: WrittenTypes,
-    private readonly options: MutableLocalsOptions,
-    private readonly scratches: FieldDeclaration[],
-    private readonly scratchSpan: Span,
-  ) {}
+  readonly #types: WrittenTypes;
+  readonly #options: MutableLocalsOptions;
+  readonly #scratches: FieldDeclaration[];
+  readonly #scratchSpan: Span;
+
+  constructor(types: WrittenTypes, options: MutableLocalsOptions, scratches: FieldDeclaration[], scratchSpan: Span) {
+    this.#types = types;
+    this.#options = options;
+    this.#scratches = scratches;
+    this.#scratchSpan = scratchSpan;
+  }
 
   body(block: Block, types: LocalTypes): Block {
-    return { ...block, statements: this.statements(block.statements, { versions: new Map(), types, inUse: [] }) };
+    return { ...block, statements: this.#statements(block.statements, { versions: new Map(), types, inUse: [] }) };
   }
 
   /** Rewrites `nodes`, and updates `scope` to the state after them. */
-  private statements(nodes: readonly Statement[], scope: Scope): Statement[] {
-    return nodes.flatMap((node) => this.statement(node, scope));
+  #statements(nodes: readonly Statement[], scope: Scope): Statement[] {
+    return nodes.flatMap((node) => this.#statement(node, scope));
   }
 
-  private statement(node: Statement, scope: Scope): Statement[] {
-    if (this.target(node, scope)) return [this.assignment(node, scope)];
+  #statement(node: Statement, scope: Scope): Statement[] {
+    if (this.#target(node, scope)) return [this.#assignment(node, scope)];
     if (node.kind === "let") {
-      const type = node.type ?? this.types.of(node.value, scope.types);
-      const checked = node.type ?? this.types.ofVariable(node.value, scope.types);
+      const type = node.type ?? this.#types.of(node.value, scope.types);
+      const checked = node.type ?? this.#types.ofVariable(node.value, scope.types);
       const value = current(node.value, scope);
       scope.types = new Map(scope.types).set(node.name.text, type);
-      if (this.options.starts.has(node.span.start))
+      if (this.#options.starts.has(node.span.start))
         scope.versions.set(node.name.text, { local: { declaration: node, type, checked }, name: node.name.text });
       return [{ ...node, value }];
     }
@@ -123,15 +128,15 @@ class Rewriter {
       const make = new Nodes(node.span);
       return [...scope.inUse.map((scratch) => make.assign(scratch, make.name("None"))), current(node, scope)];
     }
-    if (node.kind === "pick" && !node.body) scope.types = this.types.bind(scope.types, node.binders);
+    if (node.kind === "pick" && !node.body) scope.types = this.#types.bind(scope.types, node.binders);
     if (blocksOf(node).length === 0) return [current(node, scope)];
-    const assigned = this.assignedIn(node, scope);
-    if (assigned.length > 0 && node.kind === "if" && this.isFlat(node, scope)) return this.flattened(node, scope);
-    return this.compound(node, scope, assigned);
+    const assigned = this.#assignedIn(node, scope);
+    if (assigned.length > 0 && node.kind === "if" && this.#isFlat(node, scope)) return this.#flattened(node, scope);
+    return this.#compound(node, scope, assigned);
   }
 
   /** The `var` that `node` assigns to, with the access path to the assigned component. */
-  private target(node: Statement, scope: Scope): { readonly name: string; readonly path: Access[] } | undefined {
+  #target(node: Statement, scope: Scope): { readonly name: string; readonly path: Access[] } | undefined {
     if (!("place" in node)) return undefined;
     const path: Access[] = [];
     let root = node.place;
@@ -144,13 +149,13 @@ class Rewriter {
     // `p.field := …` modifies the process that `p` refers to, not `p` itself.
     const [first] = path;
     const isProcess = local.type
-      ? this.types.processBody(local.type)
-      : first?.kind === "field" && this.types.hasProcessField(first.field.text);
+      ? this.#types.processBody(local.type)
+      : first?.kind === "field" && this.#types.hasProcessField(first.field.text);
     return first && isProcess ? undefined : { name: local.declaration.name.text, path };
   }
 
-  private assignedIn(part: Statement | Block, scope: Scope): readonly string[] {
-    const all = (nodesIn(part) as readonly Statement[]).flatMap((node) => this.target(node, scope)?.name ?? []);
+  #assignedIn(part: Statement | Block, scope: Scope): readonly string[] {
+    const all = (nodesIn(part) as readonly Statement[]).flatMap((node) => this.#target(node, scope)?.name ?? []);
     return [...new Set(all)];
   }
 
@@ -158,8 +163,8 @@ class Rewriter {
    * Declares the next version of the variable that `node` assigns to. If `guard` is given and false, the value is
    * unchanged.
    */
-  private assignment(node: Statement, scope: Scope, guard?: Expression): Statement {
-    const { name, path } = this.target(node, scope)!;
+  #assignment(node: Statement, scope: Scope, guard?: Expression): Statement {
+    const { name, path } = this.#target(node, scope)!;
     const change = current(node, scope) as Extract<Statement, { place: Expression }>;
     const make = new Nodes(node.span);
     const before = make.name(scope.versions.get(name)!.name);
@@ -172,7 +177,7 @@ class Rewriter {
           : ({ kind: "path", names: [access.field] } as const);
       const value = changed({ ...access, object: base }, rest);
       // `with` cannot update a tuple component, so rebuild the tuple.
-      const items = step.kind === "field" && this.types.tupleItems(step.object, scope.types);
+      const items = step.kind === "field" && this.#types.tupleItems(step.object, scope.types);
       if (items) {
         const item = (at: number) => (`${at}` === step.field.text ? value : make.field(base, `${at}`));
         if (Number(step.field.text) < items.length)
@@ -186,12 +191,12 @@ class Rewriter {
       };
     };
     const value = changed(before, path);
-    return this.nextVersion(name, guard ? make.if(guard, value, before) : value, scope, make);
+    return this.#nextVersion(name, guard ? make.if(guard, value, before) : value, scope, make);
   }
 
-  private nextVersion(name: string, value: Expression, scope: Scope, make: Nodes): Statement {
+  #nextVersion(name: string, value: Expression, scope: Scope, make: Nodes): Statement {
     const { local } = scope.versions.get(name)!;
-    const version = this.options.fresh(name);
+    const version = this.#options.fresh(name);
     scope.versions.set(name, { local, name: version });
     return make.let(version, value, local.checked && relocated(local.checked, make));
   }
@@ -200,35 +205,35 @@ class Rewriter {
    * Whether `node` can be flattened: its branches declare no names, and assign to a `var` only directly or in nested
    * conditionals that can be flattened too.
    */
-  private isFlat(node: Conditional, scope: Scope): boolean {
+  #isFlat(node: Conditional, scope: Scope): boolean {
     return blocksOf(node)
       .flatMap(({ statements }) => statements)
       .every((one) => {
         if (one.kind === "let" || (one.kind === "pick" && !one.body)) return false;
-        if (this.target(one, scope) || this.assignedIn(one, scope).length === 0) return true;
-        return one.kind === "if" && this.isFlat(one, scope);
+        if (this.#target(one, scope) || this.#assignedIn(one, scope).length === 0) return true;
+        return one.kind === "if" && this.#isFlat(one, scope);
       });
   }
 
   /** Emits the statements of both branches in sequence, each guarded by its branch's condition. */
-  private flattened(node: Conditional, scope: Scope, outer?: Expression): Statement[] {
+  #flattened(node: Conditional, scope: Scope, outer?: Expression): Statement[] {
     const make = new Nodes(node.span);
     const within = (condition: Expression) => (outer ? make.and(outer, condition) : condition);
     const result: Statement[] = [];
     const branch = ({ statements }: Block, condition: Expression): Expression => {
-      const name = this.options.fresh("condition");
+      const name = this.#options.fresh("condition");
       result.push(make.let(name, within(condition)));
       const guard = make.name(name);
       for (const one of statements) {
-        if (this.target(one, scope)) result.push(this.assignment(one, scope, guard));
-        else if (one.kind === "if" && this.assignedIn(one, scope).length > 0)
-          result.push(...this.flattened(one, scope, guard));
+        if (this.#target(one, scope)) result.push(this.#assignment(one, scope, guard));
+        else if (one.kind === "if" && this.#assignedIn(one, scope).length > 0)
+          result.push(...this.#flattened(one, scope, guard));
         else {
           const { span } = one;
           result.push({
             kind: "if",
             condition: guard,
-            then: { statements: this.statement(one, scope), span },
+            then: { statements: this.#statement(one, scope), span },
             elseIf: false,
             span,
           });
@@ -244,23 +249,23 @@ class Rewriter {
   /**
    * Rewrites a statement that has nested blocks. The variables in `assigned` are passed out through scratch variables.
    */
-  private compound(node: Statement, scope: Scope, assigned: readonly string[]): Statement[] {
-    const scratchOf = (name: string) => this.scratch(scope.versions.get(name)!.local);
+  #compound(node: Statement, scope: Scope, assigned: readonly string[]): Statement[] {
+    const scratchOf = (name: string) => this.#scratch(scope.versions.get(name)!.local);
     const store = (name: string, from: Scope, make: Nodes) =>
       make.assign(scratchOf(name), make.call("Some", make.name(from.versions.get(name)!.name)));
     const load = (name: string, into: Scope, make: Nodes) =>
-      this.nextVersion(name, make.field(make.name(scratchOf(name)), "value"), into, make);
+      this.#nextVersion(name, make.field(make.name(scratchOf(name)), "value"), into, make);
     const block = (given: Block): Block => {
       const inner: Scope = {
         versions: new Map(scope.versions),
-        types: "binders" in node ? this.types.bind(scope.types, node.binders) : scope.types,
+        types: "binders" in node ? this.#types.bind(scope.types, node.binders) : scope.types,
         inUse: [...new Set([...scope.inUse, ...assigned.map(scratchOf)])],
       };
       const start = new Nodes({ ...given.span, end: given.span.start });
       const end = new Nodes(behind(given.statements.at(-1)?.span ?? start.span));
       const loads = node.kind === "for" ? assigned.map((name) => load(name, inner, start)) : [];
-      const body = this.statements(given.statements, inner);
-      const stores = this.assignedIn(given, scope).map((name) => store(name, inner, end));
+      const body = this.#statements(given.statements, inner);
+      const stores = this.#assignedIn(given, scope).map((name) => store(name, inner, end));
       return { ...given, statements: [...loads, ...body, ...stores] };
     };
     const stores = assigned.map((name) => store(name, scope, new Nodes(node.span)));
@@ -279,18 +284,18 @@ class Rewriter {
     return [...stores, rewritten, ...loads];
   }
 
-  private scratch(local: MutableLocal): string {
+  #scratch(local: MutableLocal): string {
     if (local.scratch) return local.scratch;
     const { name, type: written } = local.declaration;
-    local.scratch = this.options.fresh(`${name.text}_scratch`);
-    const make = new Nodes(this.scratchSpan);
+    local.scratch = this.#options.fresh(`${name.text}_scratch`);
+    const make = new Nodes(this.#scratchSpan);
     const anyInteger = make.range(make.integer(-maxScratchInteger), make.integer(maxScratchInteger));
-    const found = local.type && !written && this.types.isInteger(local.type) ? anyInteger : local.type;
-    if (!found || isDefinition(found)) this.options.errors.push(needsType(name));
+    const found = local.type && !written && this.#types.isInteger(local.type) ? anyInteger : local.type;
+    if (!found || isDefinition(found)) this.#options.errors.push(needsType(name));
     const type = mapTree(relocated(found ?? anyInteger, make), (node: TypeNode) =>
       node.kind === "namedType" && node.name.text === "Int" ? anyInteger : node,
     );
-    this.scratches.push(make.state(local.scratch, make.namedType("Option", type), make.name("None")));
+    this.#scratches.push(make.state(local.scratch, make.namedType("Option", type), make.name("None")));
     return local.scratch;
   }
 }

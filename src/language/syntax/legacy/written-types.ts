@@ -12,61 +12,61 @@ export type LocalTypes = ReadonlyMap<string, TypeNode | undefined>;
 export const isDefinition = ({ kind }: TypeNode): boolean => /^(?:variantType|symmetricType|memberType)$/.test(kind);
 
 export class WrittenTypes {
-  private readonly declarations: readonly Declaration[];
+  readonly #declarations: readonly Declaration[];
 
   constructor(unit: Unit) {
-    this.declarations = unit.declarations;
+    this.#declarations = unit.declarations;
   }
 
-  private named(name: string, among: readonly Declaration[] = this.declarations): Declaration | undefined {
+  #named(name: string, among: readonly Declaration[] = this.#declarations): Declaration | undefined {
     return among.find(
       (node) => "name" in node && node.name.text === name && /^(?:field|define|param)$/.test(node.kind),
     );
   }
 
-  private typeDeclaration(name: string): Declaration | undefined {
-    return this.declarations.find(
+  #typeDeclaration(name: string): Declaration | undefined {
+    return this.#declarations.find(
       (node) => (node.kind === "type" || node.kind === "process") && node.name.text === name,
     );
   }
 
   /** Resolves type aliases. Cycles are reported later, by the type checker. */
-  private resolved(type: TypeNode | undefined, depth = 0): TypeNode | undefined {
-    const node = type?.kind === "namedType" && depth < 50 ? this.typeDeclaration(type.name.text) : undefined;
-    return node?.kind === "type" && node.definition ? this.resolved(node.definition, depth + 1) : type;
+  #resolved(type: TypeNode | undefined, depth = 0): TypeNode | undefined {
+    const node = type?.kind === "namedType" && depth < 50 ? this.#typeDeclaration(type.name.text) : undefined;
+    return node?.kind === "type" && node.definition ? this.#resolved(node.definition, depth + 1) : type;
   }
 
   isInteger(type: TypeNode): boolean {
-    const found = this.resolved(type);
+    const found = this.#resolved(type);
     return found?.kind === "rangeType" || (found?.kind === "namedType" && found.name.text === "Int");
   }
 
   /** The fields and definitions of `type`, if it is a process type. */
   processBody(type: TypeNode | undefined): readonly Declaration[] | undefined {
-    const found = this.resolved(type);
-    const node = found?.kind === "namedType" ? this.typeDeclaration(found.name.text) : undefined;
+    const found = this.#resolved(type);
+    const node = found?.kind === "namedType" ? this.#typeDeclaration(found.name.text) : undefined;
     return node?.kind === "process" ? node.body : undefined;
   }
 
   /** The declared type of the variable that `node` names. Undefined for integers and for inline type definitions. */
   ofVariable(node: Expression, locals: LocalTypes): TypeNode | undefined {
     if (node.kind !== "name" || locals.has(node.name)) return undefined;
-    const field = this.named(node.name, this.processBody(locals.get("self")) ?? []) ?? this.named(node.name);
+    const field = this.#named(node.name, this.processBody(locals.get("self")) ?? []) ?? this.#named(node.name);
     const type = field?.kind === "field" && !field.timer ? field.type : undefined;
     return type && !this.isInteger(type) && !isDefinition(type) ? type : undefined;
   }
 
   tupleItems(node: Expression, locals: LocalTypes): readonly TypeNode[] | undefined {
-    const type = this.resolved(this.of(node, locals));
+    const type = this.#resolved(this.of(node, locals));
     return type?.kind === "tupleType" ? type.items : undefined;
   }
 
   hasProcessField(name: string): boolean {
-    return this.declarations.some((node) => node.kind === "process" && this.named(name, node.body));
+    return this.#declarations.some((node) => node.kind === "process" && this.#named(name, node.body));
   }
 
   message(name: Name): TypeNode | undefined {
-    const node = this.declarations.find((one) => one.kind === "message" && one.name.text === name.text);
+    const node = this.#declarations.find((one) => one.kind === "message" && one.name.text === name.text);
     return node?.kind === "message" ? { kind: "recordType", fields: node.fields, span: node.span } : undefined;
   }
 
@@ -75,29 +75,29 @@ export class WrittenTypes {
     const inner = new Map(locals);
     for (const [at, { name }] of binders.entries()) {
       const domain = binders.slice(at).find((one) => one.domain)?.domain;
-      inner.set(name.text, domain && this.argument(this.of(domain, inner), 0));
+      inner.set(name.text, domain && this.#argument(this.of(domain, inner), 0));
     }
     return inner;
   }
 
-  private argument(type: TypeNode | undefined, at: number): TypeNode | undefined {
-    const found = this.resolved(type);
+  #argument(type: TypeNode | undefined, at: number): TypeNode | undefined {
+    const found = this.#resolved(type);
     const argument = found?.kind === "namedType" ? found.arguments[at] : undefined;
     return argument?.kind === "type" ? argument.type : undefined;
   }
 
-  private ofDeclaration(node: Declaration | undefined, locals: LocalTypes, depth: number): TypeNode | undefined {
+  #ofDeclaration(node: Declaration | undefined, locals: LocalTypes, depth: number): TypeNode | undefined {
     if (node?.kind === "field") return node.timer ? new Nodes(node.span).namedType("Option", node.type) : node.type;
     if (node?.kind === "define") return node.result ?? this.of(node.value, locals, depth + 1);
     return node?.kind === "param" ? (node.type ?? this.of(node.value, locals, depth + 1)) : undefined;
   }
 
-  private ofName(name: string, make: Nodes, locals: LocalTypes, depth: number): TypeNode | undefined {
+  #ofName(name: string, make: Nodes, locals: LocalTypes, depth: number): TypeNode | undefined {
     if (locals.has(name)) return locals.get(name);
-    const node = this.named(name, this.processBody(locals.get("self")) ?? []) ?? this.named(name);
-    if (node) return this.ofDeclaration(node, locals, depth);
-    if (name === "Bool" || this.typeDeclaration(name)) return make.namedType("Set", make.namedType(name));
-    const owner = this.declarations.find((one) => {
+    const node = this.#named(name, this.processBody(locals.get("self")) ?? []) ?? this.#named(name);
+    if (node) return this.#ofDeclaration(node, locals, depth);
+    if (name === "Bool" || this.#typeDeclaration(name)) return make.namedType("Set", make.namedType(name));
+    const owner = this.#declarations.find((one) => {
       if (one.kind === "process") return one.alias.text === name.replace(/\d+$/, "");
       const [type] = one.kind === "type" ? (nodesIn(one.definition) as readonly TypeNode[]) : [];
       if (type?.kind === "memberType") return type.prefix.text === name.replace(/\d+$/, "");
@@ -130,7 +130,7 @@ export class WrittenTypes {
         if (/^(?:-|\*|div|mod)$/.test(node.operator)) return integer;
         return /^(?:\+|union|intersect|minus)$/.test(node.operator) ? (of(node.left) ?? of(node.right)) : bool;
       case "name":
-        return this.ofName(node.name, make, locals, depth);
+        return this.#ofName(node.name, make, locals, depth);
       case "paren":
         return of(node.inner);
       case "with":
@@ -155,28 +155,28 @@ export class WrittenTypes {
         return fields.every(isKnown) ? { kind: "recordType", fields, span: node.span } : undefined;
       }
       case "index": {
-        const object = this.resolved(of(node.object));
+        const object = this.#resolved(of(node.object));
         const collection = object?.kind === "namedType" ? object.name.text : undefined;
         if (collection === "Bag") return integer;
         const isSlice = node.index.kind === "binary" && node.index.operator === "..";
-        return isSlice ? object : this.argument(object, collection === "Map" ? 1 : 0);
+        return isSlice ? object : this.#argument(object, collection === "Map" ? 1 : 0);
       }
       case "field": {
-        const object = this.resolved(of(node.object));
+        const object = this.#resolved(of(node.object));
         const { text } = node.field;
         if (object?.kind === "recordType") return object.fields.find(({ name }) => name.text === text)?.type;
         if (object?.kind === "tupleType") return object.items[Number(text)];
         const body = this.processBody(object);
         return body
-          ? this.ofDeclaration(this.named(text, body), new Map([["self", object]]), depth)
-          : this.argument(object, 0);
+          ? this.#ofDeclaration(this.#named(text, body), new Map([["self", object]]), depth)
+          : this.#argument(object, 0);
       }
       case "call": {
         const name = node.callee.kind === "name" ? node.callee.name : "";
         const [first] = node.arguments;
         if (/^(?:len|abs|min|max|index)$/.test(name)) return integer;
         if (/^(?:isQuorum|running|expired|enabled|idle)$/.test(name)) return bool;
-        if (name === "head" || name === "last") return this.argument(of(first), 0);
+        if (name === "head" || name === "last") return this.#argument(of(first), 0);
         if (name === "tail" || name === "old") return of(first);
         return name === "Some" ? wrapped("Option", of(first)) : of(node.callee);
       }

@@ -98,106 +98,110 @@ interface Opener {
 }
 
 class Balancer {
-  private readonly open: Opener[] = [];
-  private readonly result: IToken[] = [];
-  private readonly diagnostics: Diagnostic[] = [];
-  private readonly extras: Extra[] = [];
-  private readonly gaps: Gap[] = [];
-  private readonly starts: readonly number[];
-  private line = -1;
-  private indentation = 0;
+  readonly #open: Opener[] = [];
+  readonly #result: IToken[] = [];
+  readonly #diagnostics: Diagnostic[] = [];
+  readonly #extras: Extra[] = [];
+  readonly #gaps: Gap[] = [];
+  readonly #starts: readonly number[];
+  #line = -1;
+  #indentation = 0;
+  readonly #source: Source;
+  readonly #tokens: readonly IToken[];
 
-  constructor(
-    private readonly source: Source,
-    private readonly tokens: readonly IToken[],
-  ) {
-    this.starts = lineStarts(source);
+  constructor(source: Source, tokens: readonly IToken[]) {
+    this.#source = source;
+    this.#tokens = tokens;
+    this.#starts = lineStarts(source);
   }
 
   run(): Balanced {
-    for (const [index, token] of this.tokens.entries()) {
-      const first = this.startsLine(token);
-      if (first && declarationWords.has(token.image) && isWord(this.tokens[index + 1])) this.closeBefore(index);
+    for (const [index, token] of this.#tokens.entries()) {
+      const first = this.#startsLine(token);
+      if (first && declarationWords.has(token.image) && isWord(this.#tokens[index + 1])) this.#closeBefore(index);
       const closer = closers.get(token.image);
-      if (closer !== undefined) this.open.push({ token, closer, indentation: this.indentation });
-      if (this.open.length > deepestNesting) return refuse(this.source, token, this.tokens);
-      if (isCloser(token.image)) this.close(token, first);
-      else this.result.push(token);
+      if (closer !== undefined) this.#open.push({ token, closer, indentation: this.#indentation });
+      if (this.#open.length > deepestNesting) return refuse(this.#source, token, this.#tokens);
+      if (isCloser(token.image)) this.#close(token, first);
+      else this.#result.push(token);
     }
-    const last = this.tokens.at(-1);
-    while (this.open.length > 0 && last) this.insertCloser(tokenSpan(this.source, last).end);
-    const { result: tokens, diagnostics, extras, gaps } = this;
+    const last = this.#tokens.at(-1);
+    while (this.#open.length > 0 && last) this.#insertCloser(tokenSpan(this.#source, last).end);
+    const tokens = this.#result;
+    const diagnostics = this.#diagnostics;
+    const extras = this.#extras;
+    const gaps = this.#gaps;
     return { tokens, diagnostics, extras, gaps, tooDeep: false };
   }
 
   /** Whether `token` is the first on its line. If so, records its column as the current indentation. */
-  private startsLine(token: IToken): boolean {
-    const line = positionAt(this.source, token.startOffset).line;
-    if (line === this.line) return false;
-    this.line = line;
-    this.indentation = token.startOffset - (this.starts[line - 1] ?? 0);
+  #startsLine(token: IToken): boolean {
+    const line = positionAt(this.#source, token.startOffset).line;
+    if (line === this.#line) return false;
+    this.#line = line;
+    this.#indentation = token.startOffset - (this.#starts[line - 1] ?? 0);
     return true;
   }
 
   /** Before a declaration, closes every open bracket whose line is indented at least as far as the declaration. */
-  private closeBefore(index: number): void {
-    const outside = this.open.findIndex((opener) => opener.indentation >= this.indentation);
+  #closeBefore(index: number): void {
+    const outside = this.#open.findIndex((opener) => opener.indentation >= this.#indentation);
     if (outside < 0) return;
-    const previous = this.tokens[index - 1];
-    const offset = previous ? tokenSpan(this.source, previous).end : 0;
-    while (this.open.length > outside) this.insertCloser(offset);
+    const previous = this.#tokens[index - 1];
+    const offset = previous ? tokenSpan(this.#source, previous).end : 0;
+    while (this.#open.length > outside) this.#insertCloser(offset);
   }
 
-  private close(token: IToken, first: boolean): void {
+  #close(token: IToken, first: boolean): void {
     const fits = (opener: Opener) => opener.closer === token.image;
     const aligned = first
-      ? this.open.findLastIndex((opener) => fits(opener) && opener.indentation === this.indentation)
+      ? this.#open.findLastIndex((opener) => fits(opener) && opener.indentation === this.#indentation)
       : -1;
-    const wanted = aligned >= 0 ? aligned : this.open.findLastIndex(fits);
-    const opener = this.open[wanted];
-    const deeper = first && token.image === "}" && opener !== undefined && this.indentation > opener.indentation;
-    const acrossBrace = token.image !== "}" && this.open.at(-1)?.closer === "}";
+    const wanted = aligned >= 0 ? aligned : this.#open.findLastIndex(fits);
+    const opener = this.#open[wanted];
+    const deeper = first && token.image === "}" && opener !== undefined && this.#indentation > opener.indentation;
+    const acrossBrace = token.image !== "}" && this.#open.at(-1)?.closer === "}";
     if (!opener || deeper || acrossBrace) {
-      const span = tokenSpan(this.source, token);
+      const span = tokenSpan(this.#source, token);
       const message = `unmatched \`${token.image}\``;
-      this.extras.push({
-        since: this.open.at(-1)?.token.startOffset ?? 0,
+      this.#extras.push({
+        since: this.#open.at(-1)?.token.startOffset ?? 0,
         diagnostic: { rule: "unbalanced", span, message, found: `\`${token.image}\``, fix: replace(span, "") },
       });
       return;
     }
-    while (this.open.length > wanted + 1) this.insertCloser(token.startOffset);
-    this.open.pop();
-    this.result.push(token);
+    while (this.#open.length > wanted + 1) this.#insertCloser(token.startOffset);
+    this.#open.pop();
+    this.#result.push(token);
   }
 
   /**
    * A fix that inserts the missing `}` of a multi-line block. For other brackets, indentation does not show where they
    * end.
    */
-  private closing({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
-    const { source } = this;
+  #closing({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
+    const source = this.#source;
     const inside = source.text.slice(token.startOffset + 1, offset);
     if (closer !== "}" || !/^\s*(?:\/\/.*)?\r?\n/.test(inside)) return undefined;
     const start = offset - (inside.length - inside.trimEnd().length);
     return replace({ source, start, end: start }, `\n${" ".repeat(indentation)}}`);
   }
 
-  private insertCloser(offset: number): void {
-    const opener = this.open.pop();
+  #insertCloser(offset: number): void {
+    const opener = this.#open.pop();
     if (!opener) return;
-    this.diagnostics.push({
+    this.#diagnostics.push({
       rule: "unbalanced",
-      span: tokenSpan(this.source, opener.token),
+      span: tokenSpan(this.#source, opener.token),
       message: `unclosed \`${opener.token.image}\``,
       expected: `\`${opener.closer}\``,
-      fix: this.closing(opener, offset),
+      fix: this.#closing(opener, offset),
     });
     const closer: IToken = { ...opener.token, image: opener.closer, startOffset: offset, endOffset: offset - 1 };
     const type = typeSpelt(opener.closer);
     if (type) retype(closer, type);
-    this.result.push(closer);
-    if (opener.closer !== "}") this.gaps.push({ start: opener.token.startOffset, end: offset });
+    this.#result.push(closer);
+    if (opener.closer !== "}") this.#gaps.push({ start: opener.token.startOffset, end: offset });
   }
 }
 

@@ -31,23 +31,23 @@ export function startsLine(source: Source, offset: number): boolean {
 
 /** Maps the offsets of one source to columns. Queries in increasing order scan each line only once. */
 export class Columns {
-  private last = { line: 0, offset: 0, characters: 0, spread: 0 };
+  #last = { line: 0, offset: 0, characters: 0, spread: 0 };
 
   constructor(readonly source: Source) {}
 
   at(offset: number): Column {
     const { line } = positionAt(this.source, offset);
-    if (line !== this.last.line || offset < this.last.offset) {
-      this.last = { line, offset: lineStarts(this.source)[line - 1] ?? 0, characters: 0, spread: 0 };
+    if (line !== this.#last.line || offset < this.#last.offset) {
+      this.#last = { line, offset: lineStarts(this.source)[line - 1] ?? 0, characters: 0, spread: 0 };
     }
-    let { characters: count, spread } = this.last;
-    for (const character of spanText({ source: this.source, start: this.last.offset, end: offset })) {
+    let { characters: count, spread } = this.#last;
+    for (const character of spanText({ source: this.source, start: this.#last.offset, end: offset })) {
       if (/\p{M}/u.test(character)) continue;
       count++;
       spread += character === "\t" ? 8 - (spread % 8) : character === "\u3000" ? 2 : 1;
     }
-    this.last = { line, offset, characters: count, spread };
-    return this.last;
+    this.#last = { line, offset, characters: count, spread };
+    return this.#last;
   }
 }
 

@@ -38,8 +38,11 @@ export function showText(text: string): string {
 class Tokenizer {
   readonly diagnostics: Diagnostic[] = [];
   readonly tokens: IToken[] = [];
+  readonly #source: Source;
 
-  constructor(private readonly source: Source) {}
+  constructor(source: Source) {
+    this.#source = source;
+  }
 
   /** Classifies a token from the lexer and appends it, unless it must be dropped. */
   accept(token: IToken): void {
@@ -50,37 +53,37 @@ class Tokenizer {
       if (type) retype(token, type);
       const unseen = /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
       if (unseen)
-        this.report(token, "hidden-character", `this name contains the invisible character ${codePoint(unseen)}`, {});
+        this.#report(token, "hidden-character", `this name contains the invisible character ${codePoint(unseen)}`, {});
     } else if (token.tokenType === OpenText) {
-      this.report(token, "open-string", "unterminated string", { hint: 'add `"` before the end of the line' });
+      this.#report(token, "open-string", "unterminated string", { hint: 'add `"` before the end of the line' });
       retype(token, TextToken);
     } else if (token.tokenType === Integer) {
       if (!Number.isSafeInteger(Number(token.image))) {
-        this.report(token, "number-size", "this number is too large", { expected: "at most 9007199254740991" });
+        this.#report(token, "number-size", "this number is too large", { expected: "at most 9007199254740991" });
         token.image = "0";
       }
     } else if (token.tokenType === BlockComment) {
-      const fix = fixOfComment(tokenSpan(this.source, token));
-      this.report(token, "foreign-sign", "this comment syntax is not supported", {
+      const fix = fixOfComment(tokenSpan(this.#source, token));
+      this.#report(token, "foreign-sign", "this comment syntax is not supported", {
         hint: "start each line with `//`",
         fix,
       });
       return;
-    } else if (token.tokenType !== TextToken && !this.acceptSign(token)) return;
-    this.keep(token);
+    } else if (token.tokenType !== TextToken && !this.#acceptSign(token)) return;
+    this.#keep(token);
   }
 
-  private acceptSign(token: IToken): boolean {
+  #acceptSign(token: IToken): boolean {
     const known = typeSpelt(token.image);
     if (known) {
       retype(token, known);
-      return this.splitAngle(token);
+      return this.#splitAngle(token);
     }
     const mistake = mistakenSigns.get(token.image);
-    this.report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
+    this.#report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
       found: `\`${token.image}\``,
-      hint: this.hintInPlace(token) ?? mistake?.hint,
-      fix: fixOfSign(tokenSpan(this.source, token)),
+      hint: this.#hintInPlace(token) ?? mistake?.hint,
+      fix: fixOfSign(tokenSpan(this.#source, token)),
     });
     const type = mistake?.means === undefined ? undefined : typeSpelt(mistake.means);
     if (!mistake?.means || !type) return false;
@@ -90,7 +93,7 @@ class Tokenizer {
   }
 
   /** A hint that depends on the preceding tokens, if it is more specific than the symbol's general hint. */
-  private hintInPlace({ image }: IToken): string | undefined {
+  #hintInPlace({ image }: IToken): string | undefined {
     const before = this.tokens.slice(-40).map((token) => token.image);
     const declares = before.findLastIndex((word) => /^(?:define|param|type)$/.test(word));
     if (/^(?:==|≜)$/.test(image) && declares >= 0 && !before.slice(declares).includes("=")) {
@@ -101,31 +104,31 @@ class Tokenizer {
     return undefined;
   }
 
-  private angles = 0;
+  #angles = 0;
 
   /**
    * Splits the `>=` in `Set<P>= {}` into two tokens. This is safe because a `<` directly after `Set`, `Map`, `Seq`,
    * `Bag` or `Option` always opens type arguments.
    */
-  private splitAngle(token: IToken): boolean {
+  #splitAngle(token: IToken): boolean {
     const sign = token.image;
     const previous = this.tokens.at(-1);
-    if (sign === "<" && previous && /^(?:Set|Map|Seq|Bag|Option)$/.test(previous.image)) this.angles++;
-    else if (sign === ">" && this.angles > 0) this.angles--;
-    else if (sign === "=" || sign === ":=") this.angles = 0;
-    else if (sign === ">=" && this.angles > 0) {
-      this.angles--;
-      this.report(token, "angle-equals", "`>=` is parsed as a single operator here", {
+    if (sign === "<" && previous && /^(?:Set|Map|Seq|Bag|Option)$/.test(previous.image)) this.#angles++;
+    else if (sign === ">" && this.#angles > 0) this.#angles--;
+    else if (sign === "=" || sign === ":=") this.#angles = 0;
+    else if (sign === ">=" && this.#angles > 0) {
+      this.#angles--;
+      this.#report(token, "angle-equals", "`>=` is parsed as a single operator here", {
         found: "`>=`",
         hint: "put a space between `>` and `=`",
-        fix: replace(tokenSpan(this.source, token), "> ="),
+        fix: replace(tokenSpan(this.#source, token), "> ="),
       });
       const greater = { ...token, image: ">", endOffset: token.startOffset };
       const equal = { ...token, image: "=", startOffset: token.startOffset + 1 };
       for (const part of [greater, equal]) {
         const type = typeSpelt(part.image);
         if (type) retype(part, type);
-        this.keep(part);
+        this.#keep(part);
       }
       return false;
     }
@@ -133,8 +136,8 @@ class Tokenizer {
   }
 
   /** Appends `token`. A trailing comma before a closing bracket is dropped, so `fmt` does not print it. */
-  private keep(token: IToken): void {
-    this.repairBox(token);
+  #keep(token: IToken): void {
+    this.#repairBox(token);
     const previous = this.tokens.at(-1);
     const type = token.tokenType;
     if (previous?.tokenType === Comma && (type === RightBrace || type === RightBracket || type === RightParen)) {
@@ -147,34 +150,34 @@ class Tokenizer {
   /**
    * Repairs the TLA+ spelling `[]` of □. It is normally an empty sequence, but an operand cannot directly follow one.
    */
-  private repairBox(next: IToken): void {
+  #repairBox(next: IToken): void {
     const [open, close] = this.tokens.slice(-2);
     if (open?.image !== "[" || close?.image !== "]" || close.startOffset !== open.startOffset + 1) return;
     const type = typeSpelt("□");
     const touches = next.startOffset === close.startOffset + 1 && /^[\p{L}(¬]/u.test(next.image);
     if (!type || !(touches || next.image === "◇")) return;
     const box = { ...open, image: "□", endOffset: close.endOffset };
-    this.report(box, "foreign-sign", "unsupported operator `[]`", {
+    this.#report(box, "foreign-sign", "unsupported operator `[]`", {
       found: "`[]`",
       hint: "`[]` is TLA+ syntax; write `always` or `□`",
-      fix: replace(tokenSpan(this.source, box), "always "),
+      fix: replace(tokenSpan(this.#source, box), "always "),
     });
     retype(box, type);
     this.tokens.splice(-2, 2, box);
   }
 
-  private report(
+  #report(
     token: IToken,
     rule: Diagnostic["rule"],
     message: string,
     more: Pick<Diagnostic, "hint" | "fix" | "expected" | "found">,
   ): void {
-    this.diagnostics.push({ rule, span: tokenSpan(this.source, token), message, ...more });
+    this.diagnostics.push({ rule, span: tokenSpan(this.#source, token), message, ...more });
   }
 
   /** Reports characters that cannot start a token. */
   reportStray(start: number, length: number): void {
-    const span = { source: this.source, start, end: start + length };
+    const span = { source: this.#source, start, end: start + length };
     const found = `\`${showText(spanText(span))}\``;
     this.diagnostics.push({ rule: "stray-character", span, message: `unexpected character ${found}`, found });
   }

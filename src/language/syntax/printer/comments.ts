@@ -16,28 +16,28 @@ export function trailing(comment: Comment): Doc {
 }
 
 export class Comments {
-  private next = 0;
-  private readonly comments: readonly Comment[];
-  private readonly source: string;
+  #next = 0;
+  readonly #comments: readonly Comment[];
+  readonly #source: string;
 
   constructor(file: File) {
-    this.comments = file.comments;
-    this.source = file.span.source.text;
+    this.#comments = file.comments;
+    this.#source = file.span.source.text;
   }
 
   /** Takes the comments that start before `offset` and have not been printed yet. */
   takeBefore(offset: number): Comment[] {
     const taken: Comment[] = [];
-    for (let at = this.comments[this.next]; at && at.span.start < offset; at = this.comments[++this.next])
+    for (let at = this.#comments[this.#next]; at && at.span.start < offset; at = this.#comments[++this.#next])
       taken.push(at);
     return taken;
   }
 
   /** Takes the comment that follows `offset` on the same line, if only separators come between. */
   takeTrailing(offset: number): Doc[] {
-    const at = this.comments[this.next];
-    if (!at || at.span.start < offset || !/^[ \t;,]*$/.test(this.source.slice(offset, at.span.start))) return [];
-    this.next++;
+    const at = this.#comments[this.#next];
+    if (!at || at.span.start < offset || !/^[ \t;,]*$/.test(this.#source.slice(offset, at.span.start))) return [];
+    this.#next++;
     return [trailing(at)];
   }
 
@@ -50,7 +50,7 @@ export class Comments {
   blankBefore(offset: number): boolean {
     let newlines = 0;
     for (let at = offset - 1; at >= 0 && newlines < 2; at--) {
-      const character = this.source[at] ?? "";
+      const character = this.#source[at] ?? "";
       if (character === "\n") newlines++;
       else if (!/\s/.test(character)) return false;
     }
@@ -59,6 +59,6 @@ export class Comments {
 
   /** Whether the source has a line break between two offsets. */
   brokenBetween(start: number, end: number): boolean {
-    return this.source.slice(start, end).includes("\n");
+    return this.#source.slice(start, end).includes("\n");
   }
 }

@@ -28,7 +28,7 @@ const isCode = (declaration: Declaration): declaration is CodeDeclaration =>
 
 export class DeclarationPrinter extends StatementPrinter {
   declaration(d: Declaration): Doc {
-    if (isCode(d)) return this.code(d);
+    if (isCode(d)) return this.#code(d);
     switch (d.kind) {
       case "param":
         return this.after(["param ", d.name.text, d.type ? [": ", this.type(d.type)] : "", " ="], d.value);
@@ -47,20 +47,20 @@ export class DeclarationPrinter extends StatementPrinter {
         return ["message ", d.name.text, fields, kinds("from", d.from), kinds("to", d.to)];
       }
       case "network":
-        return this.network(d);
+        return this.#network(d);
       case "field":
-        return this.field(d);
+        return this.#field(d);
       case "process":
-        return this.process(d);
+        return this.#process(d);
       case "fault": {
         const head = ["fault ", d.fault.text];
         return d.settings ? [head, " ", this.settings(d.settings, { ...d.span, start: d.fault.span.end })] : head;
       }
       case "fair":
-        return this.fair(d);
+        return this.#fair(d);
       case "satisfies":
       case "refines":
-        return this.mapping(d);
+        return this.#mapping(d);
       case "property": {
         const modifier = d.modifier ? `${d.modifier} ` : "";
         const cites = d.cites.map((cite) => [" ", this.cites(cite)]);
@@ -72,7 +72,7 @@ export class DeclarationPrinter extends StatementPrinter {
       case "initially":
         return this.after(d.kind, d.condition);
       case "object":
-        return this.object(d);
+        return this.#object(d);
       case "history": {
         const settings = d.settings ? [" with ", this.settings(d.settings, { ...d.span, start: d.by.span.end })] : "";
         return ["history ", d.name.text, ": ", d.object.text, " by ", d.by.text, settings];
@@ -87,7 +87,7 @@ export class DeclarationPrinter extends StatementPrinter {
         return group("check ", d.name.text, values, " ", settings, indent(checks, line, "expect ", outcomes));
       }
       case "run":
-        return this.run(d);
+        return this.#run(d);
       default:
         return unreachable(d);
     }
@@ -97,7 +97,7 @@ export class DeclarationPrinter extends StatementPrinter {
     return ["cites ", texts.map(quoted).join(", ")];
   }
 
-  private network(d: NetworkDeclaration): Doc {
+  #network(d: NetworkDeclaration): Doc {
     return [
       "network ",
       d.discipline,
@@ -109,19 +109,19 @@ export class DeclarationPrinter extends StatementPrinter {
     ];
   }
 
-  private field(d: FieldDeclaration): Doc {
+  #field(d: FieldDeclaration): Doc {
     const type = this.type(d.type);
     const head: Doc = [d.storage, d.timer ? " timer " : " ", d.name.text, ": ", indent(type)];
     return d.initial ? this.after([head, " ", this.sign(d.initial.symbol)], d.initial.value) : head;
   }
 
-  private process(d: Of<"process">): Doc {
+  #process(d: Of<"process">): Doc {
     const range = d.range ? ["[", this.expression(d.range), "]"] : "";
     const head: Doc = ["process ", d.name.text, " as ", d.alias.text, range, d.ordered ? " ordered " : " "];
-    return [head, this.braces(this.entries(d.body), after(d.span, d.range?.span.end ?? d.alias.span.end))];
+    return [head, this.braces(this.#entries(d.body), after(d.span, d.range?.span.end ?? d.alias.span.end))];
   }
 
-  private entries(declarations: readonly Declaration[]) {
+  #entries(declarations: readonly Declaration[]) {
     return declarations.map((declaration) => ({
       span: declaration.span,
       doc: declaration.doc,
@@ -131,14 +131,14 @@ export class DeclarationPrinter extends StatementPrinter {
 
   // Code
 
-  private code(d: CodeDeclaration): Doc {
+  #code(d: CodeDeclaration): Doc {
     switch (d.kind) {
       case "handler":
-        return [this.guarded(["on ", this.event(d.event)], d.guard, d.bound), " ", this.block(d.body)];
+        return [this.#guarded(["on ", this.event(d.event)], d.guard, d.bound), " ", this.block(d.body)];
       case "action": {
         const binders = d.binders.length > 0 ? ["(", this.binders(d.binders), ")"] : "";
         const head = [d.urgent ? "urgent action " : "action ", d.name.text, binders];
-        return [this.guarded(head, d.guard, d.bound), " ", this.block(d.body)];
+        return [this.#guarded(head, d.guard, d.bound), " ", this.block(d.body)];
       }
       case "task": {
         const steps = d.steps.map((step) => ({
@@ -166,7 +166,7 @@ export class DeclarationPrinter extends StatementPrinter {
   }
 
   protected step({ name, guard, body }: TaskStep): Doc {
-    return [this.guarded(["step ", name.text], guard), " ", this.block(body)];
+    return [this.#guarded(["step ", name.text], guard), " ", this.block(body)];
   }
 
   protected event(event: HandlerEvent): Doc {
@@ -178,15 +178,15 @@ export class DeclarationPrinter extends StatementPrinter {
   /**
    * A header with its guard and bound. If they do not fit, each goes on its own line, indented further than the body.
    */
-  private guarded(head: Doc, guard: Expression | undefined, bound?: Expression): Doc {
+  #guarded(head: Doc, guard: Expression | undefined, bound?: Expression): Doc {
     const parts: Doc[] = [];
     if (guard) parts.push(line, "when ", indent(this.expression(guard)));
     if (bound) parts.push(line, "bound ", indent(this.expression(bound)));
     return group(head, indent(indent(...parts)));
   }
 
-  private object(d: ObjectDeclaration): Doc {
-    const fields = this.entries(d.fields);
+  #object(d: ObjectDeclaration): Doc {
+    const fields = this.#entries(d.fields);
     const operations = d.operations.map(({ name, parameters, result, body, span }) => ({
       span,
       print: () => {
@@ -200,7 +200,7 @@ export class DeclarationPrinter extends StatementPrinter {
 
   // Fairness and mappings
 
-  private fair(d: Of<"fair">): Doc {
+  #fair(d: Of<"fair">): Doc {
     const targets = d.targets.map(({ atoms, grouped, as }): Doc => {
       const alternatives = intersperse(atoms.map(atomText), [line, "| "]);
       const name = as ? ` as ${as.text}` : "";
@@ -211,7 +211,7 @@ export class DeclarationPrinter extends StatementPrinter {
     return group("fair ", d.strength, " ", indent(...intersperse(targets, [",", line]), ...when, ...each));
   }
 
-  private mapping(d: MappingDeclaration): Doc {
+  #mapping(d: MappingDeclaration): Doc {
     const only = d.only ? ` only { ${names(d.only)} }` : "";
     const binders = d.binders.length > 0 ? [" for (", this.binders(d.binders), ")"] : "";
     const elements = d.mapping.map(({ name, part, value }) => ({
@@ -229,7 +229,7 @@ export class DeclarationPrinter extends StatementPrinter {
   // Scenarios
 
   /** Steps keep their original grouping into lines. */
-  private run(d: Of<"run">): Doc {
+  #run(d: Of<"run">): Doc {
     const lines: RunStep[][] = [];
     for (const step of d.steps) {
       const last = lines.at(-1)?.at(-1);
@@ -242,7 +242,7 @@ export class DeclarationPrinter extends StatementPrinter {
       print: () =>
         group(
           intersperse(
-            steps.map((step) => this.runStep(step)),
+            steps.map((step) => this.#runStep(step)),
             [choice("", ";"), line],
           ),
         ),
@@ -250,7 +250,7 @@ export class DeclarationPrinter extends StatementPrinter {
     return ["run ", d.name.text, " ", this.shortBraces(entries, after(d.span, d.name.span.end), "")];
   }
 
-  private runStep(step: RunStep): Doc {
+  #runStep(step: RunStep): Doc {
     if (step.kind === "expect") return ["expect ", indent(this.expression(step.condition))];
     return [step.kind === "expectDisabled" ? "expect disabled " : "", this.runTarget(step.target)];
   }

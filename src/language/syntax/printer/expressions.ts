@@ -17,12 +17,12 @@ export class ExpressionPrinter extends ListPrinter {
 
   expression(e: Expression): Doc {
     const before = this.strayComments(e.span.start);
-    const layout = this.bare(e);
+    const layout = this.#bare(e);
     const behind = this.comments?.takeTrailing(e.span.end) ?? [];
     return before.length + behind.length > 0 ? [...before, layout, ...behind] : layout;
   }
 
-  private bare(e: Expression): Doc {
+  #bare(e: Expression): Doc {
     switch (e.kind) {
       case "integer":
         return String(e.value);
@@ -41,7 +41,7 @@ export class ExpressionPrinter extends ListPrinter {
         return group(left, indent(line, this.sign(e.symbol), " ", align(this.expression(e.right))));
       }
       case "junction":
-        return e.leading ? this.bullets(e) : this.junction(e);
+        return e.leading ? this.#bullets(e) : this.#junction(e);
       case "is":
         return [this.expression(e.operand), " is ", e.case.text];
       case "at":
@@ -69,29 +69,29 @@ export class ExpressionPrinter extends ListPrinter {
       }
       case "sent":
       case "aggregate":
-        return this.within(undefined, () => this.called(e));
+        return this.within(undefined, () => this.#called(e));
       case "paren":
-        return ["(", align(this.inBrackets(e.inner)), ")"];
+        return ["(", align(this.#inBrackets(e.inner)), ")"];
       case "tuple":
-        return this.list("(", this.elements(e.items), ")", e.span, { pad: false });
+        return this.list("(", this.#elements(e.items), ")", e.span, { pad: false });
       case "set":
-        return this.list("{", this.elements(e.items), "}", e.span, { pad: false });
+        return this.list("{", this.#elements(e.items), "}", e.span, { pad: false });
       case "sequence":
-        return this.list("[", this.elements(e.items), "]", e.span, { pad: false });
+        return this.list("[", this.#elements(e.items), "]", e.span, { pad: false });
       case "setOf":
-        return this.comprehended("{", e.value, e.comprehension, "}", e.span, true);
+        return this.#comprehended("{", e.value, e.comprehension, "}", e.span, true);
       case "sequenceOf":
-        return this.comprehended("[", e.value, e.comprehension, "]", e.span, false);
+        return this.#comprehended("[", e.value, e.comprehension, "]", e.span, false);
       case "map": {
         const entries = e.entries.map(({ key, value }) => ({
           span: key.span,
-          print: () => ["[", this.inBrackets(key), "]: ", this.expression(value)],
+          print: () => ["[", this.#inBrackets(key), "]: ", this.expression(value)],
         }));
         return this.list("{", entries, "}", e.span, { pad: true });
       }
       case "mapOf": {
         const print = () => [this.expression(e.key), ": ", this.expression(e.value)];
-        const tail = () => this.comprehension(e.comprehension);
+        const tail = () => this.#comprehension(e.comprehension);
         return this.list("{", [{ span: e.key.span, print }], "}", e.span, { pad: true, tail });
       }
       case "record":
@@ -108,13 +108,13 @@ export class ExpressionPrinter extends ListPrinter {
       case "field":
         return [this.expression(e.object), e.on ? ".on " : ".", e.field.text];
       case "index":
-        return [this.expression(e.object), "[", this.inBrackets(e.index), "]"];
+        return [this.expression(e.object), "[", this.#inBrackets(e.index), "]"];
       case "call": {
         // `[](` would be parsed as the TLA+ box operator.
         const isEmpty = e.callee.kind === "sequence" && e.callee.items.length === 0;
         const callee = [this.expression(e.callee), isEmpty ? " " : ""];
         const around = { ...e.span, start: e.callee.span.end };
-        return [callee, this.list("(", this.elements(e.arguments), ")", around, { pad: false })];
+        return [callee, this.list("(", this.#elements(e.arguments), ")", around, { pad: false })];
       }
       case "with": {
         const object = this.expression(e.object);
@@ -125,12 +125,12 @@ export class ExpressionPrinter extends ListPrinter {
     }
   }
 
-  private inBrackets(e: Expression): Doc {
+  #inBrackets(e: Expression): Doc {
     return this.within(undefined, () => this.expression(e));
   }
 
   /** `sent(M from p)`, `count(x in S)`, `sum(e for x in S)`. */
-  private called(e: Extract<Expression, { kind: "sent" | "aggregate" }>): Doc {
+  #called(e: Extract<Expression, { kind: "sent" | "aggregate" }>): Doc {
     if (e.kind === "sent") {
       const message = this.message(e.message);
       const from = e.from ? [" from ", this.expression(e.from)] : [];
@@ -141,7 +141,7 @@ export class ExpressionPrinter extends ListPrinter {
     }
     if (e.value) {
       const value = this.expression(e.value);
-      const tail = e.comprehension ? this.comprehension(e.comprehension) : [];
+      const tail = e.comprehension ? this.#comprehension(e.comprehension) : [];
       return group(e.operator, "(", indent(softLine, value, tail), softLine, ")");
     }
     const binders = this.binders(e.comprehension?.binders ?? []);
@@ -150,26 +150,26 @@ export class ExpressionPrinter extends ListPrinter {
 
   /** `a..b`, with no spaces around arithmetic: `0..N-1`. */
   protected range(low: Expression, high: Expression): Doc {
-    return [this.compact(low), "..", this.compact(high)];
+    return [this.#compact(low), "..", this.#compact(high)];
   }
 
-  private compact(e: Expression): Doc {
+  #compact(e: Expression): Doc {
     if (e.kind !== "binary" || !/^[-+*]$/.test(e.operator)) return this.expression(e);
-    return [this.compact(e.left), this.sign(e.symbol), this.compact(e.right)];
+    return [this.#compact(e.left), this.sign(e.symbol), this.#compact(e.right)];
   }
 
   /** A bulleted list, with its bullets aligned. */
-  private bullets(e: Junction): Doc {
+  #bullets(e: Junction): Doc {
     const sign = this.sign(e.symbol);
     const parts: Doc[] = [];
     e.items.forEach((item, index) => {
-      parts.push(...this.between(item, index, hardLine), `${sign} `);
+      parts.push(...this.#between(item, index, hardLine), `${sign} `);
       parts.push(align(this.within(e.operator, () => this.expression(item))));
     });
     return align(...parts);
   }
 
-  private junction(e: Junction): Doc {
+  #junction(e: Junction): Doc {
     const sign = this.sign(e.symbol);
     const parts: Doc[] = [];
     // Inside a bulleted list of the same operator, put the operator at the end of the line, or it would look like the
@@ -177,7 +177,7 @@ export class ExpressionPrinter extends ListPrinter {
     const ends = this.listAround === e.operator;
     e.items.forEach((item, index) => {
       if (index > 0 && ends) parts.push(` ${sign}`);
-      parts.push(...this.between(item, index, line));
+      parts.push(...this.#between(item, index, line));
       if (index > 0 && !ends) parts.push(`${sign} `);
       parts.push(align(this.expression(item)));
     });
@@ -185,7 +185,7 @@ export class ExpressionPrinter extends ListPrinter {
   }
 
   /** The comments and line break between `item` and the previous item. */
-  private between(item: Expression, index: number, separator: Doc): Doc[] {
+  #between(item: Expression, index: number, separator: Doc): Doc[] {
     const comments = this.commentsBefore(item.span.start);
     const behind = comments.flatMap(({ layout, own }) =>
       own && index > 0 ? [] : [own ? trailingText(layout) : layout],
@@ -195,8 +195,8 @@ export class ExpressionPrinter extends ListPrinter {
   }
 
   /** Whether `e` may start on the current line even if it does not fit on it. */
-  private hugs(e: Expression): boolean {
-    if (e.kind === "with") return this.hugs(e.object);
+  #hugs(e: Expression): boolean {
+    if (e.kind === "with") return this.#hugs(e.object);
     if (e.kind === "call") return e.arguments.length > 0;
     if (e.kind === "match") return true;
     if (e.kind === "paren") return true;
@@ -210,14 +210,14 @@ export class ExpressionPrinter extends ListPrinter {
     const above = comments.filter(({ own }) => own).map(({ layout }) => [layout, hardLine]);
     const body = this.expression(e);
     if (above.length > 0) return [head, ...behind, indent(hardLine, above, body)];
-    return this.hugs(e) ? [head, ...behind, " ", body] : group(head, ...behind, indent(line, body));
+    return this.#hugs(e) ? [head, ...behind, " ", body] : group(head, ...behind, indent(line, body));
   }
 
-  private elements(items: readonly Expression[]): Element[] {
+  #elements(items: readonly Expression[]): Element[] {
     return items.map((item) => ({ span: item.span, print: () => this.expression(item) }));
   }
 
-  private comprehended(
+  #comprehended(
     open: string,
     value: Expression,
     comprehension: Comprehension,
@@ -225,10 +225,13 @@ export class ExpressionPrinter extends ListPrinter {
     span: Span,
     pad: boolean,
   ): Doc {
-    return this.list(open, this.elements([value]), close, span, { pad, tail: () => this.comprehension(comprehension) });
+    return this.list(open, this.#elements([value]), close, span, {
+      pad,
+      tail: () => this.#comprehension(comprehension),
+    });
   }
 
-  private comprehension({ binders, where }: Comprehension): Doc {
+  #comprehension({ binders, where }: Comprehension): Doc {
     return [line, "for ", this.binders(binders), this.where(where)];
   }
 

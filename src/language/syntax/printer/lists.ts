@@ -42,16 +42,10 @@ export class ListPrinter {
    * printed after the elements, inside the brackets, and is used for comprehensions.
    */
   protected list(open: string, elements: readonly Element[], close: string, around: Span, options: ListOptions): Doc {
-    return this.within(undefined, () => this.elementsIn(open, elements, close, around, options));
+    return this.within(undefined, () => this.#elementsIn(open, elements, close, around, options));
   }
 
-  private elementsIn(
-    open: string,
-    elements: readonly Element[],
-    close: string,
-    around: Span,
-    options: ListOptions,
-  ): Doc {
+  #elementsIn(open: string, elements: readonly Element[], close: string, around: Span, options: ListOptions): Doc {
     if (elements.length === 0) return `${open}${close}`;
     const edge = options.pad ? line : softLine;
     const parts: Doc[] = [edge];
@@ -74,12 +68,12 @@ export class ListPrinter {
     }
     const first = elements[0]?.span.start ?? 0;
     const expanded =
-      hasComments || (this.comments?.brokenBetween(around.start, first) && this.opensAt(around, open, first));
+      hasComments || (this.comments?.brokenBetween(around.start, first) && this.#opensAt(around, open, first));
     return (expanded ? brokenGroup : group)(open, indent(...parts), edge, close);
   }
 
   /** Whether the newline before the first element comes after the opening bracket. */
-  private opensAt(around: Span, open: string, first: number): boolean {
+  #opensAt(around: Span, open: string, first: number): boolean {
     const before = around.source.text.slice(around.start, first);
     return before.slice(before.lastIndexOf(open.slice(-1))).includes("\n");
   }

@@ -28,13 +28,14 @@ export class StatementPrinter extends TypePrinter {
   protected rows(entries: readonly Entry[], end: number): Row[] {
     const rows: Row[] = [];
     for (const entry of entries) {
-      this.commentRows(rows, entry.span.start, entry.doc !== undefined);
+      this.#commentRows(rows, entry.span.start, entry.doc !== undefined);
       const lines = entry.doc?.split("\n").map((text) => (text === "" ? "///" : `/// ${text}`)) ?? [];
-      const blank = rows.at(-1)?.layout === docMark ? (rows.pop()?.blank ?? false) : this.blankBefore(entry.span.start);
+      const blank =
+        rows.at(-1)?.layout === docMark ? (rows.pop()?.blank ?? false) : this.#blankBefore(entry.span.start);
       const layout = [entry.print(), ...this.strayComments(entry.span.end), ...this.trailingComments(entry.span.end)];
       rows.push({ blank, layout: [...lines.map((text) => [text, hardLine]), ...layout] });
     }
-    this.commentRows(rows, end, false);
+    this.#commentRows(rows, end, false);
     return rows;
   }
 
@@ -42,17 +43,17 @@ export class StatementPrinter extends TypePrinter {
    * Appends the comments before `offset` as rows. Doc comments that are stored in the tree are skipped, and a marker
    * row records whether a blank line preceded them.
    */
-  private commentRows(rows: Row[], offset: number, documented: boolean): void {
+  #commentRows(rows: Row[], offset: number, documented: boolean): void {
     let mark: Row | undefined;
     for (const comment of this.comments?.takeBefore(offset) ?? []) {
-      const blank = this.blankBefore(comment.span.start);
+      const blank = this.#blankBefore(comment.span.start);
       if (comment.doc && documented) mark ??= { blank, layout: docMark };
       else rows.push({ blank, layout: commentText(comment) });
     }
     if (mark) rows.push(mark);
   }
 
-  private blankBefore(offset: number): boolean {
+  #blankBefore(offset: number): boolean {
     return this.comments?.blankBefore(offset) ?? false;
   }
 
@@ -66,14 +67,14 @@ export class StatementPrinter extends TypePrinter {
 
   /** A multi-line `{ … }`. A comment after the opening brace stays on that line. */
   protected braces(entries: readonly Entry[], around: Span): Doc {
-    const opening = this.trailingComments(this.openingBrace(around));
+    const opening = this.trailingComments(this.#openingBrace(around));
     const rows = this.rows(entries, around.end);
     if (rows.length === 0) return opening.length === 0 ? "{ }" : ["{", ...opening, hardLine, "}"];
     return ["{", ...opening, indent(hardLine, this.stack(rows)), hardLine, "}"];
   }
 
   /** The offset just after the first `{` in `around`. */
-  private openingBrace(around: Span): number {
+  #openingBrace(around: Span): number {
     const at = around.source.text.indexOf("{", around.start);
     return at < 0 ? around.start : at + 1;
   }
@@ -95,14 +96,14 @@ export class StatementPrinter extends TypePrinter {
     const entries = block.statements.map((statement) => {
       // Without a semicolon, the next line would be parsed as the return value.
       const bare = statement.kind === "return" && !statement.value && statement !== last;
-      return { span: statement.span, print: () => (bare ? "return;" : this.statement(statement)) };
+      return { span: statement.span, print: () => (bare ? "return;" : this.#statement(statement)) };
     });
     return [...stray, this.shortBraces(entries, block.span, ";")];
   }
 
   // Statements
 
-  private statement(s: Statement): Doc {
+  #statement(s: Statement): Doc {
     switch (s.kind) {
       case "assign":
         return this.after([this.expression(s.place), ` ${s.operator}`], s.value);
@@ -111,7 +112,7 @@ export class StatementPrinter extends TypePrinter {
       case "let":
         return this.after(["let ", s.name.text, s.type ? [": ", this.type(s.type)] : "", " ="], s.value);
       case "if":
-        return this.conditional(s);
+        return this.#conditional(s);
       case "match": {
         const subject = this.expression(s.subject);
         const arms = s.arms.map(({ pattern, body }) => ({
@@ -166,14 +167,14 @@ export class StatementPrinter extends TypePrinter {
   }
 
   /** `else` stays on the line of the closing brace, unless the source has a line break there. */
-  private conditional(s: Extract<Statement, { kind: "if" }>): Doc {
+  #conditional(s: Extract<Statement, { kind: "if" }>): Doc {
     const head = group("if ", indent(this.expression(s.condition)));
     const then = this.block(s.then);
     if (!s.otherwise) return [head, " ", then];
     const [first] = s.otherwise.statements;
     const ownLine = this.comments?.brokenBetween(s.then.span.end, s.otherwise.span.start) ?? false;
     const between = [...this.strayComments(s.otherwise.span.start), ownLine ? hardLine : " "];
-    const nested = s.elseIf && first?.kind === "if" ? this.conditional(first) : this.block(s.otherwise);
+    const nested = s.elseIf && first?.kind === "if" ? this.#conditional(first) : this.block(s.otherwise);
     return [head, " ", then, ...between, "else ", nested];
   }
 

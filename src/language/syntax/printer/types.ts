@@ -48,21 +48,21 @@ export class TypePrinter extends ExpressionPrinter {
 
   protected fields(fields: readonly TypedName[], around: Span): Doc {
     if (fields.length === 0) return "{}";
-    return this.list("{", this.typed(fields), "}", around, { pad: true });
+    return this.list("{", this.#typed(fields), "}", around, { pad: true });
   }
 
   protected parameters(parameters: readonly TypedName[]): Doc {
     return [
       "(",
       intersperse(
-        this.typed(parameters).map(({ print }) => print()),
+        this.#typed(parameters).map(({ print }) => print()),
         ", ",
       ),
       ")",
     ];
   }
 
-  private typed(fields: readonly TypedName[]): Element[] {
+  #typed(fields: readonly TypedName[]): Element[] {
     return fields.map(({ name, type }) => ({ span: name.span, print: () => [name.text, ": ", this.type(type)] }));
   }
 }

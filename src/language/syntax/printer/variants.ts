@@ -10,38 +10,38 @@ type Opened = Extract<VariantEdit, { kind: "open process" | "open task" }>;
 export class VariantPrinter extends DeclarationPrinter {
   /** The declarations and edits of a unit, in source order. */
   protected unitEntries({ declarations, variant }: Unit): readonly Entry[] {
-    return inOrder([...declarations.map((item) => this.entry(item)), ...this.edits(variant?.edits ?? [])]);
+    return inOrder([...declarations.map((item) => this.#entry(item)), ...this.#edits(variant?.edits ?? [])]);
   }
 
-  private entry(item: Declaration | TaskStep): Entry {
+  #entry(item: Declaration | TaskStep): Entry {
     return { span: item.span, doc: item.doc, print: () => ("kind" in item ? this.declaration(item) : this.step(item)) };
   }
 
-  private edits(edits: readonly VariantEdit[] | Opened["edits"]): readonly Entry[] {
+  #edits(edits: readonly VariantEdit[] | Opened["edits"]): readonly Entry[] {
     return edits.map((edit): Entry => {
       const { span } = edit;
       switch (edit.kind) {
         case "replace": {
-          const { doc, print } = this.entry(edit.by);
+          const { doc, print } = this.#entry(edit.by);
           return { span, doc, print: () => ["replace ", print()] };
         }
         case "remove": {
           const because = ` because ${quoted(edit.because)}`;
-          return { span, doc: edit.doc, print: () => ["remove ", this.target(edit.target), because] };
+          return { span, doc: edit.doc, print: () => ["remove ", this.#target(edit.target), because] };
         }
         default:
-          return { span, doc: edit.doc, print: () => this.opened(edit) };
+          return { span, doc: edit.doc, print: () => this.#opened(edit) };
       }
     });
   }
 
-  private opened(edit: Opened): Doc {
+  #opened(edit: Opened): Doc {
     const [word, own] = edit.kind === "open task" ? ["task ", edit.steps] : ["process ", edit.body];
-    const entries = inOrder([...own.map((item) => this.entry(item)), ...this.edits(edit.edits)]);
+    const entries = inOrder([...own.map((item) => this.#entry(item)), ...this.#edits(edit.edits)]);
     return [word, edit.name.text, " ", this.braces(entries, { ...edit.span, start: edit.name.span.end })];
   }
 
-  private target(target: RemovalTarget): Doc {
+  #target(target: RemovalTarget): Doc {
     switch (target.kind) {
       case "name":
         return target.name.text;

@@ -39,13 +39,13 @@ export class RunningSystem {
   readonly said: string[] = [];
   readonly system: System;
   readonly folder = mkdtempSync(path.join(tmpdir(), "lockstep-system-"));
-  private readonly model: string;
-  private readonly nodes = new Map<string, ProcessNode>();
+  readonly #model: string;
+  readonly #nodes = new Map<string, ProcessNode>();
   /** Who reaches whom. */
-  private readonly links = new Set<string>();
-  private readonly addresses: ReadonlyMap<string, Address>;
-  private readonly records: ClientRecords;
-  private readonly shell: Shell;
+  readonly #links = new Set<string>();
+  readonly #addresses: ReadonlyMap<string, Address>;
+  readonly #records: ClientRecords;
+  readonly #shell: Shell;
 
   /** `model`: the file of the protocol's model; `dieAfter`: of a node, how many things it does. */
   static async start(
@@ -64,19 +64,19 @@ export class RunningSystem {
   }
 
   private constructor(protocol: Protocol, model: string, system: System, addresses: ReadonlyMap<string, Address>) {
-    this.model = model;
+    this.#model = model;
     this.system = system;
-    this.addresses = addresses;
+    this.#addresses = addresses;
     const { header } = system;
     const fail = ({ failure }: Failure) => void this.said.push(failure);
-    this.records = must(ClientRecords.open({ folder: this.folder, continues: false, clients: [], header, fail }));
-    this.shell = createSystemShell(protocol, system, {
+    this.#records = must(ClientRecords.open({ folder: this.folder, continues: false, clients: [], header, fail }));
+    this.#shell = createSystemShell(protocol, system, {
       addresses,
       key,
       isRunning: this.isRunning,
       tell: (line) => this.said.push(line),
-      log: (line) => this.records.add(line),
-      traceOf: (name) => this.records.traceOf(name),
+      log: (line) => this.#records.add(line),
+      traceOf: (name) => this.#records.traceOf(name),
     });
   }
 
@@ -85,40 +85,40 @@ export class RunningSystem {
     let left = dieAfter;
     const node = must(
       await startNode(this.system, {
-        ...{ node: name, addresses: this.addresses, key, folder: path.join(this.folder, name) },
+        ...{ node: name, addresses: this.#addresses, key, folder: path.join(this.folder, name) },
         ...{ trace: path.join(this.folder, `${name}.jsonl`), waits: {} },
-        tell: (line) => this.hear(name, line),
+        tell: (line) => this.#hear(name, line),
         crashPoint: () => left-- <= 0,
       }),
     );
-    this.nodes.set(name, node);
+    this.#nodes.set(name, node);
     node.ended.then((failure) => {
-      if (this.nodes.get(name) === node) this.nodes.delete(name);
+      if (this.#nodes.get(name) === node) this.#nodes.delete(name);
       if (failure) this.said.push(`${name} has ended: ${failure.failure}`);
     });
   }
 
-  private hear(name: string, line: string): void {
+  #hear(name: string, line: string): void {
     const [, change, peer] = /^(reaches|has lost) (.*)$/.exec(line) ?? [];
-    if (change === "reaches") this.links.add(`${name} ${peer}`);
-    else if (change) this.links.delete(`${name} ${peer}`);
+    if (change === "reaches") this.#links.add(`${name} ${peer}`);
+    else if (change) this.#links.delete(`${name} ${peer}`);
     else if (!line.startsWith("listens")) this.said.push(`${name} ${line}`);
   }
 
   /** Until then, what nodes send each other is lost. */
   async connected(): Promise<void> {
     const isWhole = () => {
-      const running = [...this.nodes.keys()];
-      return running.every((one) => running.every((other) => one === other || this.links.has(`${one} ${other}`)));
+      const running = [...this.#nodes.keys()];
+      return running.every((one) => running.every((other) => one === other || this.#links.has(`${one} ${other}`)));
     };
     while (!isWhole()) await new Promise((resolve) => setTimeout(resolve, 5));
   }
 
-  isRunning = (name: string): boolean => this.nodes.has(name);
+  isRunning = (name: string): boolean => this.#nodes.has(name);
 
   /** As `kill -9`. */
   async kill(name: string): Promise<void> {
-    const node = this.nodes.get(name);
+    const node = this.#nodes.get(name);
     node?.crash();
     await node?.ended;
     // Clients notice it within a few turns of the event loop, however long those take.
@@ -128,24 +128,24 @@ export class RunningSystem {
   /** A line as people write it; what came of it. */
   async ask(line: string): Promise<string> {
     const before = this.said.length;
-    const feedback = await this.shell.perform(line.split(" "));
+    const feedback = await this.#shell.perform(line.split(" "));
     const { lines, hint = [] } = feedback ?? { lines: ["no command"] };
     return [...this.said.slice(before), ...lines, hint].flat().join("\n");
   }
 
   /** Ends it, and holds the trace of it all against the model, with these settings. */
   async verdict(settings?: string): Promise<string> {
-    this.shell.close();
-    for (const node of [...this.nodes.values()]) {
+    this.#shell.close();
+    for (const node of [...this.#nodes.values()]) {
       node.stop();
       await node.ended;
     }
-    this.records.close();
+    this.#records.close();
     const processes = this.system.nodes.flatMap(({ me }) => Object.values<string>(me.names));
     const traces = processes.map((name) => path.join(this.folder, `${name}.jsonl`));
     const whole = path.join(this.folder, "trace.jsonl");
-    must(await mergeTraces([...this.records.files, ...traces], whole));
-    return verdictOf(hold(this.model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
+    must(await mergeTraces([...this.#records.files, ...traces], whole));
+    return verdictOf(hold(this.#model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
   }
 
   remove(): void {

@@ -85,115 +85,112 @@ interface Around {
 
 class Page {
   text = "";
+  readonly #dice: Dice;
 
-  constructor(private readonly dice: Dice) {}
+  constructor(dice: Dice) {
+    this.#dice = dice;
+  }
 
   get column(): number {
     return this.text.length - this.text.lastIndexOf("\n") - 1;
   }
 
   /** Perhaps a new line, which starts in `column` or somewhat further right. */
-  private breaks(column: number, chance = 25, further = 4): boolean {
-    if (!this.dice.chance(chance)) return false;
-    this.line(column + this.dice.between(0, further));
+  #breaks(column: number, chance = 25, further = 4): boolean {
+    if (!this.#dice.chance(chance)) return false;
+    this.#line(column + this.#dice.between(0, further));
     return true;
   }
 
-  private line(column: number): void {
-    if (this.dice.chance(10)) this.text += "  // ∧ note";
-    if (this.dice.chance(5)) this.text += `\n${" ".repeat(this.dice.between(0, 20))}// ∨ own line`;
-    if (this.dice.chance(5)) this.text += "\n";
+  #line(column: number): void {
+    if (this.#dice.chance(10)) this.text += "  // ∧ note";
+    if (this.#dice.chance(5)) this.text += `\n${" ".repeat(this.#dice.between(0, 20))}// ∨ own line`;
+    if (this.#dice.chance(5)) this.text += "\n";
     this.text += `\n${" ".repeat(column)}`;
   }
 
-  private put(...pieces: string[]): void {
+  #put(...pieces: string[]): void {
     this.text += pieces.join("");
   }
 
-  private bullets({ symbol, operator, items }: Junction, around: Around): void {
+  #bullets({ symbol, operator, items }: Junction, around: Around): void {
     // Two lists with the same sign less than three columns apart are one where a line moves by two.
-    this.breaks(around.floor + 2, 30);
+    this.#breaks(around.floor + 2, 30);
     const { column } = this;
     items.forEach((item, index) => {
-      if (index > 0) this.line(column);
-      this.put(symbol, " ".repeat(this.dice.between(1, 2)));
-      this.breaks(column + 1, 10);
+      if (index > 0) this.#line(column);
+      this.#put(symbol, " ".repeat(this.#dice.between(1, 2)));
+      this.#breaks(column + 1, 10);
       this.write(item, { list: operator, floor: column + 1 });
     });
   }
 
   /** `sign`, at the end of its line, within one, or at the start of one no further left than `start`. */
-  private sign(sign: string, start: number, around: Around, operator?: string): void {
+  #sign(sign: string, start: number, around: Around, operator?: string): void {
     // `∨` stands no further right than an `∧` that it continues.
     const free = operator === undefined || operator !== around.list;
-    if (free && this.breaks(start, 25, operator === "or" ? 0 : 4)) this.put(sign, " ");
+    if (free && this.#breaks(start, 25, operator === "or" ? 0 : 4)) this.#put(sign, " ");
     else {
-      this.put(" ", sign);
-      if (!this.breaks(around.floor, 10)) this.put(" ");
+      this.#put(" ", sign);
+      if (!this.#breaks(around.floor, 10)) this.#put(" ");
     }
   }
 
   /** Inside brackets columns start anew; what follows them has to stand right of the list around again. */
-  private inside(
-    open: string,
-    items: readonly Expression[],
-    close: string,
-    around: Around,
-    heads?: readonly string[],
-  ): void {
-    this.put(open);
+  #inside(open: string, items: readonly Expression[], close: string, around: Around, heads?: readonly string[]): void {
+    this.#put(open);
     items.forEach((item, index) => {
-      if (index > 0) this.put(", ");
-      this.breaks(0, 20);
-      this.put(heads?.[index] ?? "");
+      if (index > 0) this.#put(", ");
+      this.#breaks(0, 20);
+      this.#put(heads?.[index] ?? "");
       this.write(item, { floor: 0 });
     });
-    if (this.column < around.floor) this.line(around.floor);
-    else this.breaks(around.floor, 20);
-    this.put(close);
+    if (this.column < around.floor) this.#line(around.floor);
+    else this.#breaks(around.floor, 20);
+    this.#put(close);
   }
 
   write(e: Expression, around: Around): void {
     const start = this.column;
-    if (e.kind === "name") this.put(e.name);
-    else if (e.kind === "paren") this.inside("(", [e.inner], ")", around);
-    else if (e.kind === "set") this.inside("{", e.items, "}", around);
-    else if (e.kind === "call") this.inside("f(", e.arguments, ")", around);
+    if (e.kind === "name") this.#put(e.name);
+    else if (e.kind === "paren") this.#inside("(", [e.inner], ")", around);
+    else if (e.kind === "set") this.#inside("{", e.items, "}", around);
+    else if (e.kind === "call") this.#inside("f(", e.arguments, ")", around);
     else if (e.kind === "match") {
-      this.put("match ");
+      this.#put("match ");
       this.write(e.subject, around);
       const values = e.arms.map(({ value }) => value);
-      this.inside(" {", values, "}", around, ["A: ", "B: "]);
+      this.#inside(" {", values, "}", around, ["A: ", "B: "]);
     } else if (e.kind === "unary") {
-      this.put(e.symbol, " ");
+      this.#put(e.symbol, " ");
       this.write(e.operand, around);
     } else if (e.kind === "binary") {
       this.write(e.left, around);
-      this.sign(e.symbol, start, around);
+      this.#sign(e.symbol, start, around);
       this.write(e.right, around);
     } else if (e.kind === "junction") {
-      if (e.leading) this.bullets(e, around);
+      if (e.leading) this.#bullets(e, around);
       else {
         e.items.forEach((item, index) => {
-          if (index > 0) this.sign(e.symbol, start, around, e.operator);
+          if (index > 0) this.#sign(e.symbol, start, around, e.operator);
           this.write(item, around);
         });
       }
     } else if (e.kind === "quantifier") {
-      this.put("∀ x ∈ S:");
-      if (!this.breaks(around.floor + 2)) this.put(" ");
+      this.#put("∀ x ∈ S:");
+      if (!this.#breaks(around.floor + 2)) this.#put(" ");
       this.write(e.body, around);
     } else if (e.kind === "choose" && e.where) {
-      this.put("choose x ∈ S where ");
+      this.#put("choose x ∈ S where ");
       this.write(e.where, around);
     } else if (e.kind === "if") {
-      this.put("if ");
+      this.#put("if ");
       this.write(e.condition, around);
-      if (!this.breaks(around.floor)) this.put(" ");
-      this.put("then ");
+      if (!this.#breaks(around.floor)) this.#put(" ");
+      this.#put("then ");
       this.write(e.then, around);
-      if (!this.breaks(around.floor)) this.put(" ");
-      this.put("else ");
+      if (!this.#breaks(around.floor)) this.#put(" ");
+      this.#put("else ");
       this.write(e.otherwise, around);
     } else throw new Error(`no layout for ${e.kind}`);
   }

@@ -70,21 +70,22 @@ interface Open {
 }
 
 export class Judges {
-  private readonly machine: Machine;
-  private readonly specification: Specification;
-  private readonly runner: ReturnType<typeof createObjectRunner>;
+  readonly #machine: Machine;
+  readonly #specification: Specification;
+  readonly #runner: ReturnType<typeof createObjectRunner>;
 
   constructor(subject: Subject, room?: typeof ir) {
     // Eight items that were added at once can stand in many orders.
     const settings = [subject.settings ?? [], "ways = 1000"].flat().join(", ");
-    this.machine = createMachine(modelFrom(freeClients({ ...subject, settings }, 3), room));
-    this.specification = specificationOf(subject.object, [declarationOf(subject)]).value!;
-    this.runner = createObjectRunner(this.machine.model.histories[0]!.object);
+    this.#machine = createMachine(modelFrom(freeClients({ ...subject, settings }, 3), room));
+    this.#specification = specificationOf(subject.object, [declarationOf(subject)]).value!;
+    this.#runner = createObjectRunner(this.#machine.model.histories[0]!.object);
   }
 
   /** Whether the history of this seed is linearizable. Throws unless both say so, or blame the same answer. */
   judge(seed: number, withCard = false): boolean {
-    const { machine, runner } = this;
+    const machine = this.#machine;
+    const runner = this.#runner;
     const { model } = machine;
     const random = createRandom(seed);
     const initial = machine.initialStates().states[0]!;
@@ -131,13 +132,13 @@ export class Judges {
     }
     const card = withCard ? unexplainedIn(model.properties[0]!, { model, initial, steps }, machine) : undefined;
     const isCardRight = !withCard || (holds ? card === undefined : card?.why.includes(`–${steps.length}):`));
-    if (isCardRight && this.accepts(lines) === holds && (holds || this.accepts(lines.slice(0, -1)))) return holds;
+    if (isCardRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
     throw new Error(`seed ${seed}: the monitor says ${holds}, the card ${card?.why}, of ${JSON.stringify(lines)}`);
   }
 
-  private accepts(lines: readonly Json[]): boolean {
+  #accepts(lines: readonly Json[]): boolean {
     const bytes = new TextEncoder().encode(lines.map((line) => `${JSON.stringify(line)}\n`).join(""));
-    const specify = () => ({ value: this.specification, diagnostics: [] });
+    const specify = () => ({ value: this.#specification, diagnostics: [] });
     const { history, about, diagnostics } = prepareHistory("random.jsonl", bytes, { keyed: false, specify });
     if (!about || diagnostics.length > 0) throw new Error(diagnostics[0]?.message);
     return checkHistory(history.operations, about).verdict === "linearizable";
