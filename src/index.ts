@@ -2,10 +2,11 @@
 
 export { type CheckOptions, type CheckResult, check } from "./api/check.ts";
 export type { WithChecks } from "./api/code-checks.ts";
+export type { Diagnostic, Mistake } from "./api/diagnostic.ts";
 export type { ModelOptions } from "./api/internal/jobs.ts";
 export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
 export { lockstep } from "./api/lockstep.ts";
-export type { Mistake, ModelText } from "./api/model-file.ts";
+export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
@@ -15,11 +16,14 @@ export {
   type Call,
   type Client,
   type Effects,
+  type Extensions,
   effectsOf,
   type Goal,
   type Kind,
   type Me,
   type Model,
+  type NodeContext,
+  type OneOrMany,
   type Options,
   type Own,
   type Process,

@@ -9,9 +9,9 @@ export interface Caller {
 
 /** Captures the caller of `called`. Must run before the first `await`, which discards the stack. */
 export function callerOf(called: (...given: never[]) => unknown): Caller {
-  const place = { stack: "" };
-  Error.captureStackTrace(place, called);
-  const lines = place.stack.split("\n").filter((line) => /^\s+at /.test(line));
+  const holder = { stack: "" };
+  Error.captureStackTrace(holder, called);
+  const lines = holder.stack.split("\n").filter((line) => /^\s+at /.test(line));
   const file = /(?:\(|at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:\\).*?):\d+:\d+\)?$/.exec(lines[0] ?? "")?.[1];
   return {
     frames: lines.join("\n"),

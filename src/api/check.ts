@@ -1,27 +1,28 @@
 /** The `check` function: model checking from programs and tests. */
 
 import { positionAt } from "../base/source/index.ts";
-import { checkJob, type JobRequest, type JobResult, limitOf, stopped } from "../checker/checker/index.ts";
-import { account, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
+import { checkJob, type JobRequest, type JobResult, limitOf, stoppedDiagnostic } from "../checker/checker/index.ts";
+import { explainFinding, fullNetworkHint, fullNetworkOf, verdictKind } from "../checker/counterexample/index.ts";
 import {
   allHold,
+  boundsText,
   type Checked,
   type CheckItem,
-  card,
   checkItems,
   checksOfResult,
   diagnosticText,
   expectationText,
+  formatCounterexample,
   jsonDiagnostic,
   printableLines,
   verdictLine,
-  within,
 } from "../output/report/index.ts";
 import { callerOf } from "./caller.ts";
+import type { Diagnostic } from "./diagnostic.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
-import { jobOf, type Mistake, type ModelText, paint, refusal, width } from "./model-file.ts";
+import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { worldUntil } from "./world.ts";
+import { libraryEnvironment } from "./world.ts";
 
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
@@ -55,7 +56,7 @@ export interface CheckResult {
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
   /** The name of the violated property, if any. */
   readonly property?: string;
-  readonly error?: Mistake;
+  readonly error?: Diagnostic;
   /** The limit that ended the search early, such as `states`, `depth`, `time` or `memory`. */
   readonly limit?: string;
   /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
@@ -72,7 +73,7 @@ export interface CheckResult {
   /** The results of the model's scenarios (`run` declarations). */
   readonly runs: readonly { readonly name: string; readonly passed: boolean; readonly message?: string }[];
   /** Warnings, such as those about properties that hold vacuously. */
-  readonly warnings: readonly Mistake[];
+  readonly warnings: readonly Diagnostic[];
   /** A shortest counterexample, if the verdict is a failure that has one. */
   readonly trace?: ModelTrace;
   /** Every requested check, with its verdict. */
@@ -83,7 +84,7 @@ export interface CheckResult {
   readonly card: string;
 }
 
-const names = "model config set only maxStates maxDepth maxTime workers symmetry signal".split(" ");
+const optionNames = "model config set only maxStates maxDepth maxTime workers symmetry signal".split(" ");
 
 /**
  * Explores every reachable state of a model and checks its properties.
@@ -100,21 +101,21 @@ const names = "model config set only maxStates maxDepth maxTime workers symmetry
  */
 export async function check(model: string | URL | ModelText, options: CheckOptions = {}): Promise<CheckResult> {
   const caller = callerOf(check);
-  const { signal, ...asked } = options;
+  const { signal, ...requested } = options;
   signal?.throwIfAborted();
-  const job = jobOf(model, options, names, caller, { isSearched: true });
+  const job = jobOf(model, options, optionNames, caller, { isSearched: true });
   try {
-    const result = await checkJob(job, { ...standard, ...asked }, worldUntil(signal));
+    const result = await checkJob(job, { ...defaultRequest, ...requested }, libraryEnvironment(signal));
     signal?.throwIfAborted();
     return resultData(result);
   } catch (error) {
     signal?.throwIfAborted();
     const limit = limitOf(error);
-    throw limit === undefined ? error : refusal(caller, [stopped(limit)]);
+    throw limit === undefined ? error : diagnosticsError(caller, [stoppedDiagnostic(limit)]);
   }
 }
 
-const standard: JobRequest = {
+const defaultRequest: JobRequest = {
   continue: false,
   engine: "compiled",
   exact: false,
@@ -151,7 +152,7 @@ function resultData(result: JobResult): CheckResult {
         }
       : {}),
     ...(limit === undefined ? {} : { limit }),
-    within: within(model, statistics),
+    within: boundsText(model, statistics),
     states,
     transitions,
     depth,
@@ -166,22 +167,28 @@ function resultData(result: JobResult): CheckResult {
       passed: failed === undefined,
       ...(failed ? { message: failed.message } : {}),
     })),
-    warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Mistake),
+    warnings: warnings.map((warning) => jsonDiagnostic(warning) as unknown as Diagnostic),
     ...(first && "trace" in first && first.trace ? { trace: traceData(machine, first.trace) } : {}),
     checks: checkItems(checks),
-    card: printableLines(cardOf(result, checks)),
+    card: printableLines(failureReport(result, checks)),
   };
 }
 
 /** Formats the failure report. It is empty only if every check holds, because tests may assert on nothing else. */
-function cardOf({ job, machine, verdict, runs, mismatch }: JobResult, checks: readonly Checked[]): string {
+function failureReport({ job, machine, verdict, runs, mismatch }: JobResult, checks: readonly Checked[]): string {
   const { findings } = verdict;
   const failed = runs.flatMap(({ failure }) => failure ?? []);
   if (allHold(checks)) return "";
   const missed = mismatch && expectationText(mismatch, verdict);
   return [
     ...findings.map((finding) =>
-      card(account(finding, machine), { width, paint, trace: { full: false }, shortest: true, path: job.path }),
+      formatCounterexample(explainFinding(finding, machine), {
+        width,
+        paint,
+        trace: { full: false },
+        shortest: true,
+        path: job.path,
+      }),
     ),
     ...failed.map((failure) => diagnosticText(failure, paint, width)),
     verdictLine(job.name, job.model, verdict, checks, paint, width),

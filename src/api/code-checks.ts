@@ -6,7 +6,7 @@ import { stoppedWhileLoading } from "../output/report/conform/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
 import { LimitedRunner } from "./internal/runner.ts";
-import { worldUntil } from "./world.ts";
+import { libraryEnvironment } from "./world.ts";
 
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {
@@ -34,5 +34,5 @@ export function errorWhileLoading(caller: Caller, suite: string, file: string, s
 export function libraryRunner(caller: Caller, signal: AbortSignal | undefined, maxTime: unknown): LimitedRunner {
   if (maxTime !== undefined && !(typeof maxTime === "number" && maxTime >= 0))
     throw errorAt(caller, printableLines(`\`maxTime\` is ${String(maxTime)}; expected a number of seconds, 0 or more`));
-  return new LimitedRunner(worldUntil(signal), { maxTime });
+  return new LimitedRunner(libraryEnvironment(signal), { maxTime });
 }

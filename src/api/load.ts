@@ -35,7 +35,7 @@ export interface LoadOptions extends ModelOptions {
   readonly signal?: AbortSignal;
 }
 
-const names = ["model", "config", "set", "signal"];
+const optionNames = ["model", "config", "set", "signal"];
 
 /**
  * Loads a model so that a program can step through its states. Paths are resolved, and an invalid model rejects, as for
@@ -49,7 +49,7 @@ const names = ["model", "config", "set", "signal"];
 export async function load(model: string | URL | ModelText, options: LoadOptions = {}): Promise<LoadedModel> {
   const { signal } = options;
   signal?.throwIfAborted();
-  const job = jobOf(model, options, names, callerOf(load));
+  const job = jobOf(model, options, optionNames, callerOf(load));
   const machine = createMachine(job.model);
   return {
     name: job.model.name,

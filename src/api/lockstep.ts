@@ -1,14 +1,21 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
-import { problemWithReplayFormat } from "../conformance/lockstep/index.ts";
-import type { Loose, Model, Options, ProcessesOf, Protocol, Report } from "../conformance/protocol/definition/index.ts";
+import { validateReplayFormat } from "../conformance/lockstep/index.ts";
+import type {
+  Model,
+  Options,
+  ProcessesOf,
+  Protocol,
+  Report,
+  UntypedKinds,
+} from "../conformance/protocol/definition/index.ts";
 import { comparisonText } from "../output/report/conform/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { compareFile } from "./internal/comparison.ts";
-import { files, paint, refusal, width } from "./model-file.ts";
-import { modelOf } from "./protocol-model.ts";
+import { diagnosticsError, files, paint, width } from "./model-file.ts";
+import { resolveProtocolModel } from "./protocol-model.ts";
 
 const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "replayFormat", "maxTime", "signal"];
 
@@ -27,7 +34,7 @@ const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "r
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
-export function lockstep<Kinds = Loose>(
+export function lockstep<Kinds = UntypedKinds>(
   of: string | URL | Model<Kinds> | Protocol<Kinds>,
   processes?: ProcessesOf<NoInfer<Kinds>>,
   options: Options = {},
@@ -43,26 +50,28 @@ async function compare(
   { replay, replayFormat, maxTime, signal, ...options }: Options,
   caller: Caller,
 ): Promise<Report & WithChecks> {
-  const refuse = (message: string) => errorAt(caller, printableLines(message));
+  const fail = (message: string) => errorAt(caller, printableLines(message));
   signal?.throwIfAborted();
   // This comes first, because a newer format may bring options that this version does not know.
-  const unreadable = problemWithReplayFormat(replayFormat);
-  if (unreadable !== undefined) throw refuse(unreadable);
-  const path = modelOf(given, options, optionNames, caller);
+  const unreadable = validateReplayFormat(replayFormat);
+  if (unreadable !== undefined) throw fail(unreadable);
+  const path = resolveProtocolModel(given, options, optionNames, caller);
   const protocol = { ...given, ...options, processes: { ...given.processes, ...processes } };
   const runner = libraryRunner(caller, signal, maxTime);
   const morePairs = "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search";
-  const compared = await compareFile({ protocol, path, files, replay, runner, morePairs }).finally(() => runner.end());
+  const compared = await compareFile({ protocol, path, files, replay, runner, stateLimitHint: morePairs }).finally(() =>
+    runner.end(),
+  );
   if ("limit" in compared) throw errorWhileLoading(caller, "lockstep", path, compared);
-  if ("problem" in compared) throw refuse(compared.problem);
-  if ("diagnostics" in compared) throw refusal(caller, compared.diagnostics);
+  if ("problem" in compared) throw fail(compared.problem);
+  if ("diagnostics" in compared) throw diagnosticsError(caller, compared.diagnostics);
   const { result, way } = compared;
   if (result.kind === "inconclusive") signal?.throwIfAborted();
   if (result.kind !== "holds") {
     // `replay` is not enumerable: test runners would print it, and the message already shows the trace.
-    const error = Object.defineProperty(refuse(comparisonText(result, paint, width)), "replay", { value: way });
+    const error = Object.defineProperty(fail(comparisonText(result, paint, width)), "replay", { value: way });
     throw withChecks(error, result.checks);
   }
-  const { pairs, steps, cut, unsent, never, warnings } = result.figures;
+  const { pairs, steps, cut, unsent, never, warnings } = result.statistics;
   return withChecks({ pairs, steps, cut, unsent, never, ...emittedWarnings(warnings) }, result.checks);
 }

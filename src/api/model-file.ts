@@ -19,28 +19,6 @@ export interface ModelText {
   readonly text: string;
 }
 
-/** An error or a warning about a model. Lines and columns start at 1. */
-export interface Mistake {
-  /** The rule id. `npx lockstep explain RULE` describes it. */
-  readonly rule: string;
-  readonly message: string;
-  readonly file?: string;
-  readonly line?: number;
-  readonly column?: number;
-  readonly endLine?: number;
-  readonly endColumn?: number;
-  readonly expected?: string;
-  readonly found?: string;
-  readonly hint?: string;
-  /** An automatic fix, if one is known. */
-  readonly fix?: {
-    readonly title: string;
-    readonly edits: readonly Readonly<
-      Record<"file" | "oldText" | "newText", string> & Record<"line" | "column" | "endLine" | "endColumn", number>
-    >[];
-  };
-}
-
 /** The line width of error messages and of text in results. */
 export const width = 100;
 export const paint = createPaint(false);
@@ -53,29 +31,31 @@ export function jobOf(
   caller: Caller,
   { isSearched = false } = {},
 ): Job {
-  const strange = Object.keys(options).find((name) => !names.includes(name));
-  if (strange !== undefined) {
-    const near = closest(strange, names);
-    const hint = near === undefined ? `the options are ${names.join(", ")}` : `did you mean \`${near}\`?`;
-    throw refusal(caller, [{ rule: "usage", message: `unknown option \`${strange}\``, hint }]);
+  const unknownOption = Object.keys(options).find((name) => !names.includes(name));
+  if (unknownOption !== undefined) {
+    const suggestion = closest(unknownOption, names);
+    const hint = suggestion === undefined ? `the options are ${names.join(", ")}` : `did you mean \`${suggestion}\`?`;
+    throw diagnosticsError(caller, [{ rule: "usage", message: `unknown option \`${unknownOption}\``, hint }]);
   }
   const isText = typeof of === "object" && "text" in of;
   const path = isText ? of.file : pathOfModel(of, caller.file, disk);
   if (path === undefined) {
     const message = `cannot find the model \`${of}\` next to the calling file or in ${resolve(".")}`;
-    throw refusal(caller, [{ rule: "missing-file", message }]);
+    throw diagnosticsError(caller, [{ rule: "missing-file", message }]);
   }
   const found = jobsOf(path, { ...options, isSearched }, isText ? withText(of) : files);
-  if ("diagnostics" in found) throw refusal(caller, found.diagnostics);
+  if ("diagnostics" in found) throw diagnosticsError(caller, found.diagnostics);
   const [job, ...others] = found.jobs;
   if (others.length === 0) return job;
   const models = found.jobs.map(({ model }) => model.name);
   const hint = `choose one, for example \`model: "${models[0]}"\``;
-  throw refusal(caller, [{ rule: "usage", message: `\`${path}\` has several models: ${models.join(", ")}`, hint }]);
+  throw diagnosticsError(caller, [
+    { rule: "usage", message: `\`${path}\` has several models: ${models.join(", ")}`, hint },
+  ]);
 }
 
 /** An error with the text that the command line shows, and `diagnostics` as data. */
-export function refusal(caller: Caller, diagnostics: readonly Diagnostic[]): Error {
+export function diagnosticsError(caller: Caller, diagnostics: readonly Diagnostic[]): Error {
   const text = diagnostics.map((one) => diagnosticText(one, paint, width)).join("\n");
   return Object.assign(errorAt(caller, printableLines(text)), { diagnostics: diagnostics.map(jsonDiagnostic) });
 }

@@ -6,8 +6,8 @@ import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
 import { prepareRuns } from "./internal/protocol-runs.ts";
-import { files, paint, refusal, width } from "./model-file.ts";
-import { modelOf } from "./protocol-model.ts";
+import { diagnosticsError, files, paint, width } from "./model-file.ts";
+import { resolveProtocolModel } from "./protocol-model.ts";
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
@@ -48,7 +48,7 @@ export async function simulate(
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
   const { config, set, signal, maxTime, seeds = 100, seed = 1 } = options;
-  const path = modelOf(protocol, options, optionNames, caller);
+  const path = resolveProtocolModel(protocol, options, optionNames, caller);
   if (!(seeds > 0))
     throw errorAt(caller, printableLines(`\`seeds\` is ${seeds}; expected a number of runs, 1 or more`));
   signal?.throwIfAborted();
@@ -57,18 +57,18 @@ export async function simulate(
   try {
     const prepared = runner.runBriefly(() => prepareRuns(definition, { config, set: [], fault: [] }, files));
     if ("stop" in prepared) throw errorWhileLoading(caller, "simulate", path, prepared.stop);
-    if ("diagnostics" in prepared.value) throw refusal(caller, prepared.value.diagnostics);
+    if ("diagnostics" in prepared.value) throw diagnosticsError(caller, prepared.value.diagnostics);
     const { simulator, model } = prepared.value;
     const began = performance.now();
     const result = await runSeeds(simulator, { from: seed, seeds, runner });
     const { failure, runs, steps, operations } = result;
-    const { isPlayed, missing } = simulator;
+    const { isModelDriven, missing } = simulator;
     const facts = {
       code: Object.keys(protocol.processes).join(", "),
       file: path,
       from: seed,
       result,
-      isPlayed,
+      isModelDriven,
       missing,
     };
     const checks = simulatedChecks(facts);

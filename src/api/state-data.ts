@@ -7,7 +7,7 @@ import type { Json, MessageView, Variables } from "../base/log/index.ts";
 import type { Trace } from "../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../checker/interpreter/index.ts";
 import { Values } from "../conformance/lockstep/index.ts";
-import { Misread } from "../conformance/logs/index.ts";
+import { ConversionError } from "../conformance/logs/index.ts";
 import type { Field, Model, Variable } from "../language/ir/index.ts";
 
 /** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
@@ -90,9 +90,9 @@ export function stateFrom(machine: Machine, data: ModelState): State {
   const { model } = machine;
   const read = (variable: Variable, name: string, owner?: string) => {
     const shown = owner === undefined ? name : `${owner}.${name}`;
-    const told = owner === undefined ? data.variables : data.nodes[owner];
-    if (told?.[name] === undefined) throw new Error(`the state has no value for ${shown}`);
-    return about(shown, () => values.read(variable.type, told[name]));
+    const given = owner === undefined ? data.variables : data.nodes[owner];
+    if (given?.[name] === undefined) throw new Error(`the state has no value for ${shown}`);
+    return withContext(shown, () => values.read(variable.type, given[name]));
   };
   const slots = new Map(
     [undefined, ...model.processes].flatMap((kind) =>
@@ -102,11 +102,13 @@ export function stateFrom(machine: Machine, data: ModelState): State {
       ]),
     ),
   );
-  const envelopes = data.messages.map((told): Envelope => {
-    const message = model.messages.find(({ name }) => name === told.message);
-    if (!message) throw new Error(`the model has no message ${told.message}`);
-    const fields = about(told.message, () => values.readFields(message.fields as readonly Field[], told.fields));
-    return { message, from: told.from, to: told.to, fields };
+  const envelopes = data.messages.map((given): Envelope => {
+    const message = model.messages.find(({ name }) => name === given.message);
+    if (!message) throw new Error(`the model has no message ${given.message}`);
+    const fields = withContext(given.message, () =>
+      values.readFields(message.fields as readonly Field[], given.fields),
+    );
+    return { message, from: given.from, to: given.to, fields };
   });
   return machine.stateWith(
     model.variables.map((variable) => slots.get(variable) ?? []),
@@ -114,11 +116,11 @@ export function stateFrom(machine: Machine, data: ModelState): State {
   );
 }
 
-function about<T>(what: string, read: () => T): T {
+function withContext<T>(what: string, read: () => T): T {
   try {
     return read();
   } catch (problem) {
-    throw problem instanceof Misread ? new Error(`${what}: ${problem.message}`) : problem;
+    throw problem instanceof ConversionError ? new Error(`${what}: ${problem.message}`) : problem;
   }
 }
 

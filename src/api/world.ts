@@ -6,20 +6,20 @@ import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { scheduler } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import type { World } from "../checker/checker/index.ts";
-import { endable } from "../node/endable.ts";
+import type { CheckerEnvironment } from "../checker/checker/index.ts";
+import { cancellable } from "../node/endable.ts";
 import { createComputer } from "../node/host.ts";
 import { files } from "./model-file.ts";
 
 /** A test runner's fake timers replace the global `performance` and `setImmediate`, but not the imported ones used here. */
-export const worldUntil = (signal: AbortSignal | undefined): World => ({
+export const libraryEnvironment = (signal: AbortSignal | undefined): CheckerEnvironment => ({
   now: () => performance.now(),
   onInterrupt(handler) {
     if (signal?.aborted) handler();
     signal?.addEventListener("abort", handler);
     return () => signal?.removeEventListener("abort", handler);
   },
-  breathe: () => scheduler.yield(),
-  endable: (work, milliseconds) => endable(work, milliseconds, false),
+  yieldToEventLoop: () => scheduler.yield(),
+  cancellable: (work, milliseconds) => cancellable(work, milliseconds, false),
   computer: createComputer(pathToFileURL(join(files.packageFolder, "dist/worker.js"))),
 });

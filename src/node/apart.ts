@@ -7,7 +7,7 @@ import { fork } from "node:child_process";
 import { join } from "node:path";
 import type { Host } from "./host.ts";
 
-export interface ApartOptions {
+export interface SubprocessOptions {
   /** The working folder. */
   readonly folder?: string;
   /** Contents that override the files at these absolute paths, which need not exist. */
@@ -25,7 +25,7 @@ export interface ApartOptions {
   onDraft?(draft: object): void;
 }
 
-export interface ApartResult {
+export interface SubprocessResult {
   /** The exit code. Absent if the process was killed or could not start. */
   readonly code?: number;
   readonly output: string;
@@ -33,27 +33,27 @@ export interface ApartResult {
 }
 
 /** The only message that the parent sends to the child. */
-export interface ChildOrder extends Pick<ApartOptions, "texts" | "toolCall"> {
+export interface ChildRequest extends Pick<SubprocessOptions, "texts" | "toolCall"> {
   readonly args: readonly string[];
   readonly command: string;
-  readonly tellsProgress: boolean;
-  readonly tellsInputs: boolean;
+  readonly reportsProgress: boolean;
+  readonly reportsInputs: boolean;
 }
 
-export type ChildNews =
+export type ChildMessage =
   | { readonly progress: string }
   | { readonly input: string; readonly stamp: string }
   | { readonly draft: object };
 
 /** The limit on each collected stream, since user code may print forever. */
-const mostCharacters = 64 * 1024 * 1024;
+const maxCharacters = 64 * 1024 * 1024;
 
 /** Never rejects, and resolves only after the child has exited. */
-export function runApart(
+export function runInSubprocess(
   args: readonly string[],
   { packageFolder, command, environment }: Pick<Host, "packageFolder" | "command" | "environment">,
-  { folder, texts, sharesOutput, signal, onProgress, onInput, toolCall, onDraft }: ApartOptions = {},
-): Promise<ApartResult> {
+  { folder, texts, sharesOutput, signal, onProgress, onInput, toolCall, onDraft }: SubprocessOptions = {},
+): Promise<SubprocessResult> {
   const stream = sharesOutput ? "inherit" : "pipe";
   const child = fork(join(packageFolder, "dist", "child.js"), {
     cwd: folder,
@@ -66,16 +66,16 @@ export function runApart(
   });
   const written = { output: "", errors: "" };
   const collect = (name: keyof typeof written) => (text: string) => {
-    if (written[name].length < mostCharacters) written[name] += text;
+    if (written[name].length < maxCharacters) written[name] += text;
   };
   child.stdout?.setEncoding("utf8").on("data", collect("output"));
   child.stderr?.setEncoding("utf8").on("data", collect("errors"));
   child.on("message", (message) => {
     // User code can send messages too, so the message may have any shape.
-    const news: ChildNews = Object(message);
-    if ("progress" in news) onProgress?.(news.progress);
-    else if ("input" in news) onInput?.(news.input, news.stamp);
-    else if ("draft" in news) onDraft?.(news.draft);
+    const received: ChildMessage = Object(message);
+    if ("progress" in received) onProgress?.(received.progress);
+    else if ("input" in received) onInput?.(received.input, received.stamp);
+    else if ("draft" in received) onDraft?.(received.draft);
   });
   child.on("error", (error) => {
     if (!signal?.aborted) written.errors += `${error.message}\n`;
@@ -88,9 +88,9 @@ export function runApart(
     command,
     texts,
     toolCall,
-    tellsProgress: !!onProgress,
-    tellsInputs: !!onInput,
-  } satisfies ChildOrder);
+    reportsProgress: !!onProgress,
+    reportsInputs: !!onInput,
+  } satisfies ChildRequest);
   return new Promise((resolve) =>
     child.on("close", (code) => resolve({ ...written, code: code === null || code < 0 ? undefined : code })),
   );

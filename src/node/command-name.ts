@@ -3,7 +3,7 @@
  * would offer to download the registry's `check`, which is an unrelated package.
  */
 import { basename, delimiter, dirname, isAbsolute, relative, resolve, sep } from "node:path";
-import { shellWord } from "./shell-word.ts";
+import { shellQuote } from "./shell-word.ts";
 
 export interface Start {
   /** `process.argv[1]`: a link to the program, or the program itself. */
@@ -30,7 +30,7 @@ export function commandAsStarted({ script, workingFolder, packageFolder, isClone
   const searched = (environment.PATH ?? "").split(delimiter).map((folder) => resolve(folder));
   if (isLink && below.length === 0 && searched.includes(dirname(script))) return name;
   const path = isWithin(script, workingFolder) ? relative(workingFolder, script) : script;
-  return isLink ? shellWord(isAbsolute(path) ? path : `.${sep}${path}`) : `node ${shellWord(path)}`;
+  return isLink ? shellQuote(isAbsolute(path) ? path : `.${sep}${path}`) : `node ${shellQuote(path)}`;
 }
 
 function isWithin(path: string, folder: string): boolean {

@@ -18,10 +18,10 @@ export interface CoprocessData {
 }
 
 /** A line to send to the program, a request to end it, or a request to kill it, which gets no reply. */
-export type Question = { readonly line: string } | "end" | "kill";
+export type CoprocessRequest = { readonly line: string } | "end" | "kill";
 
 export function runCoprocess(start: typeof spawn, { words, folder, port, signal }: CoprocessData): void {
-  const longestLine = 16 * 2 ** 20;
+  const maxLineLength = 16 * 2 ** 20;
   // The program runs in its own process group, next to a watchdog shell. The watchdog kills the group when its pipe
   // closes, which also happens if this thread or this process is killed.
   const script = '(read -r _; kill -s KILL 0) <&3 >/dev/null 2>&1 & exec "$@" 3<&-';
@@ -34,8 +34,8 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
         detached: true,
       })
     : start(words[0], words.slice(1), { cwd: folder, stdio: ["pipe", "pipe", "inherit"], windowsHide: true });
-  const [input, output, lifeline] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
-  let question: Question | undefined;
+  const [input, output, watchdogPipe] = [child.stdin!, child.stdout!, child.stdio[3] as Writable | undefined];
+  let request: CoprocessRequest | undefined;
   /** Why the program can no longer answer. */
   let failure: string | undefined;
   /** Unexpected lines printed since the last answer, and the current incomplete line. */
@@ -43,8 +43,8 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   let unfinished = "";
 
   const reply = (found: Reply) => {
-    if (question === undefined) return;
-    question = undefined;
+    if (request === undefined) return;
+    request = undefined;
     port.postMessage(found);
     Atomics.store(signal, 0, 1);
     Atomics.notify(signal, 0);
@@ -55,14 +55,14 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   };
   const fail = (problem: string) => {
     failure ??= problem;
-    if (question === "end") reply(printed());
+    if (request === "end") reply(printed());
     else reply({ problem: failure, ...printed() });
   };
 
   child.on("error", ({ code, message }: NodeJS.ErrnoException) =>
     fail(`cannot be started: ${code === "ENOENT" ? "command not found" : message}`),
   );
-  child.on("exit", () => lifeline?.end());
+  child.on("exit", () => watchdogPipe?.end());
   child.on("close", (code, by) => {
     if (by) fail(`was killed by ${by}`);
     else fail(code === 127 ? "cannot be started: command not found" : `exited with code ${code}`);
@@ -70,30 +70,30 @@ export function runCoprocess(start: typeof spawn, { words, folder, port, signal 
   // If the program is exiting, its exit code arrives shortly and gives a better message.
   output.on("end", () => setTimeout(() => fail("closed its standard output"), 500));
   // Ignore broken pipes: the program's exit reports the problem.
-  for (const pipe of [input, lifeline]) pipe?.on("error", () => {});
+  for (const pipe of [input, watchdogPipe]) pipe?.on("error", () => {});
 
   output.setEncoding("utf8").on("data", (text: string) => {
     const lines = text.split("\n");
     lines[0] = unfinished + lines[0];
     unfinished = lines.pop() ?? "";
-    if (unfinished.length > longestLine) {
+    if (unfinished.length > maxLineLength) {
       unfinished = unfinished.slice(0, 1000);
       output.destroy();
       fail("printed a line longer than 16 MB");
     }
-    const answer = typeof question === "object" ? lines.shift() : undefined;
+    const answer = typeof request === "object" ? lines.shift() : undefined;
     surplus = [...surplus, ...lines].slice(0, 10);
     if (answer !== undefined) reply({ answer, ...printed() });
   });
 
-  port.on("message", (given: Question) => {
+  port.on("message", (given: CoprocessRequest) => {
     if (given === "kill") {
       child.kill("SIGKILL");
-      for (const pipe of [input, output, lifeline]) pipe?.destroy();
+      for (const pipe of [input, output, watchdogPipe]) pipe?.destroy();
       port.close();
       return;
     }
-    question = given;
+    request = given;
     if (failure !== undefined) fail(failure);
     else if (given === "end") {
       input.end();

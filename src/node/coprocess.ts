@@ -4,15 +4,15 @@
  * however that happens.
  */
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
-import type { Conversation, Reply } from "../conformance/lockstep/index.ts";
-import { type CoprocessData, type Question, runCoprocess } from "./coprocess-thread.ts";
+import type { ProgramConnection, Reply } from "../conformance/lockstep/index.ts";
+import { type CoprocessData, type CoprocessRequest, runCoprocess } from "./coprocess-thread.ts";
 
-export class Coprocess implements Conversation {
+export class Coprocess implements ProgramConnection {
   readonly #port: MessageChannel["port1"];
   /** The timeout for an answer. */
   readonly #seconds: number;
   readonly #signal = new Int32Array(new SharedArrayBuffer(4));
-  #isOver = false;
+  #isClosed = false;
 
   constructor(words: CoprocessData["words"], folder: string, seconds: number) {
     const { port1, port2 } = new MessageChannel();
@@ -26,7 +26,7 @@ export class Coprocess implements Conversation {
   }
 
   ask(line: string): Reply {
-    const reply: Reply = this.#carryOut({ line }) ?? {
+    const reply: Reply = this.#exchange({ line }) ?? {
       problem: `did not answer within ${this.#seconds} s`,
       isSilent: true,
     };
@@ -35,15 +35,15 @@ export class Coprocess implements Conversation {
   }
 
   end(): Reply {
-    const reply = this.#carryOut("end");
+    const reply = this.#exchange("end");
     this.kill();
     return reply ?? {};
   }
 
-  #carryOut(question: Question): Reply | undefined {
-    if (this.#isOver) return undefined;
+  #exchange(request: CoprocessRequest): Reply | undefined {
+    if (this.#isClosed) return undefined;
     Atomics.store(this.#signal, 0, 0);
-    this.#port.postMessage(question);
+    this.#port.postMessage(request);
     // A late notification for the previous reply may wake this thread early.
     while (Atomics.load(this.#signal, 0) === 0)
       if (Atomics.wait(this.#signal, 0, 0, this.#seconds * 1000) === "timed-out") return undefined;
@@ -52,7 +52,7 @@ export class Coprocess implements Conversation {
 
   /** The thread kills the program, and exits once it has reaped it. */
   kill(): void {
-    this.#isOver = true;
-    this.#port.postMessage("kill" satisfies Question);
+    this.#isClosed = true;
+    this.#port.postMessage("kill" satisfies CoprocessRequest);
   }
 }

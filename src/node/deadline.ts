@@ -4,9 +4,9 @@
  * terminates it through the inspector.
  */
 import { Worker } from "node:worker_threads";
-import type { Done } from "../checker/checker/index.ts";
+import type { CancellableResult } from "../checker/checker/index.ts";
 
-/** Work gets this much time beyond the limit, as it does in a `Watch`. */
+/** Work gets this much time beyond the limit, as it does in a `Supervisor`. */
 const graceMilliseconds = 500;
 /** If the main thread's timer is this late, the thread is busy. */
 const overdueMilliseconds = 250;
@@ -25,7 +25,7 @@ const watchdog = `
     });
   }`;
 
-export async function withDeadline<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>> {
+export async function withDeadline<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>> {
   const wait = Math.min(maxTimeout, Math.max(0, milliseconds) + graceMilliseconds);
   const state = new Int32Array(new SharedArrayBuffer(4));
   const workerData = { state, deadline: Date.now() + wait + overdueMilliseconds };
@@ -36,7 +36,7 @@ export async function withDeadline<T>(work: () => Promise<T>, milliseconds: numb
     Atomics.notify(state, 0);
   };
   let timer: NodeJS.Timeout | undefined;
-  const timeUp = new Promise<Done<T>>((resolve) => {
+  const timeUp = new Promise<CancellableResult<T>>((resolve) => {
     timer = setTimeout(() => {
       release();
       exitAfterVerdict();

@@ -3,10 +3,10 @@
  * terminate a script on a timeout or SIGINT, even inside WebAssembly. So the work runs as such a script.
  */
 import { Script } from "node:vm";
-import type { Done } from "../checker/checker/index.ts";
+import type { CancellableResult } from "../checker/checker/index.ts";
 
-const name = Symbol.for("lockstep.endable");
-const script = new Script(`globalThis[Symbol.for("lockstep.endable")]()`);
+const name = Symbol.for("lockstep.cancellable");
+const script = new Script(`globalThis[Symbol.for("lockstep.cancellable")]()`);
 
 const reasons: Readonly<Record<string, "time" | "interrupted">> = {
   ERR_SCRIPT_EXECUTION_TIMEOUT: "time",
@@ -23,7 +23,7 @@ const reasons: Readonly<Record<string, "time" | "interrupted">> = {
  * Scripts take no arguments, so `work` is passed through a global property. It is read at once, which allows nested
  * calls.
  */
-export function endable<T>(work: () => T, milliseconds?: number, breakOnSigint = true): Done<T> {
+export function cancellable<T>(work: () => T, milliseconds?: number, breakOnSigint = true): CancellableResult<T> {
   Object.defineProperty(globalThis, name, { value: work, configurable: true });
   const timeout =
     milliseconds === undefined ? {} : { timeout: Math.min(2 ** 31 - 1, Math.ceil(Math.max(1, milliseconds))) };

@@ -8,7 +8,7 @@ import { closest, type Diagnostic, type Source } from "../base/source/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
 import type { Host } from "./host.ts";
-import { shortest } from "./whereabouts.ts";
+import { displayPath } from "./whereabouts.ts";
 
 /** The part of the host that reading models needs. */
 export type Files = Pick<Host, "kind" | "read" | "packageFolder">;
@@ -23,7 +23,7 @@ export const withTexts = <T extends Files>(files: T, texts: ReadonlyMap<string, 
 });
 
 /** Larger files are rejected outright. The parser has a limit of its own. */
-const mostBytes = 32 * 1024 * 1024;
+const maxBytes = 32 * 1024 * 1024;
 /** The subcommands, which are suggested when a missing path resembles one. */
 export const subcommandNames =
   "view fmt show explain new conform types compare lockstep simulate code node cluster merge history lsp mcp".split(
@@ -38,7 +38,7 @@ export function readSource(
   const bytes = host.read(path);
   if ("failure" in bytes)
     return { diagnostic: { rule: "unreadable-file", message: `cannot read \`${path}\`: ${bytes.failure}` } };
-  if (bytes.length > mostBytes) {
+  if (bytes.length > maxBytes) {
     return {
       diagnostic: {
         rule: "file-size",
@@ -52,8 +52,8 @@ export function readSource(
     return {
       diagnostic: { rule: "not-text", message: `\`${path}\` is UTF-16`, hint: `${hint}; save it with that encoding` },
     };
-  const strange = text.match(/\ufffd|(?![\t\n\r\f])\p{Cc}/gu)?.length ?? 0;
-  if (strange > 8) return { diagnostic: { rule: "not-text", message: `\`${path}\` is not text`, hint } };
+  const controlCharacters = text.match(/\ufffd|(?![\t\n\r\f])\p{Cc}/gu)?.length ?? 0;
+  if (controlCharacters > 8) return { diagnostic: { rule: "not-text", message: `\`${path}\` is not text`, hint } };
   const source = { path, text };
   const start = text.indexOf("\ufffd");
   if (start >= 0 && !isUtf8(bytes)) {
@@ -126,8 +126,8 @@ function specsBelow(host: Folders, folder: string, depth: number): readonly stri
 function missingFile(host: Folders, path: string): Diagnostic {
   const folder = dirname(path);
   const near = closest(path, [...host.list(folder).map((name) => join(folder, name)), ...subcommandNames]);
-  const withEnding = host.kind(`${path}.spec`) === "file" ? `${path}.spec` : undefined;
-  const suggestion = withEnding ?? near;
+  const withExtension = host.kind(`${path}.spec`) === "file" ? `${path}.spec` : undefined;
+  const suggestion = withExtension ?? near;
   return {
     rule: "missing-file",
     message: `there is no file or folder \`${path}\``,
@@ -170,14 +170,14 @@ export function createLibrary(host: Files): SpecLibrary {
 }
 
 /** Caches recent parse results, because tests load the same model many times in several sizes. */
-const parsedLately = new Map<string, ReturnType<typeof parse>>();
-const mostParsed = 16;
+const parseCache = new Map<string, ReturnType<typeof parse>>();
+const maxParsed = 16;
 
 function parsed(source: Parameters<typeof parse>[0]): ReturnType<typeof parse> {
   const key = `${source.path}\0${source.text}`;
-  const phase = parsedLately.get(key) ?? parse(source);
-  if (parsedLately.size >= mostParsed) parsedLately.clear();
-  parsedLately.set(key, phase);
+  const phase = parseCache.get(key) ?? parse(source);
+  if (parseCache.size >= maxParsed) parseCache.clear();
+  parseCache.set(key, phase);
   return phase;
 }
 
@@ -187,7 +187,7 @@ function parsed(source: Parameters<typeof parse>[0]): ReturnType<typeof parse> {
 function resolveUse(host: Files, use: string, from: string): string {
   const named = use.endsWith(".spec") ? use : `${use}.spec`;
   const own = /^lockstep\/(.+)$/.exec(named)?.[1];
-  if (own !== undefined) return shortest(join(host.packageFolder, "spec", own));
+  if (own !== undefined) return displayPath(join(host.packageFolder, "spec", own));
   return isAbsolute(named) ? named : normalize(join(dirname(from), named));
 }
 

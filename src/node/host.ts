@@ -7,19 +7,19 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Done, World } from "../checker/checker/index.ts";
+import type { CancellableResult, CheckerEnvironment } from "../checker/checker/index.ts";
 import { makeFolder } from "../conformance/cluster/disk/make-folder.ts";
 import type { Output } from "../output/report/index.ts";
 import { commandAsStarted } from "./command-name.ts";
 import { withDeadline } from "./deadline.ts";
-import { endable } from "./endable.ts";
+import { cancellable } from "./endable.ts";
 import { freeMemory } from "./free-memory.ts";
 import type { Snapshot } from "./spool.ts";
 import { createWorkerStarter } from "./workers.ts";
 
 /** The checker's environment, plus what the command line needs. */
 
-export interface Host extends Omit<World, "showProgress"> {
+export interface Host extends Omit<CheckerEnvironment, "showProgress"> {
   /** The command with which the user started this program, for hints: `npx lockstep`, `check`, `node dist/cli.js`. */
   readonly command: string;
   readonly version: string;
@@ -38,7 +38,7 @@ export interface Host extends Omit<World, "showProgress"> {
    */
   snapshot?(path: string, stop?: () => string | undefined): Promise<Snapshot | { readonly failure: string }>;
   /** Awaits `work`, and abandons it after `milliseconds`. Absent in hosts with a fake clock. */
-  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<Done<T>>;
+  withDeadline?<T>(work: () => Promise<T>, milliseconds: number): Promise<CancellableResult<T>>;
   /** The names in a folder, sorted. */
   list(path: string): readonly string[];
   /** Writes a file, creating its parent folders. Returns the reason if that fails. */
@@ -76,8 +76,8 @@ function output(stream: NodeJS.WriteStream): Output {
     },
     isTerminal: stream.isTTY === true,
     get columns() {
-      const told = Number(process.env.COLUMNS);
-      return stream.columns ?? (Number.isInteger(told) && told > 0 ? told : 80);
+      const configured = Number(process.env.COLUMNS);
+      return stream.columns ?? (Number.isInteger(configured) && configured > 0 ? configured : 80);
     },
   };
 }
@@ -149,15 +149,15 @@ export function createHost(entry: string): Host {
       process.on("SIGINT", handler);
       return () => process.off("SIGINT", handler);
     },
-    breathe: () => new Promise((resolve) => setImmediate(resolve)),
-    endable,
+    yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
+    cancellable,
     withDeadline,
     computer: createComputer(new URL("./worker.js", entry)),
   };
 }
 
 /** The machine's resources for a search. `worker` is the script that its threads run. */
-export const createComputer = (worker: URL): NonNullable<World["computer"]> => ({
+export const createComputer = (worker: URL): NonNullable<CheckerEnvironment["computer"]> => ({
   cores: availableParallelism(),
   freeMemory,
   cpuSeconds: () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,

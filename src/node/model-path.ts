@@ -6,7 +6,7 @@ import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Model, Protocol } from "../conformance/protocol/definition/index.ts";
 import type { Host } from "./host.ts";
-import { shortest } from "./whereabouts.ts";
+import { displayPath } from "./whereabouts.ts";
 
 export const fileOfModel = (of: string | URL | Model): string | URL =>
   typeof of === "object" && "file" in of ? of.file : of;
@@ -20,9 +20,9 @@ export function pathOfModel(
   const file = fileOfModel(of);
   const isUrl = file instanceof URL || file.startsWith("file:");
   const folders = [...(program === undefined ? [] : foldersFrom(dirname(resolve(program)))), resolve(".")];
-  const places = isUrl ? [fileURLToPath(file)] : folders.map((above) => resolve(above, file));
-  const found = places.find((path) => kind(path) === "file");
-  return found === undefined ? undefined : shortest(found);
+  const candidates = isUrl ? [fileURLToPath(file)] : folders.map((above) => resolve(above, file));
+  const found = candidates.find((path) => kind(path) === "file");
+  return found === undefined ? undefined : displayPath(found);
 }
 
 /** `build.js` sets this on the bundled protocols. Spreading a protocol keeps it. */

@@ -5,18 +5,18 @@ import type { Process } from "../conformance/protocol/definition/index.ts";
 import { Coprocess } from "./coprocess.ts";
 
 /** Long enough for a program to start on a busy machine. A slower one is assumed to hang. */
-const secondsForAnswer = 20;
+const answerTimeoutSeconds = 20;
 
 /** Returns `undefined` if the command is invalid. The program starts on the first call. */
 export function programIn(folder: string, command: string): Process | undefined {
-  const words = wordsOfCommand(command);
-  return words && programProcess(command, () => new Coprocess(words, folder, secondsForAnswer));
+  const words = splitCommand(command);
+  return words && programProcess(command, () => new Coprocess(words, folder, answerTimeoutSeconds));
 }
 
 const oneWord = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 
 /** Splits a command into arguments. Returns `undefined` if it is empty or has an unclosed quote. */
-export function wordsOfCommand(command: string): readonly [string, ...string[]] | undefined {
+export function splitCommand(command: string): readonly [string, ...string[]] | undefined {
   if (command.replace(oneWord, "").trim() !== "") return undefined;
   const words = command.match(oneWord) ?? [];
   const [file, ...given] = words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));

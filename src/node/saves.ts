@@ -6,9 +6,9 @@ import { statSync } from "node:fs";
 import { expandPaths } from "./files.ts";
 import { disk } from "./host.ts";
 
-const leastPause = 100;
+const minPause = 100;
 /** The maximum fraction of time spent polling. Large folders are polled less often. */
-const mostLoad = 0.02;
+const maxLoad = 0.02;
 
 /**
  * A value that changes when a file is saved, created or deleted, or when the set of `.spec` files below a folder
@@ -40,19 +40,19 @@ export interface SaveWatcher {
 export function watchSaves(onSaved: (paths: readonly string[]) => void): SaveWatcher {
   const stamps = new Map<string, string>();
   const changed = new Set<string>();
-  let timer = setTimeout(poll, leastPause);
+  let timer = setTimeout(poll, minPause);
   function poll(): void {
     const started = performance.now();
-    let isAtRest = true;
+    let isSettled = true;
     for (const [path, before] of stamps) {
       const stamp = stampOf(path);
       if (stamp === before) continue;
       stamps.set(path, stamp);
       changed.add(path);
-      isAtRest = false;
+      isSettled = false;
     }
-    timer = setTimeout(poll, Math.max(leastPause, isAtRest ? (performance.now() - started) / mostLoad : 0));
-    if (!isAtRest || changed.size === 0) return;
+    timer = setTimeout(poll, Math.max(minPause, isSettled ? (performance.now() - started) / maxLoad : 0));
+    if (!isSettled || changed.size === 0) return;
     const paths = [...changed];
     changed.clear();
     onSaved(paths);

@@ -1,5 +1,5 @@
 /** Quotes arguments for command lines that the user may copy into a shell. */
 
 /** Quotes `text` if a shell would not read it as one argument. */
-export const shellWord = (text: string): string =>
+export const shellQuote = (text: string): string =>
   /^[\w./=,:+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;

@@ -5,7 +5,7 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Diagnostic, lineStarts, lineText, type Span } from "../base/source/index.ts";
-import { type Endable, Ended } from "../checker/explore/index.ts";
+import { type Cancellable, Cancelled } from "../checker/explore/index.ts";
 import { loadingWithHooks } from "../conformance/lockstep/index.ts";
 import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
@@ -29,7 +29,7 @@ export async function loadModule(
   host: Host,
   path: string,
   rule: Diagnostic["rule"],
-  endable: Endable = (work) => work(),
+  cancellable: Cancellable = (work) => work(),
 ): Promise<{ readonly exports: Readonly<Record<string, unknown>> } | { readonly diagnostic: Diagnostic }> {
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
@@ -37,12 +37,12 @@ export async function loadModule(
   const loader = await createLoader(filename);
   try {
     const exports = await loadingWithHooks(async () =>
-      endable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true })),
+      cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true })),
     );
     return { exports: Object(exports) as Readonly<Record<string, unknown>> };
   } catch (problem) {
-    if (problem instanceof Ended) throw problem;
-    const span = placeOf(host, problem);
+    if (problem instanceof Cancelled) throw problem;
+    const span = errorLocation(host, problem);
     return {
       diagnostic: { rule, ...(span ? { span } : {}), message: `cannot load \`${path}\`: ${messageOf(problem)}` },
     };
@@ -56,31 +56,31 @@ function messageOf(problem: unknown): string {
 }
 
 /** Whether a file belongs to this program or to the loader. */
-const isOurs = (file: string) => isOwn(file) || file.includes("/node_modules/jiti/");
+const isInternal = (file: string) => isOwn(file) || file.includes("/node_modules/jiti/");
 
 /** The innermost stack frame that is in a user's file. */
-function placeOf(host: Host, problem: unknown): Span | undefined {
+function errorLocation(host: Host, problem: unknown): Span | undefined {
   if (!(problem instanceof Error)) return undefined;
   const missing = /^Cannot find module '(.+)'\nRequire stack:\n- (.+)/.exec(problem.message);
   if (missing) return spanOf(host, missing[2] ?? "", (text) => text.includes(missing[1] ?? ""));
   const lines = `${problem.message}\n${problem.stack ?? ""}`.split("\n");
-  const places = lines.flatMap((line) => {
+  const frames = lines.flatMap((line) => {
     const [, file = "", number] = /^\s*(?:at (?:.*? \()?)?(\S.*?):(\d+):\d+\)?$/.exec(line) ?? [];
     const path = file.startsWith("file:") ? fileURLToPath(file) : file;
-    return isAbsolute(path) && !isOurs(path) ? [{ path, number: Number(number) }] : [];
+    return isAbsolute(path) && !isInternal(path) ? [{ path, number: Number(number) }] : [];
   });
-  const place = places.find(({ path }) => !path.includes("/node_modules/")) ?? places[0];
-  return place && spanOf(host, place.path, (_, number) => number === place.number);
+  const frame = frames.find(({ path }) => !path.includes("/node_modules/")) ?? frames[0];
+  return frame && spanOf(host, frame.path, (_, number) => number === frame.number);
 }
 
 /** The span of the first line that satisfies `matches`, without its indentation. */
-function spanOf(host: Host, file: string, isMeant: (text: string, number: number) => boolean): Span | undefined {
+function spanOf(host: Host, file: string, matches: (text: string, number: number) => boolean): Span | undefined {
   const read = readSource(host, relative(".", file));
   if ("diagnostic" in read) return undefined;
   const { source } = read;
   for (const [at, start] of lineStarts(source).entries()) {
     const text = lineText(source, at + 1);
-    if (isMeant(text, at + 1)) return { source, start: start + text.search(/\S|$/), end: start + text.length };
+    if (matches(text, at + 1)) return { source, start: start + text.search(/\S|$/), end: start + text.length };
   }
   return undefined;
 }

@@ -8,14 +8,14 @@ import type { Host } from "./host.ts";
 /**
  * Returns a line that locates the package files that `text` names and the working directory lacks, or an empty string.
  */
-export function whereabouts(text: string, host: Host): string {
+export function packagePathsNote(text: string, host: Host): string {
   const named = new Set(text.match(/(?<![\w./-])(?:docs|examples|models|spec)\/[\w./-]*\w/g));
-  const away = [...named].filter((path) => !host.kind(path) && host.kind(join(host.packageFolder, path)));
-  return away.length === 0 ? "" : `In ${shortest(host.packageFolder)}: ${away.join(", ")}\n`;
+  const inPackage = [...named].filter((path) => !host.kind(path) && host.kind(join(host.packageFolder, path)));
+  return inPackage.length === 0 ? "" : `In ${displayPath(host.packageFolder)}: ${inPackage.join(", ")}\n`;
 }
 
 /** The shorter of the relative and the given form of a path. */
-export function shortest(path: string): string {
+export function displayPath(path: string): string {
   const near = relative(".", path);
   return near.length < path.length ? near : path;
 }

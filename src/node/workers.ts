@@ -7,18 +7,18 @@ import type { StartWorker, Task, Worker } from "../checker/explore/index.ts";
 export function createWorkerStarter(file: string | URL): StartWorker {
   return <Order, Report>(task: Task): Worker<Order, Report> => {
     const thread = new Thread(file, { workerData: task });
-    let isAsked = false;
+    let isEnding = false;
     return {
       send: (order) => thread.postMessage(order),
       onReport: (handler) => thread.on("message", (report: Report) => handler(report)),
       onEnd(handler) {
         thread.on("error", (error) => handler(error.message));
         thread.on("exit", (code) => {
-          if (!isAsked) handler(`exit code ${code}`);
+          if (!isEnding) handler(`exit code ${code}`);
         });
       },
       async end() {
-        isAsked = true;
+        isEnding = true;
         await thread.terminate();
       },
     };

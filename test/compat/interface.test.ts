@@ -10,7 +10,7 @@ import ts from "typescript";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseArguments } from "../../src/apps/cli/arguments.ts";
 import { main } from "../../src/apps/cli/main.ts";
-import { readLink, unpackTexts, versionProblem } from "../../src/apps/web/app/link.ts";
+import { readLink, unpackTexts, validateVersion } from "../../src/apps/web/app/link.ts";
 import { installedProject } from "../e2e/installed/package.ts";
 import { type InstalledProgram, installedProgram } from "../e2e/installed/program.ts";
 import { createFakeHost } from "../unit/apps/cli/fake-host.ts";
@@ -154,7 +154,7 @@ describe("release 7ab3765", () => {
   it("opens a link of the playground", async () => {
     const opened = readLink(link);
     expect(opened).toMatchObject({ file: "faults.spec", check: "Never.default", at: "1" });
-    expect(versionProblem(opened)).toBeUndefined();
+    expect(validateVersion(opened)).toBeUndefined();
     const text = readFileSync(fixture(release, "commands/faults.spec"), "utf8");
     expect(await unpackTexts(opened)).toEqual(new Map([["faults.spec", text]]));
   });

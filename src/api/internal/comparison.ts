@@ -2,20 +2,20 @@
 
 import type { Diagnostic } from "../../base/source/index.ts";
 import {
-  type CodeAndModel,
+  type ComparisonInput,
   compareWithModel,
-  type PartingScene,
-  problemWithMessages,
-  problemWithPlay,
+  type DivergenceContext,
   type Stop,
+  validateComparison,
+  validateMessages,
 } from "../../conformance/lockstep/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { Complaint } from "../../conformance/protocol/runtime/index.ts";
+import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../node/files.ts";
 import { type ComparisonResult, comparisonResult } from "../../output/report/conform/index.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 
-export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legacy"> {
+export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy"> {
   readonly protocol: Protocol;
   /** The path of the model. */
   readonly path: string;
@@ -27,7 +27,7 @@ export interface ComparisonQuestion extends Pick<CodeAndModel, "runner" | "legac
   /** A saved trace to replay instead of searching. */
   readonly replay?: readonly string[] | undefined;
   /** The hint to show when the limit on product states is reached. */
-  readonly morePairs: string;
+  readonly stateLimitHint: string;
 }
 
 export interface ComparedFile {
@@ -37,16 +37,16 @@ export interface ComparedFile {
   readonly deprecations: readonly Diagnostic[];
   /** The trace to a violation, in the format of `replay`. */
   readonly way?: readonly string[] | undefined;
-  readonly scene?: PartingScene | undefined;
+  readonly scene?: DivergenceContext | undefined;
 }
 
 /** Describes an error that a function of the definition raised before the first step. Any other error is rethrown. */
-export function problemOfDefinition(error: unknown): { readonly problem: string } {
-  if (!(error instanceof Complaint)) throw error;
+export function describeDefinitionError(error: unknown): { readonly problem: string } {
+  if (!(error instanceof ImplementationError)) throw error;
   return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
 }
 
-export async function compareFile(question: ComparisonQuestion): Promise<
+export async function compareFile(request: ComparisonRequest): Promise<
   | { readonly diagnostics: readonly Diagnostic[] }
   /** Why this code cannot be checked against this model, in one sentence. */
   | { readonly problem: string }
@@ -54,37 +54,37 @@ export async function compareFile(question: ComparisonQuestion): Promise<
   | Stop
   | ComparedFile
 > {
-  const { protocol, path, choice, files, name, replay, runner, legacy, morePairs } = question;
+  const { protocol, path, choice, files, name, replay, runner, legacy, stateLimitHint } = request;
   const { config, set, processes, contract = {}, goal, partial } = protocol;
-  const meant = { config, set, ...choice };
-  const selected = runner.runBriefly(() => jobsOf(path, meant, files));
+  const selection = { config, set, ...choice };
+  const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;
   const [job] = selected.value.jobs;
   const { model } = job;
-  const problem = problemWithPlay(model, processes, goal) ?? problemWithMessages(model, protocol);
+  const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  const larger = () => enlarged(job, meant, files);
+  const larger = () => enlarged(job, selection, files);
   const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy }).catch(
-    problemOfDefinition,
+    describeDefinitionError,
   );
   if ("limit" in outcome || "problem" in outcome) return outcome;
-  const { account, isComplete, way, scene } = outcome;
+  const { explanation, isComplete, way, scene } = outcome;
   const result = comparisonResult({
     code: name ?? Object.keys(processes).join(", "),
     model,
     name: job.name,
     file: path,
     configuration: job.configuration.name,
-    figures: outcome,
-    account,
+    statistics: outcome,
+    explanation,
     asked: {
       contractRules: Object.keys(contract).length,
       hasGoal: goal !== undefined,
       isPartial: Boolean(partial),
       isReplay: replay !== undefined,
       progress: legacy?.progress,
-      morePairs,
+      stateLimitHint,
     },
   });
   return { result, isComplete, way, scene, deprecations: model.deprecations };

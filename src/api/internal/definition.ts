@@ -4,12 +4,12 @@
  */
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { closest, type Diagnostic } from "../../base/source/index.ts";
-import { type Protocol, problemWithDefinition } from "../../conformance/protocol/definition/index.ts";
+import { type Protocol, validateDefinition } from "../../conformance/protocol/definition/index.ts";
 import type { Host } from "../../node/host.ts";
 import { fileOfModel, pathOfProtocolModel } from "../../node/model-path.ts";
 import { importOwn, ownProtocol, ownProtocols } from "../../node/own-modules.ts";
 import { loadModule } from "../../node/user-module.ts";
-import { shortest } from "../../node/whereabouts.ts";
+import { displayPath } from "../../node/whereabouts.ts";
 
 export interface Definition {
   /** The name of its folder or file, such as `my-lock`. */
@@ -21,7 +21,7 @@ export interface Definition {
   readonly protocol: Protocol;
 }
 
-const endings = ["ts", "mts", "cts", "js", "mjs", "cjs"];
+const extensions = ["ts", "mts", "cts", "js", "mjs", "cjs"];
 
 export async function loadDefinition(
   host: Host,
@@ -29,11 +29,11 @@ export async function loadDefinition(
 ): Promise<Definition | { readonly diagnostic: Diagnostic }> {
   const found = findDefinition(host, wanted);
   if ("diagnostic" in found) return found;
-  const { file, isOurs } = found;
-  const loaded = isOurs ? { exports: await importOwn(file) } : await loadModule(host, file, "protocol");
+  const { file, isBundled } = found;
+  const loaded = isBundled ? { exports: await importOwn(file) } : await loadModule(host, file, "protocol");
   if ("diagnostic" in loaded) return loaded;
-  const value = defaultOf(loaded.exports);
-  const problem = value === undefined ? "it has no default export" : problemWithDefinition(value);
+  const value = defaultExportOf(loaded.exports);
+  const problem = value === undefined ? "it has no default export" : validateDefinition(value);
   if (problem !== undefined) {
     const hint = 'a protocol is `export default { model: "lock.spec", processes: { Server: server } }`';
     return {
@@ -56,33 +56,35 @@ export async function loadDefinition(
   };
 }
 
-type Found = { readonly file: string; readonly isOurs: boolean } | { readonly diagnostic: Diagnostic };
+type Found = { readonly file: string; readonly isBundled: boolean } | { readonly diagnostic: Diagnostic };
 
 /** A user's folder takes precedence over a bundled protocol of the same name. */
 function findDefinition(host: Host, wanted: string): Found {
   const kind = host.kind(wanted);
   if (kind === "file") {
-    if (endings.includes(extname(wanted).slice(1))) return { file: wanted, isOurs: false };
+    if (extensions.includes(extname(wanted).slice(1))) return { file: wanted, isBundled: false };
     const message = `\`${wanted}\` is not a TypeScript or JavaScript file, so it cannot define a protocol`;
     return { diagnostic: { rule: "protocol", message } };
   }
-  const entry = endings.map((ending) => join(wanted, `index.${ending}`)).find((file) => host.kind(file) === "file");
-  if (entry !== undefined) return { file: entry, isOurs: false };
+  const entry = extensions
+    .map((extension) => join(wanted, `index.${extension}`))
+    .find((file) => host.kind(file) === "file");
+  if (entry !== undefined) return { file: entry, isBundled: false };
   const own = ownProtocol(wanted);
-  if (own !== undefined) return { file: shortest(own), isOurs: true };
+  if (own !== undefined) return { file: displayPath(own), isBundled: true };
   if (kind === "folder") {
     const message = `there is no \`index.ts\` or \`index.js\` in \`${wanted}\``;
     return { diagnostic: { rule: "protocol", message, hint: "add one whose default export is the protocol" } };
   }
   const names = ownProtocols();
-  const near = closest(wanted, [...names, ...foldersBeside(host, wanted)]);
+  const suggestion = closest(wanted, [...names, ...siblingFolders(host, wanted)]);
   const others = names.length > 0 ? `, or a bundled protocol: ${names.join(", ")}` : "";
-  const hint = near ? `did you mean \`${near}\`?` : `name the folder of a protocol${others}`;
+  const hint = suggestion ? `did you mean \`${suggestion}\`?` : `name the folder of a protocol${others}`;
   return { diagnostic: { rule: "usage", message: `cannot find the protocol \`${wanted}\``, hint } };
 }
 
 /** The sibling folders of `wanted`, spelled with the same prefix and suffix. */
-const foldersBeside = (host: Host, wanted: string): readonly string[] => {
+const siblingFolders = (host: Host, wanted: string): readonly string[] => {
   const [, before = "", after = ""] = /^(.*?)[^/\\]*([/\\]*)$/.exec(wanted) ?? [];
   return host
     .list(before || ".")
@@ -93,7 +95,7 @@ const foldersBeside = (host: Host, wanted: string): readonly string[] => {
 /**
  * The default export of a module. For CommonJS it is the exports object itself, or its `default` if it was transpiled.
  */
-export function defaultOf(exports: Readonly<Record<string, unknown>>): unknown {
+export function defaultExportOf(exports: Readonly<Record<string, unknown>>): unknown {
   const value = exports.default ?? ("processes" in exports ? exports : undefined);
   const isNested = typeof value === "object" && value !== null && "__esModule" in value && "default" in value;
   return isNested ? value.default : value;

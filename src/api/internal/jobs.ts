@@ -1,6 +1,6 @@
 /** Selects and loads the configurations of a model that function options or command-line flags ask for. */
 
-import { type Diagnostic, worthTelling } from "../../base/source/index.ts";
+import { type Diagnostic, reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, selectJobs } from "../../checker/checker/index.ts";
 import { boundingParameters } from "../../conformance/logs/index.ts";
 import { link } from "../../language/ir/index.ts";
@@ -43,7 +43,7 @@ export function jobsOf(
   const library = createLibrary(from);
   const choice = { config, all: false, only, settings: parsed.value, model, largeSets, continue: !isSearched };
   const selected = selectJobs(path, library, choice);
-  const diagnostics = worthTelling(library.diagnostics, selected.diagnostics);
+  const diagnostics = reportableDiagnostics(library.diagnostics, selected.diagnostics);
   const [first, ...others] = selected.value?.jobs ?? [];
   if (first && diagnostics.length === 0) return { jobs: [first, ...others] };
   return {

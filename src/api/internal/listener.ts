@@ -4,12 +4,12 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job, JobResult } from "../../checker/checker/index.ts";
 import type { Finding } from "../../checker/counterexample/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type { ConformanceAccount, HistoryAccount, SimulatedRuns } from "../../output/report/conform/index.ts";
+import type { ConformanceReport, HistoryReport, SimulatedRuns } from "../../output/report/conform/index.ts";
 import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
-import type { ComparedFile, ComparisonQuestion } from "./comparison.ts";
+import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
 
-export interface ModelNews {
+export interface ModelResultEvent {
   readonly kind: "model";
   readonly result: JobResult;
   readonly checks: readonly Checked[];
@@ -17,28 +17,28 @@ export interface ModelNews {
   readonly asked: Parameters<typeof liveResult>[1];
 }
 
-export interface CodeNews extends ComparedFile {
+export interface CodeResultEvent extends ComparedFile {
   readonly kind: "code";
-  readonly question: ComparisonQuestion;
+  readonly question: ComparisonRequest;
   /** The file that defines the protocol. Absent if external programs implement some of its processes. */
   readonly file?: string;
 }
 
-export type CommandNews =
+export type CommandEvent =
   | { readonly kind: "diagnostics"; readonly diagnostics: readonly Diagnostic[]; readonly severity: Severity }
   /** The last event of every checking command. */
   | { readonly kind: "conclusion"; readonly conclusion: Conclusion }
-  | ModelNews
+  | ModelResultEvent
   /**
    * Follows the events of the family's members. `member` represents them: the worst, or else the first with a
    * counterexample.
    */
-  | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelNews }
+  | { readonly kind: "family"; readonly summary: FamilySummary; readonly member?: ModelResultEvent }
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
   | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
-  | CodeNews
+  | CodeResultEvent
   | { readonly kind: "runs"; readonly runs: SimulatedRuns }
-  | ({ readonly kind: "log" } & ConformanceAccount)
-  | { readonly kind: "history"; readonly account: HistoryAccount };
+  | ({ readonly kind: "log" } & ConformanceReport)
+  | { readonly kind: "history"; readonly explanation: HistoryReport };
 
-export type CommandListener = (news: CommandNews) => void;
+export type CommandListener = (event: CommandEvent) => void;

@@ -1,6 +1,6 @@
 /** Translates `--nodes N` into values for the model's parameters. */
 
-import { type Diagnostic, mistakesOfSize, type RuleId } from "../../base/source/index.ts";
+import { type Diagnostic, type RuleId, typeSizeRules } from "../../base/source/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { type Model, settingName } from "../../language/ir/index.ts";
 import { namesIn, type Unit } from "../../language/syntax/index.ts";
@@ -9,7 +9,7 @@ import { parseSettings } from "./settings.ts";
 /** For each process type, the parameters that determine how many instances it has. */
 export type Sizes = ReadonlyMap<string, readonly string[]>;
 
-interface Refusal {
+interface Failure {
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -20,7 +20,7 @@ export interface Resizable {
   readonly processes: Protocol["processes"];
   /** The arguments of `--set`, which are never overridden. */
   readonly given: readonly string[];
-  lowered(settings: readonly string[]): Model | Refusal;
+  lowered(settings: readonly string[]): Model | Failure;
 }
 
 interface Resized {
@@ -28,9 +28,9 @@ interface Resized {
   readonly model: Model;
 }
 
-const ofSizes: readonly RuleId[] = ["assumption", ...mistakesOfSize];
+const sizeRules: readonly RuleId[] = ["assumption", ...typeSizeRules];
 /** The largest parameter value to try. Each attempt lowers the model again. */
-const highestTried = 100;
+const maxParameterValue = 100;
 
 export function sizesIn(unit: Unit, { parameters }: Model): Sizes {
   const names = new Set(parameters.map(({ name }) => name));
@@ -44,13 +44,13 @@ export function sizesIn(unit: Unit, { parameters }: Model): Sizes {
  * Returns the model with `nodes` numbered nodes, each in all of its roles. `requested` is the number that the user
  * gave, which may also count singleton processes.
  */
-export function resized(system: Resizable, nodes: number, told = nodes): Resized | Refusal {
+export function resized(system: Resizable, nodes: number, requested = nodes): Resized | Failure {
   const { usual, sizes, given, lowered } = system;
   const kinds = numberedKinds(system);
   if (kinds.length === 0) {
     const known = usual.parameters.map(({ name }) => name).join(", ") || "none";
     const message = `${usual.name} has no single parameter for the number of nodes`;
-    return refusal(message, `\`--set NAME=${nodes}\`; its parameters are ${known}`);
+    return usageError(message, `\`--set NAME=${nodes}\`; its parameters are ${known}`);
   }
   const all = [...new Set(kinds.flatMap((kind) => sizes.get(kind)!))];
   const fixed = parseSettings(given, []).value?.map(settingName) ?? [];
@@ -65,13 +65,14 @@ export function resized(system: Resizable, nodes: number, told = nodes): Resized
   const plain = tried(nodes);
   if ("model" in plain && countIn(plain.model) === nodes) return plain;
   // A different number of nodes cannot fix an error such as a misspelt name.
-  if ("diagnostics" in plain && !plain.diagnostics.some(({ rule }) => ofSizes.includes(rule))) return plain;
-  const impossible = (hint?: string) => refusal(`${usual.name} cannot have ${told} node${told === 1 ? "" : "s"}`, hint);
+  if ("diagnostics" in plain && !plain.diagnostics.some(({ rule }) => sizeRules.includes(rule))) return plain;
+  const impossible = (hint?: string) =>
+    usageError(`${usual.name} cannot have ${requested} node${requested === 1 ? "" : "s"}`, hint);
   if (free.length === 0) return impossible(`this conflicts with \`--set\`; remove ${all.join(", ")} from it`);
 
   // The parameter may differ from the number of nodes, as in `r[0..3*F]`.
   const nearest: Resized[] = [];
-  for (let value = 0; value <= Math.min(nodes + 1, highestTried); value++) {
+  for (let value = 0; value <= Math.min(nodes + 1, maxParameterValue); value++) {
     const found = tried(value);
     if (!("model" in found)) continue;
     if (countIn(found.model) === nodes) return found;
@@ -79,19 +80,21 @@ export function resized(system: Resizable, nodes: number, told = nodes): Resized
     if (countIn(found.model) > nodes) break;
   }
   if ("diagnostics" in plain) return impossible(plain.diagnostics[0]?.message);
-  const others = nearest.slice(-2).map(({ settings, model }) => `${countIn(model) + told - nodes} with ${settings}`);
+  const others = nearest
+    .slice(-2)
+    .map(({ settings, model }) => `${countIn(model) + requested - nodes} with ${settings}`);
   return impossible(`the closest sizes are ${others.join(", and ")}`);
 }
 
 /** The roles of the model's numbered nodes. Empty if several groups of nodes are numbered independently. */
 function numberedKinds({ sizes, processes }: Resizable): readonly string[] {
   const parametersOf = (kind: string) => sizes.get(kind) ?? [];
-  const sorts = Object.entries(processes)
+  const groups = Object.entries(processes)
     .map(([kind, { also = [] }]) => [kind, ...also].filter((role) => parametersOf(role).length > 0))
     .filter((roles) => roles.length > 0);
-  const kinds = sorts.flat();
-  const isOneNumber = new Set(sorts.flatMap(([first]) => parametersOf(first!))).size === 1;
+  const kinds = groups.flat();
+  const isOneNumber = new Set(groups.flatMap(([first]) => parametersOf(first!))).size === 1;
   return isOneNumber && kinds.every((kind) => new Set(parametersOf(kind)).size === 1) ? kinds : [];
 }
 
-const refusal = (message: string, hint?: string): Refusal => ({ diagnostics: [{ rule: "usage", message, hint }] });
+const usageError = (message: string, hint?: string): Failure => ({ diagnostics: [{ rule: "usage", message, hint }] });

@@ -22,11 +22,11 @@ export const objectFiles = [
   "mutex",
 ];
 
-const ownFileOf = (wanted: unknown) => objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
+const bundledFileOf = (wanted: unknown) => objectFiles.find((name) => name === (wanted === "kv" ? "store" : wanted));
 
 export function loadObject(wanted: string, files: Files): Phase<Specification> {
   const library = createLibrary(files);
-  const own = ownFileOf(wanted);
+  const own = bundledFileOf(wanted);
   const path = own ? library.resolve(`lockstep/objects/${own}`, ".") : wanted;
   if (files.kind(path) !== "file") {
     const expected = `a .spec file, or one of ${objectFiles.join(", ")}`;
@@ -48,7 +48,7 @@ export function objectOfProtocol(
   files: Files,
 ): Phase<Specification> | undefined {
   if (object === undefined) return undefined;
-  const path = ownFileOf(object) ? undefined : pathOfModel(object, file, files);
+  const path = bundledFileOf(object) ? undefined : pathOfModel(object, file, files);
   const loaded = loadObject(path ?? String(object), files);
   if (!loaded.value) return loaded;
   const { name, operations } = loaded.value.first.object;

@@ -4,18 +4,22 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { problemWithLiars, problemWithMessages, problemWithPlay } from "../../conformance/lockstep/index.ts";
+import {
+  validateByzantineImplementations,
+  validateComparison,
+  validateMessages,
+} from "../../conformance/lockstep/index.ts";
 import { boundingParameters } from "../../conformance/logs/index.ts";
 import { hasRules, type Models, type Simulator, simulatorOf } from "../../conformance/simulation/index.ts";
 import { link, type Model } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
-import { problemOfDefinition } from "./comparison.ts";
+import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
 
-export interface RunWishes {
+export interface RunOptions {
   readonly config?: string;
   readonly set: readonly string[];
   readonly fault: readonly string[];
@@ -30,39 +34,39 @@ export interface RunWishes {
 /** Returns a simulator for the protocol, or diagnostics that explain why it cannot be simulated. */
 export function prepareRuns(
   definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
-  wishes: RunWishes,
+  options: RunOptions,
   files: Files,
 ): { readonly simulator: Simulator; readonly model: Model } | { readonly diagnostics: readonly Diagnostic[] } {
   const { processes, workload, goal } = definition.protocol;
-  const models = protocolModels(definition, wishes, files);
+  const models = protocolModels(definition, options, files);
   if ("diagnostics" in models) return models;
   const { model } = models;
-  const refuse = (message: string, hint?: string) => ({
+  const usageError = (message: string, hint?: string) => ({
     diagnostics: [{ rule: "usage" as const, message, ...(hint === undefined ? {} : { hint }) }],
   });
   const problem =
-    problemWithPlay(model, processes) ??
-    problemWithLiars(model, definition.protocol) ??
-    problemWithMessages(model, definition.protocol);
-  if (problem !== undefined) return refuse(problem);
+    validateComparison(model, processes) ??
+    validateByzantineImplementations(model, definition.protocol) ??
+    validateMessages(model, definition.protocol);
+  if (problem !== undefined) return usageError(problem);
   const loaded = objectOfProtocol(definition, files);
   if (loaded && !loaded.value) return { diagnostics: loaded.diagnostics };
-  const isTraced = wishes.traceOut !== undefined;
+  const isTraced = options.traceOut !== undefined;
   let simulator: Simulator;
   try {
     simulator = simulatorOf(definition.protocol, { ...models, specification: loaded?.value, isTraced });
   } catch (error) {
-    return refuse(problemOfDefinition(error).problem);
+    return usageError(describeDefinitionError(error).problem);
   }
-  const unreachable = simulator.isPlayed ? problemWithPlay(model, processes, goal) : undefined;
-  if (unreachable !== undefined) return refuse(unreachable);
-  if (simulator.isPlayed && workload)
-    return refuse(
+  const unreachable = simulator.isModelDriven ? validateComparison(model, processes, goal) : undefined;
+  if (unreachable !== undefined) return usageError(unreachable);
+  if (simulator.isModelDriven && workload)
+    return usageError(
       `${model.name} has shared memory, or Byzantine processes without \`liars\`; only the model can simulate those, which is not possible with a \`workload\``,
       "remove `workload`, so that the model also drives the clients",
     );
-  if (!simulator.isPlayed && !isTraced && !hasRules(definition.protocol))
-    return refuse(
+  if (!simulator.isModelDriven && !isTraced && !hasRules(definition.protocol))
+    return usageError(
       "these runs would check nothing: the definition has a `workload` but no properties",
       "add `object` (linearizability), `properties` (invariants) or `goal` (progress), or remove `workload` to check the code against the model",
     );
@@ -71,7 +75,7 @@ export function prepareRuns(
 
 export function protocolModels(
   { model: path, protocol }: Pick<Definition, "model" | "protocol">,
-  { config = protocol.config, set, fault, nodes, nodesInAll }: RunWishes,
+  { config = protocol.config, set, fault, nodes, nodesInAll }: RunOptions,
   files: Files,
 ): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
   const lowered = (more: readonly string[], given = set) => {
@@ -105,11 +109,11 @@ export function protocolModels(
       const found = lowered([...size, ...settings.filter((setting) => setting !== undefined)]);
       return "diagnostics" in found ? undefined : found;
     },
-    larger(least) {
+    larger(minimum) {
       const small = model.parameters.filter(
-        ({ name, shown }) => bounding.has(name) && Number.isSafeInteger(Number(shown)) && Number(shown) < least,
+        ({ name, shown }) => bounding.has(name) && Number.isSafeInteger(Number(shown)) && Number(shown) < minimum,
       );
-      const found = lowered([...size, ...small.map(({ name }) => `${name}=${least}`)]);
+      const found = lowered([...size, ...small.map(({ name }) => `${name}=${minimum}`)]);
       // If the model rejects larger bounds, keep its own.
       return "diagnostics" in found ? model : found;
     },

@@ -1,6 +1,6 @@
 /** Runs user code under `--max-time` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
-import { Watch, type World } from "../../checker/checker/index.ts";
-import { Ended } from "../../checker/explore/index.ts";
+import { type CheckerEnvironment, Supervisor } from "../../checker/checker/index.ts";
+import { Cancelled } from "../../checker/explore/index.ts";
 import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../../conformance/lockstep/index.ts";
 import type { Host } from "../../node/host.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
@@ -17,12 +17,12 @@ export interface TimeLimit {
 }
 
 export class LimitedRunner implements Runner {
-  readonly #watch: Watch;
+  readonly #watch: Supervisor;
   readonly #maxTime: number;
 
   /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
-  constructor(world: World, { maxTime }: TimeLimit, seconds = 0) {
-    this.#watch = new Watch(world, { maxTime }, seconds);
+  constructor(world: CheckerEnvironment, { maxTime }: TimeLimit, seconds = 0) {
+    this.#watch = new Supervisor(world, { maxTime }, seconds);
     this.#maxTime = maxTime ?? Number.POSITIVE_INFINITY;
     this.#watch.enter("running");
   }
@@ -42,9 +42,9 @@ export class LimitedRunner implements Runner {
 
   runBriefly<T>(work: () => T): RunResult<T> {
     try {
-      return { value: this.#watch.endable(work) };
+      return { value: this.#watch.cancellable(work) };
     } catch (problem) {
-      if (!(problem instanceof Ended)) throw problem;
+      if (!(problem instanceof Cancelled)) throw problem;
       restoreGlobals();
       return { stop: { limit: problem.limit, isForced: true } };
     }

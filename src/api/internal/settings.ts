@@ -37,12 +37,12 @@ function parseSetting(flag: "--set" | "--fault", text: string): Phase<readonly S
   const shown: Source = { path: commandLinePath, text: `${flag} ${text}` };
   const whole: Span = { source: shown, start: flag.length + 1, end: shown.text.length };
   const example = flag === "--set" ? "--set Servers=5" : "--fault crash.total=1";
-  const refuse = (message: string): Phase<readonly Setting[]> => ({
+  const usageError = (message: string): Phase<readonly Setting[]> => ({
     diagnostics: [{ rule: "usage", span: whole, message, hint: `for example, \`${example}\`` }],
   });
   const shape = flag === "--set" ? /^\s*[\p{L}_][\p{L}\p{N}_.]*\s*[=:]/u : /^\s*[\p{L}_]\w*\s*\.\s*\w+\s*[=:]/u;
   if (!shape.test(text) || /[\r\n]|\/\//.test(text))
-    return refuse(`\`${flag}\` takes ${flag === "--set" ? "NAME=VALUE" : "FAULT.SETTING=VALUE"}`);
+    return usageError(`\`${flag}\` takes ${flag === "--set" ? "NAME=VALUE" : "FAULT.SETTING=VALUE"}`);
   const parsed = parse({ path: commandLinePath, text: `${before}${text} } expect holds` });
   const moved = move(parsed, shown, flag.length + 1 - before.length) as typeof parsed;
   const first = moved.diagnostics[0];
@@ -50,7 +50,7 @@ function parseSetting(flag: "--set" | "--fault", text: string): Phase<readonly S
   const declarations = moved.value?.units[0]?.declarations ?? [];
   const check = declarations.find((item): item is CheckDeclaration => item.kind === "check");
   if (!check || declarations.length !== 1 || check.settings.length === 0)
-    return refuse(`\`${text}\` is not a valid setting`);
+    return usageError(`\`${text}\` is not a valid setting`);
   return { value: check.settings, diagnostics: [] };
 }
 

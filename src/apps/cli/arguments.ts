@@ -11,16 +11,16 @@ import { replayTrace } from "./check/replay.ts";
 import { type CheckRequest, type TraceRequest, tableFormats } from "./check/requests.ts";
 import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
-import { offerPictures, withPictures } from "./invocation/pictures.ts";
-import { offerReports } from "./invocation/reports.ts";
+import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
+import { addReportOptions } from "./invocation/reports.ts";
 import { atLeast, collect, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
 type Parsed =
   | { readonly kind: "work"; readonly work: Work; readonly paths: readonly string[] }
   | { readonly kind: "text"; readonly text: string }
-  | { readonly kind: "mistake"; readonly diagnostic: Diagnostic; readonly json: boolean };
+  | { readonly kind: "error"; readonly diagnostic: Diagnostic; readonly json: boolean };
 
-function traceRequest(text: string): TraceRequest {
+function parseTraceOption(text: string): TraceRequest {
   if (text === "changes") return { full: false };
   if (text === "full") return { full: true };
   const range = /^(\d+)(?:-(\d+))?$/.exec(text);
@@ -40,14 +40,14 @@ const units: Readonly<Record<string, number>> = {
   gi: 2 ** 30,
 };
 
-function memorySize(text: string): number {
+function parseMemorySize(text: string): number {
   const [, digits, unit] = /^(\d+(?:\.\d+)?) ?([kmg]i?|)b?$/i.exec(text) ?? [];
   const bytes = Number(digits) * (units[unit?.toLowerCase() ?? "?"] ?? Number.NaN);
   if (!(bytes >= 2 ** 20)) throw new InvalidArgumentError("expected at least 1MiB, such as `2GiB` or `500MB`");
   return Math.floor(bytes);
 }
 
-function seconds(text: string): number {
+function parseSeconds(text: string): number {
   const value = Number(text);
   if (text.trim() === "" || !Number.isFinite(value) || value <= 0)
     throw new InvalidArgumentError("expected a positive number of seconds");
@@ -73,7 +73,7 @@ export async function parseArguments(
   if (parsed.kind === "work") return parsed;
   // Releases 0f38c42 and 7ab3765 had no subcommand `compare`, so `check compare` checked the path of that name. It still does
   // if that is the only operand, since the subcommand needs one of its own.
-  if (parsed.kind === "mistake" && args.includes("compare") && exists("compare")) {
+  if (parsed.kind === "error" && args.includes("compare") && exists("compare")) {
     const asPath = await parse([]);
     if (asPath.kind === "work" && asPath.paths.length === 1 && asPath.paths[0] === "compare") return asPath;
   }
@@ -128,12 +128,12 @@ function parseWith(
     .option("--scenario <name>", "run only this scenario, without exploring the state space")
     .option("--max-states <n>", "maximum number of states to explore", atLeast(1, true))
     .option("--max-depth <n>", "maximum search depth; the initial state has depth 1", atLeast(1, true))
-    .option("--max-time <seconds>", "time limit in seconds", seconds)
+    .option("--max-time <seconds>", "time limit in seconds", parseSeconds)
     .option("-w, --workers <n>", "number of worker threads (default: one per CPU core)", atLeast(1, true))
     .option(
       "--memory <size>",
       "memory limit for the search, e.g. 2GiB or 500MB (default: 70% of free memory)",
-      memorySize,
+      parseMemorySize,
     )
     .option(
       "--exact",
@@ -165,7 +165,7 @@ function parseWith(
     .option(
       "--trace <what>",
       "how to print counterexamples: `changes` (default), `full` states, or a range of steps N-M",
-      traceRequest,
+      parseTraceOption,
       {
         full: false,
       },
@@ -190,7 +190,7 @@ function parseWith(
     .option("--watch", "check again whenever an input file changes")
     .option("--json", "print one JSON document instead of text")
     .option("-q, --quiet", "print only violations and errors");
-  offerReports(offerPictures(program))
+  addReportOptions(addPictureOptions(program))
     .addHelpText("after", `${checkHelp(command)}\n${examplesHelp(command)}\n${exitCodesHelp}`)
     .action((paths: string[], options: Record<string, unknown>) => {
       const flags = {
@@ -227,12 +227,12 @@ function parseWith(
   }
 
   try {
-    program.parse(withFileOfCoverage(args), { from: "user" });
+    program.parse(normalizeCoverageOption(args), { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { kind: "text", text };
     const invoked = program.commands.find((one) => [one.name(), ...one.aliases()].includes(args[0] ?? "")) ?? program;
-    return { kind: "mistake", diagnostic: mistake(error, invoked, programs), json: args.includes("--json") };
+    return { kind: "error", diagnostic: usageDiagnostic(error, invoked, programs), json: args.includes("--json") };
   }
   if (!work) return { kind: "text", text: program.helpInformation() };
   return { kind: "work", work, paths: program.processedArgs[0] ?? [] };
@@ -242,14 +242,14 @@ function parseWith(
  * The value of `--coverage` is optional. The next argument is its value only if it ends in `.lcov` or `.info`;
  * otherwise it is a path to check.
  */
-function withFileOfCoverage(args: readonly string[]): string[] {
+function normalizeCoverageOption(args: readonly string[]): string[] {
   return args.map((arg, at) =>
     arg === "--coverage" && !/\.(lcov|info)$/.test(args[at + 1] ?? "") ? "--coverage=" : arg,
   );
 }
 
 /** Converts a commander error to a diagnostic. `commands` lists all commands, including `invoked`. */
-function mistake(error: CommanderError, invoked: Command, commands: readonly Command[]): Diagnostic {
+function usageDiagnostic(error: CommanderError, invoked: Command, commands: readonly Command[]): Diagnostic {
   const message =
     error.message
       .replace(/^error: /, "")
@@ -262,8 +262,9 @@ function mistake(error: CommanderError, invoked: Command, commands: readonly Com
       message: `invalid value \`${invalid[2]}\` for \`${invalid[1]}\``,
       expected: invalid[3]?.replace(/^(expected|Allowed choices are) /, ""),
     };
-  const lacking = /option '(?:-\w, )?(--\S+) (\S+)' argument missing/.exec(message);
-  if (lacking) return { rule: "usage", message: `\`${lacking[1]}\` needs a value`, expected: lacking[2] };
+  const missingValue = /option '(?:-\w, )?(--\S+) (\S+)' argument missing/.exec(message);
+  if (missingValue)
+    return { rule: "usage", message: `\`${missingValue[1]}\` needs a value`, expected: missingValue[2] };
   const option = /unknown option '([^'=]*)/.exec(message)?.[1];
   const hint = option === undefined ? undefined : unknownOptionHint(option, invoked, commands);
   return {

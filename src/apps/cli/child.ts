@@ -1,11 +1,11 @@
 /**
- * Entry point of the child process that `runApart` starts. It receives its arguments in an IPC message, and reports the
+ * Entry point of the child process that `runInSubprocess` starts. It receives its arguments in an IPC message, and reports the
  * files it reads and its progress to the parent.
  */
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { ChildNews, ChildOrder } from "../../node/apart.ts";
+import type { ChildMessage, ChildRequest } from "../../node/apart.ts";
 import { withTexts } from "../../node/files.ts";
 import { createHost, type Host } from "../../node/host.ts";
 import { stampOf } from "../../node/saves.ts";
@@ -13,11 +13,11 @@ import { guardedEraseLine } from "../../output/report/index.ts";
 import type { ToolCall } from "../mcp/call.ts";
 import { main, mainOfProcess } from "./main.ts";
 
-const tell = (news: ChildNews) => new Promise<void>((sent) => process.send?.(news, () => sent()));
+const sendToParent = (news: ChildMessage) => new Promise<void>((sent) => process.send?.(news, () => sent()));
 
-function tellingInputs(host: Host): Host {
+function withInputReporting(host: Host): Host {
   const folders: string[] = [];
-  const note = (input: string) => tell({ input, stamp: stampOf(input) });
+  const note = (input: string) => sendToParent({ input, stamp: stampOf(input) });
   return {
     ...host,
     kind(path) {
@@ -36,10 +36,10 @@ function tellingInputs(host: Host): Host {
 }
 
 /** Wraps `host` so that progress lines (the lines that a terminal would overwrite) are sent to the parent. */
-function tellingProgress(host: Host): Host {
+function withProgressReporting(host: Host): Host {
   const write = (text: string) => {
     if (!text.startsWith(guardedEraseLine)) host.errors.write(text);
-    else if (text !== guardedEraseLine) tell({ progress: text.slice(guardedEraseLine.length) });
+    else if (text !== guardedEraseLine) sendToParent({ progress: text.slice(guardedEraseLine.length) });
   };
   return { ...host, errors: { write, isTerminal: true, columns: 120 } };
 }
@@ -52,12 +52,12 @@ const watchdog = `setInterval(() => {
 }, 500)`;
 new Worker(watchdog, { eval: true }).unref();
 
-const [order] = (await once(process, "message")) as [ChildOrder];
+const [order] = (await once(process, "message")) as [ChildRequest];
 let host: Host = { ...createHost(import.meta.url), command: order.command };
 if (order.texts) host = withTexts(host, order.texts);
-if (order.tellsInputs) host = tellingInputs(host);
-if (order.tellsProgress) host = tellingProgress(host);
+if (order.reportsInputs) host = withInputReporting(host);
+if (order.reportsProgress) host = withProgressReporting(host);
 if (order.toolCall) {
   const { answerCall } = await import("../mcp/answering.ts");
-  await answerCall(order.toolCall as ToolCall, main, host, (draft) => tell({ draft }));
+  await answerCall(order.toolCall as ToolCall, main, host, (draft) => sendToParent({ draft }));
 } else await mainOfProcess(order.args, host);

@@ -5,12 +5,12 @@
 
 import type { CommandListener } from "../../api/internal/listener.ts";
 import { unreachable } from "../../base/source/index.ts";
-import { limitOf, stopped } from "../../checker/checker/index.ts";
+import { limitOf, stoppedDiagnostic } from "../../checker/checker/index.ts";
 import type { Host } from "../../node/host.ts";
-import { whereabouts } from "../../node/whereabouts.ts";
-import { codeOfLimit, type ExitCode, exitCodes } from "../../output/report/index.ts";
+import { packagePathsNote } from "../../node/whereabouts.ts";
+import { type ExitCode, exitCodeOfLimit, exitCodes } from "../../output/report/index.ts";
 import { parseArguments } from "./arguments.ts";
-import { refuse } from "./invocation/conclude.ts";
+import { concludeWithErrors } from "./invocation/conclude.ts";
 import { createContext } from "./invocation/context.ts";
 
 export async function main(args: readonly string[], given: Host, listener?: CommandListener): Promise<ExitCode> {
@@ -27,10 +27,10 @@ export async function main(args: readonly string[], given: Host, listener?: Comm
     switch (parsed.kind) {
       case "text":
         host.output.write(parsed.text.endsWith("\n") ? parsed.text : `${parsed.text}\n`);
-        host.output.write(whereabouts(parsed.text, host).replace(/^./, "\n$&"));
+        host.output.write(packagePathsNote(parsed.text, host).replace(/^./, "\n$&"));
         return exitCodes.holds;
-      case "mistake":
-        return refuse(parsed, context, [parsed.diagnostic], exitCodes.usage);
+      case "error":
+        return concludeWithErrors(parsed, context, [parsed.diagnostic], exitCodes.usage);
       case "work":
         return await parsed.work(context);
       default:
@@ -38,9 +38,9 @@ export async function main(args: readonly string[], given: Host, listener?: Comm
     }
   } catch (error) {
     const limit = limitOf(error);
-    if (limit === undefined) return confess(error, host);
-    context.tell([stopped(limit)]);
-    return codeOfLimit(limit);
+    if (limit === undefined) return reportInternalError(error, host);
+    context.printDiagnostics([stoppedDiagnostic(limit)]);
+    return exitCodeOfLimit(limit);
   }
 }
 
@@ -58,7 +58,7 @@ export async function mainOfProcess(args: readonly string[], host: Host): Promis
 }
 
 /** Reports a bug in Lockstep itself. */
-function confess(error: unknown, host: Host): ExitCode {
+function reportInternalError(error: unknown, host: Host): ExitCode {
   const message = error instanceof Error ? error.message : String(error);
   host.errors.write(`${host.command}: internal error: ${message.split("\n")[0]}\n`);
   host.errors.write(

@@ -6,10 +6,10 @@
 import { join } from "node:path";
 import { closest, type Rule, rules, wordsOfText } from "../../base/source/index.ts";
 import { legacyRules } from "../../base/source/legacy-rules.ts";
-import { operatorSpelt } from "../../language/syntax/index.ts";
+import { operatorForSpelling } from "../../language/syntax/index.ts";
 import { readSource } from "../../node/files.ts";
 import type { Host } from "../../node/host.ts";
-import { verdictWords } from "../../output/report/index.ts";
+import { verdictTerms } from "../../output/report/index.ts";
 import { languageWords, meaningsOf } from "../lsp/language/index.ts";
 
 /** A named text: a section of the language reference, a documentation page, or the skill. */
@@ -29,7 +29,7 @@ export interface Explanation {
   readonly page?: Page;
 }
 
-const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictWords, ...legacyRules };
+const entries: Readonly<Record<string, Rule>> = { ...rules, ...verdictTerms, ...legacyRules };
 
 function packaged(host: Host, path: string): string {
   const read = readSource(host, join(host.packageFolder, path));
@@ -100,7 +100,7 @@ export function explanationOf(topic: string, host: Host): Explanation | undefine
 
 function languageWordFor(text: string): string | undefined {
   const words = languageWords();
-  const spellings = [text, operatorSpelt(text)?.ascii, text.replace(/s$/, "")];
+  const spellings = [text, operatorForSpelling(text)?.ascii, text.replace(/s$/, "")];
   const inAnyCase = (spelling?: string) => words.find((word) => word.toLowerCase() === spelling?.toLowerCase());
   return words.includes(text) ? text : spellings.map(inAnyCase).find(Boolean);
 }

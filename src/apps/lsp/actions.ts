@@ -5,7 +5,7 @@
 import { type CodeAction, CodeActionKind, Command, type Range, type ServerCapabilities } from "vscode-languageserver";
 import { type Checks, lensTitle } from "./checks.ts";
 import type { Lens } from "./language/index.ts";
-import { answering, type EditorSession, failRequest } from "./session.ts";
+import { type EditorSession, failRequest, requestWrappers } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
 /** `run` takes a file's URI and the title of a lens in it. Without a title, it checks the whole file. */
@@ -13,9 +13,9 @@ const commands = { run: "lockstep.run", stop: "lockstep.stop" };
 
 const shareLine = (a: Range, b: Range): boolean => a.start.line <= b.end.line && b.start.line <= a.end.line;
 
-export function offerActions(session: EditorSession, checks: Checks): ServerCapabilities {
+export function registerActions(session: EditorSession, checks: Checks): ServerCapabilities {
   const { connection, client, workspace, publisher } = session;
-  const { whenAnalysed } = answering(session);
+  const { whenAnalysed } = requestWrappers(session);
 
   const command = (file: OpenFile, lens: Lens, title: string): Command =>
     checks.isRunning(file, lens)

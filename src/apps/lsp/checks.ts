@@ -7,9 +7,9 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CodeLensRefreshRequest, MessageType, Range, ShowMessageNotification } from "vscode-languageserver";
-import { type ApartResult, runApart } from "../../node/apart.ts";
+import { runInSubprocess, type SubprocessResult } from "../../node/apart.ts";
 import { dataOfPage } from "../../node/page-files.ts";
-import { shortest } from "../../node/whereabouts.ts";
+import { displayPath } from "../../node/whereabouts.ts";
 import { exitCodes } from "../../output/report/index.ts";
 import type { ResultData } from "../../output/view/run/index.ts";
 import { findingsIn } from "./findings.ts";
@@ -39,12 +39,12 @@ interface Running {
   readonly stop: AbortController;
 }
 
-const signs = { good: "✓", bad: "✗", open: "?" };
+const verdictSymbols = { good: "✓", bad: "✗", open: "?" };
 
 export class Checks {
   readonly #session: EditorSession;
   #running: Running | undefined;
-  #process: Promise<ApartResult> | undefined;
+  #process: Promise<SubprocessResult> | undefined;
   /**
    * The temporary folder for text and HTML reports. Each report gets a new file name, because editors do not reload a
    * file that is already open.
@@ -67,7 +67,7 @@ export class Checks {
     this.stop();
     this.#setRunning(running);
     this.#run(running)
-      .catch((error: Error) => this.#say(MessageType.Error, `cannot ${title}: ${error.message}`))
+      .catch((error: Error) => this.#showMessage(MessageType.Error, `cannot ${title}: ${error.message}`))
       .finally(() => this.#running === running && this.#setRunning(undefined));
   }
 
@@ -99,8 +99,8 @@ export class Checks {
     const progress = await connection.window.createWorkDoneProgress();
     progress.token.onCancellationRequested(() => stop.abort());
     progress.begin(title, undefined, undefined, true);
-    const args = [...optionsOf(lens, `${stem}.html`), "--", shortest(file.path)];
-    this.#process = runApart(args, host, {
+    const args = [...optionsOf(lens, `${stem}.html`), "--", displayPath(file.path)];
+    this.#process = runInSubprocess(args, host, {
       texts,
       signal: stop.signal,
       onProgress: (line) => progress.report(line),
@@ -125,19 +125,19 @@ export class Checks {
   }
 
   /** Shows the verdict as a message. If there is more to see, it also opens the command's output as a document. */
-  async #showAsText(results: readonly ResultData[], printed: string, isFine: boolean, path: string): Promise<void> {
+  async #showAsText(results: readonly ResultData[], printed: string, hasPassed: boolean, path: string): Promise<void> {
     const verdicts = results.map(({ tone, verdict, figures, notes }) =>
-      [`${signs[tone]} ${verdict}`, ...figures.slice(0, 1), ...notes.map(({ text }) => text)].join(" · "),
+      [`${verdictSymbols[tone]} ${verdict}`, ...figures.slice(0, 1), ...notes.map(({ text }) => text)].join(" · "),
     );
     const summary = verdicts.join("; ") || printed.split("\n", 1).join();
-    const type = isFine ? MessageType.Info : MessageType.Warning;
-    const hasCard = results.length === 0 || results.some(({ runs }) => runs.some(({ kind }) => kind !== "scenario"));
-    const isShown = (isFine && !hasCard) || (await this.#showCard(path, printed));
-    this.#say(type, isShown ? summary : `${summary}: see ${path}`);
+    const type = hasPassed ? MessageType.Info : MessageType.Warning;
+    const hasReport = results.length === 0 || results.some(({ runs }) => runs.some(({ kind }) => kind !== "scenario"));
+    const isShown = (hasPassed && !hasReport) || (await this.#showReport(path, printed));
+    this.#showMessage(type, isShown ? summary : `${summary}: see ${path}`);
   }
 
   /** Writes the report and asks the editor to open it. Returns whether it did. */
-  async #showCard(path: string, text: string): Promise<boolean> {
+  async #showReport(path: string, text: string): Promise<boolean> {
     const { connection, client, host } = this.#session;
     const { failure } = host.write(path, text);
     if (failure) throw new Error(`${path}: ${failure}`);
@@ -146,7 +146,7 @@ export class Checks {
     return (await connection.window.showDocument({ uri: pathToFileURL(path).href, takeFocus: false })).success;
   }
 
-  #say(type: MessageType, message: string): void {
+  #showMessage(type: MessageType, message: string): void {
     this.#session.connection.sendNotification(ShowMessageNotification.type, { type, message });
   }
 }

@@ -10,20 +10,20 @@ import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } fr
 /**
  * How long to wait at exit, in case the input ends in the middle of a message or the client does not read the output.
  */
-const lastMilliseconds = 5000;
+const exitTimeoutMs = 5000;
 
 /** `ended` resolves at exit, to whether `shutdown` was received first. */
 export function connectEditor(): { readonly connection: Connection; readonly ended: Promise<boolean> } {
-  const life = { shutdownReceived: false, initialize() {}, exit() {} };
-  const exited = new Promise<void>((resolve) => (life.exit = resolve));
-  const timeIsUp = () => sleep(lastMilliseconds, undefined, { ref: false });
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, life.exit);
+  const lifecycle = { shutdownReceived: false, initialize() {}, exit() {} };
+  const exited = new Promise<void>((resolve) => (lifecycle.exit = resolve));
+  const timeIsUp = () => sleep(exitTimeoutMs, undefined, { ref: false });
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, lifecycle.exit);
 
   // Treat the end of input as an `exit` notification, queued after the earlier messages.
   const input = process.stdin.pipe(new PassThrough(), { end: false });
-  process.stdin.once("error", life.exit).once("end", () => {
+  process.stdin.once("error", lifecycle.exit).once("end", () => {
     new StreamMessageWriter(input).write({ jsonrpc: "2.0", method: "exit" } as Message);
-    timeIsUp().then(life.exit);
+    timeIsUp().then(lifecycle.exit);
   });
 
   const writer = new StreamMessageWriter(process.stdout);
@@ -34,7 +34,10 @@ export function connectEditor(): { readonly connection: Connection; readonly end
       if (!Message.isRequest(message)) return next(message);
       isInitialized ||= message.method === "initialize";
       const error = isInitialized
-        ? life.shutdownReceived && { code: ErrorCodes.InvalidRequest, message: "only `exit` may follow `shutdown`" }
+        ? lifecycle.shutdownReceived && {
+            code: ErrorCodes.InvalidRequest,
+            message: "only `exit` may follow `shutdown`",
+          }
         : { code: ErrorCodes.ServerNotInitialized, message: "the first request must be `initialize`" };
       const answer = error ? writer.write({ jsonrpc: "2.0", id: message.id, error } as Message) : next(message);
       answered = Promise.allSettled([answered, answer]).then(() => {});
@@ -45,7 +48,10 @@ export function connectEditor(): { readonly connection: Connection; readonly end
   // Disable the partial-message timer, which would keep the process alive.
   reader.partialMessageTimeout = 0;
   return {
-    connection: createConnection((log) => createProtocolConnection(reader, writer, log, { messageStrategy }), life),
-    ended: exited.then(() => Promise.race([answered, timeIsUp()])).then(() => life.shutdownReceived),
+    connection: createConnection(
+      (log) => createProtocolConnection(reader, writer, log, { messageStrategy }),
+      lifecycle,
+    ),
+    ended: exited.then(() => Promise.race([answered, timeIsUp()])).then(() => lifecycle.shutdownReceived),
   };
 }

@@ -8,7 +8,7 @@ import type { LineRange, ResultData, RunData } from "../../output/view/run/index
 import type { Workspace } from "./workspace.ts";
 
 /** Only the last steps are listed; the full report has all of them. */
-const mostSteps = 100;
+const maxSteps = 100;
 
 /**
  * A finding with no location in the checked file, such as a deadlock or a theory's axiom, is reported at `origin`, the
@@ -35,7 +35,7 @@ export function findingsIn(result: ResultData, origin: Location, workspace: Work
       message: lines.join("\n").trim(),
       relatedInformation: [
         ...(isHere ? [] : [{ location, message: "declared here" }]),
-        ...steps.slice(1).slice(-mostSteps),
+        ...steps.slice(1).slice(-maxSteps),
       ],
     };
   }

@@ -1,7 +1,7 @@
 /** Publishes the diagnostics of open files when typing pauses: their errors, and the results of their last check. */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { type Connection, type Diagnostic, DiagnosticSeverity, Range } from "vscode-languageserver";
-import { endable } from "../../node/endable.ts";
+import { cancellable } from "../../node/endable.ts";
 import type { Problem } from "./language/index.ts";
 import { type OpenFile, rangeIn, type Workspace } from "./workspace.ts";
 
@@ -12,7 +12,7 @@ const pauseMilliseconds = 30;
  */
 export const secondsForAnalysis = 5;
 
-const tooSlow: Diagnostic = {
+const timeoutDiagnostic: Diagnostic = {
   range: Range.create(0, 0, 1, 0),
   severity: DiagnosticSeverity.Warning,
   source: "lockstep",
@@ -34,7 +34,7 @@ interface Published {
 }
 
 /** Yields to the event loop several times, which a request needs to be read, queued and answered. */
-async function letRequestsIn(): Promise<void> {
+async function yieldToRequests(): Promise<void> {
   for (let turn = 0; turn < 6; turn++) await setImmediate();
 }
 
@@ -78,7 +78,7 @@ export class Publisher {
    * Whether the analysis of this exact text timed out. It is not retried, because that would delay the edit that fixes
    * it.
    */
-  hasGivenUp({ path, text }: OpenFile): boolean {
+  hasTimedOut({ path, text }: OpenFile): boolean {
     const last = this.#published.get(path);
     return last?.text === text.getText() && !last.problems;
   }
@@ -111,25 +111,25 @@ export class Publisher {
       else this.#withdraw(path);
     }
     for (const resolve of this.#waiting.splice(0)) {
-      await letRequestsIn();
+      await yieldToRequests();
       resolve();
     }
   }
 
   /** Returns undefined if the analysis times out or is cancelled. */
   async #analyse(file: OpenFile, isWanted: () => boolean): Promise<readonly Problem[] | undefined> {
-    if (this.hasGivenUp(file)) return undefined;
+    if (this.hasTimedOut(file)) return undefined;
     const slices = file.spec.analyseInSlices();
     for (;;) {
       for (let waits = 0; waits < 3 && this.hasAnswered; waits++) {
         this.hasAnswered = false;
-        await sleep(3).then(letRequestsIn);
+        await sleep(3).then(yieldToRequests);
       }
       if (!isWanted()) break;
-      const done = endable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000, false);
+      const done = cancellable(() => slices.next().done && file.spec.diagnostics(), secondsForAnalysis * 1000, false);
       if ("ended" in done) break;
       if (done.value) return done.value;
-      await letRequestsIn();
+      await yieldToRequests();
     }
     return undefined;
   }
@@ -138,11 +138,11 @@ export class Publisher {
     const { uri, version } = file.text;
     const text = file.text.getText();
     const last = this.#published.get(file.path);
-    const mistakes = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [tooSlow];
-    const news = { uri, version, diagnostics: [...mistakes, ...this.#found(file)] };
-    const json = JSON.stringify(news);
+    const errors = problems?.map((problem) => this.diagnosticOf(file, problem)) ?? [timeoutDiagnostic];
+    const params = { uri, version, diagnostics: [...errors, ...this.#found(file)] };
+    const json = JSON.stringify(params);
     this.#published.set(file.path, { uri, text, problems, json });
-    if (json !== last?.json) this.#connection.sendDiagnostics(news);
+    if (json !== last?.json) this.#connection.sendDiagnostics(params);
   }
 
   #found({ path }: OpenFile): readonly Diagnostic[] {

@@ -15,20 +15,20 @@ import {
 } from "vscode-languageserver";
 import { protocolKinds, tokenLegend, tokenNumber } from "./kinds.ts";
 import type { Hover, OutlineItem } from "./language/index.ts";
-import { answering, type EditorSession, failRequest } from "./session.ts";
+import { type EditorSession, failRequest, requestWrappers } from "./session.ts";
 import { type OpenFile, rangeIn } from "./workspace.ts";
 
 /** The time limit for requests that may analyze every file in the workspace. */
 const secondsForWorkspace = 60;
 
-export function offerQueries(session: EditorSession): ServerCapabilities {
+export function registerQueries(session: EditorSession): ServerCapabilities {
   const { connection, workspace } = session;
-  const { atOnce, whenAnalysed } = answering(session);
-  const understood = session.client.capabilities.textDocument;
+  const { atOnce, whenAnalysed } = requestWrappers(session);
+  const capabilities = session.client.capabilities.textDocument;
   connection.onHover(
     atOnce(({ spec, text }, { position }) => {
       const found = spec.hover(text.offsetAt(position));
-      const contents = understood?.hover?.contentFormat?.includes("markdown") ? markdown : plainText;
+      const contents = capabilities?.hover?.contentFormat?.includes("markdown") ? markdown : plainText;
       return found && { range: rangeIn(text, found), contents: contents(found) };
     }),
   );
@@ -62,7 +62,7 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
   );
   connection.onCompletion(
     atOnce((file, { position }) =>
-      completions(file, position, understood?.completion?.completionItem?.documentationFormat !== undefined),
+      completions(file, position, capabilities?.completion?.completionItem?.documentationFormat !== undefined),
     ),
   );
   connection.onDocumentFormatting(
@@ -74,15 +74,15 @@ export function offerQueries(session: EditorSession): ServerCapabilities {
   connection.onDocumentSymbol(
     whenAnalysed((file) => {
       const tree = file.spec.outline().map((item) => symbol(file, item));
-      return understood?.documentSymbol?.hierarchicalDocumentSymbolSupport ? tree : flattened(tree, file.text.uri);
+      return capabilities?.documentSymbol?.hierarchicalDocumentSymbolSupport ? tree : flattened(tree, file.text.uri);
     }),
   );
-  connection.languages.semanticTokens.on(async (asked) => (await whenAnalysed(colours)(asked)) ?? { data: [] });
+  connection.languages.semanticTokens.on(async (asked) => (await whenAnalysed(semanticTokens)(asked)) ?? { data: [] });
   return {
     hoverProvider: true,
     definitionProvider: true,
     referencesProvider: true,
-    renameProvider: understood?.rename?.prepareSupport ? { prepareProvider: true } : true,
+    renameProvider: capabilities?.rename?.prepareSupport ? { prepareProvider: true } : true,
     completionProvider: { triggerCharacters: ["."] },
     documentFormattingProvider: true,
     documentSymbolProvider: true,
@@ -104,14 +104,14 @@ function markdown({ code, doc }: Hover): MarkupContent {
 /**
  * If `supportsMarkup` is set, the editor may treat a bare string as Markdown, so documentation is marked as plain text.
  */
-function completions({ spec, text }: OpenFile, position: Position, knowsMarkup: boolean): CompletionItem[] {
+function completions({ spec, text }: OpenFile, position: Position, supportsMarkup: boolean): CompletionItem[] {
   const found = spec.completions(text.offsetAt(position));
   const range = rangeIn(text, found);
   return found.items.map(({ label, kind, detail, doc }, rank) => ({
     label,
     kind: kind === "keyword" ? CompletionItemKind.Keyword : protocolKinds[kind].item,
     detail: detail || undefined,
-    documentation: doc && knowsMarkup ? { kind: "plaintext", value: doc } : doc || undefined,
+    documentation: doc && supportsMarkup ? { kind: "plaintext", value: doc } : doc || undefined,
     sortText: String(rank).padStart(5, "0"),
     textEdit: { range, newText: label },
   }));
@@ -132,7 +132,7 @@ const flattened = (tree: readonly DocumentSymbol[], uri: string, containerName?:
     ...flattened(children, uri, name),
   ]);
 
-function colours({ spec, text }: OpenFile): SemanticTokens {
+function semanticTokens({ spec, text }: OpenFile): SemanticTokens {
   const builder = new SemanticTokensBuilder();
   for (const token of spec.tokens()) {
     const { line, character } = text.positionAt(token.start);

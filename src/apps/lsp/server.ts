@@ -2,15 +2,15 @@
 import { TextDocumentSyncKind } from "vscode-languageserver";
 import type { Host } from "../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
-import { offerActions } from "./actions.ts";
+import { registerActions } from "./actions.ts";
 import { Checks } from "./checks.ts";
 import { connectEditor } from "./connection.ts";
 import { Publisher } from "./publisher.ts";
-import { offerQueries } from "./queries.ts";
+import { registerQueries } from "./queries.ts";
 import { warmUpServer } from "./warm-up.ts";
 import { Workspace } from "./workspace.ts";
 
-export async function serveEditor(host: Host): Promise<ExitCode> {
+export async function serveLsp(host: Host): Promise<ExitCode> {
   if (process.stdin.isTTY)
     host.errors.write(
       "Waiting for an LSP client on stdin; this command is meant to be started by an editor. Press Ctrl-C to exit.\n",
@@ -36,8 +36,8 @@ export async function serveEditor(host: Host): Promise<ExitCode> {
       capabilities: {
         textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
         workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
-        ...offerQueries(session),
-        ...offerActions(session, checks),
+        ...registerQueries(session),
+        ...registerActions(session, checks),
       },
     };
   });

@@ -6,7 +6,7 @@ import {
   ResponseError,
   type TextDocumentIdentifier,
 } from "vscode-languageserver";
-import { endable } from "../../node/endable.ts";
+import { cancellable } from "../../node/endable.ts";
 import type { Host } from "../../node/host.ts";
 import { type Publisher, secondsForAnalysis } from "./publisher.ts";
 import type { OpenFile, Workspace } from "./workspace.ts";
@@ -27,13 +27,13 @@ export function failRequest(reason: string): never {
   throw new ResponseError(LSPErrorCodes.RequestFailed, reason);
 }
 
-export function answering({ workspace, publisher }: EditorSession) {
-  const atOnce =
-    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R, seconds = secondsForAnalysis) =>
-    (asked: P): R | null => {
-      const file = workspace.fileAt(asked.textDocument.uri);
-      if (!file || publisher.hasGivenUp(file)) return null;
-      const done = endable(() => answer(file, asked), seconds * 1000, false);
+export function requestWrappers({ workspace, publisher }: EditorSession) {
+  const immediately =
+    <P extends AboutFile, R>(answer: (file: OpenFile, params: P) => R, seconds = secondsForAnalysis) =>
+    (params: P): R | null => {
+      const file = workspace.fileAt(params.textDocument.uri);
+      if (!file || publisher.hasTimedOut(file)) return null;
+      const done = cancellable(() => answer(file, params), seconds * 1000, false);
       publisher.hasAnswered = true;
       return "value" in done ? done.value : failRequest(`the request timed out after ${seconds} s`);
     };
@@ -42,13 +42,13 @@ export function answering({ workspace, publisher }: EditorSession) {
    * that it does not delay requests that the user is waiting for.
    */
   const whenAnalysed =
-    <P extends AboutFile, R>(answer: (file: OpenFile, asked: P) => R) =>
-    async (asked: P): Promise<R | null> => {
-      const version = () => workspace.fileAt(asked.textDocument.uri)?.text.version;
+    <P extends AboutFile, R>(answer: (file: OpenFile, params: P) => R) =>
+    async (params: P): Promise<R | null> => {
+      const version = () => workspace.fileAt(params.textDocument.uri)?.text.version;
       const before = version();
       await publisher.settled();
       if (version() !== before) throw new ResponseError(LSPErrorCodes.ContentModified, "the text has changed");
-      return atOnce(answer)(asked);
+      return immediately(answer)(params);
     };
-  return { atOnce, whenAnalysed };
+  return { atOnce: immediately, whenAnalysed };
 }

@@ -10,7 +10,7 @@ import { openDocument } from "./language/index.ts";
 
 export function warmUpServer(host: Host): void {
   lowerOtherThreads(host);
-  rehearse(host);
+  simulateTyping(host);
 }
 
 /**
@@ -26,7 +26,7 @@ function lowerOtherThreads({ list }: Host): void {
 }
 
 /** Simulates typing the start of a property into a bundled model. */
-function rehearse(files: Files): void {
+function simulateTyping(files: Files): void {
   const read = readSource(files, join(files.packageFolder, "models/two-phase-commit.spec"));
   if ("diagnostic" in read) return;
   const spec = openDocument(read.source, createLibrary(files));

@@ -40,8 +40,8 @@ function pathOf(uri: string): string {
   } catch {
     // An unsaved document such as `untitled:1` resolves its `use` paths from the working folder.
     const name = uri.replace(/[^\w.]/g, "-").slice(-40);
-    const isTelling = uri === name.replace("-", ":");
-    return resolve(isTelling ? name : `${createHash("sha256").update(uri).digest("hex").slice(0, 8)}-${name}`);
+    const isUnambiguous = uri === name.replace("-", ":");
+    return resolve(isUnambiguous ? name : `${createHash("sha256").update(uri).digest("hex").slice(0, 8)}-${name}`);
   }
 }
 
@@ -125,9 +125,9 @@ export class Workspace {
     return this.#versionOf(path).text;
   }
 
-  locate(place: FileRange): Location {
-    const text = this.textOf(place.path);
-    return { uri: text.uri, range: rangeIn(text, place) };
+  locate(range: FileRange): Location {
+    const text = this.textOf(range.path);
+    return { uri: text.uri, range: rangeIn(text, range) };
   }
 
   edit(edits: readonly FileEdit[]): WorkspaceEdit {

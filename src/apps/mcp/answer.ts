@@ -3,7 +3,7 @@
 import { type Span, spanText } from "../../base/source/index.ts";
 import { type jsonFix, jsonRange } from "../../output/report/index.ts";
 
-export interface AnswerPlace extends Partial<ReturnType<typeof jsonRange>> {
+export interface AnswerLocation extends Partial<ReturnType<typeof jsonRange>> {
   readonly role: string;
   readonly text?: string;
 }
@@ -28,7 +28,7 @@ export interface ToolAnswer {
   /** The command's human-readable output. */
   readonly report?: readonly string[];
   readonly differences?: readonly { readonly field: string; readonly code: string; readonly model: string }[];
-  readonly places?: readonly AnswerPlace[];
+  readonly places?: readonly AnswerLocation[];
   readonly suggestions?: readonly (ReturnType<typeof jsonFix> & {
     readonly checked: string;
     readonly assumes?: string;
@@ -47,8 +47,8 @@ export interface Omission {
 }
 
 /** The maximum size of an answer as JSON. */
-export const mostAnswerBytes = 8000;
-const longestText = 500;
+export const maxAnswerBytes = 8000;
+const maxTextLength = 500;
 
 /** The relative share of each list when the answer must be truncated. */
 const shares = {
@@ -65,7 +65,7 @@ const shares = {
 type ListField = keyof typeof shares;
 export const listFields = Object.keys(shares) as [ListField, ...ListField[]];
 
-export const answerPlace = ({ role, span }: { readonly role: string; readonly span: Span }): AnswerPlace => ({
+export const answerLocation = ({ role, span }: { readonly role: string; readonly span: Span }): AnswerLocation => ({
   role,
   ...jsonRange(span),
   text: spanText(span),
@@ -73,7 +73,7 @@ export const answerPlace = ({ role, span }: { readonly role: string; readonly sp
 
 /** Splits text into lines, and long lines into pieces, so that `compacted` truncates none of them. */
 export const reportLines = (text: string): readonly string[] =>
-  text.match(new RegExp(`.{1,${longestText}}`, "g")) ?? [];
+  text.match(new RegExp(`.{1,${maxTextLength}}`, "g")) ?? [];
 
 const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
@@ -84,11 +84,11 @@ const bytesOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(val
 export function compacted(answer: ToolAnswer): ToolAnswer {
   const shorten = (key: string, value: unknown) => {
     if (Array.isArray(value) && value.length === 0) return undefined;
-    if (key === "fix" && bytesOf(value ?? "") > mostAnswerBytes / 4) return undefined;
-    const isLong = typeof value === "string" && value.length > longestText && key !== "oldText" && key !== "newText";
-    return isLong ? `${value.slice(0, longestText)}…` : value;
+    if (key === "fix" && bytesOf(value ?? "") > maxAnswerBytes / 4) return undefined;
+    const isLong = typeof value === "string" && value.length > maxTextLength && key !== "oldText" && key !== "newText";
+    return isLong ? `${value.slice(0, maxTextLength)}…` : value;
   };
-  const suggestions = answer.suggestions?.filter(({ edits }) => bytesOf(edits) < mostAnswerBytes / 2);
+  const suggestions = answer.suggestions?.filter(({ edits }) => bytesOf(edits) < maxAnswerBytes / 2);
   return JSON.parse(JSON.stringify({ ...answer, suggestions }, shorten)) as ToolAnswer;
 }
 
@@ -96,7 +96,7 @@ export function compacted(answer: ToolAnswer): ToolAnswer {
  * Truncates the lists until the answer fits. Lists lose their last items; the report of a verdict loses its middle,
  * because it ends with the reason. `offset` is the index of the first item on a later page.
  */
-export function withinBound(answer: ToolAnswer, id: number, offset = 0): ToolAnswer {
+export function truncateAnswer(answer: ToolAnswer, id: number, offset = 0): ToolAnswer {
   const lists = listFields.flatMap((field) => {
     const items: readonly unknown[] = answer[field] ?? [];
     return items.length > 0 ? [{ field, items, kept: Math.min(items.length, 200) }] : [];
@@ -121,7 +121,7 @@ export function withinBound(answer: ToolAnswer, id: number, offset = 0): ToolAns
         omitted,
       }),
     };
-    if (bytesOf(short) <= mostAnswerBytes) return short;
+    if (bytesOf(short) <= maxAnswerBytes) return short;
     parts.reduce((a, b) => (b.excess > a.excess ? b : a)).list.kept -= 1;
   }
 }

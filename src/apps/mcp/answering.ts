@@ -3,7 +3,7 @@
  * for edits to suggest.
  */
 
-import type { CommandListener, CommandNews } from "../../api/internal/listener.ts";
+import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
 import type { Fix } from "../../base/source/index.ts";
 import type { Host } from "../../node/host.ts";
 import {
@@ -14,11 +14,11 @@ import {
   guardedEraseLine,
   guardOutput,
   jsonFix,
-  worst,
+  worstExitCode,
 } from "../../output/report/index.ts";
-import { answerPlace, listFields, reportLines, type ToolAnswer } from "./answer.ts";
+import { answerLocation, listFields, reportLines, type ToolAnswer } from "./answer.ts";
 import type { AnswerDraft, ToolCall } from "./call.ts";
-import { examineCore } from "./core-repair.ts";
+import { examineImplementation } from "./core-repair.ts";
 import { type AnswerPart, answerPartOf } from "./findings.ts";
 import { repairOfModel } from "./model-repair.ts";
 import type { RepairState, RepairWatch } from "./repair/index.ts";
@@ -31,18 +31,19 @@ export async function answerCall(
   host: Host,
   send: (draft: AnswerDraft) => Promise<void>,
 ): Promise<void> {
-  let { answer, wrong } = await runCommand(call, main, host);
+  let { answer, wrong: failure } = await runCommand(call, main, host);
   await send({ answer, isFinal: false });
-  const core = wrong?.kind === "code" ? await examineCore(wrong, host) : undefined;
-  if (core) answer = { ...answer, places: [...(answer.places ?? []), ...core.places.map(answerPlace)] };
-  const repair = core?.repair ?? (wrong && repairOfModel(wrong, call.settings, host));
+  const implementation = failure?.kind === "code" ? await examineImplementation(failure, host) : undefined;
+  if (implementation)
+    answer = { ...answer, places: [...(answer.places ?? []), ...implementation.places.map(answerLocation)] };
+  const repair = implementation?.repair ?? (failure && repairOfModel(failure, call.settings, host));
   let latest = answer;
   if (repair && call.suggestSeconds > 0) {
     const began = host.now();
     const line = createProgressLine(guardOutput(host.errors), "trying edits", host.now);
     const watch: RepairWatch = {
       secondsLeft: () => call.suggestSeconds - (host.now() - began) / 1000,
-      tell(state) {
+      report(state) {
         line.show(`${state.tried} of ${state.candidates}`);
         latest = withSuggestions(answer, state);
         return send({ answer: latest, isFinal: false });
@@ -60,7 +61,7 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   const written = { output: "", errors: "" };
   const parts: AnswerPart[] = [];
   const codes: ExitCode[] = [exitCodes.inconclusive];
-  let wrong: CommandNews | undefined;
+  let failure: CommandEvent | undefined;
   const deadline = host.now() + (seconds + 1) * 1000;
   const listening: Host = {
     ...host,
@@ -78,16 +79,16 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
       return () => clearTimeout(timer);
     },
   };
-  const exit = await main(args, listening, (news) => {
-    const part = answerPartOf(news);
-    if (news.kind === "conclusion")
-      codes.push(...news.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
-    if (!wrong && (part.next || part.places?.length || part.diagnostics?.length)) {
-      wrong = news;
+  const exit = await main(args, listening, (event) => {
+    const part = answerPartOf(event);
+    if (event.kind === "conclusion")
+      codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
+    if (!failure && (part.next || part.places?.length || part.diagnostics?.length)) {
+      failure = event;
       parts.unshift(part);
     } else parts.push({ ...part, places: [] });
   });
-  const code = exit === exitCodes.interrupted ? worst(codes) : exit;
+  const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
   const lists: AnswerPart = Object.fromEntries(
     listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
   );
@@ -96,7 +97,7 @@ async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
   // Remove underlines, which would be misaligned once the padding is collapsed.
   const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
   const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
-  return { answer, wrong };
+  return { answer, wrong: failure };
 }
 
 const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
@@ -141,7 +142,11 @@ function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }:
   return {
     ...answer,
     next: `The \`suggestions\` pass the check, but may not match your intent. If one does, apply its edits and call again. Otherwise: ${answer.next}`,
-    suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({ ...jsonFix(byLines(fix)), checked, assumes })),
+    suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({
+      ...jsonFix(widenToLines(fix)),
+      checked,
+      assumes,
+    })),
   };
 }
 
@@ -149,7 +154,7 @@ function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }:
  * Widens a single edit to whole lines. These are easier to review, and to apply for an agent that replaces text instead
  * of counting columns.
  */
-function byLines(fix: Fix): Fix {
+function widenToLines(fix: Fix): Fix {
   const [edit, another] = fix.edits;
   if (!edit || another) return fix;
   const { source, start, end } = edit.span;

@@ -3,7 +3,7 @@
  * server.
  */
 import { resolve } from "node:path";
-import { runApart } from "../../node/apart.ts";
+import { runInSubprocess } from "../../node/apart.ts";
 import type { Host } from "../../node/host.ts";
 import { reportLines, type ToolAnswer } from "./answer.ts";
 
@@ -26,20 +26,20 @@ export interface AnswerDraft {
 }
 
 /** Extra seconds for the process to start, and to exit on its own at the time limit. */
-const grace = 6;
+const graceSeconds = 6;
 
 /** The maximum number of concurrent calls. Each search uses all CPU cores, so more would make them time out. */
-const mostAtOnce = 4;
+const maxConcurrentCalls = 4;
 
 /** Limits the number of concurrent calls. A call's time limit starts when it leaves the queue. */
 export class CallQueue {
   readonly #running = new Set<Promise<unknown>>();
   readonly #unanswered = new Set<Promise<unknown>>();
 
-  answer(...call: Parameters<typeof answerApart>): Promise<ToolAnswer> {
+  answer(...call: Parameters<typeof answerInChildProcess>): Promise<ToolAnswer> {
     const inTurn = async () => {
-      while (this.#running.size >= mostAtOnce) await Promise.race(this.#running);
-      return whilePending(this.#running, answerApart(...call));
+      while (this.#running.size >= maxConcurrentCalls) await Promise.race(this.#running);
+      return whilePending(this.#running, answerInChildProcess(...call));
     };
     return whilePending(this.#unanswered, inTurn());
   }
@@ -56,7 +56,7 @@ function whilePending<T>(pending: Set<Promise<unknown>>, work: Promise<T>): Prom
   return work;
 }
 
-async function answerApart(
+async function answerInChildProcess(
   call: ToolCall,
   host: Host,
   cancelled: AbortSignal,
@@ -64,17 +64,17 @@ async function answerApart(
 ): Promise<ToolAnswer> {
   cancelled.throwIfAborted();
   const stop = new AbortController();
-  const stopAfter = (seconds: number) => setTimeout(() => stop.abort(), (seconds + grace) * 1000);
+  const stopAfter = (seconds: number) => setTimeout(() => stop.abort(), (seconds + graceSeconds) * 1000);
   let timer = stopAfter(call.seconds);
   let answer: ToolAnswer | undefined;
   const { unsaved, ...question } = call;
-  const { output, errors } = await runApart(call.args, host, {
+  const { output, errors } = await runInSubprocess(call.args, host, {
     texts: unsaved && new Map([[resolve(unsaved.path), unsaved.text]]),
     signal: AbortSignal.any([cancelled, stop.signal]),
     onProgress,
     toolCall: question,
-    onDraft(told) {
-      const draft = told as AnswerDraft;
+    onDraft(message) {
+      const draft = message as AnswerDraft;
       if (!answer) {
         clearTimeout(timer);
         timer = stopAfter(call.suggestSeconds);
@@ -85,15 +85,15 @@ async function answerApart(
   });
   clearTimeout(timer);
   const printed = [output, errors].flatMap((text) => reportLines(text.slice(-2000)).slice(-5));
-  return { ...(answer ?? (stop.signal.aborted ? unfinished : ended)), printed };
+  return { ...(answer ?? (stop.signal.aborted ? timedOutAnswer : crashedAnswer)), printed };
 }
 
-const unfinished: ToolAnswer = {
+const timedOutAnswer: ToolAnswer = {
   verdict: "inconclusive",
   next: "The call timed out and was killed. Look for an infinite loop in the code, or raise `seconds`.",
 };
 
-const ended: ToolAnswer = {
+const crashedAnswer: ToolAnswer = {
   verdict: "failed",
   next: "The process ended without a verdict: the code exited, threw outside a step or awaited a promise that never settles, or memory ran out. See `printed`, fix the cause, and call again.",
 };

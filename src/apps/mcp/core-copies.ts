@@ -6,21 +6,21 @@
 import { dirname, resolve } from "node:path";
 import { compileFunction } from "node:vm";
 import type { createJiti } from "jiti";
-import { defaultOf } from "../../api/internal/definition.ts";
+import { defaultExportOf } from "../../api/internal/definition.ts";
 import { applyEdits, type SourceEdit } from "../../base/source/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { readSource } from "../../node/files.ts";
 import type { Host } from "../../node/host.ts";
 import { isOwn } from "../../node/own-modules.ts";
-import { shortest } from "../../node/whereabouts.ts";
+import { displayPath } from "../../node/whereabouts.ts";
 import { type BabelNode, instrument, type ScriptNode, scriptOf } from "./repair/index.ts";
 
 const counter = "__branch";
 const given = ["exports", "require", "module", "__filename", "__dirname", counter];
 /** The maximum number of branches in one call of the code. */
-const mostBranches = 1_000_000;
+const maxBranches = 1_000_000;
 
-export class CoreCopies {
+export class InstrumentedCopies {
   /** The unedited files, keyed by the paths used in answers. */
   readonly scripts = new Map<string, ScriptNode>();
   onBranch: ((path: string, offset: number) => void) | undefined;
@@ -38,7 +38,7 @@ export class CoreCopies {
   load(edits: readonly SourceEdit[]): Protocol | undefined {
     this.#branches = 0;
     try {
-      const protocol = defaultOf(this.#require(resolve(this.file), edits, new Map())) as Protocol;
+      const protocol = defaultExportOf(this.#require(resolve(this.file), edits, new Map())) as Protocol;
       const processes = Object.entries(protocol.processes).map(([kind, code]) => {
         const step: typeof code.step = (...all) => {
           this.#branches = 0;
@@ -55,7 +55,7 @@ export class CoreCopies {
   /**
    * Resets the branch count. Called when the search polls for cancellation, which shows that it is not stuck in a loop.
    */
-  refuel(): void {
+  resetBranchCount(): void {
     this.#branches = 0;
   }
 
@@ -68,7 +68,7 @@ export class CoreCopies {
     if (known) return known.exports;
     const module = { exports: {} };
     modules.set(file, module);
-    const path = shortest(file);
+    const path = displayPath(file);
     const require = (name: string): unknown => {
       if (!name.startsWith(".")) return this.loader(name);
       const wanted = resolve(dirname(file), name);
@@ -79,7 +79,7 @@ export class CoreCopies {
         : this.loader(target);
     };
     const count = (offset: number) => {
-      if (++this.#branches > mostBranches) throw new Error("infinite loop");
+      if (++this.#branches > maxBranches) throw new Error("infinite loop");
       this.onBranch?.(path, offset);
     };
     const own = edits.filter(({ span }) => span.source.path === path);

@@ -3,16 +3,16 @@
  */
 import { resolve } from "node:path";
 import { compareFile } from "../../api/internal/comparison.ts";
-import type { CodeNews } from "../../api/internal/listener.ts";
+import type { CodeResultEvent } from "../../api/internal/listener.ts";
 import { spanText, wordsOfText } from "../../base/source/index.ts";
-import { type PartingScene, pollingRunner } from "../../conformance/lockstep/index.ts";
+import { type DivergenceContext, pollingRunner } from "../../conformance/lockstep/index.ts";
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
-import { dataText } from "../../conformance/protocol/runtime/index.ts";
+import { canonicalText } from "../../conformance/protocol/runtime/index.ts";
 import type { Host } from "../../node/host.ts";
 import { isOwn } from "../../node/own-modules.ts";
 import { createLoader } from "../../node/user-module.ts";
-import { plural, within } from "../../output/report/index.ts";
-import { CoreCopies } from "./core-copies.ts";
+import { boundsText, plural } from "../../output/report/index.ts";
+import { InstrumentedCopies } from "./core-copies.ts";
 import {
   type CandidateFix,
   childOf,
@@ -26,16 +26,19 @@ import {
   type Validation,
 } from "./repair/index.ts";
 
-interface ExaminedCore {
+interface ExaminedImplementation {
   readonly places: readonly Suspect[];
   repair(watch: RepairWatch): Promise<void>;
 }
 
 /** Returns undefined unless the code is the user's own JavaScript or TypeScript. */
-export async function examineCore(wrong: CodeNews, host: Host): Promise<ExaminedCore | undefined> {
-  const { file, scene, result } = wrong;
+export async function examineImplementation(
+  failure: CodeResultEvent,
+  host: Host,
+): Promise<ExaminedImplementation | undefined> {
+  const { file, scene, result } = failure;
   if (!scene || file === undefined || isOwn(resolve(file))) return undefined;
-  const copies = new CoreCopies(file, await createLoader(resolve(file)), host);
+  const copies = new InstrumentedCopies(file, await createLoader(resolve(file)), host);
   const copy = copies.load([]);
   if (!copy) return undefined;
   const nodes = [...copies.scripts.values()].flatMap(descendants);
@@ -53,11 +56,14 @@ export async function examineCore(wrong: CodeNews, host: Host): Promise<Examined
   const used = wordsOf(places.map(({ span }) => spanText(span)));
   for (const node of nodes)
     if (isConstant(node) && used.has(spanText(childOf(node, "id")!.span))) branches.set(node, 0.5);
-  const { differences = [], rows = [] } = result.account ?? {};
-  const told = [...differences, rows.at(-1) ?? {}].flatMap((part) => Object.values(part).map(String));
-  const words = wordsOf([...told, ...scene.places.map(({ span }) => spanText(span).replace(/\/\/.*/g, ""))]);
+  const { differences = [], rows = [] } = result.explanation ?? {};
+  const reported = [...differences, rows.at(-1) ?? {}].flatMap((part) => Object.values(part).map(String));
+  const words = wordsOf([...reported, ...scene.places.map(({ span }) => spanText(span).replace(/\/\/.*/g, ""))]);
   const candidates = () => editsOfScripts({ model: result.model, words, branches });
-  return { places, repair: (watch) => searchFixes(candidates(), trialOf(wrong, scene, copies, watch), watch) };
+  return {
+    places,
+    repair: (watch) => searchFixes(candidates(), createValidator(failure, scene, copies, watch), watch),
+  };
 }
 
 /** Whether `node` is a top-level variable whose initializer has no branches. */
@@ -66,38 +72,40 @@ const isConstant = (node: ScriptNode): boolean =>
   /^(?:Program|Export)/.test(node.parent?.parent?.type ?? "") &&
   !descendants(node).some(isBranch);
 
-type CodeCall = PartingScene["calls"][number];
+type CodeCall = DivergenceContext["calls"][number];
 
 /** Returns the result of a call as text, or undefined if it throws. */
 function resultOf({ code, name, given }: CodeCall, { processes }: Protocol): string | undefined {
   try {
-    return dataText([Reflect.apply(processes[code]![name], processes[code], given)], name);
+    return canonicalText([Reflect.apply(processes[code]![name], processes[code], given)], name);
   } catch {
     return undefined;
   }
 }
 
 /** Returns the branches that a call executes, most recent first. */
-function branchesOf(call: CodeCall, copy: Protocol, copies: CoreCopies, nodes: readonly ScriptNode[]) {
+function branchesOf(call: CodeCall, copy: Protocol, copies: InstrumentedCopies, nodes: readonly ScriptNode[]) {
   const executed = new Set<string>();
   copies.onBranch = (path, offset) => executed.add(`${offset} ${path}`);
   resultOf(call, copy);
   copies.onBranch = undefined;
-  const byPlace = new Map(nodes.filter(isBranch).map((node) => [`${node.span.start} ${node.span.source.path}`, node]));
-  return [...executed].reverse().flatMap((place) => byPlace.get(place) ?? []);
+  const byLocation = new Map(
+    nodes.filter(isBranch).map((node) => [`${node.span.start} ${node.span.source.path}`, node]),
+  );
+  return [...executed].reverse().flatMap((place) => byLocation.get(place) ?? []);
 }
 
-function trialOf(
-  { question, result: wrong, way }: CodeNews,
-  scene: PartingScene,
-  copies: CoreCopies,
+function createValidator(
+  { question, result: failure, way }: CodeResultEvent,
+  scene: DivergenceContext,
+  copies: InstrumentedCopies,
   watch: RepairWatch,
 ) {
-  const ways = way ? [way] : [];
+  const traces = way ? [way] : [];
   const resultsOf = (protocol: Protocol) => scene.calls.map((call) => resultOf(call, protocol));
   const before = resultsOf(question.protocol);
   const runner = pollingRunner(() => {
-    copies.refuel();
+    copies.resetBranchCount();
     return watch.secondsLeft() <= 0;
   });
   const compare = async (protocol: Protocol, replay?: readonly string[]) => {
@@ -110,31 +118,33 @@ function trialOf(
     if (!copy) return undefined;
     // Quick filter: most edits either have no effect on the failing trace or make it throw.
     const after = resultsOf(copy);
-    if (wrong.account?.kind === "model" && after.join() === before.join()) return undefined;
+    if (failure.explanation?.kind === "model" && after.join() === before.join()) return undefined;
     if (after.some((result, at) => result === undefined && before[at] !== undefined)) return undefined;
     // Keep the original contract, goal and bounds, even if they share an edited function with the code.
     const protocol = { ...question.protocol, processes: copy.processes };
-    for (const known of ways) {
+    for (const known of traces) {
       const again = await compare(protocol, known);
       if (!again || (again.scene && !again.scene.isLost)) return undefined;
     }
     const compared = await compare(protocol);
     if (!compared) return undefined;
-    const { kind, figures, model, account } = compared.result;
-    if (compared.way && ways.length < 4) ways.push(compared.way);
-    if (account) return figures.pairs > wrong.figures.pairs ? { progress: figures.pairs } : undefined;
+    const { kind, statistics, model, explanation } = compared.result;
+    if (compared.way && traces.length < 4) traces.push(compared.way);
+    if (explanation) return statistics.pairs > failure.statistics.pairs ? { progress: statistics.pairs } : undefined;
     // Reject edits that pass only because the code takes fewer actions.
-    const doesLess = figures.never.some((name) => !wrong.figures.never.includes(name) || scene.actions.includes(name));
+    const doesLess = statistics.never.some(
+      (name) => !failure.statistics.never.includes(name) || scene.actions.includes(name),
+    );
     if (kind !== "holds" || doesLess) return undefined;
     if ((await compare({ ...copy, pairs: protocol.pairs }))?.result.kind !== "holds") return undefined;
-    const never = figures.never.length > 0 && `never taken: ${figures.never.join(", ")}`;
+    const never = statistics.never.length > 0 && `never taken: ${statistics.never.join(", ")}`;
     const extent = [
-      plural(figures.pairs, "product state"),
+      plural(statistics.pairs, "product state"),
       !compared.isComplete && "not exhaustive",
-      within(model, figures),
+      boundsText(model, statistics),
       never,
     ];
-    const checked = `the code conforms to ${wrong.name} (${extent.filter(Boolean).join("; ")})`;
-    return { checked, penalty: figures.never.length + 4 / Math.log2(2 + figures.steps) };
+    const checked = `the code conforms to ${failure.name} (${extent.filter(Boolean).join("; ")})`;
+    return { checked, penalty: statistics.never.length + 4 / Math.log2(2 + statistics.steps) };
   };
 }

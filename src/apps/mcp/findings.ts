@@ -1,13 +1,13 @@
 /** Converts the results of a command to the fields of a tool answer. */
 
-import type { CommandNews } from "../../api/internal/listener.ts";
+import type { CommandEvent } from "../../api/internal/listener.ts";
 import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../../checker/counterexample/index.ts";
-import type { PartingAccount } from "../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../conformance/lockstep/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { historyVerdict } from "../../output/report/conform/history-outcome.ts";
-import { failureTitle, firstOpenReason, logVerdict, simulatedChecks } from "../../output/report/conform/index.ts";
-import { allHold, checkItems, isProblem, jsonDiagnostic, plural, within } from "../../output/report/index.ts";
-import { answerPlace, type ToolAnswer } from "./answer.ts";
+import { failureTitle, firstUndecidedReason, logVerdict, simulatedChecks } from "../../output/report/conform/index.ts";
+import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
+import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
 
 /** `next` is the advice to give if this part is the first failure. */
@@ -33,68 +33,68 @@ function adviceOn(finding: Finding, model: Model): string {
   return `The network is full. Unless a bug makes messages pile up (see \`report\`), ${fullNetworkHint(network)}.`;
 }
 
-const differencesOf = (account: PartingAccount | undefined) =>
+const differencesOf = (account: DivergenceExplanation | undefined) =>
   account?.differences.map(({ what, code, model }) => ({ field: what, code, model }));
 
-export function answerPartOf(news: CommandNews): AnswerPart {
-  switch (news.kind) {
+export function answerPartOf(event: CommandEvent): AnswerPart {
+  switch (event.kind) {
     case "conclusion":
       return {
-        checks: checkItems(news.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
+        checks: checkItems(event.conclusion.checks.filter((check) => isProblem(check) && check.verdict !== "error")),
       };
     case "family":
     case "replay":
     case "scenario":
       return {};
     case "diagnostics":
-      return { [news.severity === "error" ? "diagnostics" : "warnings"]: news.diagnostics.map(jsonDiagnostic) };
+      return { [event.severity === "error" ? "diagnostics" : "warnings"]: event.diagnostics.map(jsonDiagnostic) };
     case "model": {
-      const { job, verdict, warnings, expectation, simulation } = news.result;
+      const { job, verdict, warnings, expectation, simulation } = event.result;
       const {
         findings: [finding],
         statistics,
         limit,
       } = verdict;
-      const isFine = allHold(news.checks);
+      const isFine = allHold(event.checks);
       // The report already summarizes the members of a family.
       if (isFine && job.member.length > 0) return {};
       const result = {
         name: job.name,
         verdict: verdictKind(verdict),
         property: finding && "property" in finding ? finding.property?.name : undefined,
-        within: within(job.model, statistics) || "the sizes in the model",
+        within: boundsText(job.model, statistics) || "the sizes in the model",
         only: job.wanted,
         asExpected: expectation?.met,
         states: statistics.states,
         limit,
       };
-      const wrong = !isFine && {
-        places: suspectsOf(news.result).map(answerPlace),
+      const failureFields = !isFine && {
+        places: suspectsOf(event.result).map(answerLocation),
         next: finding ? adviceOn(finding, job.model) : simulation && nothingFound,
       };
-      return { results: [result], warnings: warnings.map(jsonDiagnostic), ...wrong };
+      return { results: [result], warnings: warnings.map(jsonDiagnostic), ...failureFields };
     }
     case "code": {
-      const { code, name, kind, model, figures, limit, account } = news.result;
-      const bounds = within(model, figures) || "the sizes in the model";
-      const { repairs } = account ?? {};
+      const { code, name, kind, model, statistics, limit, explanation } = event.result;
+      const bounds = boundsText(model, statistics) || "the sizes in the model";
+      const { repairs } = explanation ?? {};
       return {
         results: [
           {
             name: `${code} against ${name}`,
             verdict: kind,
-            why: account?.title,
+            why: explanation?.title,
             within: bounds,
-            pairs: figures.pairs,
-            neverTaken: account ? [] : figures.never,
+            pairs: statistics.pairs,
+            neverTaken: explanation ? [] : statistics.never,
             limit,
           },
         ],
-        differences: differencesOf(account),
-        places: news.scene?.places.map(answerPlace),
+        differences: differencesOf(explanation),
+        places: event.scene?.places.map(answerLocation),
         next: repairs
           ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
-          : account && (account.rows.length > 0 ? "Fix the code at the last step of `report`." : atStart),
+          : explanation && (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
       };
     }
     case "runs": {
@@ -102,7 +102,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         code,
         from,
         result: { failure, runs },
-      } = news.runs;
+      } = event.runs;
       const verdict = failure ? "violated" : "inconclusive";
       return {
         verdict,
@@ -113,17 +113,17 @@ export function answerPartOf(news: CommandNews): AnswerPart {
             why: failure && failureTitle(failure),
             seed: failure?.seed,
             within: `${plural(runs, "seed")} from ${from}`,
-            limit: firstOpenReason(simulatedChecks(news.runs)),
+            limit: firstUndecidedReason(simulatedChecks(event.runs)),
           },
         ],
-        differences: differencesOf(failure?.account.kind === "walk" ? failure.account.walk : undefined),
+        differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
         next: failure
           ? `Fix the code at the last step of \`report\`, and rerun seed ${failure.seed}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
           : nothingFound,
       };
     }
     case "log": {
-      const { conformance, path: file } = news;
+      const { conformance, path: file } = event;
       const {
         fitted,
         survey,
@@ -131,7 +131,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         path: { broken },
       } = conformance;
       const blocked = rejection?.prefixes[0]?.blocked ?? [];
-      const verdict = logVerdict(news);
+      const verdict = logVerdict(event);
       return {
         results: [
           {
@@ -145,13 +145,13 @@ export function answerPartOf(news: CommandNews): AnswerPart {
           ...(broken
             ? [
                 { role: "violates the property", file, line: broken.place?.via?.item?.line },
-                answerPlace({ role: "property", span: broken.property.span }),
+                answerLocation({ role: "property", span: broken.property.span }),
               ]
             : []),
           ...blocked.flatMap(({ item, source, refusals }) => [
             { role: "not explained", file, line: item.line },
-            ...refusals.map(({ span }) => answerPlace({ role: "blocking condition", span })),
-            ...(source ? [answerPlace({ role: "the model's action", span: source })] : []),
+            ...refusals.map(({ span }) => answerLocation({ role: "blocking condition", span })),
+            ...(source ? [answerLocation({ role: "the model's action", span: source })] : []),
           ]),
         ],
         next:
@@ -161,7 +161,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
       };
     }
     case "history": {
-      const { path: file, object, events, result, limit } = news.account;
+      const { path: file, object, events, result, limit } = event.explanation;
       const places = result.partitions.flatMap(({ violation }) =>
         violation
           ? {
@@ -176,7 +176,7 @@ export function answerPartOf(news: CommandNews): AnswerPart {
         results: [
           {
             name: `${file} as ${object}`,
-            verdict: historyVerdict(news.account),
+            verdict: historyVerdict(event.explanation),
             within: `this history of ${plural(events, "event")}`,
             limit,
           },
@@ -194,5 +194,5 @@ export function answerPartOf(news: CommandNews): AnswerPart {
 const nothingFound =
   "No violation was found, which proves nothing. Try another `seed` or more `runs`, and call `check` or `lockstep` with small parameters.";
 
-const atStart =
+const startupAdvice =
   'The failure is at startup. Fix `recover`, or how `step` handles the input { type: "start" } (return undefined to ignore it).';

@@ -2,38 +2,38 @@
  * Connects model repair to the host: compiles edited texts of the model's file, together with the files that it uses.
  */
 import { resolve } from "node:path";
-import type { CommandNews } from "../../api/internal/listener.ts";
+import type { CommandEvent } from "../../api/internal/listener.ts";
 import { parseSettings } from "../../api/internal/settings.ts";
-import { worthTelling } from "../../base/source/index.ts";
+import { reportableDiagnostics } from "../../base/source/index.ts";
 import { type Job, selectJobs } from "../../checker/checker/index.ts";
 import { type Library, link } from "../../language/ir/index.ts";
 import { parse } from "../../language/syntax/index.ts";
 import { createLibrary } from "../../node/files.ts";
 import type { Host } from "../../node/host.ts";
-import { type RepairWatch, repairModel, repairSlip, type Workshop } from "./repair/index.ts";
+import { type RepairContext, type RepairWatch, repairCompileError, repairModel } from "./repair/index.ts";
 
 /** Returns the repair search for a failure, or undefined if none applies. */
 export function repairOfModel(
-  wrong: CommandNews,
+  failure: CommandEvent,
   given: readonly string[],
   host: Host,
 ): ((watch: RepairWatch) => Promise<void>) | undefined {
   const library = createLibrary(host);
-  if (wrong.kind === "model") {
-    const { job } = wrong.result;
+  if (failure.kind === "model") {
+    const { job } = failure.result;
     const unit = link(job.path, library).value?.models.get(job.model.name);
     const select = selector(job.path, library, [...given, ...job.member], job);
-    return unit && ((watch) => repairModel(wrong.result, unit, { ...watch, world: host, select }));
+    return unit && ((watch) => repairModel(failure.result, unit, { ...watch, world: host, select }));
   }
-  if (wrong.kind !== "diagnostics" || wrong.diagnostics.some(({ fix }) => fix)) return undefined;
-  const [mistake] = wrong.diagnostics;
-  const span = mistake?.span;
-  if (!mistake || !span?.source.path.endsWith(".spec")) return undefined;
+  if (failure.kind !== "diagnostics" || failure.diagnostics.some(({ fix }) => fix)) return undefined;
+  const [error] = failure.diagnostics;
+  const span = error?.span;
+  if (!error || !span?.source.path.endsWith(".spec")) return undefined;
   return (watch) =>
-    repairSlip(mistake, span, { ...watch, world: host, select: selector(span.source.path, library, given) });
+    repairCompileError(error, span, { ...watch, world: host, select: selector(span.source.path, library, given) });
 }
 
-function selector(path: string, library: Library, given: readonly string[], job?: Job): Workshop["select"] {
+function selector(path: string, library: Library, given: readonly string[], job?: Job): RepairContext["select"] {
   const settings = parseSettings(given, []).value ?? [];
   return (text, { only = [], all = false } = {}) => {
     const parsed = parse({ path, text });
@@ -48,7 +48,7 @@ function selector(path: string, library: Library, given: readonly string[], job?
       ? { settings: [], families: true }
       : { settings, config: job?.configuration.name, model: job?.model.name, continue: true };
     const selected = selectJobs(path, edited, { ...choice, only, all });
-    const diagnostics = worthTelling(parsed.diagnostics, selected.diagnostics);
+    const diagnostics = reportableDiagnostics(parsed.diagnostics, selected.diagnostics);
     return { value: diagnostics.length === 0 ? selected.value?.jobs : undefined, diagnostics };
   };
 }

@@ -15,7 +15,7 @@ import * as z from "zod/v4";
 import type { Host } from "../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../output/report/index.ts";
 import { skillText } from "../help/topics.ts";
-import { compacted, listFields, type ToolAnswer, withinBound } from "./answer.ts";
+import { compacted, listFields, type ToolAnswer, truncateAnswer } from "./answer.ts";
 import { CallQueue, type ToolCall } from "./call.ts";
 import { explainTopic } from "./explain.ts";
 import { type AgentTool, agentTool, commandTools } from "./tools.ts";
@@ -31,7 +31,7 @@ const skill = {
   mimeType: "text/markdown",
 };
 
-const mostRemembered = 16;
+const maxStoredAnswers = 16;
 
 class Answers {
   readonly #shortened = new Map<number, ToolAnswer>();
@@ -39,9 +39,9 @@ class Answers {
 
   short(answer: ToolAnswer): ToolAnswer {
     const whole = compacted(answer);
-    const short = withinBound(whole, this.#id);
+    const short = truncateAnswer(whole, this.#id);
     if (short.omitted !== whole.omitted) {
-      this.#shortened.delete(this.#id - mostRemembered);
+      this.#shortened.delete(this.#id - maxStoredAnswers);
       this.#shortened.set(this.#id++, whole);
     }
     return short;
@@ -61,19 +61,19 @@ class Answers {
     ({ answer, field, from, count }): ToolAnswer => {
       const items = this.#shortened.get(answer)?.[field]?.slice(from, from + count);
       if (!items) return { verdict: "rejected", next: "That answer has expired. Repeat the original call." };
-      return withinBound({ next: "Follow `next` in the original answer.", [field]: items }, answer, from);
+      return truncateAnswer({ next: "Follow `next` in the original answer.", [field]: items }, answer, from);
     },
   );
 }
 
 /** Serves until the client closes stdin and all pending calls are answered. */
-export async function serveAgent(host: Host): Promise<ExitCode> {
+export async function serveMcp(host: Host): Promise<ExitCode> {
   const server = new Server(
     { name: "lockstep", version: host.version },
     { capabilities: { tools: {}, resources: {} }, instructions },
   );
   const calls = new CallQueue();
-  offerTools(server, calls, host);
+  registerTools(server, calls, host);
   server.setRequestHandler(ListResourcesRequestSchema, () => ({ resources: [skill] }));
   server.setRequestHandler(ReadResourceRequestSchema, ({ params: { uri } }) => {
     if (uri !== skill.uri) throw invalidParams(`the only resource is ${skill.uri}`);
@@ -93,7 +93,7 @@ export async function serveAgent(host: Host): Promise<ExitCode> {
   return exitCodes.holds;
 }
 
-function offerTools(server: Server, calls: CallQueue, host: Host): void {
+function registerTools(server: Server, calls: CallQueue, host: Host): void {
   const answers = new Answers();
   const explain = agentTool(
     {
@@ -130,8 +130,8 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
       }).catch(() => {});
     };
     const given = tool.input.safeParse(params.arguments ?? {});
-    const meant = given.success ? tool.use(given.data) : misuse(given.error);
-    const answer = answers.short("args" in meant ? await calls.answer(meant, host, signal, onProgress) : meant);
+    const request = given.success ? tool.use(given.data) : invalidArguments(given.error);
+    const answer = answers.short("args" in request ? await calls.answer(request, host, signal, onProgress) : request);
     return {
       content: [{ type: "text", text: JSON.stringify(answer) }],
       structuredContent: { ...answer },
@@ -140,7 +140,7 @@ function offerTools(server: Server, calls: CallQueue, host: Host): void {
   });
 }
 
-const misuse = ({ issues }: z.ZodError): ToolAnswer => ({
+const invalidArguments = ({ issues }: z.ZodError): ToolAnswer => ({
   verdict: "rejected",
   next: "Correct the arguments and call again.",
   diagnostics: issues.map(({ path, message }) => ({ rule: "usage", message: [...path, message].join(": ") })),

@@ -21,22 +21,22 @@ const paths = Object.keys(files);
 const reader = createReader();
 const shown = signal<Pane>("result");
 /** The lines in view. They also determine the file shown, since a model may span several files. */
-const place = signal<LineRange>();
+const visibleLines = signal<LineRange>();
 
 const isHere = (lines?: LineRange): boolean => paths.includes(lines?.path ?? "");
 const topOf = (path = ""): LineRange => ({ path, first: 1, last: 1 });
 
-function showPlace(lines: LineRange): void {
+function showLines(lines: LineRange): void {
   if (!isHere(lines)) return;
-  place.value = { ...lines };
+  visibleLines.value = { ...lines };
   shown.value = "model";
 }
 
 function FileName() {
-  const path = place.value?.path;
+  const path = visibleLines.value?.path;
   if (paths.length < 2) return path ?? reader.result.value?.name;
   return (
-    <select aria-label="File" value={path} onChange={(event) => showPlace(topOf(event.currentTarget.value))}>
+    <select aria-label="File" value={path} onChange={(event) => showLines(topOf(event.currentTarget.value))}>
       {paths.map((name) => (
         <option key={name} value={name}>
           {name}
@@ -47,10 +47,15 @@ function FileName() {
 }
 
 function Model() {
-  const path = place.value?.path;
+  const path = visibleLines.value?.path;
   return (
     path && (
-      <Listing text={files[path]!} colours={colours?.[path]} marks={lineMarks(reader, path)} place={place.value} />
+      <Listing
+        text={files[path]!}
+        colours={colours?.[path]}
+        marks={lineMarks(reader, path)}
+        place={visibleLines.value}
+      />
     )
   );
 }
@@ -69,8 +74,8 @@ const Page = () => (
     <main data-shown={shown.value}>
       {shown.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <Model />
-      {place.value && <Splitter />}
-      <Result reader={reader} onPlace={paths.length > 0 ? showPlace : undefined} />
+      {visibleLines.value && <Splitter />}
+      <Result reader={reader} onPlace={paths.length > 0 ? showLines : undefined} />
     </main>
     {paths.length > 0 && <PaneSwitch shown={shown} />}
   </>
@@ -81,8 +86,8 @@ reader.show(results);
 followAddress();
 effect(() => {
   const run = reader.view.value === "steps" ? reader.run.value : undefined;
-  const ofRun = run ? [...(run.steps[reader.step.value]?.places ?? []), place.peek(), run.place] : [];
-  place.value = [...ofRun, topOf(reader.result.value?.path), topOf(paths[0])].find(isHere);
+  const ofRun = run ? [...(run.steps[reader.step.value]?.places ?? []), visibleLines.peek(), run.place] : [];
+  visibleLines.value = [...ofRun, topOf(reader.result.value?.path), topOf(paths[0])].find(isHere);
   document.title = [run?.title, reader.result.value?.name, "Lockstep"].filter(Boolean).join(" · ");
 });
 effect(() => {

@@ -2,11 +2,11 @@
  * Entry point of a search thread. The first message sets up the task; each later message is a command, which gets one
  * reply.
  */
-import { beginTask } from "../../checker/explore/index.ts";
+import { createTaskHandler } from "../../checker/explore/index.ts";
 
 self.onmessage = ({ data: task }) => {
-  const carryOut = beginTask(task);
-  self.onmessage = async ({ data: order }) => postMessage(await carryOut(order));
+  const execute = createTaskHandler(task);
+  self.onmessage = async ({ data: command }) => postMessage(await execute(command));
 };
 // Report these as errors. Otherwise the search would never hear of them and would wait forever.
 self.onunhandledrejection = ({ reason }) => reportError(reason);

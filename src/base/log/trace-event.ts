@@ -16,7 +16,7 @@ export interface MessageView {
 export type Variables = { readonly [variable: string]: Json };
 
 /** What a trace point records about one transition of one node. */
-export interface CoreEvent {
+export interface TracePointEvent {
   /** The action's name in the model, such as `timeout` or `on RequestVote`. */
   readonly action: string;
   readonly args?: Variables;
@@ -34,7 +34,7 @@ export type VectorClock = { readonly [node: string]: number };
  * An event may consist of several consecutive actions. If `action` is `null`, it matches any step of its node that
  * agrees with the other fields.
  */
-export type LoggedEvent = Omit<CoreEvent, "action"> & {
+export type LoggedEvent = Omit<TracePointEvent, "action"> & {
   readonly action: string | readonly string[] | null;
   /** The type of the input that triggered the step, if it was not a message. Its fields are in `args`. */
   readonly input?: string;
@@ -85,7 +85,7 @@ export type FaultLine =
   | { readonly fault: "crash" | "pause" | "resume"; readonly node: string; readonly i: number }
   /** `set` holds the variables after the restart. `start` counts the node's starts so far, for the log writer's use. */
   | ({ readonly fault: "restart"; readonly node: string; readonly i: number; readonly start?: number } & Pick<
-      CoreEvent,
+      TracePointEvent,
       "set" | "msg"
     > &
       Continued)
@@ -120,7 +120,7 @@ export interface EndLine {
 export type TraceLine = HeaderLine | EventLine | FaultLine | GapLine | OperationLine | EndLine;
 
 /** The variables that a node's events log whenever they change. */
-export function variablesTold({ logged: { variables } }: HeaderLine, node: string): readonly string[] {
+export function loggedVariablesOf({ logged: { variables } }: HeaderLine, node: string): readonly string[] {
   const isList = (value: typeof variables): value is readonly string[] => Array.isArray(value);
   return isList(variables) ? variables : (variables[node] ?? []);
 }

@@ -14,13 +14,13 @@ import type {
   VectorClock,
 } from "./trace-event.ts";
 
-type Unplaced<Line> = Line extends { readonly i: number } ? Omit<Line, "i"> : Line;
+type WithoutSequenceNumber<Line> = Line extends { readonly i: number } ? Omit<Line, "i"> : Line;
 
 export interface TraceLog {
   /** Logs the events of one step, in order. `seen` is the clock of the received message, and `ts` the time interval. */
   events(node: string, events: readonly LoggedEvent[], seen?: VectorClock, ts?: EventLine["ts"]): void;
   /** A fault of a node is placed after the node's last event. */
-  fault(fault: Unplaced<FaultLine>): void;
+  fault(fault: WithoutSequenceNumber<FaultLine>): void;
   /** Records that `missing` events of this node were lost, or an unknown number if it is omitted. */
   gap(node: string, missing?: number): void;
   operation(operation: OperationLine): void;
@@ -55,7 +55,7 @@ export function createTraceLog(header: HeaderLine, write: (line: string) => void
       }
     },
     fault(fault) {
-      put(("node" in fault ? placeFault(fault, countOf(fault.node)) : fault) as FaultLine);
+      put(("node" in fault ? withSequenceNumber(fault, countOf(fault.node)) : fault) as FaultLine);
     },
     gap(node, missing) {
       const from = countOf(node) + 1;
@@ -77,7 +77,7 @@ export function mergeClocks(one: VectorClock, other: VectorClock): VectorClock {
 }
 
 /** Inserts `i` before the longer fields, where it is easy to see. */
-function placeFault<Fault extends { readonly fault: string; readonly node: string }>(fault: Fault, i: number) {
+function withSequenceNumber<Fault extends { readonly fault: string; readonly node: string }>(fault: Fault, i: number) {
   const { fault: kind, node, ...rest } = fault;
   return { fault: kind, node, i, ...rest };
 }

@@ -10,7 +10,7 @@ import { codePoint } from "./text.ts";
  * Non-ASCII letters, keyed by the ASCII letter or digit that they resemble. Based on Unicode's `confusables.txt` (UTS
  * #39) for Greek, Cyrillic, Armenian, Coptic, Cherokee, Lisu, Hebrew, Arabic and extended Latin.
  */
-const alike: Readonly<Record<string, string>> = {
+const confusables: Readonly<Record<string, string>> = {
   2: "ꝚƧϨꙄ",
   3: "ƷȜꝪⳌЗӠ",
   4: "Ꮞ",
@@ -67,42 +67,44 @@ const alike: Readonly<Record<string, string>> = {
   z: "ᴢ",
 };
 
-const looksLike = new Map(Object.entries(alike).flatMap(([letter, others]) => [...others].map((one) => [one, letter])));
+const asciiLookAlike = new Map(
+  Object.entries(confusables).flatMap(([letter, others]) => [...others].map((one) => [one, letter])),
+);
 /** Greek letters that are common in formulas. As one-letter names they are not mistaken for Latin letters. */
-const inFormulas = /^[αγιρσυ]$/;
+const commonGreekLetters = /^[αγιρσυ]$/;
 
 const skeleton = (name: string): string =>
   [...name.normalize("NFKC")]
-    .map((letter) => looksLike.get(letter) ?? letter)
+    .map((letter) => asciiLookAlike.get(letter) ?? letter)
     .join("")
     .normalize("NFKC")
     .replace(/[I1]/g, "l")
     .replace(/0/g, "O");
 
 /** Lists the code points (`U+0445`) of the non-ASCII characters of `name`, or of all characters if it is pure ASCII. */
-export function codesOf(name: string): string {
-  const strange = [...name].filter((letter) => letter > "\x7f");
-  return (strange.length > 0 ? strange : [...name]).map(codePoint).join(" ");
+export function codePointsOf(name: string): string {
+  const nonAscii = [...name].filter((letter) => letter > "\x7f");
+  return (nonAscii.length > 0 ? nonAscii : [...name]).map(codePoint).join(" ");
 }
 
 /** Whether `name` mixes ASCII letters with look-alikes from another script, such as `tоtal` with a Cyrillic `о`. */
-export function mixesAlike(name: string): boolean {
+export function mixesConfusableScripts(name: string): boolean {
   const letters = [...name.normalize("NFC")];
   return (
     letters.some((letter) => /[A-Za-z]/.test(letter)) &&
-    letters.some((letter) => looksLike.has(letter) && !/[\p{Script=Latin}ανγιρσυ]/u.test(letter))
+    letters.some((letter) => asciiLookAlike.has(letter) && !/[\p{Script=Latin}ανγιρσυ]/u.test(letter))
   );
 }
 
 /** Finds the confusable pairs in `names`. Each name is paired with the first earlier name that looks the same. */
-export function lookingAlike<T extends { readonly text: string }>(names: Iterable<T>): readonly (readonly [T, T])[] {
+export function confusablePairs<T extends { readonly text: string }>(names: Iterable<T>): readonly (readonly [T, T])[] {
   const first = new Map<string, T[]>();
   const pairs: (readonly [T, T])[] = [];
   for (const name of names) {
     const key = skeleton(name.text);
     const before = first.get(key) ?? [];
     first.set(key, [...before, name]);
-    const other = before.find((item) => isStrange(item.text, name.text));
+    const other = before.find((item) => differsBeyondAscii(item.text, name.text));
     if (other) pairs.push([other, name]);
   }
   return pairs;
@@ -112,10 +114,15 @@ export function lookingAlike<T extends { readonly text: string }>(names: Iterabl
  * Whether two names with the same skeleton differ in a non-ASCII character. ASCII-only pairs such as `l1` and `ll` are
  * not reported.
  */
-function isStrange(a: string, b: string): boolean {
+function differsBeyondAscii(a: string, b: string): boolean {
   const [one, two] = [[...a], [...b]];
   if (one.length !== two.length) return true;
-  if (one.length === 1 && (inFormulas.test(a) || inFormulas.test(b)) && /^[a-zα-ω]$/.test(a) && /^[a-zα-ω]$/.test(b))
+  if (
+    one.length === 1 &&
+    (commonGreekLetters.test(a) || commonGreekLetters.test(b)) &&
+    /^[a-zα-ω]$/.test(a) &&
+    /^[a-zα-ω]$/.test(b)
+  )
     return false;
   return one.some((letter, at) => letter !== two[at] && (letter > "\x7f" || (two[at] ?? "") > "\x7f"));
 }

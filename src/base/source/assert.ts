@@ -8,7 +8,7 @@ export class InternalError extends Error {
 }
 
 /** Whether `error` is a failed allocation in WebAssembly or a typed array. This is neither a bug nor an input error. */
-export function isLackOfMemory(error: unknown): boolean {
+export function isOutOfMemoryError(error: unknown): boolean {
   return error instanceof RangeError && /allocat|out of memory/i.test(error.message);
 }
 

@@ -15,15 +15,15 @@ export interface Fix {
 }
 
 /** The empty span at the start of `span`. */
-export const before = (span: Span): Span => ({ ...span, end: span.start });
+export const spanBefore = (span: Span): Span => ({ ...span, end: span.start });
 /** The empty span at the end of `span`. */
-export const behind = (span: Span): Span => ({ ...span, start: span.end });
+export const spanAfter = (span: Span): Span => ({ ...span, start: span.end });
 
 const isWord = (text: string): boolean => /^[\p{L}\p{N}_]{2}$/u.test(text);
 const quoted = (text: string): string => `\`${text.trim().replace(/\s+/g, " ")}\``;
 
 /** Converts the line endings of `text` to CRLF if the first line of `source` ends in CRLF. */
-export const withLineEndsOf = (source: Source, text: string): string =>
+export const withLineEndingsOf = (source: Source, text: string): string =>
   /^.*\r\n/.test(source.text) ? text.replace(/\r?\n/g, "\r\n") : text;
 
 /** Creates a fix with a single edit. Adds spaces where words would otherwise merge: `!x` becomes `not x`. */
@@ -35,7 +35,7 @@ export function replace(span: Span, text: string): Fix {
   const change = text === "" ? `remove ${quoted(old)}` : `replace ${quoted(old)} with ${quoted(text)}`;
   return {
     title: old === "" ? `insert ${quoted(text)}` : change,
-    edits: [{ span, text: left + withLineEndsOf(span.source, text) + right }],
+    edits: [{ span, text: left + withLineEndingsOf(span.source, text) + right }],
   };
 }
 

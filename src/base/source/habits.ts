@@ -21,7 +21,7 @@ const loop =
 const waiting =
   "to wait for a condition, use a guard (`action a when …`); to wait in the middle of the code, use a step of a `task`";
 
-const declarationsOfOthers: Readonly<Record<string, string>> = {
+const foreignDeclarations: Readonly<Record<string, string>> = {
   init: initial,
   initial,
   initialize: initial,
@@ -66,7 +66,7 @@ const declarationsOfOthers: Readonly<Record<string, string>> = {
   test: "declare a scenario with `run name { a; expect P }`",
 };
 
-const statementsOfOthers: Readonly<Record<string, string>> = {
+const foreignStatements: Readonly<Record<string, string>> = {
   unchanged: "variables that an action does not assign keep their values",
   except: "write `m with { [k]: e }` for a map with one value changed, or assign `m[k] := e` in an action",
   nondet: "use `pick x in S` to choose any element of a set",
@@ -84,7 +84,7 @@ const statementsOfOthers: Readonly<Record<string, string>> = {
   atomic: "actions are always atomic",
 };
 
-const typesOfOthers: Readonly<Record<string, string>> = {
+const foreignTypes: Readonly<Record<string, string>> = {
   int: range,
   integer: range,
   nat: range,
@@ -105,7 +105,7 @@ const typesOfOthers: Readonly<Record<string, string>> = {
   multiset: "write `Bag<T, max>`",
 };
 
-const valuesOfOthers: Readonly<Record<string, string>> = {
+const foreignValues: Readonly<Record<string, string>> = {
   true: "write `True`",
   false: "write `False`",
   null: "for an optional value, use the type `Option<T>` with the values `None` and `Some(v)`",
@@ -128,7 +128,7 @@ const valuesOfOthers: Readonly<Record<string, string>> = {
 };
 
 /** Built-in functions that have been removed from the language. */
-const formerFunctions: Readonly<Record<string, string>> = {
+const removedFunctions: Readonly<Record<string, string>> = {
   pending: "write `not idle(ops, c)`",
   sequential: 'weaker consistency models are theories; see `use "lockstep/causality"` for an example',
   readyourwrites: 'this is now a theory: `use "lockstep/sessions"`',
@@ -137,17 +137,17 @@ const formerFunctions: Readonly<Record<string, string>> = {
 };
 
 const tables = {
-  declaration: declarationsOfOthers,
-  statement: statementsOfOthers,
-  type: typesOfOthers,
-  value: { ...valuesOfOthers, ...formerFunctions },
+  declaration: foreignDeclarations,
+  statement: foreignStatements,
+  type: foreignTypes,
+  value: { ...foreignValues, ...removedFunctions },
 };
 
 /**
  * The hint for `word` where a declaration, statement, type or value was expected. Undefined if the word is not in the
  * tables.
  */
-export function habitHint(word: string, wanted: keyof typeof tables): string | undefined {
+export function foreignWordHint(word: string, wanted: keyof typeof tables): string | undefined {
   const fairness = /^(?:WF|SF)_/.exec(word);
   if (fairness && wanted === "declaration")
     return "write `fair weak a` for `WF_x(a)` and `fair strong a` for `SF_x(a)`";
@@ -186,9 +186,9 @@ const synonyms: Readonly<Record<keyof typeof tables, Readonly<Record<string, str
 };
 
 /** The hint for the word at `span`, with a fix if there is a one-word replacement. */
-export function habitAdvice(span: Span, wanted: keyof typeof tables): Guidance | undefined {
+export function foreignWordGuidance(span: Span, wanted: keyof typeof tables): Guidance | undefined {
   const word = spanText(span);
-  const hint = habitHint(word, wanted);
+  const hint = foreignWordHint(word, wanted);
   if (hint === undefined) return undefined;
   const [ours] =
     Object.entries(synonyms[wanted]).find(([, others]) => others.split(" ").includes(word.toLowerCase())) ?? [];

@@ -1,13 +1,13 @@
 /** Source text, spans and diagnostics. Any other module may import this one. */
-export { codesOf, lookingAlike, mixesAlike } from "./alike.ts";
-export { assert, InternalError, isLackOfMemory, unreachable } from "./assert.ts";
+export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./alike.ts";
+export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
-export { applyEdits, before, behind, type Fix, replace, type SourceEdit, withLineEndsOf } from "./fix.ts";
-export { habitAdvice, habitHint } from "./habits.ts";
-export { deprecation, formerHint } from "./legacy.ts";
+export { applyEdits, type Fix, replace, type SourceEdit, spanAfter, spanBefore, withLineEndingsOf } from "./fix.ts";
+export { foreignWordGuidance, foreignWordHint } from "./habits.ts";
+export { deprecation, removedKeywordHint } from "./legacy.ts";
 export type { Rule } from "./rule.ts";
-export { mistakesOfSize, type RuleId, rules } from "./rules.ts";
+export { type RuleId, rules, typeSizeRules } from "./rules.ts";
 export { closest, didYouMean } from "./suggest.ts";
 export {
   codePoint,
@@ -22,4 +22,4 @@ export {
   spanText,
   wordsOfText,
 } from "./text.ts";
-export { worthTelling } from "./worth-telling.ts";
+export { reportableDiagnostics } from "./worth-telling.ts";

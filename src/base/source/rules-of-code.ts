@@ -1,7 +1,7 @@
 /** Diagnostic rules for protocol definitions and for the static analysis of code (`check code`). */
 import type { Rule } from "./rule.ts";
 
-export const rulesOfCode = {
+export const codeRules = {
   protocol: {
     title: "Invalid protocol definition",
     explanation:

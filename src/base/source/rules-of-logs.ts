@@ -1,7 +1,7 @@
 /** Diagnostic rules for the logs of running systems, and for mappings from logs to models. */
 import type { Rule } from "./rule.ts";
 
-export const rulesOfLogs = {
+export const logRules = {
   "trace-header": {
     title: "The log header is missing or does not match the model",
     explanation:

@@ -1,7 +1,7 @@
 /** Diagnostic rules for semantic errors in a model: names, types, access to state, faults and properties. */
 import type { Rule } from "./rule.ts";
 
-export const rulesOfMeaning = {
+export const semanticRules = {
   "abstract-type": {
     title: "A model's type has no definition",
     explanation:

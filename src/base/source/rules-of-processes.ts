@@ -1,7 +1,7 @@
 /** Diagnostic rules for nodes that run as operating system processes: addresses, data folders, keys and traces. */
 import type { Rule } from "./rule.ts";
 
-export const rulesOfProcesses = {
+export const clusterRules = {
   "unusable-address": {
     title: "A node cannot listen on its address",
     explanation:

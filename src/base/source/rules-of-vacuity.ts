@@ -4,7 +4,7 @@
  */
 import type { Rule } from "./rule.ts";
 
-export const rulesOfVacuity = {
+export const vacuityRules = {
   "never-enabled": {
     title: "An action is never enabled",
     explanation:

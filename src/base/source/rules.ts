@@ -3,23 +3,23 @@
  * stay stable across versions, because users search for them and scripts match them.
  */
 import type { Rule } from "./rule.ts";
-import { rulesOfCode } from "./rules-of-code.ts";
-import { rulesOfLogs } from "./rules-of-logs.ts";
-import { rulesOfMeaning } from "./rules-of-meaning.ts";
-import { rulesOfProcesses } from "./rules-of-processes.ts";
-import { rulesOfVacuity } from "./rules-of-vacuity.ts";
+import { codeRules } from "./rules-of-code.ts";
+import { logRules } from "./rules-of-logs.ts";
+import { semanticRules } from "./rules-of-meaning.ts";
+import { clusterRules } from "./rules-of-processes.ts";
+import { vacuityRules } from "./rules-of-vacuity.ts";
 
 export type RuleId = keyof typeof rules;
 
 /** Rules for invalid type sizes. Such an error causes follow-on errors wherever the type is used. */
-export const mistakesOfSize: readonly RuleId[] = ["empty-type", "too-many-members"];
+export const typeSizeRules: readonly RuleId[] = ["empty-type", "too-many-members"];
 
 export const rules = {
-  ...rulesOfMeaning,
-  ...rulesOfVacuity,
-  ...rulesOfLogs,
-  ...rulesOfProcesses,
-  ...rulesOfCode,
+  ...semanticRules,
+  ...vacuityRules,
+  ...logRules,
+  ...clusterRules,
+  ...codeRules,
   syntax: {
     title: "Syntax error",
     explanation:

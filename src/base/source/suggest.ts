@@ -12,15 +12,15 @@ function distance(a: string, b: string): number {
   const at = (i: number, j: number) => table[i * width + j] ?? 0;
   for (let i = 0; i <= a.length; i++) {
     for (let j = 0; j <= b.length; j++) {
-      let least: number;
-      if (i === 0 || j === 0) least = i + j;
+      let minDistance: number;
+      if (i === 0 || j === 0) minDistance = i + j;
       else {
         const same = a[i - 1] === b[j - 1] ? 0 : 1;
-        least = Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, at(i - 1, j - 1) + same);
+        minDistance = Math.min(at(i - 1, j) + 1, at(i, j - 1) + 1, at(i - 1, j - 1) + same);
         if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
-          least = Math.min(least, at(i - 2, j - 2) + 1);
+          minDistance = Math.min(minDistance, at(i - 2, j - 2) + 1);
       }
-      table[i * width + j] = least;
+      table[i * width + j] = minDistance;
     }
   }
   return at(a.length, b.length);
@@ -33,13 +33,13 @@ function distance(a: string, b: string): number {
 export function closest(word: string, candidates: Iterable<string>): string | undefined {
   let best: string | undefined;
   // A one-letter word matches only a candidate that differs in case.
-  let least = word.length === 1 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
+  let minDistance = word.length === 1 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;
   if (word.length > 64) return undefined;
   for (const candidate of candidates) {
-    if (candidate === word || Math.abs(candidate.length - word.length) >= least) continue;
+    if (candidate === word || Math.abs(candidate.length - word.length) >= minDistance) continue;
     const edits = distance(word.toLowerCase(), candidate.toLowerCase());
-    if (edits < least) {
-      least = edits;
+    if (edits < minDistance) {
+      minDistance = edits;
       best = candidate;
     }
   }

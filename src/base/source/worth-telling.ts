@@ -6,15 +6,20 @@ import { commandLinePath, positionAt } from "./text.ts";
  * Merges a file's syntax and semantic diagnostics. If there are syntax errors, it drops the semantic diagnostics that
  * may only be a consequence: those with no location in a file, and type mismatches on the line of a syntax error.
  */
-export function worthTelling(syntax: readonly Diagnostic[], meaning: readonly Diagnostic[]): readonly Diagnostic[] {
-  const told = meaning.filter(
-    (item) => syntax.length === 0 || (item.span && item.span.source.path !== commandLinePath && !follows(item, syntax)),
+export function reportableDiagnostics(
+  syntax: readonly Diagnostic[],
+  semantic: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const reported = semantic.filter(
+    (item) =>
+      syntax.length === 0 ||
+      (item.span && item.span.source.path !== commandLinePath && !mayBeFollowOnError(item, syntax)),
   );
-  return inReadingOrder([...syntax, ...told]);
+  return sortByPosition([...syntax, ...reported]);
 }
 
 /** Whether a type mismatch may be caused by a syntax error on the same line. */
-function follows({ rule, span }: Diagnostic, syntax: readonly Diagnostic[]): boolean {
+function mayBeFollowOnError({ rule, span }: Diagnostic, syntax: readonly Diagnostic[]): boolean {
   if (!span || rule !== "type-mismatch") return false;
   const lineOf = (offset: number) => positionAt(span.source, offset).line;
   return syntax.some((item) => {
@@ -27,7 +32,7 @@ function follows({ rule, span }: Diagnostic, syntax: readonly Diagnostic[]): boo
 /**
  * Sorts diagnostics by position within each file, regardless of phase. Files keep the order of their first diagnostic.
  */
-function inReadingOrder(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+function sortByPosition(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const files = [...new Set(diagnostics.map((item) => item.span?.source.path))];
   return [...diagnostics].sort(
     (a, b) =>

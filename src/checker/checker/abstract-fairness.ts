@@ -5,25 +5,31 @@
  */
 
 import { InternalError } from "../../base/source/index.ts";
-import { type Fairness, type Followed, type Model, type Property, renamableParts } from "../../language/ir/index.ts";
+import {
+  type Fairness,
+  type Model,
+  type Property,
+  renamableParts,
+  type TrackedMembers,
+} from "../../language/ir/index.ts";
 import {
   asTemporal,
   conditionsOf,
   type Finding,
   type Numbering,
   type PropertyResult,
-  problemWithFairness,
   traceOfLasso,
+  validateFairnessViolation,
 } from "../counterexample/index.ts";
 import {
   type AbstractBehaviour,
   type FairCore,
   findBehaviour,
-  foresee,
   holdsByCore,
+  type ParallelCaseSearch,
   type Pause,
+  planSearches,
   refinedGraph,
-  type SideBySide,
   type StateGraph,
 } from "../explore/index.ts";
 import type { Machine } from "../interpreter/index.ts";
@@ -33,38 +39,38 @@ export const fairRefinements = ({ properties }: Model): readonly Property[] =>
   properties.filter((property) => property.kind === "refinement" && conditionsOf(property).length > 0);
 
 /** The context shared by all refinements of a model. */
-interface Ground {
+interface RefinementContext {
   readonly graph: StateGraph;
   readonly core: FairCore;
   readonly numbering: Numbering;
   readonly pause: Pause;
-  readonly followed: Followed | undefined;
-  readonly workersOn: (graph: StateGraph) => Promise<SideBySide | undefined>;
+  readonly followed: TrackedMembers | undefined;
+  readonly workersOn: (graph: StateGraph) => Promise<ParallelCaseSearch | undefined>;
 }
 
 export async function decideAbstractFairness(
   machine: Machine,
   refinement: Property,
   abstract: AbstractBehaviour,
-  { graph, core, numbering, pause, followed, workersOn }: Ground,
+  { graph, core, numbering, pause, followed, workersOn }: RefinementContext,
 ): Promise<{ readonly verdict: PropertyResult; readonly finding?: Finding }> {
   const { name } = refinement;
   const conditions = conditionsOf(refinement);
   const heldUp = new Set<string>();
-  const few = await core.stepsOf(graph, pause);
-  const refinedCore = few && refinedGraph(few, abstract, conditions.length);
+  const coreGraph = await core.stepsOf(graph, pause);
+  const refinedCore = coreGraph && refinedGraph(coreGraph, abstract, conditions.length);
   const open: { readonly condition: Fairness; readonly formula: Formula }[] = [];
   const { members } = renamableParts(refinement.abstraction!.model.behaviours).fairness;
   for (const [at, condition] of conditions.entries()) {
     if (followed && !followed.has(members[at]!)) continue;
-    const formula = isMet(condition, at);
+    const formula = fairnessFormula(condition, at);
     if (!refinedCore || !(await holdsByCore(refinedCore.graph, formula, core, pause)))
       open.push({ condition, formula });
   }
   if (open.length === 0) return { verdict: { name, verdict: "holds" } };
   const refined = refinedGraph(graph, abstract, conditions.length);
   const shared = { sideBySide: await workersOn(refined.graph) };
-  foresee(
+  planSearches(
     refined.graph,
     open.map(({ formula }) => [formula, true]),
     shared,
@@ -78,7 +84,7 @@ export async function decideAbstractFairness(
       continue;
     }
     const trace = traceOfLasso(refined.original(found.lasso), machine, numbering);
-    const problem = problemWithFairness(trace, refinement, condition, machine);
+    const problem = validateFairnessViolation(trace, refinement, condition, machine);
     if (problem !== undefined)
       throw new InternalError(`a behaviour was reported to violate the fairness of ${name}, but ${problem}`);
     const finding: Finding = {
@@ -98,11 +104,13 @@ type Formula = Parameters<typeof findBehaviour>[1];
  * The temporal formula for a fairness condition. Weak fairness is `□◇¬enabled ∨ □◇taken`; strong fairness is
  * `◇□¬enabled ∨ □◇taken`.
  */
-function isMet({ strength }: Fairness, at: number): Formula {
+function fairnessFormula({ strength }: Fairness, at: number): Formula {
   const disabled: Formula = { kind: "not", operand: { kind: "state", atom: at } };
-  const again = (operand: Formula): Formula => ({ kind: "always", operand: { kind: "eventually", operand } });
-  const taken = again({ kind: "taken", event: at });
+  const infinitelyOften = (operand: Formula): Formula => ({ kind: "always", operand: { kind: "eventually", operand } });
+  const taken = infinitelyOften({ kind: "taken", event: at });
   const off: Formula =
-    strength === "weak" ? again(disabled) : { kind: "eventually", operand: { kind: "always", operand: disabled } };
+    strength === "weak"
+      ? infinitelyOften(disabled)
+      : { kind: "eventually", operand: { kind: "always", operand: disabled } };
   return { kind: "or", operands: [off, taken] };
 }

@@ -9,8 +9,8 @@ import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import type { SearchRequest } from "./request.ts";
-import { type Job, looksFor } from "./selection.ts";
-import type { World } from "./world.ts";
+import { checksProperty, type Job } from "./selection.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /** The verdict for one axiom in one model. */
 export type AxiomVerdict =
@@ -41,7 +41,7 @@ export async function checkAxioms(
   jobs: readonly Job[],
   theories: readonly Unit[],
   request: Omit<SearchRequest, "deadlock">,
-  worldOf: (job: Job) => World,
+  environmentOf: (job: Job) => CheckerEnvironment,
 ): Promise<readonly CheckedAxiom[]> {
   const [first, ...others] = [...jobs].sort((a, b) => Number(isDefault(b)) - Number(isDefault(a)));
   if (!first) return [];
@@ -49,18 +49,18 @@ export async function checkAxioms(
   const verdictOf = async (job: Job): Promise<Verdict> => {
     const known = results.get(job);
     if (known) return known;
-    const asked = { ...request, deadlock: looksFor("deadlock", job) };
-    const verdict = await checkModel(createMachine(job.model), asked, worldOf(job));
+    const asked = { ...request, deadlock: checksProperty("deadlock", job) };
+    const verdict = await checkModel(createMachine(job.model), asked, environmentOf(job));
     results.set(job, verdict);
     return verdict;
   };
   const checked: CheckedAxiom[] = [];
   for (const theory of theories) {
     for (const axiom of axiomsOf(theory)) {
-      const { job, isTrivial } = telling(axiom.name.text, theory.name.text, [first, ...others]);
+      const { job, isTrivial } = pickConfiguration(axiom.name.text, theory.name.text, [first, ...others]);
       const verdict = await verdictOf(job);
-      const became = becameOf(theory.name.text, axiom.name.text, job, verdict, isTrivial);
-      checked.push({ axiom, job, statistics: verdict.statistics, verdict: became });
+      const axiomVerdict = axiomVerdictOf(theory.name.text, axiom.name.text, job, verdict, isTrivial);
+      checked.push({ axiom, job, statistics: verdict.statistics, verdict: axiomVerdict });
     }
   }
   return checked;
@@ -75,21 +75,21 @@ const isDefault = ({ configuration }: Job): boolean => configuration.name === "d
  * Picks the first configuration in which the axiom could fail. `isTrivial` is true if none is known, and the axiom
  * provably cannot fail in at least one.
  */
-function telling(axiom: string, theory: string, jobs: readonly [Job, ...Job[]]) {
-  const looking = jobs.filter((job) => looksFor(axiom, job));
+function pickConfiguration(axiom: string, theory: string, jobs: readonly [Job, ...Job[]]) {
+  const candidates = jobs.filter((job) => checksProperty(axiom, job));
   let isTrivial = false;
-  for (const job of looking) {
+  for (const job of candidates) {
     const could = couldFail(job.model, axiom, theory);
     if (could) return { job, isTrivial: false };
     isTrivial ||= could === false;
   }
-  return { job: looking[0] ?? jobs[0], isTrivial };
+  return { job: candidates[0] ?? jobs[0], isTrivial };
 }
 
 const isKnownToHold = (property: string, { properties }: Verdict): boolean =>
   properties.some(({ name, verdict }) => verdict === "holds" && (name === property || name.endsWith(`.${property}`)));
 
-function becameOf(
+function axiomVerdictOf(
   theory: string,
   axiom: string,
   { model, configuration }: Job,

@@ -14,19 +14,19 @@ import {
   warningsOf,
 } from "../counterexample/index.ts";
 import { limitsOf } from "../engine/index.ts";
-import { Ended, type Profile } from "../explore/index.ts";
+import { Cancelled, type Profile } from "../explore/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
-import { checkExpectation, type Expectation, miscount, missingViolation, withoutCounts } from "./expectation.ts";
-import type { Counterexamples } from "./families/counterexamples.ts";
+import { checkExpectation, countMismatch, type Expectation, missingViolation, withoutCounts } from "./expectation.ts";
+import type { CounterexampleCache } from "./families/counterexamples.ts";
 import { profile } from "./profile.ts";
 import type { JobRequest } from "./request.ts";
-import { type Job, looksFor } from "./selection.ts";
+import { checksProperty, type Job } from "./selection.ts";
 import { type Simulation, simulateModel } from "./simulate.ts";
 import { planSymmetry } from "./symmetry.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 export interface JobResult {
   readonly job: Job;
@@ -62,17 +62,17 @@ export const witnessesOf = ({ job, verdict }: JobResult): readonly Finding[] =>
     return property ? [{ kind: "liveness", property, trace: witness }] : [];
   });
 
-export async function checkJob(job: Job, request: JobRequest, world: World): Promise<JobResult> {
-  const watch = new Watch(world, request);
+export async function checkJob(job: Job, request: JobRequest, environment: CheckerEnvironment): Promise<JobResult> {
+  const watch = new Supervisor(environment, request);
   try {
-    const result = await examineJob(job, request, world, watch);
+    const result = await runJob(job, request, environment, watch);
     if (!isExpectedViolationAbsent(result, request)) return result;
     // The search looked only for the expected violation and did not find it, so the other properties still have to be
     // checked.
-    const whole = watch.endable(() => job.withAllProperties?.());
-    if (!whole || (request.engine === "compiled" && limitsOfJobs([whole]).length > 0)) return result;
+    const whole = watch.cancellable(() => job.withAllProperties?.());
+    if (!whole || (request.engine === "compiled" && unsupportedFeaturesOfJobs([whole]).length > 0)) return result;
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const second = await examineJob(whole, { ...request, maxTime }, world, watch);
+    const second = await runJob(whole, { ...request, maxTime }, environment, watch);
     return second.verdict.findings.length > 0 ? second : { ...second, mismatch: result.mismatch };
   } finally {
     watch.end();
@@ -89,7 +89,7 @@ function isExpectedViolationAbsent({ mismatch, verdict }: JobResult, { simulate,
  * Tries to settle a family member that expects one violation by replaying a known counterexample. Returns undefined if
  * none applies.
  */
-export function refuteJob(job: Job, known: Counterexamples): JobResult | undefined {
+export function refuteJob(job: Job, known: CounterexampleCache): JobResult | undefined {
   const machine = createMachine(job.model);
   const verdict = known.tryOn(machine);
   const expectation = verdict && checkExpectation(job.configuration.outcomes, verdict);
@@ -98,52 +98,62 @@ export function refuteJob(job: Job, known: Counterexamples): JobResult | undefin
     : undefined;
 }
 
-async function examineJob(job: Job, request: JobRequest, world: World, watch: Watch): Promise<JobResult> {
-  const machine = watch.endable(() => createMachine(job.model));
-  const renaming = watch.endable(() => planSymmetry(job, request));
+async function runJob(
+  job: Job,
+  request: JobRequest,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
+): Promise<JobResult> {
+  const machine = watch.cancellable(() => createMachine(job.model));
+  const renaming = watch.cancellable(() => planSymmetry(job, request));
   const { outcomes } = job.configuration;
   // With `expect violates A, violates B`, the search must continue after the first violation.
   const expectsSeveral = request.compares && withoutCounts(outcomes).length > 1;
   const asked = {
     ...request,
     continue: request.continue || expectsSeveral,
-    deadlock: looksFor("deadlock", job),
+    deadlock: checksProperty("deadlock", job),
     renaming,
   };
   const { verdict, simulation }: Pick<JobResult, "verdict" | "simulation"> = request.simulate
-    ? await simulateModel(machine, asked, world)
-    : { verdict: await checkModel(machine, asked, world) };
+    ? await simulateModel(machine, asked, environment)
+    : { verdict: await checkModel(machine, asked, environment) };
   /** The request with its time limit reduced to the time that remains after the search. */
-  const rest = () => {
+  const remainingRequest = () => {
     const { maxTime } = asked;
     return { ...asked, ...(maxTime === undefined ? {} : { maxTime: Math.max(0, maxTime - watch.seconds) }) };
   };
   const unfinished: UnfinishedTask[] = [];
   /** Runs a task that follows the search. If a limit ends it, the search's verdict stands and the task is listed as unfinished. */
-  const inTime = async <T>(task: UnfinishedTask["task"], work: () => T | Promise<T>): Promise<T | undefined> => {
+  const runWithinLimit = async <T>(
+    task: UnfinishedTask["task"],
+    work: () => T | Promise<T>,
+  ): Promise<T | undefined> => {
     try {
-      if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Ended("interrupted");
+      if (verdict.limit === "interrupted" || watch.limit === "interrupted") throw new Cancelled("interrupted");
       return await work();
     } catch (error) {
-      if (!(error instanceof Ended)) throw error;
+      if (!(error instanceof Cancelled)) throw error;
       unfinished.push({ task, limit: error.limit });
       return undefined;
     }
   };
   const profiled = request.profile
-    ? await inTime("profile", () => profile(machine, verdict, rest(), world))
+    ? await runWithinLimit("profile", () => profile(machine, verdict, remainingRequest(), environment))
     : undefined;
   if (profiled?.limit === "time" || profiled?.limit === "interrupted")
     unfinished.push({ task: "profile", limit: profiled.limit });
   const measured = request.coverage
-    ? await inTime("coverage", () => measureCoverage(job.model, rest(), world))
+    ? await runWithinLimit("coverage", () => measureCoverage(job.model, remainingRequest(), environment))
     : undefined;
   if (measured?.limit) unfinished.push({ task: "coverage", limit: measured.limit });
   const runs =
     job.withRuns && job.model.runs.length > 0
-      ? await inTime("scenarios", () => watch.endable(() => job.model.runs.map((run) => runScenario(machine, run))))
+      ? await runWithinLimit("scenarios", () =>
+          watch.cancellable(() => job.model.runs.map((run) => runScenario(machine, run))),
+        )
       : [];
-  const warnings = await inTime("warnings", () => watch.endable(() => warningsOf(machine, verdict)));
+  const warnings = await runWithinLimit("warnings", () => watch.cancellable(() => warningsOf(machine, verdict)));
   const comparable = job.isAsWritten ? outcomes : withoutCounts(outcomes);
   const isOwn = job.isAsWritten && !request.compares && !job.isNarrowedByUser;
   // Counts are comparable only if the search stopped where the file's own run would. `continue` or another selection of
@@ -164,14 +174,14 @@ async function examineJob(job: Job, request: JobRequest, world: World, watch: Wa
     expectation: request.compares && comparable.length > 0 ? checkExpectation(comparable, verdict) : undefined,
     mismatch:
       (isOwn ? missingViolation(outcomes, verdict) : undefined) ??
-      (isCounted ? miscount(outcomes, verdict) : undefined),
+      (isCounted ? countMismatch(outcomes, verdict) : undefined),
   };
 }
 
 /**
  * Returns a diagnostic for each feature of these models that the compiled engine does not support, without duplicates.
  */
-export function limitsOfJobs(jobs: readonly Job[]): readonly Diagnostic[] {
+export function unsupportedFeaturesOfJobs(jobs: readonly Job[]): readonly Diagnostic[] {
   const all = new Map<string, Diagnostic>();
   for (const limit of jobs.flatMap(({ model }) => limitsOf(model))) {
     const name = `${limit.span?.start} ${limit.message}`;

@@ -3,11 +3,11 @@
  * member.
  */
 import type { Phase } from "../../base/source/index.ts";
-import { checkJob, type JobResult, limitsOfJobs, refuteJob } from "./check-job.ts";
-import { Counterexamples } from "./families/counterexamples.ts";
+import { checkJob, type JobResult, refuteJob, unsupportedFeaturesOfJobs } from "./check-job.ts";
+import { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobRequest } from "./request.ts";
 import type { Family, Job } from "./selection.ts";
-import type { Watch } from "./watch.ts";
+import type { Supervisor } from "./watch.ts";
 
 /**
  * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of
@@ -16,24 +16,24 @@ import type { Watch } from "./watch.ts";
 export async function* checkMembers(
   family: Family,
   request: JobRequest,
-  watch: Watch,
+  watch: Supervisor,
   mayRetrace: boolean,
 ): AsyncGenerator<Phase<JobResult>> {
   const expectsViolation = family.configuration.outcomes.every(({ kind }) => kind === "violates");
   const retraces = mayRetrace && expectsViolation && request.compares && !request.continue;
-  const known = retraces ? new Counterexamples() : undefined;
+  const known = retraces ? new CounterexampleCache() : undefined;
 
   let ahead: Prepared[] = [];
   async function checkMember(at: number): Promise<Phase<JobResult>> {
-    const place = [at + 1, family.members.length].map((number) => number.toLocaleString("en")).join(" of ");
-    watch.show(place);
-    if (ahead.length === 0) ahead = watch.endable(() => prepare(family, at, known, watch));
+    const position = [at + 1, family.members.length].map((number) => number.toLocaleString("en")).join(" of ");
+    watch.show(position);
+    if (ahead.length === 0) ahead = watch.cancellable(() => prepare(family, at, known, watch));
     const { value: job, diagnostics, refuted } = ahead.shift()!;
     if (refuted) return { value: refuted, diagnostics };
-    const mistakes = job && request.engine === "compiled" ? limitsOfJobs([job]) : diagnostics;
-    if (!job || mistakes.length > 0) return { diagnostics: mistakes };
+    const errors = job && request.engine === "compiled" ? unsupportedFeaturesOfJobs([job]) : diagnostics;
+    if (!job || errors.length > 0) return { diagnostics: errors };
     const maxTime = request.maxTime && Math.max(0, request.maxTime - watch.seconds);
-    const result = await checkJob(job, { ...request, maxTime }, watch.part(place));
+    const result = await checkJob(job, { ...request, maxTime }, watch.part(position));
     known?.keep(result.verdict, result.machine);
     return { value: result, diagnostics };
   }
@@ -53,13 +53,13 @@ interface Prepared extends Phase<Job> {
  * The size of a batch of members. An interrupt can be lost between two cancellable calls, so each call prepares many
  * members.
  */
-const piece = { seconds: 0.5, members: 64 };
+const batchLimits = { seconds: 0.5, members: 64 };
 
 /** Prepares a batch of members starting at `from`, up to and including the first that needs a search. */
-function prepare(family: Family, from: number, known: Counterexamples | undefined, watch: Watch): Prepared[] {
-  const until = watch.seconds + piece.seconds;
+function prepare(family: Family, from: number, known: CounterexampleCache | undefined, watch: Supervisor): Prepared[] {
+  const until = watch.seconds + batchLimits.seconds;
   const prepared: Prepared[] = [];
-  for (const member of family.members.slice(from, from + piece.members)) {
+  for (const member of family.members.slice(from, from + batchLimits.members)) {
     const phase = family.jobOf(member);
     const refuted = known && phase.value && refuteJob(phase.value, known);
     prepared.push({ ...phase, refuted });

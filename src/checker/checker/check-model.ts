@@ -7,10 +7,14 @@ import { checkLiveness } from "./liveness.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
-import type { World } from "./world.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
-export async function checkModel(machine: Machine, request: SearchRequest, world: World): Promise<Verdict> {
+export async function checkModel(
+  machine: Machine,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+): Promise<Verdict> {
   const classes = needsGraph(machine.model) ? stepClasses(machine.model) : undefined;
-  const { verdict, graph } = await checkSafety(machine, request, world, classes);
-  return classes ? await checkLiveness(machine, verdict, graph, classes, request, world) : verdict;
+  const { verdict, graph } = await checkSafety(machine, request, environment, classes);
+  return classes ? await checkLiveness(machine, verdict, graph, classes, request, environment) : verdict;
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
-import { assemble, type Crowded, type Layout, withEnoughRoom } from "../engine/index.ts";
+import { assemble, type CapacityOverflow, type Layout, withSufficientCapacity } from "../engine/index.ts";
 import {
   type CompiledSearchOptions,
   type Outcome,
@@ -41,8 +41,8 @@ interface CompiledResult {
 
 type Found = { readonly kind: "done" } & CompiledResult;
 
-const memoryOfTable = 4 * 2 ** 30;
-const mostTables = 4;
+const maxTableBytes = 4 * 2 ** 30;
+const maxTables = 4;
 
 export async function compileAndSearch(
   machine: Machine,
@@ -56,14 +56,14 @@ export async function compileAndSearch(
   let started: number | undefined;
   let isRestarted = false;
   /** All attempts share the time limit. */
-  const inRemainingTime = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | Crowded> => {
+  const inRemainingTime = (layout: Layout, recorded: StepClasses | undefined): Promise<Found | CapacityOverflow> => {
     isRestarted = started !== undefined;
     const now = request.maxTime === undefined ? 0 : request.now();
     started ??= now;
     const maxTime = request.maxTime && Math.max(0, request.maxTime - (now - started) / 1000);
     return attempt(machine, layout, { ...request, maxTime }, recorded, progress);
   };
-  const found = await withEnoughRoom(machine.model, async (layout): Promise<Found | Crowded> => {
+  const found = await withSufficientCapacity(machine.model, async (layout): Promise<Found | CapacityOverflow> => {
     const first = await inRemainingTime(layout, classes);
     if (!classes || !("outcome" in first) || first.outcome.kind === "holds" || first.outcome.limit !== "memory")
       return first;
@@ -86,20 +86,20 @@ async function attempt(
   request: CompiledRequest,
   classes: StepClasses | undefined,
   progress: Progress | undefined,
-): Promise<Found | Crowded> {
+): Promise<Found | CapacityOverflow> {
   const { model } = machine;
   const properties = [...model.properties.keys()].filter(
     (at) => request.only?.includes(model.properties[at]!.name) ?? true,
   );
   const options = {
-    tables: Math.min(mostTables, Math.ceil(request.memoryBytes / memoryOfTable)),
+    tables: Math.min(maxTables, Math.ceil(request.memoryBytes / maxTableBytes)),
     exact: request.exact,
     properties,
     sorts: request.sorts,
     recording: classes && recordingOf(model, classes),
   };
   const make = () => assemble(model, layout, options);
-  const assembly = request.endable ? request.endable(make) : make();
+  const assembly = request.cancellable ? request.cancellable(make) : make();
   const encode = (state: State) => layout.encode(toPlain(layout, state));
   const decode = (words: Uint32Array) => fromPlain(layout, machine, layout.decode(words));
   const engine = { assembly, encode, decode };

@@ -9,20 +9,24 @@ import { type Coverage, CoverageCounter, coverageOf } from "../counterexample/in
 import { search } from "../explore/index.ts";
 import { asSearchable, createMachine, type Failure, type Label, type State, type Step } from "../interpreter/index.ts";
 import type { SearchRequest } from "./request.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /** The maximum number of states to expand, unless `maxStates` asks for more. */
-const mostStates = 300_000;
+const defaultMaxStates = 300_000;
 
 interface MeasuredCoverage extends Coverage {
   /** Present if the time limit or an interrupt stopped the measurement. */
   readonly limit?: "time" | "interrupted";
 }
 
-export async function measureCoverage(model: Model, request: SearchRequest, world: World): Promise<MeasuredCoverage> {
+export async function measureCoverage(
+  model: Model,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+): Promise<MeasuredCoverage> {
   const counter = new CoverageCounter();
-  const most = Math.max(mostStates, request.maxStates ?? 0);
+  const maxExpanded = Math.max(defaultMaxStates, request.maxStates ?? 0);
   const searchable = asSearchable(createMachine(model, counter));
   let expanded = 0;
   let isCut = false;
@@ -32,12 +36,12 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
     initial: () => {
       // A second call means that the search is replaying the paths to its violations. Do not count those evaluations.
       starts += 1;
-      if (starts > 1) counter.isOver = true;
+      if (starts > 1) counter.isStopped = true;
       return searchable.initial();
     },
     expand: (state: State) => {
-      if (counter.isOver) return searchable.expand(state);
-      if (expanded >= most) {
+      if (counter.isStopped) return searchable.expand(state);
+      if (expanded >= maxExpanded) {
         isCut = true;
         return { steps: [], failures: [], cut: 0, deadlocked: false };
       }
@@ -50,7 +54,7 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
       return expansion;
     },
   };
-  const watch = new Watch(world, request);
+  const watch = new Supervisor(environment, request);
   watch.enter("coverage");
   const { continue: continueAfterViolation, maxStates, maxDepth, maxTime, deadlock } = request;
   try {
@@ -62,8 +66,8 @@ export async function measureCoverage(model: Model, request: SearchRequest, worl
         maxDepth,
         maxTime,
         deadlock,
-        now: () => world.now(),
-        endable: watch.endable,
+        now: () => environment.now(),
+        cancellable: watch.cancellable,
       },
       watch.progress,
     );

@@ -37,7 +37,7 @@ export const withoutCounts = (outcomes: readonly ExpectedOutcome[]): readonly Ex
  * Returns the expected counts if the search found different ones. Counts are compared only after a complete search
  * without symmetry reduction.
  */
-export function miscount(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
+export function countMismatch(outcomes: readonly ExpectedOutcome[], verdict: Verdict): Expectation | undefined {
   const counts = outcomes.filter(isCount);
   const isWhole = verdict.limit === undefined || verdict.limit === "bounds";
   if (counts.length === 0 || !isWhole || (verdict.symmetry?.types.length ?? 0) > 0) return undefined;
@@ -62,10 +62,10 @@ function meets(outcome: ExpectedOutcome, verdict: Verdict): boolean | "unchecked
     case "deadlocks":
       return findings.some((finding) => finding.kind === "deadlock") || undecided;
     case "violates": {
-      const isMeant = ({ name }: { readonly name: string }) =>
+      const isExpected = ({ name }: { readonly name: string }) =>
         outcome.properties.some(({ text }) => name === text || name.endsWith(`.${text}`));
       return (
-        findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isMeant(one.property)) || undecided
+        findings.some((one) => one.kind !== "deadlock" && one.kind !== "error" && isExpected(one.property)) || undecided
       );
     }
     case "states":

@@ -4,26 +4,26 @@
  */
 
 import { assert } from "../../base/source/index.ts";
-import { type Expr, Followed, type Model, type Property, type StepClasses } from "../../language/ir/index.ts";
+import { type Expr, type Model, type Property, type StepClasses, TrackedMembers } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import {
   assembleGraph,
-  type Crowded,
+  type CapacityOverflow,
   type GraphImage,
   graphTableBytes,
   type RecordingOptions,
-  withEnoughRoom,
+  withSufficientCapacity,
 } from "../engine/index.ts";
 import {
   type AbstractBehaviour,
   AbstractEngine,
   Annotations,
   type BuiltGraph,
-  bytesOfWriting,
+  buildCompiledGraph,
   type GraphSize,
+  graphBuildBytes,
   type Pause,
   shiftFor,
-  writeCompiledGraph,
 } from "../explore/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
@@ -31,10 +31,10 @@ import type { Naming } from "./numbering.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { renamingsAmong } from "./symmetry.ts";
-import type { World } from "./world.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
-const mostTableBytes = 2 ** 32 - 2 ** 28;
+const maxTableBytes = 2 ** 32 - 2 ** 28;
 
 /** A state graph, together with its image in each abstract model that the model refines. */
 export interface ImagedGraph extends BuiltGraph<State> {
@@ -46,13 +46,13 @@ export interface ImagedGraph extends BuiltGraph<State> {
  * The initial estimate of graph states per orbit (capped by the number of renamings), and the factor by which it grows
  * on each retry.
  */
-const guesses = { first: 32, growth: 4 };
+const orbitSizeEstimate = { first: 32, growth: 4 };
 
 /**
  * Workers start after `from` states. Each has capacity for `successors` successors per chunk, and uses about `bytes` of
  * memory.
  */
-const helping = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
+const workerSettings = { from: 20_000, successors: 2 ** 16, bytes: 2 ** 26 };
 
 /** Builds the graph. Returns "memory" if it would exceed the memory limit, and undefined if the caller stopped it. */
 export async function writeGraph(
@@ -60,30 +60,30 @@ export async function writeGraph(
   classes: StepClasses,
   { statistics, symmetry }: Verdict,
   request: SearchRequest,
-  world: World,
+  environment: CheckerEnvironment,
   pause: Pause,
 ): Promise<ImagedGraph | "memory" | undefined> {
   const { model } = machine;
   const known = graphSize(model, statistics);
   const sorts = (request.renaming?.sorts ?? []).filter(({ name }) => symmetry?.types.includes(name));
-  let followed = sorts.length > 0 ? new Followed(model, sorts, statistics.cut > 0) : undefined;
+  let followed = sorts.length > 0 ? new TrackedMembers(model, sorts, statistics.cut > 0) : undefined;
   // Some members keep their names in the graph, so each orbit of the safety search splits into several.
-  let times = Math.min(
-    guesses.first,
-    Math.round(renamingsAmong(sorts) / renamingsAmong(followed?.sorts ?? [])) || guesses.first,
+  let statesPerOrbit = Math.min(
+    orbitSizeEstimate.first,
+    Math.round(renamingsAmong(sorts) / renamingsAmong(followed?.sorts ?? [])) || orbitSizeEstimate.first,
   );
   for (;;) {
     const size = {
-      states: known.states * times,
-      steps: known.steps * times,
+      states: known.states * statesPerOrbit,
+      steps: known.steps * statesPerOrbit,
       hasMore: known.hasMore || sorts.length > 0,
     };
-    const result = await attempt(machine, classes, size, followed, request, world, pause);
+    const result = await attempt(machine, classes, size, followed, request, environment, pause);
     if (!("kind" in result)) return result;
     if (result.kind === "memory") return "memory";
     if (result.kind === "stopped") return undefined;
     assert(sorts.length > 0, "the graph has more states than the safety search found");
-    if (result.kind === "larger") times *= guesses.growth;
+    if (result.kind === "larger") statesPerOrbit *= orbitSizeEstimate.growth;
     else followed = undefined;
   }
 }
@@ -92,9 +92,9 @@ async function attempt(
   machine: Machine,
   classes: StepClasses,
   size: GraphSize,
-  followed: Followed | undefined,
+  followed: TrackedMembers | undefined,
   request: SearchRequest,
-  world: World,
+  environment: CheckerEnvironment,
   pause: Pause,
 ): Promise<ImagedGraph | { readonly kind: "memory" | "stopped" | "larger" | "names matter" }> {
   const { model } = machine;
@@ -104,9 +104,9 @@ async function attempt(
   const { states } = size;
   const shift = shiftFor(states, labels.length);
   const initial = machine.initialStates().states;
-  return withEnoughRoom(model, async (layout) => {
+  return withSufficientCapacity(model, async (layout) => {
     const kept = request.exact ? states * layout.wordCount * 4 : 0;
-    if (graphTableBytes(states) + kept > mostTableBytes) return { kind: "memory" } as const;
+    if (graphTableBytes(states) + kept > maxTableBytes) return { kind: "memory" } as const;
     const assemble = (states: number) =>
       assembleGraph(model, layout, {
         states,
@@ -118,19 +118,19 @@ async function attempt(
         exact: request.exact,
       });
     const assembly = assemble(states);
-    const bytesLeft = memoryFor(request, world) - bytesOfWriting(assembly, size, shift === undefined);
+    const bytesLeft = memoryFor(request, environment) - graphBuildBytes(assembly, size, shift === undefined);
     if (bytesLeft < 0) return { kind: "memory" } as const;
-    const { computer } = world;
-    const workers = Math.min(request.workers ?? computer?.cores ?? 1, Math.floor(bytesLeft / helping.bytes));
-    const from = request.spreadFrom ?? helping.from;
+    const { computer } = environment;
+    const workers = Math.min(request.workers ?? computer?.cores ?? 1, Math.floor(bytesLeft / workerSettings.bytes));
+    const from = request.spreadFrom ?? workerSettings.from;
     const help =
       computer && workers > 1
-        ? { from, workers, start: computer.startWorker, assemble: () => assemble(helping.successors) }
+        ? { from, workers, start: computer.startWorker, assemble: () => assemble(workerSettings.successors) }
         : undefined;
     const encode = (state: State) => layout.encode(toPlain(layout, state));
     const seed = request.seed ?? 0;
     const atomCount = 32 * assembly.atomWords;
-    const places = assembly.places.annotations;
+    const places = assembly.addresses.annotations;
     const naming = followed && places && { followed, names: places.names };
     const annotations =
       naming &&
@@ -138,9 +138,9 @@ async function attempt(
       new Annotations({
         width: places.width,
         members: places.names.length,
-        exchanges: naming.followed.exchangesAlong(places.names),
+        exchanges: naming.followed.adjacentSwaps(places.names),
       });
-    const written = await writeCompiledGraph(
+    const written = await buildCompiledGraph(
       { assembly, encode, annotations, help },
       initial,
       size,
@@ -194,7 +194,7 @@ export function withImages(
   { graph, numberOf, failed }: BuiltGraph<State>,
   images: readonly GraphImage[],
   naming?: Naming,
-): ImagedGraph | Crowded {
+): ImagedGraph | CapacityOverflow {
   const behaviours = images.map((image) => new AbstractEngine(graph, image, images[0]!.from));
   const crowded = behaviours.find((behaviour) => behaviour.crowded !== undefined)?.crowded;
   if (crowded !== undefined) return { kind: "crowded", crowded: model.networks.length + crowded };

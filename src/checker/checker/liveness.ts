@@ -18,8 +18,8 @@ import {
   type BuiltGraph,
   buildGraph,
   type CaseWorkers,
+  ParallelCaseSearch,
   type Pause,
-  SideBySide,
   type StateGraph,
 } from "../explore/index.ts";
 import type { Label, Machine, State } from "../interpreter/index.ts";
@@ -27,10 +27,10 @@ import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts"
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import { inBehaviours } from "./symmetry.ts";
-import { pathToLast, TemporalJudge, unknown } from "./temporal.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { withLivenessSymmetry } from "./symmetry.ts";
+import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /**
  * Returns `verdict` extended with the results for temporal properties. They are checked only if the safety search was
@@ -43,43 +43,43 @@ export async function checkLiveness(
   graph: ImagedGraph | undefined,
   classes: StepClasses,
   request: SearchRequest,
-  world: World,
+  environment: CheckerEnvironment,
 ): Promise<Verdict> {
   const { properties } = machine.model.behaviours;
   const stopped = verdict.limit !== undefined || (verdict.findings.length > 0 && !request.continue);
   if (stopped) return { ...verdict, properties: [...verdict.properties, ...properties.map(unknown)] };
-  const watch = new Watch(world, request, verdict.statistics.seconds);
+  const watch = new Supervisor(environment, request, verdict.statistics.seconds);
   try {
     watch.enter("building the state graph");
     watch.show({ ...verdict.statistics, queue: 0 });
-    return await new Decider(machine, verdict, classes, request, watch, world).run(graph);
+    return await new LivenessChecker(machine, verdict, classes, request, watch, environment).run(graph);
   } finally {
     watch.end();
   }
 }
 
-class Decider {
+class LivenessChecker {
   readonly #machine: Machine;
   readonly #verdict: Verdict;
   readonly #request: SearchRequest;
-  readonly #watch: Watch;
-  readonly #world: World;
+  readonly #watch: Supervisor;
+  readonly #environment: CheckerEnvironment;
   readonly #classes: StepClasses;
-  #sideBySide: SideBySide | undefined;
+  #sideBySide: ParallelCaseSearch | undefined;
 
   constructor(
     machine: Machine,
     verdict: Verdict,
     classes: StepClasses,
     request: SearchRequest,
-    watch: Watch,
-    world: World,
+    watch: Supervisor,
+    environment: CheckerEnvironment,
   ) {
     this.#machine = machine;
     this.#verdict = verdict;
     this.#request = request;
     this.#watch = watch;
-    this.#world = world;
+    this.#environment = environment;
     this.#classes = classes;
   }
 
@@ -94,7 +94,14 @@ class Decider {
       recorded ??
       (this.#request.engine === "interpreter"
         ? await interpretedGraph(this.#machine, this.#classes, labelOf, this.#verdict, this.#watch.pause)
-        : await writeGraph(this.#machine, this.#classes, this.#verdict, this.#request, this.#world, this.#watch.pause));
+        : await writeGraph(
+            this.#machine,
+            this.#classes,
+            this.#verdict,
+            this.#request,
+            this.#environment,
+            this.#watch.pause,
+          ));
     if (built === undefined) return this.#ended([], model.behaviours.properties.map(unknown));
     if (built === "memory") return this.#ended([], model.behaviours.properties.map(unknown), "memory");
     const numbering = numberingOf(built, labelOf);
@@ -103,7 +110,7 @@ class Decider {
     const verdict = await this.#decideAll(built, numbering).finally(() => this.#sideBySide?.end());
     return {
       ...verdict,
-      symmetry: verdict.symmetry && inBehaviours(verdict.symmetry, built.naming?.followed.sorts ?? []),
+      symmetry: verdict.symmetry && withLivenessSymmetry(verdict.symmetry, built.naming?.followed.sorts ?? []),
     };
   }
 
@@ -114,10 +121,10 @@ class Decider {
     const verdicts: PropertyResult[] = [];
     this.#watch.enter("behaviours");
     const isCut = this.#verdict.statistics.cut > 0;
-    const judge = new TemporalJudge(this.#machine, graph, numbering, pause, isCut, await this.#workersOn(graph));
+    const checker = new TemporalChecker(this.#machine, graph, numbering, pause, isCut, await this.#workersOn(graph));
     const narrowed = behaviours.properties.map((property) => naming?.followed.narrowed(property) ?? property);
-    judge.foresee(narrowed);
-    const stopped = judge.timelock();
+    checker.foresee(narrowed);
+    const stopped = checker.timelock();
     if (stopped) findings.push(stopped);
     let open: "bounds" | "formula" | undefined;
     for (const [at, property] of behaviours.properties.entries()) {
@@ -126,7 +133,7 @@ class Decider {
         continue;
       }
       this.#watch.show(property.name);
-      const decided = await judge.decide(narrowed[at]!);
+      const decided = await checker.decide(narrowed[at]!);
       verdicts.push(this.#ofEach(decided.verdict, naming));
       if (decided.finding) findings.push({ ...decided.finding, property });
       open ??= decided.open;
@@ -142,7 +149,7 @@ class Decider {
         ? { verdict: { name: refinement.name, verdict: "unknown" } as const }
         : await decideAbstractFairness(this.#machine, refinement, behaviour, {
             graph,
-            core: judge.core,
+            core: checker.core,
             numbering,
             pause,
             followed: naming?.followed,
@@ -155,10 +162,10 @@ class Decider {
   }
 
   /** Starts workers for `graph`, after stopping those for the previous graph. */
-  async #workersOn(graph: StateGraph): Promise<SideBySide | undefined> {
+  async #workersOn(graph: StateGraph): Promise<ParallelCaseSearch | undefined> {
     await this.#sideBySide?.end();
-    const workers = caseWorkersFor(graph, this.#request, this.#world);
-    this.#sideBySide = workers && new SideBySide(workers);
+    const workers = caseWorkersFor(graph, this.#request, this.#environment);
+    this.#sideBySide = workers && new ParallelCaseSearch(workers);
     return this.#sideBySide;
   }
 
@@ -194,8 +201,8 @@ class Decider {
       statistics: {
         ...statistics,
         seconds: this.#watch.seconds,
-        ...(this.#world.computer
-          ? { cpuSeconds: this.#world.computer.cpuSeconds(), peakMemory: this.#world.computer.peakMemory() }
+        ...(this.#environment.computer
+          ? { cpuSeconds: this.#environment.computer.cpuSeconds(), peakMemory: this.#environment.computer.peakMemory() }
           : {}),
       },
     };
@@ -203,18 +210,22 @@ class Decider {
 }
 
 /** A graph with fewer steps is traversed in less time than it takes to start a worker. */
-const leastSteps = 1_000_000;
+const minStepsForWorkers = 1_000_000;
 
 /** The approximate memory of a worker: a fixed cost, plus a cost per state for the index and stacks of a traversal. */
-const bytes = { ofWorker: 2 ** 25, ofState: 64 };
+const workerBytes = { ofWorker: 2 ** 25, ofState: 64 };
 
 /** Returns as many workers as cores and memory allow, or undefined if the graph is too small to benefit. */
-function caseWorkersFor(graph: StateGraph, request: SearchRequest, world: World): CaseWorkers | undefined {
-  const { computer } = world;
-  if (!computer || graph.steps.length < (request.spreadFrom ?? leastSteps)) return undefined;
+function caseWorkersFor(
+  graph: StateGraph,
+  request: SearchRequest,
+  environment: CheckerEnvironment,
+): CaseWorkers | undefined {
+  const { computer } = environment;
+  if (!computer || graph.steps.length < (request.spreadFrom ?? minStepsForWorkers)) return undefined;
   // The graph may have to be copied into shared memory.
-  const left = memoryFor(request, world) - 2 * graph.bytes;
-  const ofEach = bytes.ofWorker + bytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
+  const left = memoryFor(request, environment) - 2 * graph.bytes;
+  const ofEach = workerBytes.ofWorker + workerBytes.ofState * graph.size + (graph.orbits?.annotations.rows.bytes ?? 0);
   const count = Math.min(request.workers ?? computer.cores, Math.floor(left / ofEach));
   return count > 1 ? { count, start: computer.startWorker, sleep: computer.sleep } : undefined;
 }

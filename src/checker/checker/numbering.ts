@@ -4,14 +4,20 @@
  */
 
 import { assert } from "../../base/source/index.ts";
-import { type Followed, labelKey, type Model, type StepClasses, type StepLabel } from "../../language/ir/index.ts";
+import {
+  labelKey,
+  type Model,
+  type StepClasses,
+  type StepLabel,
+  type TrackedMembers,
+} from "../../language/ir/index.ts";
 import type { Numbering } from "../counterexample/index.ts";
 import type { BuiltGraph, Permutation } from "../explore/index.ts";
 import type { Label, Machine, State } from "../interpreter/index.ts";
 
 /** How members are named in a graph of orbits. */
 export interface Naming {
-  readonly followed: Followed;
+  readonly followed: TrackedMembers;
   /** Member names, indexed by their numbers in a renaming. */
   readonly names: readonly string[];
 }

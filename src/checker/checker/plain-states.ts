@@ -155,7 +155,7 @@ function valueFrom(layout: Layout, type: Type, value: PlainValue): Value {
     case "map": {
       const rows = list.flatMap((item, ordinal): [Value, Value][] => {
         const key = layout.valueOf(type.key, ordinal);
-        return isProper(layout, type.key, key) ? [[inner(type.key, key), inner(type.value, item)]] : [];
+        return isValidValue(layout, type.key, key) ? [[inner(type.key, key), inner(type.value, item)]] : [];
       });
       return mapValue(ImmutableMap(rows));
     }
@@ -168,21 +168,21 @@ function valueFrom(layout: Layout, type: Type, value: PlainValue): Value {
  * Whether a value decoded from an ordinal belongs to its type. For bags and for sets with a maximum size, some ordinals
  * do not.
  */
-function isProper(layout: Layout, type: Type, value: PlainValue): boolean {
+function isValidValue(layout: Layout, type: Type, value: PlainValue): boolean {
   const list = value as readonly PlainValue[];
   const all = (types: readonly Type[], values: readonly PlainValue[]): boolean =>
-    values.every((item, at) => isProper(layout, types[at] ?? { kind: "never" }, item));
+    values.every((item, at) => isValidValue(layout, types[at] ?? { kind: "never" }, item));
   switch (type.kind) {
     case "set":
-      return list.length <= (type.max ?? list.length) && list.every((item) => isProper(layout, type.item, item));
+      return list.length <= (type.max ?? list.length) && list.every((item) => isValidValue(layout, type.item, item));
     case "bag": {
       const ordinals = list.map((item) => layout.ordinal(type.item, item));
       return ordinals.every((ordinal, at) => at === 0 || ordinal >= (ordinals[at - 1] ?? 0));
     }
     case "seq":
-      return list.every((item) => isProper(layout, type.item, item));
+      return list.every((item) => isValidValue(layout, type.item, item));
     case "map":
-      return list.every((item) => isProper(layout, type.value, item));
+      return list.every((item) => isValidValue(layout, type.value, item));
     case "tuple":
       return all(type.items, list);
     case "record":

@@ -4,13 +4,13 @@
  */
 
 import type { Verdict } from "../counterexample/index.ts";
-import { withEnoughRoom } from "../engine/index.ts";
+import { withSufficientCapacity } from "../engine/index.ts";
 import { type Profile, profileStates } from "../explore/index.ts";
 import { asSearchable, type Machine } from "../interpreter/index.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /** Returns limits that make the profiling pass stop where the search did. */
 function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: number; readonly maxStates?: number } {
@@ -24,11 +24,11 @@ export async function profile(
   machine: Machine,
   verdict: Verdict,
   request: SearchRequest & { readonly stepsOnly?: boolean },
-  world: World,
+  environment: CheckerEnvironment,
 ): Promise<Profile> {
   const { model } = machine;
   const searchable = asSearchable(machine);
-  const watch = new Watch(world, request);
+  const watch = new Supervisor(environment, request);
   watch.enter("profile");
   const states = machine.initialStates().states.filter((state) => {
     const inside = searchable.inside(state);
@@ -40,20 +40,20 @@ export async function profile(
     properties: [...kinds.keys()],
     stepProperties: [...kinds.keys()].filter((at) => kinds[at] === "step invariant" || kinds[at] === "refinement"),
     stepsOnly: request.stepsOnly,
-    memoryBytes: memoryFor(request, world),
-    now: () => world.now(),
-    endable: watch.endable,
+    memoryBytes: memoryFor(request, environment),
+    now: () => environment.now(),
+    cancellable: watch.cancellable,
   };
   try {
-    return await withEnoughRoom(model, async (layout) => {
+    return await withSufficientCapacity(model, async (layout) => {
       const initial: Uint32Array[] = [];
       for (const state of states) {
         const words = layout.encode(toPlain(layout, state));
         if ("crowded" in words) return words;
         initial.push(words);
       }
-      return profileStates({ ...options, layout, initial }, async (figures) => {
-        watch.show(figures);
+      return profileStates({ ...options, layout, initial }, async (statistics) => {
+        watch.show(statistics);
         return (await watch.pause()) ? "stop" : "continue";
       });
     });

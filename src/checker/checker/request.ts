@@ -1,7 +1,7 @@
 /** The options of a model check: what to look for, which engine to use, and when to stop. */
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
-import type { World } from "./world.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 /** Options for one search, and for the liveness check on the states that it finds. */
 export interface SearchRequest {
@@ -56,7 +56,7 @@ export interface JobRequest extends Omit<SearchRequest, "deadlock" | "renaming">
 }
 
 /** An exhaustive search that stops at the first violation, with no extra tasks. */
-export const plainSearch: JobRequest = {
+export const defaultRequest: JobRequest = {
   engine: "compiled",
   continue: false,
   exact: false,
@@ -67,10 +67,10 @@ export const plainSearch: JobRequest = {
 };
 
 /** The fraction of free memory that a search may use, and the free memory assumed if the real amount is unknown. */
-const partOfFree = 0.7;
-const someMemory = 2 ** 30;
+const freeMemoryFraction = 0.7;
+const assumedFreeMemory = 2 ** 30;
 
 /** Returns the memory limit of a search, in bytes. */
-export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: World): number {
-  return request.memory ?? Math.floor((computer?.freeMemory() ?? someMemory) * partOfFree);
+export function memoryFor(request: Pick<SearchRequest, "memory">, { computer }: CheckerEnvironment): number {
+  return request.memory ?? Math.floor((computer?.freeMemory() ?? assumedFreeMemory) * freeMemoryFraction);
 }

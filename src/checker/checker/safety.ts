@@ -4,18 +4,18 @@
  */
 
 import type { Sort, StepClasses } from "../../language/ir/index.ts";
-import { type SymmetryUse, type Verdict, watched } from "../counterexample/index.ts";
-import { Ended, type Outcome, type Resources, search } from "../explore/index.ts";
+import { recordMarks, type SymmetryUse, type Verdict } from "../counterexample/index.ts";
+import { Cancelled, type Outcome, type Resources, search } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { compileAndSearch } from "./compiled.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import { allWereFew, whereOrderShows } from "./symmetry.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { skippedForOrderDependence, skippedForSmallModel } from "./symmetry.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
-interface Explored {
+interface SafetyResult {
   readonly verdict: Verdict;
   /** The state graph, if it was requested and could be recorded during the search. */
   readonly graph?: ImagedGraph;
@@ -25,13 +25,13 @@ interface Explored {
 export async function checkSafety(
   machine: Machine,
   request: SearchRequest,
-  world: World,
+  environment: CheckerEnvironment,
   classes?: StepClasses,
-): Promise<Explored> {
-  const watch = new Watch(world, request);
+): Promise<SafetyResult> {
+  const watch = new Supervisor(environment, request);
   try {
     watch.enter("searching");
-    const found = await runReduced(machine, request, world, watch, classes);
+    const found = await runReduced(machine, request, environment, watch, classes);
     const { outcome, resources, marks, symmetry, graph } = found;
     const { statistics } = outcome;
     const verdict: Verdict = {
@@ -52,22 +52,22 @@ export async function checkSafety(
         seconds: found.isRestarted ? watch.seconds : statistics.seconds,
         cut: statistics.cut + statistics.constrained,
         collision: resources?.collision,
-        bytesPerState: world.computer && resources?.bytesPerState,
-        cpuSeconds: world.computer?.cpuSeconds(),
-        peakMemory: world.computer?.peakMemory(),
+        bytesPerState: environment.computer && resources?.bytesPerState,
+        cpuSeconds: environment.computer?.cpuSeconds(),
+        peakMemory: environment.computer?.peakMemory(),
       },
     };
     return graph ? { verdict, graph } : { verdict };
   } catch (error) {
-    if (!(error instanceof Ended)) throw error;
-    return { verdict: nothingYet(machine, error.limit, watch.seconds) };
+    if (!(error instanceof Cancelled)) throw error;
+    return { verdict: emptyVerdict(machine, error.limit, watch.seconds) };
   } finally {
     watch.end();
   }
 }
 
 /** The verdict of a search that was stopped before it found any state. */
-function nothingYet({ model }: Machine, limit: Verdict["limit"], seconds: number): Verdict {
+function emptyVerdict({ model }: Machine, limit: Verdict["limit"], seconds: number): Verdict {
   return {
     findings: [],
     limit,
@@ -76,7 +76,7 @@ function nothingYet({ model }: Machine, limit: Verdict["limit"], seconds: number
   };
 }
 
-interface Found {
+interface SearchResult {
   readonly outcome: Outcome<State, Step, Label, Failure>;
   readonly resources?: Resources;
   readonly marks: Uint8Array;
@@ -92,54 +92,58 @@ interface Found {
 async function runReduced(
   machine: Machine,
   request: SearchRequest,
-  world: World,
-  watch: Watch,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
   classes: StepClasses | undefined,
-): Promise<Found & { readonly symmetry?: SymmetryUse }> {
+): Promise<SearchResult & { readonly symmetry?: SymmetryUse }> {
   const { renaming, maxStates = Number.POSITIVE_INFINITY } = request;
   if (!renaming || renaming.sorts.length === 0) {
-    return { ...(await run(machine, request, world, watch, { classes })), symmetry: renaming?.use };
+    return { ...(await run(machine, request, environment, watch, { classes })), symmetry: renaming?.use };
   }
   const { sorts, use, fewStates } = renaming;
   if (fewStates > 0) {
-    const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, world, watch, {
+    const first = await run(machine, { ...request, maxStates: Math.min(fewStates, maxStates) }, environment, watch, {
       classes,
     });
     const { outcome } = first;
     if (outcome.kind === "holds" || outcome.limit !== "states" || maxStates <= fewStates)
-      return { ...first, symmetry: allWereFew };
+      return { ...first, symmetry: skippedForSmallModel };
   }
   const rest = (): SearchRequest => ({
     ...request,
     maxTime: request.maxTime && Math.max(0, request.maxTime - watch.seconds),
   });
-  const found = await run(machine, fewStates > 0 ? rest() : request, world, watch, { sorts });
+  const found = await run(machine, fewStates > 0 ? rest() : request, environment, watch, { sorts });
   if (found.resources?.orderShows)
-    return { ...(await run(machine, rest(), world, watch, { classes })), symmetry: whereOrderShows, isRestarted: true };
+    return {
+      ...(await run(machine, rest(), environment, watch, { classes })),
+      symmetry: skippedForOrderDependence,
+      isRestarted: true,
+    };
   return { ...found, symmetry: { ...use, exact: !found.resources?.approximate } };
 }
 
 async function run(
   machine: Machine,
   request: SearchRequest,
-  world: World,
-  watch: Watch,
+  environment: CheckerEnvironment,
+  watch: Supervisor,
   more: { readonly sorts?: readonly Sort[]; readonly classes?: StepClasses } = {},
-): Promise<Found> {
-  const { computer } = world;
+): Promise<SearchResult> {
+  const { computer } = environment;
   const options = {
     continueAfterViolation: request.continue,
     maxStates: request.maxStates,
     maxDepth: request.maxDepth,
     maxTime: request.maxTime,
     deadlock: request.deadlock,
-    now: () => world.now(),
-    endable: watch.endable,
+    now: () => environment.now(),
+    cancellable: watch.cancellable,
     show: (text: string) => watch.show(text),
   };
   const { progress } = watch;
   if (request.engine === "interpreter") {
-    const { searchable, seen, end } = watched(machine);
+    const { searchable, seen, end } = recordMarks(machine);
     try {
       return { outcome: await search<State, Step, Label, Failure>(searchable, options, progress), marks: seen };
     } finally {
@@ -150,7 +154,7 @@ async function run(
     ...options,
     exact: request.exact,
     seed: request.seed ?? 0,
-    memoryBytes: memoryFor(request, world),
+    memoryBytes: memoryFor(request, environment),
     workers: request.workers ?? computer?.cores ?? 1,
     spreadFrom: request.spreadFrom,
     startWorker: computer?.startWorker,

@@ -3,18 +3,18 @@
  * Every error is returned as a diagnostic.
  */
 
-import { closest, type Diagnostic, mistakesOfSize, type Phase, type Span } from "../../base/source/index.ts";
+import { closest, type Diagnostic, type Phase, type Span, typeSizeRules } from "../../base/source/index.ts";
 import {
   type Configuration,
   configurations,
+  defaultConfiguration,
+  expectedViolations,
   type Library,
   link,
   lower,
   type Model,
   type Program,
   settingName,
-  standardOf,
-  violationsOf,
 } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/tree.ts";
 import { type FamilyMember, inMember, membersOfFamily, settingsOfMember } from "./families/members.ts";
@@ -46,7 +46,7 @@ export interface Job {
   /** Warnings from linking and lowering the model. */
   readonly warnings: readonly Diagnostic[];
   /** The number of scenarios skipped because settings were overridden. */
-  readonly runsLeftOut: number;
+  readonly skippedRuns: number;
 }
 
 /**
@@ -61,12 +61,12 @@ export interface Family extends Pick<Job, "path" | "configuration" | "name"> {
 export const isJob = (check: Job | Family): check is Job => "model" in check;
 
 /** Whether the job checks `property`, which is `deadlock` or the name of a property. */
-export const looksFor = (property: string, { wanted }: Job): boolean =>
+export const checksProperty = (property: string, { wanted }: Job): boolean =>
   wanted === undefined || wanted.includes(property);
 
-export interface Lack {
+export interface SkippedModel {
   readonly model: string;
-  readonly mistake: Diagnostic;
+  readonly diagnostic: Diagnostic;
 }
 
 interface Selection {
@@ -78,7 +78,7 @@ interface Selection {
    * Models that lack a requested configuration, property or parameter. They are skipped, provided that another model
    * has it.
    */
-  readonly lacking: readonly Lack[];
+  readonly skipped: readonly SkippedModel[];
   readonly theories: readonly {
     readonly path: string;
     readonly name: string;
@@ -88,7 +88,7 @@ interface Selection {
   readonly deep: number;
 }
 
-interface Choice {
+interface SelectionOptions {
   readonly config?: string;
   readonly all: boolean;
   readonly only: readonly string[];
@@ -111,11 +111,11 @@ interface Choice {
 }
 
 /** Resolves `choice` against the file at `path`. */
-export function selectJobs(path: string, library: Library, choice: Choice): Phase<Selection> {
+export function selectJobs(path: string, library: Library, choice: SelectionOptions): Phase<Selection> {
   const program = link(path, library);
   if (!program.value || program.diagnostics.length > 0) return { diagnostics: program.diagnostics };
   const checks: (Job | Family)[] = [];
-  const lacking: Lack[] = [];
+  const skipped: SkippedModel[] = [];
   const theories: Selection["theories"][number][] = [];
   let deep = 0;
   const diagnostics: Diagnostic[] = [];
@@ -130,19 +130,20 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
     if (choice.all && choice.config === undefined) deep += configurations(unit).filter(isDeep).length;
     const phase = selectModel(path, program.value, unit, choice);
     checks.push(...(phase.value ?? []));
-    for (const mistake of phase.diagnostics) {
-      if (choice.skips && isLack(mistake, choice)) lacking.push({ model: unit.name.text, mistake });
-      else diagnostics.push(mistake);
+    for (const diagnostic of phase.diagnostics) {
+      if (choice.skips && isMissingName(diagnostic, choice)) skipped.push({ model: unit.name.text, diagnostic });
+      else diagnostics.push(diagnostic);
     }
   }
   // Do not report a model as missing if it, or a file that it uses, has syntax errors. The library reports those.
-  const { units, unread } = program.value;
-  const isThere =
-    unread.has(choice.model ?? "") || units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
-  if (choice.model !== undefined && !isThere && checks.length + lacking.length + diagnostics.length === 0) {
+  const { units, skippedNames } = program.value;
+  const exists =
+    skippedNames.has(choice.model ?? "") ||
+    units.some(({ kind, name }) => kind === "model" && name.text === choice.model);
+  if (choice.model !== undefined && !exists && checks.length + skipped.length + diagnostics.length === 0) {
     diagnostics.push({ rule: "usage", message: `\`${path}\` has no model ${choice.model}` });
   }
-  return { value: { checks, jobs: checks.filter(isJob), lacking, theories, deep }, diagnostics };
+  return { value: { checks, jobs: checks.filter(isJob), skipped, theories, deep }, diagnostics };
 }
 
 /**
@@ -151,7 +152,7 @@ export function selectJobs(path: string, library: Library, choice: Choice): Phas
 const isDeep = ({ name }: Configuration): boolean => name === "deep";
 
 /** Whether a diagnostic says only that this one model lacks something that was requested. */
-function isLack({ rule, span }: Diagnostic, { settings }: Choice): boolean {
+function isMissingName({ rule, span }: Diagnostic, { settings }: SelectionOptions): boolean {
   if (rule === "unknown-configuration" || rule === "unknown-property") return true;
   return rule === "unknown-parameter" && isIn(settings, span);
 }
@@ -166,7 +167,12 @@ function override(configured: readonly Setting[], given: readonly Setting[]): re
   return [...configured.filter((setting) => !last.has(settingName(setting))), ...last.values()];
 }
 
-function selectModel(path: string, program: Program, unit: Unit, choice: Choice): Phase<readonly (Job | Family)[]> {
+function selectModel(
+  path: string,
+  program: Program,
+  unit: Unit,
+  choice: SelectionOptions,
+): Phase<readonly (Job | Family)[]> {
   const known = configurations(unit);
   const chosen = chosenOf(known, unit, choice);
   if (chosen.length === 0 && choice.config === undefined) {
@@ -187,54 +193,58 @@ function selectModel(path: string, program: Program, unit: Unit, choice: Choice)
       ],
     };
   }
-  const standard = standardOf(known);
+  const standard = defaultConfiguration(known);
   const phases = chosen.map((configuration) => {
-    const meant = { path, program, unit, configuration, choice, isStandard: configuration === standard };
-    return configuration.family ? selectFamily(meant) : selectJob(meant);
+    const context = { path, program, unit, configuration, choice, isStandard: configuration === standard };
+    return configuration.family ? selectFamily(context) : selectJob(context);
   });
-  const diagnostics = onceEach(phases.flatMap((phase) => phase.diagnostics));
+  const diagnostics = uniqueDiagnostics(phases.flatMap((phase) => phase.diagnostics));
   return { value: phases.flatMap(({ value }) => value ?? []), diagnostics };
 }
 
 /** Removes duplicate diagnostics. The same error usually appears in every configuration. */
-export function onceEach(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const told = new Map<string, Diagnostic>();
-  for (const item of diagnostics) if (!told.has(placeOf(item))) told.set(placeOf(item), item);
-  return [...told.values()];
+export function uniqueDiagnostics(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const reported = new Map<string, Diagnostic>();
+  for (const item of diagnostics) if (!reported.has(diagnosticKey(item))) reported.set(diagnosticKey(item), item);
+  return [...reported.values()];
 }
 
-function chosenOf(known: readonly Configuration[], unit: Unit, { config, all }: Choice): readonly Configuration[] {
+function chosenOf(
+  known: readonly Configuration[],
+  unit: Unit,
+  { config, all }: SelectionOptions,
+): readonly Configuration[] {
   if (config !== undefined) return known.filter(({ name }) => name === config);
-  if (!all) return [standardOf(known)];
+  if (!all) return [defaultConfiguration(known)];
   const shallow = known.filter((item) => !isDeep(item));
   // Next to families, an implicit `default` configuration is needed only to run scenarios.
   const written = shallow.filter(({ outcomes }) => outcomes.length > 0);
   return written.length === 0 || unit.declarations.some(({ kind }) => kind === "run") ? shallow : written;
 }
 
-interface Meant {
+interface SelectionContext {
   readonly path: string;
   readonly program: Program;
   readonly unit: Unit;
   readonly configuration: Configuration;
   readonly isStandard: boolean;
-  readonly choice: Choice;
+  readonly choice: SelectionOptions;
 }
 
 /** Selects a family, or a single job if all of its parameters are given. */
-function selectFamily(meant: Meant): Phase<Job | Family> {
-  const { path, program, unit, configuration, choice } = meant;
+function selectFamily(context: SelectionContext): Phase<Job | Family> {
+  const { path, program, unit, configuration, choice } = context;
   const { value: members = [], diagnostics } = membersOfFamily(program, unit, configuration, choice.settings);
   const [first] = members;
-  if (first?.length === 0) return selectJob(meant);
+  if (first?.length === 0) return selectJob(context);
   const jobOf = (member: FamilyMember): Phase<Job> => {
-    const phase = selectJob(meant, member);
+    const phase = selectJob(context, member);
     return { ...phase, diagnostics: phase.diagnostics.map((one) => inMember(one, member, configuration.span)) };
   };
   const tried: Phase<Job> = first ? jobOf(first) : { diagnostics };
   if (!first || !tried.value) {
     // If the model also fails with its own values, report that error rather than the member's.
-    const plain = selectJob(meant);
+    const plain = selectJob(context);
     return plain.value ? tried : plain;
   }
   const { name } = tried.value;
@@ -243,12 +253,12 @@ function selectFamily(meant: Meant): Phase<Job | Family> {
   return { diagnostics: [{ rule: "usage", message, hint: `set its parameters, such as ${first.join(", ")}` }] };
 }
 
-function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
-  const { path, program, unit, configuration, isStandard, choice } = meant;
+function selectJob(context: SelectionContext, member: FamilyMember = []): Phase<Job> {
+  const { path, program, unit, configuration, isStandard, choice } = context;
   const settings = [...configuration.settings, ...settingsOfMember(member)];
   const wanted = wantedOf(configuration, choice);
   const judged = choice.judged === undefined ? wanted : [choice.judged];
-  const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || named(name, judged) };
+  const options = { largeSets: choice.largeSets, looksAt: (name: string) => !judged || isListed(name, judged) };
   const lowered = (given: readonly Setting[]) => lower(program, unit, override(settings, given), options);
   const { value: model, diagnostics } = lowered(choice.settings);
   if (!model) return { diagnostics: blame(diagnostics, choice.settings, (some) => lowered(some).value !== undefined) };
@@ -264,13 +274,13 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
     isNarrowedByUser: choice.only.length > 0,
     withAllProperties:
       wanted && choice.only.length === 0 && !configuration.checks
-        ? () => selectJob({ ...meant, choice: { ...choice, every: true } }, member).value
+        ? () => selectJob({ ...context, choice: { ...choice, every: true } }, member).value
         : undefined,
     name: configuration.name === "default" ? unit.name.text : `${unit.name.text} (${configuration.name})`,
     isAsWritten,
     warnings: [...model.deprecations, ...(program.variants.get(unit.name.text)?.warnings ?? [])],
     withRuns: isStandard && isAsWritten,
-    runsLeftOut: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
+    skippedRuns: isStandard && !isAsWritten ? unit.declarations.filter((node) => node.kind === "run").length : 0,
   };
   return { value: job, diagnostics: [] };
 }
@@ -279,12 +289,12 @@ function selectJob(meant: Meant, member: FamilyMember = []): Phase<Job> {
  * Returns the properties to check. A configuration that expects a violation checks only that property, because another
  * violation could stop the search first.
  */
-function wantedOf(configuration: Configuration, choice: Choice): Job["wanted"] {
+function wantedOf(configuration: Configuration, choice: SelectionOptions): Job["wanted"] {
   const { checks, family } = configuration;
   if (choice.only.length > 0) return choice.only;
   if (choice.every) return undefined;
   if (choice.continue) return checks;
-  const expected = violationsOf(configuration);
+  const expected = expectedViolations(configuration);
   if (choice.all || family) return expected ?? checks;
   // Overridden values may fix the expected violation, so all properties matter again.
   return choice.settings.length > 0 ? checks : (checks ?? expected);
@@ -299,10 +309,10 @@ function blame(
   given: readonly Setting[],
   isFineWith: (some: readonly Setting[]) => boolean,
 ): readonly Diagnostic[] {
-  const found = diagnostics.filter((item) => mistakesOfSize.includes(item.rule));
-  const told = found.length > 0 ? found : diagnostics;
-  const [first] = told;
-  if (!first?.span || given.length === 0 || isIn(given, first.span) || !isFineWith([])) return told;
+  const found = diagnostics.filter((item) => typeSizeRules.includes(item.rule));
+  const reported = found.length > 0 ? found : diagnostics;
+  const [first] = reported;
+  if (!first?.span || given.length === 0 || isIn(given, first.span) || !isFineWith([])) return reported;
   const setting = given.findLast((one) => isFineWith(given.filter((other) => other !== one))) ?? given.at(-1)!;
   return [
     {
@@ -313,16 +323,16 @@ function blame(
   ];
 }
 
-const placeOf = ({ rule, message, span }: Diagnostic): string =>
+const diagnosticKey = ({ rule, message, span }: Diagnostic): string =>
   `${rule} ${span?.start} ${span?.source.path} ${message}`;
 
 /** Whether `wanted` contains `name`, either in full or, for an axiom, without its theory. */
-const named = (name: string, wanted: readonly string[]) =>
+const isListed = (name: string, wanted: readonly string[]) =>
   wanted.includes(name) || wanted.includes(name.slice(name.lastIndexOf(".") + 1));
 
 function unknownProperty(name: string, model: Model): readonly Diagnostic[] {
   const names = ["deadlock", ...[...model.properties, ...model.behaviours.properties].map((item) => item.name)];
-  if (names.some((item) => named(item, [name]))) return [];
+  if (names.some((item) => isListed(item, [name]))) return [];
   const near = closest(name, names);
   return [
     {
@@ -339,10 +349,10 @@ function restrict(model: Model, wanted: readonly string[] | undefined): Model {
   if (!wanted) return model;
   return {
     ...model,
-    properties: model.properties.filter((item) => named(item.name, wanted)),
+    properties: model.properties.filter((item) => isListed(item.name, wanted)),
     behaviours: {
       ...model.behaviours,
-      properties: model.behaviours.properties.filter((item) => named(item.name, wanted)),
+      properties: model.behaviours.properties.filter((item) => isListed(item.name, wanted)),
     },
   };
 }

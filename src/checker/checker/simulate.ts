@@ -3,16 +3,16 @@
  * exhaustive search then looks for a shorter one. That also shows whether the trace is a shortest one.
  */
 
-import { type Finding, minimise, type Traced, type Verdict } from "../counterexample/index.ts";
-import { assembleProbe, withEnoughRoom } from "../engine/index.ts";
+import { type Finding, minimize, type Traced, type Verdict } from "../counterexample/index.ts";
+import { assembleProbe, withSufficientCapacity } from "../engine/index.ts";
 import { randomWalks, type SimulationResult, type WalkStatistics } from "../explore/index.ts";
 import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
-import { Watch } from "./watch.ts";
-import type { World } from "./world.ts";
+import { Supervisor } from "./watch.ts";
+import type { CheckerEnvironment } from "./world.ts";
 
 interface SimulationRequest extends SearchRequest {
   readonly walks?: number;
@@ -37,18 +37,18 @@ export interface Simulation extends WalkStatistics {
 
 const defaults = { walks: 10_000, depth: 100, seed: 1 };
 /** The maximum number of states to visit when searching for a shorter trace. */
-const mostSearched = 2_000_000;
+const maxShorteningStates = 2_000_000;
 
 export async function simulateModel(
   machine: Machine,
   request: SimulationRequest,
-  world: World,
+  environment: CheckerEnvironment,
 ): Promise<{ readonly verdict: Verdict; readonly simulation: Simulation }> {
   const { walks, depth, seed } = { ...defaults, ...defined(request) };
-  const result = await takeWalks(machine, { ...request, walks, depth, seed }, world);
+  const result = await takeWalks(machine, { ...request, walks, depth, seed }, environment);
   const { outcome, statistics } = result;
   const first = outcome.kind === "violated" ? findingOf(outcome.violations[0], machine) : undefined;
-  const shorter = first && isTraced(first) ? await shorten(first, machine, request, world) : undefined;
+  const shorter = first && isTraced(first) ? await shorten(first, machine, request, environment) : undefined;
   const finding = shorter?.finding ?? first;
   return {
     verdict: {
@@ -61,8 +61,8 @@ export async function simulateModel(
         depth: outcome.statistics.depth,
         seconds: statistics.seconds,
         cut: outcome.statistics.cut,
-        cpuSeconds: world.computer?.cpuSeconds(),
-        peakMemory: world.computer?.peakMemory(),
+        cpuSeconds: environment.computer?.cpuSeconds(),
+        peakMemory: environment.computer?.peakMemory(),
       },
     },
     simulation: {
@@ -88,13 +88,17 @@ const isTraced = (finding: Finding): finding is Traced => "trace" in finding && 
 
 type Done = Extract<SimulationResult<State, Step, Label, Failure>, { readonly kind: "done" }>;
 
-async function takeWalks(machine: Machine, request: SimulationRequest & typeof defaults, world: World): Promise<Done> {
+async function takeWalks(
+  machine: Machine,
+  request: SimulationRequest & typeof defaults,
+  environment: CheckerEnvironment,
+): Promise<Done> {
   const { model } = machine;
-  const { computer } = world;
-  const watch = new Watch(world, request);
+  const { computer } = environment;
+  const watch = new Supervisor(environment, request);
   watch.enter("random walks");
   try {
-    return await withEnoughRoom(model, (layout) => {
+    return await withSufficientCapacity(model, (layout) => {
       const simulated = {
         probe: assembleProbe(layout, [...model.properties.keys()]),
         encode: (state: State) => layout.encode(toPlain(layout, state)),
@@ -108,8 +112,8 @@ async function takeWalks(machine: Machine, request: SimulationRequest & typeof d
         workers: request.workers ?? computer?.cores ?? 1,
         startWorker: computer?.startWorker,
         sleep: computer?.sleep,
-        now: () => world.now(),
-        endable: watch.endable,
+        now: () => environment.now(),
+        cancellable: watch.cancellable,
       };
       return randomWalks<State, Step, Label, Failure>(asSearchable(machine), simulated, options, async (seen) => {
         watch.show(seen);
@@ -128,9 +132,9 @@ async function shorten(
   finding: Traced,
   machine: Machine,
   request: SimulationRequest,
-  world: World,
+  environment: CheckerEnvironment,
 ): Promise<{ readonly finding: Finding; readonly shortest: boolean }> {
-  const minimal = minimise(finding, machine);
+  const minimal = minimize(finding, machine);
   const states = minimal.trace.steps.length + 1;
   if (states === 1) return { finding: minimal, shortest: true };
   const search = {
@@ -138,12 +142,12 @@ async function shorten(
     continue: false,
     // A failing step has no target state, so a trace to an error has one more step than its states account for.
     maxDepth: finding.kind === "error" ? states : states - 1,
-    maxStates: mostSearched,
+    maxStates: maxShorteningStates,
     exact: false,
   };
-  const { showProgress } = world;
+  const { showProgress } = environment;
   const shown = showProgress && ((phase: string) => showProgress(`looking for a shorter trace, ${phase}`));
-  const { verdict } = await checkSafety(machine, search, { ...world, showProgress: shown });
+  const { verdict } = await checkSafety(machine, search, { ...environment, showProgress: shown });
   const other = verdict.findings.find((item) => isSame(item, finding));
   if (other && isTraced(other) && other.trace.steps.length < minimal.trace.steps.length)
     return { finding: other, shortest: true };

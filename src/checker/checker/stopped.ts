@@ -1,7 +1,7 @@
 /** The diagnostics for a run that hit a time or memory limit, or was interrupted, before reaching any verdict. */
 
-import { type Diagnostic, isLackOfMemory } from "../../base/source/index.ts";
-import { Ended } from "../explore/index.ts";
+import { type Diagnostic, isOutOfMemoryError } from "../../base/source/index.ts";
+import { Cancelled } from "../explore/index.ts";
 
 const texts = {
   time: "the time limit was reached before a verdict",
@@ -13,8 +13,8 @@ type Limit = keyof typeof texts;
 
 /** Returns the limit that an exception stands for, or undefined if it is an internal error. */
 export function limitOf(error: unknown): Limit | undefined {
-  if (error instanceof Ended) return error.limit;
-  return isLackOfMemory(error) ? "memory" : undefined;
+  if (error instanceof Cancelled) return error.limit;
+  return isOutOfMemoryError(error) ? "memory" : undefined;
 }
 
-export const stopped = (limit: Limit): Diagnostic => ({ rule: "no-verdict", message: texts[limit] });
+export const stoppedDiagnostic = (limit: Limit): Diagnostic => ({ rule: "no-verdict", message: texts[limit] });

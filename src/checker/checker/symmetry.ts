@@ -3,7 +3,7 @@
  * worthwhile. It is not used if the file expects state counts, which refer to the full state space, or if the model is
  * so small that users may want to count its states.
  */
-import { type Asymmetry, Followed, type Sort, symmetryOf } from "../../language/ir/index.ts";
+import { type Asymmetry, type Sort, symmetryOf, TrackedMembers } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { JobRequest, SymmetryPlan } from "./request.ts";
@@ -14,15 +14,15 @@ const fewStates = 20_000;
  * With fewer renamings than this, building a graph of orbits takes longer than recording the full graph during the
  * search.
  */
-const fewRenamings = 12;
+const minRenamings = 12;
 
-export const allWereFew: SymmetryUse = {
+export const skippedForSmallModel: SymmetryUse = {
   types: [],
   refused: [{ reason: "the model is small, so all states were explored" }],
   exact: true,
 };
 
-export const whereOrderShows: SymmetryUse = {
+export const skippedForOrderDependence: SymmetryUse = {
   types: [],
   refused: [
     {
@@ -38,8 +38,8 @@ export function planSymmetry({ model, configuration, isAsWritten }: Job, request
   const obstacle = obstacleOf(request, isAsWritten && counts);
   if (obstacle !== undefined) return { sorts: [], use: useOf([], [{ reason: obstacle }]), fewStates: 0 };
   const { sorts, refused } = symmetryOf(model);
-  const mustPay = request.symmetry === undefined && sorts.length > 0 && needsGraph(model);
-  if (mustPay && renamingsAmong(new Followed(model, sorts, false).sorts) < fewRenamings) {
+  const mustBeWorthwhile = request.symmetry === undefined && sorts.length > 0 && needsGraph(model);
+  if (mustBeWorthwhile && renamingsAmong(new TrackedMembers(model, sorts, false).sorts) < minRenamings) {
     const reason = "there are so few renamings that temporal properties are faster to check on all states";
     return { sorts: [], use: useOf([], [...refused, { reason }]), fewStates: 0 };
   }
@@ -50,7 +50,7 @@ export function planSymmetry({ model, configuration, isAsWritten }: Job, request
  * Adds to `use` the types that were reduced in the safety search but not in the liveness check, which are those not in
  * `sorts`.
  */
-export function inBehaviours(use: SymmetryUse, sorts: readonly Sort[]): SymmetryUse {
+export function withLivenessSymmetry(use: SymmetryUse, sorts: readonly Sort[]): SymmetryUse {
   const named = use.types.filter((type) => !sorts.some(({ name }) => name === type));
   const reason = "only for temporal properties, which must track each of its members";
   return { ...use, refused: [...use.refused, ...named.map((type) => ({ type, reason }))] };

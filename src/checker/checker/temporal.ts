@@ -5,38 +5,38 @@
  */
 
 import { assert, InternalError, type Span } from "../../base/source/index.ts";
-import { exchanges, type TemporalProperty } from "../../language/ir/index.ts";
+import { symmetricSwaps, type TemporalProperty } from "../../language/ir/index.ts";
 import {
   conditionsOf,
   type Finding,
   lastState,
   type Numbering,
   type PropertyResult,
-  problemWith,
   type Reaching,
   reachingBySearch,
-  standstill,
   type Trace,
+  timelockFailure,
   timelockIn,
   traceOfLasso,
-  valueFrom,
+  validateTemporalTrace,
+  valueOfPrefix,
 } from "../counterexample/index.ts";
 import {
-  type Beginning,
   FairCore,
-  findBeginning,
+  type FinitePrefix,
   findBehaviour,
-  firstForEver,
-  foresee,
+  findDecidingPrefix,
+  firstPermanentState,
   type GraphStep,
-  insideOf,
   isEverTrue,
   type Lasso,
+  type ParallelCaseSearch,
   type Pause,
-  Reach,
-  type SideBySide,
+  planSearches,
+  Reachability,
   type StateGraph,
   stateWhere,
+  subgraphWhere,
 } from "../explore/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
@@ -50,18 +50,18 @@ interface Decided {
 }
 
 /** A lasso or finite prefix that violates a property, or that witnesses a `possible` one. */
-type Shown =
+type Evidence =
   | Extract<Awaited<ReturnType<typeof findBehaviour>>, { readonly kind: "violated" }>
-  | { readonly kind: "begun"; readonly beginning: Beginning };
+  | { readonly kind: "begun"; readonly beginning: FinitePrefix };
 
 /** In a graph with more steps than this, the vacuity check of temporal antecedents is skipped. */
-const mostStepsOfPremise = 5_000_000;
+const maxStepsForVacuityCheck = 5_000_000;
 
 /** The maximum number of states that the interpreter explores to validate a reachability result. */
-const mostStatesOfCheck = 500;
+const maxValidationStates = 500;
 
-export class TemporalJudge {
-  readonly reach: Reach;
+export class TemporalChecker {
+  readonly reach: Reachability;
   /** Also valid for the graph that `reach.graph` was derived from, which has the same states and steps. */
   readonly core: FairCore;
   readonly #machine: Machine;
@@ -79,10 +79,10 @@ export class TemporalJudge {
     numbering: Numbering,
     pause: Pause,
     isCut: boolean,
-    sideBySide?: SideBySide,
+    sideBySide?: ParallelCaseSearch,
   ) {
     const { goals, atoms, fairness } = machine.model.behaviours;
-    this.reach = new Reach(graph, goals, atomsOf(machine.model).length);
+    this.reach = new Reachability(graph, goals, atomsOf(machine.model).length);
     this.#inside = machine.model.constraints.length > 0 ? atoms.length : undefined;
     this.#machine = machine;
     this.#numbering = numbering;
@@ -90,10 +90,10 @@ export class TemporalJudge {
     this.#isCut = isCut;
     // Reachability of goals is computed per state, without regard to which members are interchangeable, so exchanges
     // cannot be used with it.
-    const alike = goals.length === 0 ? exchanges(machine.model) : [];
+    const alike = goals.length === 0 ? symmetricSwaps(machine.model) : [];
     this.core = new FairCore(this.reach.graph, fairness);
-    const owed = fairRefinements(machine.model).flatMap(conditionsOf);
-    const formulas = machine.model.behaviours.properties.length + owed.length;
+    const abstractConditions = fairRefinements(machine.model).flatMap(conditionsOf);
+    const formulas = machine.model.behaviours.properties.length + abstractConditions.length;
     this.#shared = { exchanges: alike, core: this.core, formulas, sideBySide };
   }
 
@@ -102,7 +102,7 @@ export class TemporalJudge {
     const questions = properties
       .filter(({ kind }) => kind !== "invariant")
       .map(({ kind, formula }) => [this.reach.formula(formula, kind !== "possible"), kind !== "possible"] as const);
-    foresee(this.reach.graph, questions, this.#shared);
+    planSearches(this.reach.graph, questions, this.#shared);
   }
 
   decide(property: TemporalProperty): Promise<Decided> {
@@ -114,13 +114,13 @@ export class TemporalJudge {
   /** Finds the first state in which time can never advance again. */
   timelock(): Finding | undefined {
     const { timelock } = this.#machine.model.behaviours;
-    const state = timelock && firstForEver(this.reach.graph, timelock.blocked, timelock.except);
+    const state = timelock && firstPermanentState(this.reach.graph, timelock.blocked, timelock.except);
     if (state === undefined) return undefined;
-    const trace = this.#wayTo(state);
+    const trace = this.#traceTo(state);
     const last = lastState(trace);
-    if (timelockIn(this.#machine, last, mostStatesOfCheck) === undefined)
+    if (timelockIn(this.#machine, last, maxValidationStates) === undefined)
       throw new InternalError("the graph has a timelock, but the interpreter can advance time");
-    return { kind: "error", failure: standstill(this.#machine, last), trace };
+    return { kind: "error", failure: timelockFailure(this.#machine, last), trace };
   }
 
   async #decideForAll(property: TemporalProperty): Promise<Decided> {
@@ -140,7 +140,7 @@ export class TemporalJudge {
       if (doubtful.kind !== "none") return { verdict: unknown(property), open: "bounds" };
     }
     const { heldUp } = found;
-    const empty = await this.#emptyOf(property);
+    const empty = await this.#vacuousAntecedents(property);
     const more = { ...(heldUp.length === 0 ? {} : { heldUp }), ...(empty.length === 0 ? {} : { empty }) };
     return { verdict: { name, verdict: "holds", ...more } };
   }
@@ -173,8 +173,8 @@ export class TemporalJudge {
     };
     const bad = badWith(true);
     if (bad !== undefined) {
-      const trace = this.#wayTo(bad);
-      this.#require(trace, property);
+      const trace = this.#traceTo(bad);
+      this.#validate(trace, property);
       return { verdict: { name, verdict: "violated" }, finding: { kind: "liveness", property, trace } };
     }
     if (this.#isDoubtful && badWith(false) !== undefined) return { verdict: unknown(property), open: "bounds" };
@@ -184,11 +184,11 @@ export class TemporalJudge {
   }
 
   /** Returns the antecedents of the property's implications that are never true. */
-  async #emptyOf({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
+  async #vacuousAntecedents({ antecedents }: TemporalProperty): Promise<readonly Span[]> {
     const empty: Span[] = [];
     for (const { formulas, span } of antecedents) {
       let isSeen = false;
-      for (const formula of formulas) isSeen ||= this.#isEverTrue(formula) ?? (await this.#isSometimesSo(formula));
+      for (const formula of formulas) isSeen ||= this.#isEverTrue(formula) ?? (await this.#isEventuallyTrue(formula));
       if (!isSeen) empty.push(span);
     }
     return empty;
@@ -206,20 +206,20 @@ export class TemporalJudge {
    * Whether the formula is true at some point of some fair behaviour. Assumes so if the graph is too large or has cut
    * steps.
    */
-  async #isSometimesSo(operand: TemporalProperty["formula"]): Promise<boolean> {
+  async #isEventuallyTrue(operand: TemporalProperty["formula"]): Promise<boolean> {
     const { graph } = this.reach;
-    if (graph.steps.length > mostStepsOfPremise || this.#isCut) return true;
+    if (graph.steps.length > maxStepsForVacuityCheck || this.#isCut) return true;
     const sometimes = { formula: { kind: "eventually", operand } } as const;
     const found = await this.#find(sometimes, false, true);
     return found.kind !== "none";
   }
 
-  #wayTo(state: number): Trace {
+  #traceTo(state: number): Trace {
     return this.#finite(shortestPath(this.reach.graph, state));
   }
 
-  #finite(way: Omit<Lasso, "loop">): Trace {
-    const { model, initial, steps } = traceOfLasso({ ...way, loop: [] }, this.#machine, this.#numbering);
+  #finite(path: Omit<Lasso, "loop">): Trace {
+    const { model, initial, steps } = traceOfLasso({ ...path, loop: [] }, this.#machine, this.#numbering);
     return { model, initial, steps };
   }
 
@@ -230,7 +230,7 @@ export class TemporalJudge {
   /** The graph without the states just outside the constraints, whose successors are unknown. */
   get #insideOnly(): StateGraph {
     const { graph } = this.reach;
-    return this.#inside === undefined ? graph : insideOf(graph, this.#inside);
+    return this.#inside === undefined ? graph : subgraphWhere(graph, this.#inside);
   }
 
   /**
@@ -242,13 +242,13 @@ export class TemporalJudge {
     negated: boolean,
     doubt: boolean,
     graph = this.reach.graph,
-  ): Promise<Shown | Exclude<Awaited<ReturnType<typeof findBehaviour>>, Shown>> {
+  ): Promise<Evidence | Exclude<Awaited<ReturnType<typeof findBehaviour>>, Evidence>> {
     const { fairness } = this.#machine.model.behaviours;
     const read = this.reach.formula(formula, doubt);
     const shared = graph === this.reach.graph ? this.#shared : {};
     const found = await findBehaviour(graph, read, negated, fairness, this.#pause, shared);
     if (found.kind !== "none" || !this.#isCut) return found;
-    const beginning = await findBeginning(graph, read, negated, this.#pause);
+    const beginning = await findDecidingPrefix(graph, read, negated, this.#pause);
     if (beginning === "stopped" || beginning === "large") return { kind: beginning };
     return beginning === "none" ? found : { kind: "begun", beginning };
   }
@@ -257,22 +257,23 @@ export class TemporalJudge {
    * Builds and validates the trace. Undefined if the interpreter cannot confirm that a finite prefix decides the
    * property.
    */
-  #traceOf(shown: Shown, property: TemporalProperty): Trace | undefined {
-    if (shown.kind === "violated") {
-      const trace = traceOfLasso(shown.lasso, this.#machine, this.#numbering);
-      this.#require(trace, property);
+  #traceOf(evidence: Evidence, property: TemporalProperty): Trace | undefined {
+    if (evidence.kind === "violated") {
+      const trace = traceOfLasso(evidence.lasso, this.#machine, this.#numbering);
+      this.#validate(trace, property);
       return trace;
     }
-    const { initial, steps } = shown.beginning;
+    const { initial, steps } = evidence.beginning;
     const trace = this.#finite({ initial, prefix: steps });
     const { behaviours } = this.#machine.model;
-    if (valueFrom(trace, property.formula, behaviours, this.#machine, this.#reaching) === undefined) return undefined;
-    this.#require(trace, property);
+    if (valueOfPrefix(trace, property.formula, behaviours, this.#machine, this.#reaching) === undefined)
+      return undefined;
+    this.#validate(trace, property);
     return trace;
   }
 
-  #require(trace: Trace, property: TemporalProperty): void {
-    const problem = problemWith(trace, property, this.#machine, this.#reaching);
+  #validate(trace: Trace, property: TemporalProperty): void {
+    const problem = validateTemporalTrace(trace, property, this.#machine, this.#reaching);
     if (problem !== undefined)
       throw new InternalError(`a behaviour was reported to decide ${property.name}, but ${problem}`);
   }
@@ -281,16 +282,16 @@ export class TemporalJudge {
    * Answers reachability queries from the graph, and cross-checks each answer with a limited search by the interpreter.
    */
   get #reaching(): Reaching {
-    const bySearch = reachingBySearch(this.#machine, mostStatesOfCheck);
+    const bySearch = reachingBySearch(this.#machine, maxValidationStates);
     return (goal: number, state: State) => {
       const { numberOf, orbitOf = numberOf } = this.#numbering;
       const number = orbitOf(state);
       if (number === undefined) return undefined;
-      const said = this.reach.canReach(number, goal);
+      const fromGraph = this.reach.canReach(number, goal);
       const found = bySearch(goal, state);
-      if (found !== undefined && found !== said)
+      if (found !== undefined && found !== fromGraph)
         throw new InternalError("the graph and the interpreter disagree about reachability");
-      return said;
+      return fromGraph;
     };
   }
 }

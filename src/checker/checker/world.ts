@@ -2,17 +2,17 @@
  * The checker's interface to its host: a clock, interrupts, a progress display and computing resources. The checker has
  * no direct access to the terminal, files or the process; the command line builds an environment from those.
  */
-import type { Figures, StartWorker, WalkFigures } from "../explore/index.ts";
+import type { SearchStatistics, StartWorker, WalkCounts } from "../explore/index.ts";
 
-export interface World {
+export interface CheckerEnvironment {
   /** The current time in milliseconds. Only differences are meaningful. */
   now(): number;
   /** Calls `handler` on each interrupt, until the returned function is called. */
   onInterrupt(handler: () => void): () => void;
   /** Yields to the event loop, so that pending signals and writes are handled. */
-  breathe(): Promise<void>;
+  yieldToEventLoop(): Promise<void>;
   /** Runs work that never yields, and stops it after `milliseconds` or on an interrupt. */
-  endable<T>(work: () => T, milliseconds?: number): Done<T>;
+  cancellable<T>(work: () => T, milliseconds?: number): CancellableResult<T>;
   /** Creates the progress display for a phase, such as `searching`. Absent if progress is not shown. */
   showProgress?(phase: string): ProgressDisplay;
   /** Absent if only the current thread is available. */
@@ -20,17 +20,17 @@ export interface World {
 }
 
 /** The result of cancellable work: its value, or the reason why it was stopped. */
-export type Done<T> = { readonly value: T } | { readonly ended: "time" | "interrupted" };
+export type CancellableResult<T> = { readonly value: T } | { readonly ended: "time" | "interrupted" };
 
 export interface ProgressDisplay {
   /** Shows statistics or a status text. */
-  show(progress: ProgressFigures | string): void;
+  show(progress: ProgressStatistics | string): void;
   /** Erases the display, before other output is written. */
   clear(): void;
 }
 
 /** The progress of a search or of random walks. */
-export type ProgressFigures = Pick<Figures, "states" | "transitions" | "depth" | "queue"> | WalkFigures;
+export type ProgressStatistics = Pick<SearchStatistics, "states" | "transitions" | "depth" | "queue"> | WalkCounts;
 
 /** The computing resources available to a search. */
 interface Computer {

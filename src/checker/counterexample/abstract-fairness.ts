@@ -7,12 +7,12 @@
 import { assert } from "../../base/source/index.ts";
 import type { Fairness, Property, TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine, State, Step } from "../interpreter/index.ts";
-import { loopStart, stops } from "./behaviours/behaviour.ts";
-import { problemWith } from "./behaviours/lasso.ts";
+import { endsInStuttering, loopStart } from "./behaviours/behaviour.ts";
+import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { type Snapshot, snapshot } from "./story.ts";
 import { actionText } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 /** Returns the fairness conditions of the abstract model. */
 export function conditionsOf({ abstraction }: Property): readonly Fairness[] {
@@ -21,7 +21,7 @@ export function conditionsOf({ abstraction }: Property): readonly Fairness[] {
 }
 
 /** The non-stuttering steps from an abstract state, each with the key of its target. */
-class Possible {
+class AbstractSteps {
   readonly #machine: Machine;
   readonly #steps: readonly (Step & { readonly key: string })[];
   readonly #cuts: readonly Step["label"][];
@@ -54,7 +54,7 @@ export class AbstractMachine {
   readonly #conditions: readonly Fairness[];
   readonly #image;
   readonly #numbers = new Map<string, number>();
-  readonly #images: { readonly state: State; readonly key: string; possible?: Possible }[] = [];
+  readonly #images: { readonly state: State; readonly key: string; possible?: AbstractSteps }[] = [];
 
   constructor(machine: Machine, refinement: Property) {
     this.#conditions = conditionsOf(refinement);
@@ -85,10 +85,10 @@ export class AbstractMachine {
     return [...this.#conditions.keys()].filter((at) => holds(this.#conditions[at]!));
   }
 
-  #possible(image: number): Possible {
+  #possible(image: number): AbstractSteps {
     const entry = this.#images[image];
     assert(entry, "the image number must be known");
-    entry.possible ??= new Possible(this.#image.machine, entry.state);
+    entry.possible ??= new AbstractSteps(this.#image.machine, entry.state);
     return entry.possible;
   }
 }
@@ -110,13 +110,13 @@ export const asTemporal = ({ name, cites, span }: Property): TemporalProperty =>
  * Checks that the lasso is fair in the concrete model and violates `condition` in the abstract one. Returns an error
  * message if not.
  */
-export function problemWithFairness(
+export function validateFairnessViolation(
   trace: Trace,
   refinement: Property,
   condition: Fairness,
   machine: Machine,
 ): string | undefined {
-  const problem = problemWith(trace, asTemporal(refinement), machine, () => undefined);
+  const problem = validateTemporalTrace(trace, asTemporal(refinement), machine, () => undefined);
   if (problem !== undefined) return problem;
   const image = machine.image(refinement);
   const seen = (state: State): State | undefined => {
@@ -124,15 +124,15 @@ export function problemWithFairness(
     return "value" in result ? result.value : undefined;
   };
   const start = loopStart(trace);
-  const places = stops(trace)
+  const loopStates = endsInStuttering(trace)
     ? [stateAt(trace, trace.steps.length)]
     : trace.steps.slice(start).map((_step, at) => stateAt(trace, start + at));
   let somewhere = false;
-  for (const [at, place] of places.entries()) {
-    const before = seen(place);
-    const after = seen(places[at + 1] ?? stateAt(trace, start));
+  for (const [at, loopState] of loopStates.entries()) {
+    const before = seen(loopState);
+    const after = seen(loopStates[at + 1] ?? stateAt(trace, start));
     if (!before || !after) return "the mapping fails in a state of the loop";
-    const possible = new Possible(image.machine, before);
+    const possible = new AbstractSteps(image.machine, before);
     const isEnabled = possible.enabled(condition).length > 0;
     if (!isEnabled && condition.strength === "weak") return `${condition.name} is not always enabled in the loop`;
     somewhere ||= isEnabled;
@@ -142,7 +142,7 @@ export function problemWithFairness(
 }
 
 /** Describes a fairness condition of the abstract model that a lasso violates. */
-export interface OwedAccount {
+export interface FairnessViolation {
   readonly model: string;
   /** The name of the condition, such as `r1`. */
   readonly condition: string;
@@ -154,10 +154,15 @@ export interface OwedAccount {
   readonly enabled: readonly string[];
 }
 
-export function owedOn(trace: Trace, refinement: Property, condition: Fairness, concrete: Machine): OwedAccount {
+export function explainFairnessViolation(
+  trace: Trace,
+  refinement: Property,
+  condition: Fairness,
+  concrete: Machine,
+): FairnessViolation {
   const image = concrete.image(refinement);
   const { machine } = image;
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const start = loopStart(trace);
   const images = trace.steps
     .slice(start)
@@ -167,7 +172,7 @@ export function owedOn(trace: Trace, refinement: Property, condition: Fairness, 
       const result = image.of(state);
       return "value" in result ? [result.value] : [];
     });
-  const labels = images.flatMap((state) => new Possible(machine, state).enabled(condition));
+  const labels = images.flatMap((state) => new AbstractSteps(machine, state).enabled(condition));
   const text = (label: Step["label"]) =>
     label.self === undefined ? actionText(label, show) : `${label.self}.${actionText(label, show)}`;
   const here = images.at(-1);

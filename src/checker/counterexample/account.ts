@@ -6,44 +6,44 @@
 import { type Span, spanText, unreachable } from "../../base/source/index.ts";
 import { type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
-import { type OwedAccount, owedOn } from "./abstract-fairness.ts";
+import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
 import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { type BlockedAction, blockedActions } from "./blocked.ts";
 import { explain, type Reason } from "./explain.ts";
 import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
-import { type ImageAccount, imageOf } from "./image.ts";
-import { failedRow, type Row, type Story, tell } from "./story.ts";
+import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
+import { type FormattedTrace, failedRow, formatTrace, type Row } from "./story.ts";
 import { type TimedReason, whyViolated } from "./temporal-reason.ts";
 import { oneLine } from "./text/expressions.ts";
-import { shower } from "./text/show.ts";
-import { type Unexplained, unexplainedIn, withoutMonitor } from "./unexplained.ts";
+import { valueFormatter } from "./text/show.ts";
+import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./unexplained.ts";
 import type { Finding } from "./verdict.ts";
 
-export interface Account {
+export interface Explanation {
   /** For example, `invariant Agreement violated`. */
   readonly title: string;
   /** True for a witness of a `possible` property, rather than a counterexample. */
-  readonly isGood?: boolean;
+  readonly isWitness?: boolean;
   /** The property or statement at fault. */
   readonly span?: Span;
   readonly cites: readonly Citation[];
   readonly doc?: string;
   readonly steps?: number;
-  readonly story?: Story;
+  readonly formattedTrace?: FormattedTrace;
   readonly reason?: Reason;
   /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
   readonly timedReasons?: readonly TimedReason[];
   /** Why the history that the property refers to is not linearizable. */
-  readonly unexplained?: Unexplained;
+  readonly unexplained?: LinearizabilityViolation;
   /** The last step as the abstract model of a refinement sees it. */
-  readonly image?: ImageAccount;
+  readonly image?: RefinementExplanation;
   /** The fairness condition of the abstract model that the trace violates. */
-  readonly owed?: OwedAccount;
+  readonly owed?: FairnessViolation;
   /** The loop of an infinite behaviour. */
-  readonly lasso?: LassoAccount;
+  readonly lasso?: LassoExplanation;
   /** Whether the trace is a finite prefix that decides the property for every continuation. */
-  readonly isBeginning?: boolean;
+  readonly isFinitePrefix?: boolean;
   readonly blocked: readonly BlockedAction[];
   readonly failure?: { readonly message: string; readonly span: Span; readonly values: readonly string[] };
   readonly fullNetwork?: FullNetwork;
@@ -53,7 +53,7 @@ export interface Account {
   readonly unreached?: string;
 }
 
-interface LassoAccount {
+interface LassoExplanation {
   /** The number of steps before the loop, and in it. A loop of length 0 means that the last state stutters forever. */
   readonly prefix: number;
   readonly length: number;
@@ -62,15 +62,15 @@ interface LassoAccount {
   readonly fairness: readonly FairnessOnLoop[];
 }
 
-export function account(finding: Finding, machine: Machine): Account {
+export function explainFinding(finding: Finding, machine: Machine): Explanation {
   switch (finding.kind) {
     case "violated":
       return {
-        ...about(finding.property, "violated"),
-        ...told(finding.trace, machine),
-        unexplained: unexplainedIn(finding.property, finding.trace, machine),
+        ...headingFields(finding.property, "violated"),
+        ...traceFields(finding.trace, machine),
+        unexplained: explainLinearizability(finding.property, finding.trace, machine),
         ...(finding.property.kind === "refinement"
-          ? { image: imageOf(finding.property, finding.trace, machine) }
+          ? { image: explainRefinementViolation(finding.property, finding.trace, machine) }
           : {
               reason: explain(
                 machine,
@@ -83,7 +83,7 @@ export function account(finding: Finding, machine: Machine): Account {
       };
     case "unreached":
       return {
-        ...about(finding.property, "not reached"),
+        ...headingFields(finding.property, "not reached"),
         blocked: [],
         unreached: oneLine(
           finding.property.formula.span.source.text.slice(
@@ -94,18 +94,25 @@ export function account(finding: Finding, machine: Machine): Account {
       };
     case "liveness":
       return {
-        ...about(
+        ...headingFields(
           finding.property,
           finding.property.kind === "possible" ? "is satisfied by this behaviour" : "violated",
         ),
-        ...(finding.property.kind === "possible" ? { isGood: true } : {}),
-        ...told(finding.trace, machine),
-        unexplained: unexplainedIn(finding.property, finding.trace, machine),
+        ...(finding.property.kind === "possible" ? { isWitness: true } : {}),
+        ...traceFields(finding.trace, machine),
+        unexplained: explainLinearizability(finding.property, finding.trace, machine),
         ...(finding.trace.loop === undefined
-          ? { unreached: formulaText(finding.property), isBeginning: finding.property.kind !== "invariant" }
-          : { lasso: onLoop(finding.trace, machine) }),
+          ? { unreached: formulaText(finding.property), isFinitePrefix: finding.property.kind !== "invariant" }
+          : { lasso: explainLasso(finding.trace, machine) }),
         ...(finding.unmetFairness
-          ? { owed: owedOn(finding.trace, finding.unmetFairness.refinement, finding.unmetFairness.condition, machine) }
+          ? {
+              owed: explainFairnessViolation(
+                finding.trace,
+                finding.unmetFairness.refinement,
+                finding.unmetFairness.condition,
+                machine,
+              ),
+            }
           : {}),
         ...(finding.property.kind === "possible"
           ? {}
@@ -114,7 +121,7 @@ export function account(finding: Finding, machine: Machine): Account {
       };
     case "impossible":
       return {
-        ...about(finding.property, "is not satisfied by any fair behaviour"),
+        ...headingFields(finding.property, "is not satisfied by any fair behaviour"),
         unreached: formulaText(finding.property),
         blocked: [],
       };
@@ -122,14 +129,14 @@ export function account(finding: Finding, machine: Machine): Account {
       return {
         title: "deadlock",
         cites: [],
-        ...told(finding.trace, machine),
+        ...traceFields(finding.trace, machine),
         blocked: blockedActions(lastState(finding.trace), machine),
         advice: deadlockAdvice(finding.trace, machine),
       };
     case "error": {
       const { trace } = finding;
       const failure = withoutMonitor(finding.failure, machine.model);
-      const story = trace && tell(trace, machine);
+      const formattedTrace = trace && formatTrace(trace, machine);
       const extra: readonly Row[] =
         trace && finding.label ? [failedRow(trace.steps.length + 1, finding.label, lastState(trace), machine)] : [];
       return {
@@ -137,9 +144,9 @@ export function account(finding: Finding, machine: Machine): Account {
         span: failure.span,
         cites: [],
         steps: trace && trace.steps.length + extra.length,
-        story: story && {
-          ...story,
-          rows: [...story.rows, ...extra.map((row) => ({ ...row, changes: ["✗ fails here"] }))],
+        formattedTrace: formattedTrace && {
+          ...formattedTrace,
+          rows: [...formattedTrace.rows, ...extra.map((row) => ({ ...row, changes: ["✗ fails here"] }))],
         },
         blocked: [],
         failure: {
@@ -150,7 +157,7 @@ export function account(finding: Finding, machine: Machine): Account {
             .map((item) => ({
               text: oneLine(item.text),
               value: item.value,
-              shown: shower(machine)(item.value, item.type),
+              shown: valueFormatter(machine)(item.value, item.type),
             }))
             .filter(({ text, shown }) => text !== shown)
             .map(({ text, value, shown }) => `${text} ${typeof value === "boolean" ? "is" : "="} ${shown}`),
@@ -171,7 +178,7 @@ export function account(finding: Finding, machine: Machine): Account {
 export const formulaText = ({ span }: Property | TemporalProperty): string =>
   oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
 
-function onLoop(trace: Trace, machine: Machine): LassoAccount {
+function explainLasso(trace: Trace, machine: Machine): LassoExplanation {
   const start = loopStart(trace);
   return {
     prefix: start,
@@ -181,11 +188,11 @@ function onLoop(trace: Trace, machine: Machine): LassoAccount {
   };
 }
 
-const mostValues = 6;
+const maxValues = 6;
 
 /** Lists the variables that change in the loop, with their values in order of appearance: `p1.hungry: True, False`. */
 function changing(trace: Trace, start: number, machine: Machine): readonly string[] {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const states = trace.steps.slice(start).map(({ target }) => target);
   return trace.model.variables
     .filter(({ role }) => role !== "monitor")
@@ -194,19 +201,22 @@ function changing(trace: Trace, start: number, machine: Machine): readonly strin
         const shown = [...new Set(states.map((state) => show(state.get(variable, owner), variable.type)))];
         if (shown.length < 2) return [];
         const name = owner === undefined ? variable.name : `${owner}.${variable.name}`;
-        const values = shown.slice(0, mostValues).join(", ");
-        return [`${name}: ${values}${shown.length > mostValues ? ", …" : ""}`];
+        const values = shown.slice(0, maxValues).join(", ");
+        return [`${name}: ${values}${shown.length > maxValues ? ", …" : ""}`];
       }),
     );
 }
 
-function about(property: Property | TemporalProperty, what: string): Pick<Account, "title" | "span" | "cites"> {
+function headingFields(
+  property: Property | TemporalProperty,
+  what: string,
+): Pick<Explanation, "title" | "span" | "cites"> {
   const theory = property.theory === undefined || property.name.includes(".") ? "" : ` of ${property.theory}`;
   return { title: `${property.kind} ${property.name}${theory} ${what}`, span: property.span, cites: property.cites };
 }
 
-function told(trace: Trace, machine: Machine): Pick<Account, "story" | "steps"> {
-  return { story: tell(trace, machine), steps: trace.steps.length };
+function traceFields(trace: Trace, machine: Machine): Pick<Explanation, "formattedTrace" | "steps"> {
+  return { formattedTrace: formatTrace(trace, machine), steps: trace.steps.length };
 }
 
 function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {

@@ -9,14 +9,14 @@ import { type Envelope, is, type Label, type Machine, type State, type Value } f
 import { lastState, stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameLabel } from "./match.ts";
 import { parameterTexts } from "./text/label.ts";
-import { type Show, shower, writer } from "./text/show.ts";
+import { literalFormatter, type Show, valueFormatter } from "./text/show.ts";
 
 /**
  * Returns the source text of the scenario. `failing` is the step that failed after the trace, if any. A scenario cannot
  * take that step, so it becomes a comment.
  */
 export function asRun(trace: Trace, machine: Machine, name: string, failing?: Label): string {
-  const write = writer(machine);
+  const write = literalFormatter(machine);
   const lines = trace.steps.map((step) => stepText(step.label, write));
   const wanted = expectations(trace, machine);
   return [
@@ -97,7 +97,7 @@ function writable(value: Value, type?: Type): boolean {
  * which the scenario can end.
  */
 function expectations(trace: Trace, machine: Machine): readonly string[] {
-  const ends = followed(trace, machine);
+  const ends = possibleFinalStates(trace, machine);
   const last = lastState(trace);
   const lines: string[] = [];
   for (const variable of trace.model.variables) {
@@ -121,7 +121,7 @@ function expectations(trace: Trace, machine: Machine): readonly string[] {
 }
 
 /** Returns all states that the trace's step labels can lead to, from any initial state. */
-function followed(trace: Trace, machine: Machine): readonly State[] {
+function possibleFinalStates(trace: Trace, machine: Machine): readonly State[] {
   let states = machine.initialStates().states;
   if (states.length === 1) return [lastState(trace)];
   for (const [index, step] of trace.steps.entries()) {
@@ -135,14 +135,14 @@ function followed(trace: Trace, machine: Machine): readonly State[] {
 }
 
 /** Returns `target = value`, or for a map, one equation per changed entry. */
-function equations(place: string, type: Type, value: Value, before: Value, machine: Machine): readonly string[] {
+function equations(target: string, type: Type, value: Value, before: Value, machine: Machine): readonly string[] {
   if (type.kind === "map" && typeof value === "object" && "kind" in value && value.kind === "map") {
     return [...value.entries].flatMap(([key, item]) => {
       const old =
         typeof before === "object" && "kind" in before && before.kind === "map" ? before.entries.get(key) : undefined;
       if (old === undefined || is(old, item)) return [];
-      return equations(`${place}[${shower(machine)(key, type.key)}]`, type.value, item, old, machine);
+      return equations(`${target}[${valueFormatter(machine)(key, type.key)}]`, type.value, item, old, machine);
     });
   }
-  return writable(value, type) ? [`${place} = ${shower(machine)(value, type)}`] : [];
+  return writable(value, type) ? [`${target} = ${valueFormatter(machine)(value, type)}`] : [];
 }

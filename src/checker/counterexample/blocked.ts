@@ -8,7 +8,7 @@ import { type Blocked, ImmutableMap, type Machine, type State, type Value } from
 import { explain, type Reason } from "./explain.ts";
 import type { Frame } from "./text/expressions.ts";
 import { messageText } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 /** A disabled action, with all the processes for which it is disabled for the same reason. */
 export interface BlockedAction {
@@ -20,14 +20,14 @@ export interface BlockedAction {
   readonly span: Span;
 }
 
-const mostBlocked = 400;
+const maxBlocked = 400;
 /** The maximum number of values per entry. Without a limit there could be one for each process. */
-const mostValues = 4;
+const maxValues = 4;
 
 export function blockedActions(state: State, machine: Machine): readonly BlockedAction[] {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const groups: (BlockedAction & { processes: string[]; values: string[] })[] = [];
-  for (const item of machine.blocked(state, mostBlocked)) {
+  for (const item of machine.blocked(state, maxBlocked)) {
     const values = item.parameters
       .map((parameter, at) => show(parameter.value, item.action.parameters[at]?.local.type))
       .join(", ");
@@ -46,7 +46,7 @@ export function blockedActions(state: State, machine: Machine): readonly Blocked
   }
   return groups.map((group) => ({
     ...group,
-    values: group.values.length > mostValues ? [...group.values.slice(0, mostValues), "…"] : group.values,
+    values: group.values.length > maxValues ? [...group.values.slice(0, maxValues), "…"] : group.values,
   }));
 }
 
@@ -68,13 +68,13 @@ function factsOf({ formula, action, self, parameters, envelope }: Blocked, state
   }
   const scope: Frame = { bindings, self };
   const reason = explain(machine, formula, state, undefined, scope);
-  return reason ? [...deeper(reason, formula.span), ...reason.values] : [];
+  return reason ? [...subexpressionFacts(reason, formula.span), ...reason.values] : [];
 }
 
 /**
  * Returns the facts only if they are about a subexpression. Otherwise they would just repeat that the guard is false.
  */
-function deeper({ facts, span, bindings }: Reason, whole: Span): readonly string[] {
+function subexpressionFacts({ facts, span, bindings }: Reason, whole: Span): readonly string[] {
   const isWhole = span.source === whole.source && span.start === whole.start && span.end === whole.end;
   return isWhole ? [] : [...facts, ...bindings];
 }

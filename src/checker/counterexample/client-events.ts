@@ -4,7 +4,7 @@ import type { ClientEvent, ModelHistory, TypedOperation } from "../../language/i
 import type { Machine, Value, Variant } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { executedOn } from "./executed.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 export interface Invocation {
   readonly history: ModelHistory;
@@ -36,7 +36,7 @@ export function eventsOf(trace: Trace, machine: Machine): readonly TracedEvent[]
     const site = sites.get(statement);
     return site && [site.client, ...site.values.map(({ value }) => value)];
   });
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const open = new Map<string, Invocation>();
   return executed.flatMap((notes, index) =>
     notes.flatMap(({ statement, values: [who, ...values] }): TracedEvent[] => {

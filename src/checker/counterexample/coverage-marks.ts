@@ -3,11 +3,11 @@
  * it, search the `searchable` that `recordMarks` returns instead of the machine.
  */
 
-import { coverageMarksOf, type Pick } from "../../language/ir/index.ts";
+import { coverageMarksOf, type PickStmt } from "../../language/ir/index.ts";
 import type { Expansion, Machine, Observer, State } from "../interpreter/index.ts";
 import { asSearchable } from "../interpreter/index.ts";
 
-interface Watched {
+interface MarkRecorder {
   readonly searchable: ReturnType<typeof asSearchable>;
   /** 1 for each mark that was seen (`coverageMarksOf`). */
   readonly seen: Uint8Array;
@@ -15,29 +15,29 @@ interface Watched {
   readonly end: () => void;
 }
 
-export function watched(machine: Machine): Watched {
+export function recordMarks(machine: Machine): MarkRecorder {
   const { model } = machine;
   const marks = coverageMarksOf(model);
   const seen = new Uint8Array(marks.count);
   const observer: Observer = {
     evaluated: () => {},
     executed: () => {},
-    chosen: (statement, ways) => {
-      const own = marks.picks.get(statement as Pick);
+    chosen: (statement, choices) => {
+      const own = marks.picks.get(statement as PickStmt);
       if (!own) return;
       seen[own.reached] = 1;
-      if (ways > 1) seen[own.several] = 1;
+      if (choices > 1) seen[own.several] = 1;
     },
   };
   machine.watch(observer);
-  const note = ({ steps, cuts }: Expansion): void => {
+  const markActions = ({ steps, cuts }: Expansion): void => {
     for (const { action, forged, handshake } of [...steps.map(({ label }) => label), ...cuts]) {
       seen[marks.actions.get(action) ?? -1] = 1;
       if (handshake) seen[marks.actions.get(handshake.handler) ?? -1] = 1;
       if (forged) seen[marks.forged] = 1;
     }
   };
-  const look = (property: number, state: State, old: State | undefined): void => {
+  const markImplications = (property: number, state: State, old: State | undefined): void => {
     for (const { mark, formulas, property: own } of marks.implications) {
       if (own !== property || seen[mark] === 1) continue;
       const isSeen = formulas.some((formula) => {
@@ -55,11 +55,11 @@ export function watched(machine: Machine): Watched {
       ...searchable,
       expand: (state) => {
         const expansion = searchable.expand(state);
-        note(expansion);
+        markActions(expansion);
         return expansion;
       },
       property: (position, state, old) => {
-        look(position, state, old);
+        markImplications(position, state, old);
         return searchable.property(position, state, old);
       },
     },

@@ -41,16 +41,16 @@ export interface Point {
 }
 
 /** The kinds of actions whose body is user-written. */
-const written = new Set<Action["kind"]>(["action", "step", "handler"]);
+const userWrittenKinds = new Set<Action["kind"]>(["action", "step", "handler"]);
 
 export function pointsOf(model: Model): readonly Point[] {
-  return new Survey().model(model);
+  return new PointCollector().model(model);
 }
 
-class Survey {
+class PointCollector {
   readonly #defines = new Set<Define>();
   readonly #procedures = new Set<Procedure>();
-  readonly #waiting: (() => Point)[] = [];
+  readonly #pending: (() => Point)[] = [];
 
   model(model: Model): readonly Point[] {
     const roots: Point[] = [];
@@ -59,7 +59,7 @@ class Survey {
     for (const action of model.actions) roots.push(this.#action(action));
     for (const formula of model.constraints) roots.push(...this.#expression(formula, false));
     for (const { formula } of model.properties) roots.push(...this.#expression(formula, true));
-    for (let next = this.#waiting.shift(); next; next = this.#waiting.shift()) roots.push(next());
+    for (let next = this.#pending.shift(); next; next = this.#pending.shift()) roots.push(next());
     const inOrder = merge(roots);
     return [...inOrder].sort((left, right) => compareSpans(left.span, right.span));
   }
@@ -70,7 +70,7 @@ class Survey {
     const handlers = rounds.map(({ guard, body, span: at }) =>
       point("statement", at, "code", [...this.#guard(guard), ...this.#statements(body)]),
     );
-    const isWritten = written.has(action.kind);
+    const isWritten = userWrittenKinds.has(action.kind);
     const parameters = action.parameters.flatMap(({ domain }) => this.#expression(domain, false));
     const children = isWritten
       ? [...parameters, ...this.#guard(action.guard), ...this.#guard(action.bound), ...this.#statements(action.body)]
@@ -155,7 +155,7 @@ class Survey {
   #define(define: Define, isClaim: boolean): void {
     if (this.#defines.has(define)) return;
     this.#defines.add(define);
-    this.#waiting.push(() => {
+    this.#pending.push(() => {
       const children = this.#expression(define.body, isClaim);
       return { ...point("define", define.span, "code", children), name: define.name, subjects: [define.body] };
     });
@@ -164,7 +164,7 @@ class Survey {
   #follow(procedure: Procedure): void {
     if (this.#procedures.has(procedure)) return;
     this.#procedures.add(procedure);
-    this.#waiting.push(() => {
+    this.#pending.push(() => {
       const children = this.#statements(procedure.body);
       return { ...point("define", procedure.span, "code", children), name: procedure.name };
     });

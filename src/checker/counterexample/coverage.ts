@@ -46,17 +46,17 @@ type Subject = Expr | Stmt | Action;
 export class CoverageCounter implements Observer {
   readonly #counts = new Map<Subject, Count>();
   /** Set this to stop counting. */
-  isOver = false;
+  isStopped = false;
 
   evaluated(expression: Expr, value: unknown): void {
-    if (this.isOver) return;
+    if (this.isStopped) return;
     const count = this.#of(expression);
     count.evaluated += 1;
     if (value === true) count.truths += 1;
   }
 
   executed(statement: Stmt): void {
-    if (!this.isOver) this.#of(statement).evaluated += 1;
+    if (!this.isStopped) this.#of(statement).evaluated += 1;
   }
 
   taken(action: Action): void {
@@ -99,7 +99,7 @@ export function coverageOf(model: Model, counter: CoverageCounter, states: numbe
     point.children.forEach(collect);
   };
   roots.forEach(collect);
-  const gaps = joined(roots.flatMap((root) => gapsIn(root, counter, false)));
+  const gaps = mergeAdjacent(roots.flatMap((root) => gapsIn(root, counter, false)));
   const sorted = [...gaps].sort((left, right) => compareSpans(left.span, right.span));
   return { states, isPartial, points, gaps: sorted.filter((gap, at) => !isRepeated(gap, sorted[at - 1])) };
 }
@@ -108,13 +108,13 @@ const isRepeated = (gap: Gap, before: Gap | undefined): boolean =>
   before !== undefined && before.kind === gap.kind && sameSpan(before.span, gap.span);
 
 /** Finds the gaps in a point. `isNegated` is true if the point is under a `not` in a property. */
-function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): readonly Gap[] {
+function gapsIn(point: Point, counter: CoverageCounter, isNegated: boolean): readonly Gap[] {
   const { shape, span, name, kind } = point;
   const { evaluated, truths } = counter.countsOf(point);
   const isFixed = isDecided(point);
   const children = point.children.filter((child) => !isFixed || counter.countsOf(child).evaluated > 0);
-  const isDeniedInside = isDenied || (shape === "not" && point.isClaim);
-  const inside = (): readonly Gap[] => children.flatMap((child) => gapsIn(child, counter, isDeniedInside));
+  const isNegatedInside = isNegated || (shape === "not" && point.isClaim);
+  const inside = (): readonly Gap[] => children.flatMap((child) => gapsIn(child, counter, isNegatedInside));
   if (kind === "action" && evaluated === 0) {
     const culprit = children.find((child) => child.isCondition && isNeverTrue(child, counter));
     if (!culprit) return [{ kind: "never taken", span, name }];
@@ -124,18 +124,18 @@ function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): read
     if (kind === "define") return [{ kind: "never evaluated", span, name }];
     return [{ kind: kind === "statement" ? "never executed" : "never evaluated", span }];
   }
-  if (point.isCondition && truths === 0 && !isDenied) {
+  if (point.isCondition && truths === 0 && !isNegated) {
     const culprit = shape === "all" ? children.find((child) => isNeverTrue(child, counter)) : undefined;
-    return culprit ? gapsIn(culprit, counter, isDeniedInside) : [{ kind: "never true", span }];
+    return culprit ? gapsIn(culprit, counter, isNegatedInside) : [{ kind: "never true", span }];
   }
-  if (shape === "all" && isDenied) {
+  if (shape === "all" && isNegated) {
     // The property expects the conjunction to be false. But if one conjunct alone is never true, the later ones were
     // never evaluated, which is a gap.
     const stop = children.findIndex((child) => isNeverTrue(child, counter));
-    const looked = stop < 0 ? children : children.slice(0, stop);
+    const evaluatedChildren = stop < 0 ? children : children.slice(0, stop);
     const culprit = stop < children.length - 1 ? children[stop] : undefined;
     return [
-      ...looked.flatMap((child) => gapsIn(child, counter, true)),
+      ...evaluatedChildren.flatMap((child) => gapsIn(child, counter, true)),
       ...(culprit ? gapsIn(culprit, counter, false) : []),
     ];
   }
@@ -143,11 +143,11 @@ function gapsIn(point: Point, counter: CoverageCounter, isDenied: boolean): read
     const [condition, ...rest] = children;
     if (condition?.isCondition && isNeverTrue(condition, counter)) {
       const [, ...others] = rest;
-      return [condition, ...others].flatMap((child) => gapsIn(child, counter, isDeniedInside));
+      return [condition, ...others].flatMap((child) => gapsIn(child, counter, isNegatedInside));
     }
   }
   const last = children.at(-1);
-  if (shape === "last decides" && last && isNeverTrue(last, counter)) return gapsIn(last, counter, isDeniedInside);
+  if (shape === "last decides" && last && isNeverTrue(last, counter)) return gapsIn(last, counter, isNegatedInside);
   if (shape === "code" && kind !== "statement") {
     // Ignore everything after a condition that is never true.
     const stop = children.findIndex((child) => child.isCondition && isNeverTrue(child, counter));
@@ -169,7 +169,7 @@ function isNeverTrue(point: Point, counter: CoverageCounter): boolean {
 }
 
 /** Merges consecutive unexecuted statements into one gap. */
-function joined(gaps: readonly Gap[]): readonly Gap[] {
+function mergeAdjacent(gaps: readonly Gap[]): readonly Gap[] {
   const found: Gap[] = [];
   for (const gap of gaps) {
     const last = found.at(-1);

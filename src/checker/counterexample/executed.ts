@@ -41,8 +41,8 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
   const logOf = (process?: ProcessKind) => logs.find((log) => log.process === process)!;
   const actions = model.actions.map((action) => ({
     ...action,
-    body: recording(action.body, note, logOf()),
-    rounds: action.rounds?.map((one) => ({ ...one, body: recording(one.body, note, logOf(one.process)) })),
+    body: instrument(action.body, note, logOf()),
+    rounds: action.rounds?.map((one) => ({ ...one, body: instrument(one.body, note, logOf(one.process)) })),
   }));
   const copyOf = ({ id }: Action) => actions.find((copy) => copy.id === id)!;
   const recorder = createMachine({ ...model, actions, variables: [...variables, ...logs] });
@@ -59,7 +59,7 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
     const empty = logs.map((log) => ownersOf(log).map(() => List<Value>()));
     const parameters = new Map(label.parameters.map(({ name, value }) => [name, value]));
     const wanted = List(valuesOf(target).flat());
-    const again = recorder
+    const replayed = recorder
       .take(recorder.stateWith([...valuesOf(before), ...empty], inFlight(before)), {
         action,
         self: label.self,
@@ -71,8 +71,8 @@ export function executedOn(trace: Trace, model: Model, probe: Probe): readonly (
         (step) =>
           sameLabel(step.label, { ...label, action, handshake }) && equal(List(valuesOf(step.target).flat()), wanted),
       );
-    return again
-      ? valuesOf(again.target, logs)
+    return replayed
+      ? valuesOf(replayed.target, logs)
           .flat()
           .flatMap((notes) => [...(notes as unknown as Iterable<readonly [number, ...Value[]]>)])
           .map(([site, ...values]) => ({ statement: sites[site]!, values }))
@@ -86,7 +86,7 @@ const ownersOf = ({ process }: Variable) => process?.members ?? [undefined];
  * Instruments statements so that they append their probed values to `log`. The added nodes have no real types, which
  * the interpreter does not need.
  */
-function recording(body: readonly Stmt[], note: Probe, log: Variable): readonly Stmt[] {
+function instrument(body: readonly Stmt[], note: Probe, log: Variable): readonly Stmt[] {
   const untyped = { type: never, span: log.span };
   const root = { variable: log, owner: log.process && { kind: "self" as const, ...untyped } };
   const noted = (statements: readonly Stmt[]): readonly Stmt[] =>

@@ -17,10 +17,10 @@ import {
   type Type,
 } from "../../language/ir/index.ts";
 import type { Machine, State, Value } from "../interpreter/index.ts";
-import { boundBy, type Closure, desugared, frameOfCall, isStateless, readable } from "./reads.ts";
+import { boundBy, type Closure, frameOfCall, isHiddenRead, isStateless, isWorthShowing } from "./reads.ts";
 import { isVariant } from "./text/changes.ts";
-import { type Frame, phrase } from "./text/expressions.ts";
-import { type Show, shower } from "./text/show.ts";
+import { type Frame, substitutedText } from "./text/expressions.ts";
+import { type Show, valueFormatter } from "./text/show.ts";
 
 export interface Reason {
   /** True statements that together make the formula false: `r1.vote = Committed`. */
@@ -59,12 +59,14 @@ export function explainValue(
   const evaluator = new Descent(machine, state, old);
   const all = evaluator.blame(formula, truth, scope);
   // Prefer facts about the state. A constant one, such as `1 ≠ 2`, explains nothing.
-  const telling = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
-  const facts = telling.length > 0 ? telling : all;
+  const informative = all.filter((fact) => fact.expression === undefined || !isStateless(fact.expression));
+  const facts = informative.length > 0 ? informative : all;
   const first = facts[0];
   if (!first) return undefined;
   return {
-    facts: [...new Set(facts.map((fact) => (facts.length > 1 && loose(fact) ? `(${fact.text})` : fact.text)))],
+    facts: [
+      ...new Set(facts.map((fact) => (facts.length > 1 && needsParentheses(fact) ? `(${fact.text})` : fact.text))),
+    ],
     bindings: evaluator.names(),
     span: first.span,
     values: evaluator.values(facts),
@@ -90,10 +92,10 @@ interface Fact {
   readonly scope: Frame;
 }
 
-const mostFacts = 6;
-const mostValues = 8;
+const maxFacts = 6;
+const maxValues = 8;
 /** The symbol for the negation of each operator, if there is one. */
-const opposite: Readonly<Record<ComparisonOperator | SetOperator, string | undefined>> = {
+const negatedOperators: Readonly<Record<ComparisonOperator | SetOperator, string | undefined>> = {
   "=": "≠",
   "!=": "=",
   "<": "≥",
@@ -121,7 +123,7 @@ class Descent {
     this.#machine = machine;
     this.#state = state;
     this.#old = old;
-    this.#show = shower(machine);
+    this.#show = valueFormatter(machine);
   }
 
   /** Returns facts that show why `expression` has the value `truth`. */
@@ -204,7 +206,7 @@ class Descent {
       const value = subject.arguments.get(index);
       if (local && value !== undefined) bindings.set(local.id, value);
     });
-    const text = `${phrase(expression.subject, scope, this.#machine)} = ${this.#show(subject, type)}`;
+    const text = `${substitutedText(expression.subject, scope, this.#machine)} = ${this.#show(subject, type)}`;
     const fact: Fact = { text, span: expression.span, subject: expression.subject, truth: true, scope };
     if (arm.body.kind === "literal") return [fact];
     // Drop facts from nested patterns, because the fact about the whole subject includes them.
@@ -217,7 +219,7 @@ class Descent {
     const facts: Fact[] = [];
     for (const item of items.slice(0, -1) as (readonly [Expr, boolean])[]) {
       facts.push(...this.blame(item[0], item[1], scope));
-      if (facts.length > mostFacts) return undefined;
+      if (facts.length > maxFacts) return undefined;
     }
     return facts;
   }
@@ -258,15 +260,15 @@ class Descent {
 
   /** Builds the fact that `expression` has the value `truth`, in source syntax. */
   #fact(expression: Expr, truth: boolean, scope: Frame): Fact {
-    let text = phrase(expression, scope, this.#machine);
-    if (!truth) text = this.#denied(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
+    let text = substitutedText(expression, scope, this.#machine);
+    if (!truth) text = this.#negated(expression, scope) ?? (simple(expression) ? `¬${text}` : `¬(${text})`);
     return { text, span: expression.span, expression, truth, scope };
   }
 
   /** Negates a comparison by changing its operator: a false `a = b` becomes `a ≠ b`. */
-  #denied(expression: Expr, scope: Frame): string | undefined {
+  #negated(expression: Expr, scope: Frame): string | undefined {
     if (expression.kind !== "compare" && expression.kind !== "setOperation") return undefined;
-    const operator = opposite[expression.operator];
+    const operator = negatedOperators[expression.operator];
     const { source } = expression.span;
     const { left, right } = expression;
     if (operator === undefined || left.span.source !== source || right.span.source !== source) return undefined;
@@ -280,7 +282,7 @@ class Descent {
     // Parentheses around an operand are outside both spans, so restore them.
     const opening = "(".repeat((between.match(/\(/g) ?? []).length);
     const closing = ")".repeat((between.match(/\)/g) ?? []).length);
-    return `${closing === "" ? "" : "("}${phrase(left, scope, this.#machine)}${closing} ${operator} ${opening}${phrase(right, scope, this.#machine)}${opening === "" ? "" : ")"}`;
+    return `${closing === "" ? "" : "("}${substitutedText(left, scope, this.#machine)}${closing} ${operator} ${opening}${substitutedText(right, scope, this.#machine)}${opening === "" ? "" : ")"}`;
   }
 
   /** Returns `text = value` for each value that the facts read but do not state. */
@@ -288,8 +290,8 @@ class Descent {
     const lines = new Map<string, string>();
     const add = (expression: Expr, scope: Frame) => {
       const value = this.#value(expression, scope);
-      const text = phrase(expression, scope, this.#machine);
-      if (value === undefined || value === true || value === false || lines.size >= mostValues) return;
+      const text = substitutedText(expression, scope, this.#machine);
+      if (value === undefined || value === true || value === false || lines.size >= maxValues) return;
       const shown = this.#show(value, expression.type);
       if (shown !== text) lines.set(text, shown);
     };
@@ -308,8 +310,8 @@ class Descent {
       }
       // The nodes that a built-in such as `partitioned(p, q)` is lowered to share its source text, so showing their
       // values would mislead.
-      if (desugared(expression)) return;
-      if (readable(expression) && expression.type.kind !== "bool" && !mentions(expression, inner)) {
+      if (isHiddenRead(expression)) return;
+      if (isWorthShowing(expression) && expression.type.kind !== "bool" && !mentions(expression, inner)) {
         add(expression, scope);
         return;
       }
@@ -330,7 +332,7 @@ const isSugar = (expression: Expr): boolean =>
   ["not", "logic", "if"].includes(expression.kind) && partsOf(expression).every(({ span }) => span === expression.span);
 
 /** Whether a fact needs parentheses in a conjunction. */
-const loose = ({ expression, truth }: Fact) =>
+const needsParentheses = ({ expression, truth }: Fact) =>
   truth &&
   (expression?.kind === "quantifier" ||
     expression?.kind === "if" ||

@@ -4,7 +4,7 @@ import { positionAt } from "../../base/source/index.ts";
 import type { Model, Network } from "../../language/ir/index.ts";
 import { createMachine, type Failure } from "../interpreter/index.ts";
 import { arrow } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 export interface FullNetwork {
   /** The network's declaration in source syntax: `network fifo capacity 2 each carries Ask`. */
@@ -31,7 +31,7 @@ const choices: FullNetwork["choices"] = {
 export function fullNetworkOf({ overflow }: Failure, model: Model): FullNetwork | undefined {
   if (!overflow) return undefined;
   const { network, refused, held } = overflow;
-  const show = shower(createMachine(model));
+  const show = valueFormatter(createMachine(model));
   const head = `network ${network.discipline} capacity ${network.capacity}${network.each ? " each" : ""}`;
   const carries = carriesClause(network, model);
   const isDefault = network.span === model.messages[0]?.span;

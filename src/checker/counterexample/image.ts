@@ -11,9 +11,9 @@ import { type Snapshot, snapshot } from "./story.ts";
 import { stateChanges } from "./text/changes.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
-export interface ImageAccount {
+export interface RefinementExplanation {
   /** The name of the abstract model. */
   readonly model: string;
   /** Absent if the violation is in the initial state. */
@@ -32,7 +32,11 @@ export interface ImageAccount {
 }
 
 /** Explains the last step of `trace`, which violates the refinement. */
-export function imageOf(refinement: Property, trace: Trace, concrete: Machine): ImageAccount | undefined {
+export function explainRefinementViolation(
+  refinement: Property,
+  trace: Trace,
+  concrete: Machine,
+): RefinementExplanation | undefined {
   const image = concrete.image(refinement);
   const { machine } = image;
   const seen = (state: State): State | undefined => {
@@ -52,12 +56,12 @@ export function imageOf(refinement: Property, trace: Trace, concrete: Machine): 
   };
 }
 
-function nearestOf(image: Image, before: State, after: State): ImageAccount["nearest"] {
+function nearestOf(image: Image, before: State, after: State): RefinementExplanation["nearest"] {
   const { machine } = image;
   const found = image.nearest(before, after);
   if (!found) return undefined;
   const { label, refusal, target } = found;
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   return {
     action: label.self === undefined ? actionText(label, show) : `${label.self}.${actionText(label, show)}`,
     refusal: refusal && {
@@ -74,4 +78,4 @@ function nearestOf(image: Image, before: State, after: State): ImageAccount["nea
 }
 
 const changesBetween = (before: State, after: State, machine: Machine): readonly string[] =>
-  stateChanges(machine.model, before, after, undefined, shower(machine));
+  stateChanges(machine.model, before, after, undefined, valueFormatter(machine));

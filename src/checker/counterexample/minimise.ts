@@ -14,14 +14,14 @@ export type Traced = Finding & { readonly trace: Trace };
 /** The maximum number of states to expand for one trace. */
 const defaultBudget = 20_000;
 /** The limits of the search for a shortcut between two states of the trace. */
-const nearby = { depth: 5, states: 400 };
+const shortcutLimits = { depth: 5, states: 400 };
 
-export function minimise(finding: Traced, machine: Machine, budget = defaultBudget): Traced {
-  const shortening = new Shortening(finding, machine, budget);
-  return shortening.run();
+export function minimize(finding: Traced, machine: Machine, budget = defaultBudget): Traced {
+  const minimizer = new Minimizer(finding, machine, budget);
+  return minimizer.run();
 }
 
-class Shortening {
+class Minimizer {
   readonly #machine: Machine;
   readonly #finding: Traced;
   readonly #expansions = new Map<string, Expansion>();
@@ -81,8 +81,8 @@ class Shortening {
       if (!step) continue;
       steps.push(step);
       state = step.target;
-      const bad = this.#judge({ model, initial, steps: [...steps] });
-      if (bad) return bad;
+      const violation = this.#asViolation({ model, initial, steps: [...steps] });
+      if (violation) return violation;
     }
     return undefined;
   }
@@ -95,25 +95,25 @@ class Shortening {
       const later = new Map<string, number>();
       for (let at = from + 1; at < this.#steps.length; at++)
         later.set(this.#machine.key(this.#steps[at - 1]!.target), at);
-      const way = this.#wayTo(start, (key, depth) => {
+      const path = this.#pathTo(start, (key, depth) => {
         const at = later.get(key);
         return at !== undefined && at - from > depth ? at : undefined;
       });
-      if (!way) continue;
-      const steps = [...this.#steps.slice(0, from), ...way.steps, ...this.#steps.slice(way.goal)];
-      const bad = this.#judge({ model, initial, steps });
-      if (bad) this.#best = bad;
+      if (!path) continue;
+      const steps = [...this.#steps.slice(0, from), ...path.steps, ...this.#steps.slice(path.goal)];
+      const violation = this.#asViolation({ model, initial, steps });
+      if (violation) this.#best = violation;
     }
   }
 
   /** Searches breadth-first for a nearby state that `goal` accepts. Returns the path and the result of `goal`. */
-  #wayTo(
+  #pathTo(
     start: State,
     goal: (key: string, depth: number) => number | undefined,
   ): { readonly steps: readonly Step[]; readonly goal: number } | undefined {
     const known = new Set([this.#machine.key(start)]);
     let level: { readonly state: State; readonly steps: readonly Step[] }[] = [{ state: start, steps: [] }];
-    for (let depth = 1; depth <= nearby.depth; depth++) {
+    for (let depth = 1; depth <= shortcutLimits.depth; depth++) {
       const next: typeof level = [];
       for (const { state, steps } of level) {
         if (this.#left <= 0) return undefined;
@@ -121,11 +121,11 @@ class Shortening {
           const key = this.#machine.key(step.target);
           if (known.has(key) || !this.#isInside(step.target)) continue;
           known.add(key);
-          const way = [...steps, step];
+          const path = [...steps, step];
           const found = goal(key, depth);
-          if (found !== undefined) return { steps: way, goal: found };
-          if (known.size >= nearby.states) return undefined;
-          next.push({ state: step.target, steps: way });
+          if (found !== undefined) return { steps: path, goal: found };
+          if (known.size >= shortcutLimits.states) return undefined;
+          next.push({ state: step.target, steps: path });
         }
       }
       level = next;
@@ -152,7 +152,7 @@ class Shortening {
   }
 
   /** Returns the finding with this trace, if the trace ends in the same violation. */
-  #judge(trace: Trace): Traced | undefined {
+  #asViolation(trace: Trace): Traced | undefined {
     const finding = this.#finding;
     const state = trace.steps.at(-1)?.target ?? trace.initial;
     if (finding.kind === "violated") {

@@ -12,7 +12,7 @@ import {
   type StateRead,
 } from "../../language/ir/index.ts";
 import type { Machine, State, Value } from "../interpreter/index.ts";
-import { type Frame, phrase } from "./text/expressions.ts";
+import { type Frame, substitutedText } from "./text/expressions.ts";
 
 /** An expression with bindings for its free variables, so that it can be evaluated in any state. */
 export interface Closure {
@@ -20,7 +20,7 @@ export interface Closure {
   readonly scope: Frame;
 }
 
-const most = { reads: 16, visits: 5000 };
+const limits = { reads: 16, visits: 5000 };
 
 /**
  * Returns the state reads of these formulas, keyed by text such as `b1.value`. Quantifiers are expanded over their
@@ -36,13 +36,13 @@ export function stateReads(
   // Variables bound by a comprehension or a pattern have no single value.
   const open = new Set<number>();
   let visits = 0;
-  const isEnough = () => found.size >= most.reads || ++visits > most.visits;
+  const isEnough = () => found.size >= limits.reads || ++visits > limits.visits;
 
   function visit(expression: Expr, scope: Frame): void {
     if (isEnough()) return;
-    const isWhole = readable(expression) || isBuiltIn(expression);
-    if (isWhole && !desugared(expression) && !isTemporal(expression) && !mentions(expression, open))
-      found.set(phrase(expression, scope, machine), { expression, scope });
+    const isWhole = isWorthShowing(expression) || isBuiltIn(expression);
+    if (isWhole && !isHiddenRead(expression) && !isTemporal(expression) && !mentions(expression, open))
+      found.set(substitutedText(expression, scope, machine), { expression, scope });
     else if (expression.kind === "quantifier") each(expression.binders, expression.body, scope);
     else if (expression.kind === "apply" && isTemporal(expression)) enter(expression, scope);
     else if (!isBuiltIn(expression) && expression.kind !== "old") {
@@ -95,7 +95,7 @@ const isBuiltIn = (expression: Expr): boolean =>
   expression.kind === "sent" ||
   expression.kind === "enabled" ||
   (!isTemporal(expression) &&
-    partsOf(expression).some((part) => desugared(part) || (part.span === expression.span && !isStateless(part))));
+    partsOf(expression).some((part) => isHiddenRead(part) || (part.span === expression.span && !isStateless(part))));
 
 export function boundBy(expression: Expr): readonly Local[] {
   if (expression.kind === "match") return expression.arms.flatMap(({ binds }) => binds.flatMap((local) => local ?? []));
@@ -104,7 +104,7 @@ export function boundBy(expression: Expr): readonly Local[] {
 }
 
 /** Whether the value is worth showing: the expression reads the state and is not a constant. */
-export const readable = (expression: Expr): boolean =>
+export const isWorthShowing = (expression: Expr): boolean =>
   [
     "read",
     "field",
@@ -122,7 +122,7 @@ export const readable = (expression: Expr): boolean =>
   !isTooLargeToBuild(expression);
 
 /** Whether this is a read of a hidden variable whose name does not appear in the source text. */
-export const desugared = (expression: Expr) =>
+export const isHiddenRead = (expression: Expr) =>
   expression.kind === "read" &&
   expression.variable.role !== "field" &&
   !spanText(expression.span).includes(expression.variable.name);

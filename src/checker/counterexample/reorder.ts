@@ -5,7 +5,7 @@
 import type { Machine, State, Step } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { sameLabel } from "./match.ts";
-import { switches } from "./story.ts";
+import { processSwitches } from "./story.ts";
 import { actor } from "./text/label.ts";
 
 /** The maximum number of states to expand for one trace. */
@@ -52,19 +52,21 @@ export function reorder(trace: Trace, machine: Machine, fixed: number): Trace {
       attempt[low] = pair[0];
       attempt[low + 1] = pair[1];
     }
-    return switches(attempt) < switches(steps) ? attempt : undefined;
+    return processSwitches(attempt) < processSwitches(steps) ? attempt : undefined;
   };
 
   const end = steps.length - fixed;
   const pass = (): boolean => {
     const before = steps;
-    for (let place = 0; place + 1 < end && left > 0; place++) {
-      const process = actor(steps[place]!.label);
-      if (actor(steps[place + 1]!.label) === process) continue;
-      const next = steps.findIndex((step, index) => index > place + 1 && index < end && actor(step.label) === process);
+    for (let position = 0; position + 1 < end && left > 0; position++) {
+      const process = actor(steps[position]!.label);
+      if (actor(steps[position + 1]!.label) === process) continue;
+      const next = steps.findIndex(
+        (step, index) => index > position + 1 && index < end && actor(step.label) === process,
+      );
       if (next < 0) continue;
       // Move the process's next step up to this one, or else this one down to it.
-      steps = moved(next, place + 1) ?? moved(place, next - 1) ?? steps;
+      steps = moved(next, position + 1) ?? moved(position, next - 1) ?? steps;
     }
     return steps !== before;
   };

@@ -7,8 +7,8 @@
 import type { Json } from "../../base/log/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
 import type { Expansion, Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
-import { asTemporal, conditionsOf, problemWithFairness } from "./abstract-fairness.ts";
-import { problemWith } from "./behaviours/lasso.ts";
+import { asTemporal, conditionsOf, validateFairnessViolation } from "./abstract-fairness.ts";
+import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { reachingBySearch } from "./behaviours/reaching.ts";
 import { timelockIn } from "./behaviours/timelock.ts";
 import { stateBeforeLast, type Trace } from "./behaviours/trace.ts";
@@ -32,7 +32,7 @@ type Replay =
   | { readonly kind: "stale"; readonly reason: string; readonly trace?: Trace };
 
 /** The maximum number of states to explore for a reachability query. */
-const mostStatesOfReplay = 100_000;
+const maxReachabilityStates = 100_000;
 
 export function replay(document: ItfDocument, origin: TraceOrigin, machine: Machine): Replay {
   const saved = document.states.map((state) => decodeState(machine, state));
@@ -52,7 +52,7 @@ export function replay(document: ItfDocument, origin: TraceOrigin, machine: Mach
     trace = { ...trace, steps: [...trace.steps, step] };
     state = step.target;
   }
-  return judge(machine, trace, origin, document);
+  return confirmViolation(machine, trace, origin, document);
 }
 
 /** Describes how a state differs from the saved one, or returns undefined if it matches. */
@@ -124,11 +124,11 @@ function nextStep(
   const wanted = canonical(saved["mbt::nondetPicks"] ?? {});
   const expansion = machine.expand(state);
   const named = expansion.steps.filter((step) => typeof action !== "string" || actionName(step.label) === action);
-  const meant = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
-  const found = meant.find((step) => comparison?.(step.target) === undefined);
+  const matching = named.filter((step) => wanted === "{}" || canonical(nondetPicks(step.label)) === wanted);
+  const found = matching.find((step) => comparison?.(step.target) === undefined);
   if (found) return found;
   const what = `step ${number} (${typeof action === "string" ? action : "unnamed"})`;
-  if (meant[0]) return `${what} leads to a different state: ${comparison?.(meant[0].target)}`;
+  if (matching[0]) return `${what} leads to a different state: ${comparison?.(matching[0].target)}`;
   if (named.length > 0) return `${what} is possible, but not with these choices: ${wanted}`;
   const blocked = machine
     .blocked(state, 500)
@@ -139,7 +139,7 @@ function nextStep(
 const emptyLabel: Omit<Label, "action"> = { parameters: [], picks: [], forged: false };
 
 /** Checks that `trace` ends in the violation that the document records. */
-function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: ItfDocument): Replay {
+function confirmViolation(machine: Machine, trace: Trace, origin: TraceOrigin, document: ItfDocument): Replay {
   const stale = (reason: string): Replay => ({ kind: "stale", reason, trace });
   const state = trace.steps.at(-1)?.target ?? trace.initial;
   if (origin.kind === "deadlock") {
@@ -150,26 +150,26 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
   if (origin.kind === "error" || origin.kind === "assertion") {
     const found = sameFailure(machine.expand(state), origin, document);
     if (found) return { kind: "confirmed", finding: { kind: "error", ...found, trace } };
-    const failure = origin.kind === "error" ? timelockIn(machine, state, mostStatesOfReplay) : undefined;
+    const failure = origin.kind === "error" ? timelockIn(machine, state, maxReachabilityStates) : undefined;
     return typeof failure === "object"
       ? { kind: "confirmed", finding: { kind: "error", failure, trace } }
       : stale("the step from its last state no longer fails");
   }
-  const lasting = machine.model.behaviours.properties.find((item) => item.name === origin.property);
-  if (lasting?.kind === "invariant") {
-    const problem = problemWith(trace, lasting, machine, reachingBySearch(machine, mostStatesOfReplay));
+  const temporal = machine.model.behaviours.properties.find((item) => item.name === origin.property);
+  if (temporal?.kind === "invariant") {
+    const problem = validateTemporalTrace(trace, temporal, machine, reachingBySearch(machine, maxReachabilityStates));
     return problem === undefined
-      ? { kind: "confirmed", finding: { kind: "liveness", property: lasting, trace } }
+      ? { kind: "confirmed", finding: { kind: "liveness", property: temporal, trace } }
       : stale(problem);
   }
-  if (lasting) {
+  if (temporal) {
     const { loop } = document;
     if (typeof loop === "number" && loop > trace.steps.length)
       return stale("its loop returns to a state that is not in the trace");
     const lasso: Trace = typeof loop === "number" ? { ...trace, loop } : trace;
-    const problem = problemWith(lasso, lasting, machine, reachingBySearch(machine, mostStatesOfReplay));
+    const problem = validateTemporalTrace(lasso, temporal, machine, reachingBySearch(machine, maxReachabilityStates));
     return problem === undefined
-      ? { kind: "confirmed", finding: { kind: "liveness", property: lasting, trace: lasso } }
+      ? { kind: "confirmed", finding: { kind: "liveness", property: temporal, trace: lasso } }
       : { kind: "stale", reason: problem, trace: lasso };
   }
   const property = machine.model.properties.find((item) => item.name === origin.property);
@@ -178,7 +178,7 @@ function judge(machine: Machine, trace: Trace, origin: TraceOrigin, document: It
     const lasso: Trace = { ...trace, loop: document.loop };
     const problems = conditionsOf(property).map((condition) => ({
       condition,
-      problem: problemWithFairness(lasso, property, condition, machine),
+      problem: validateFairnessViolation(lasso, property, condition, machine),
     }));
     const violated = problems.find(({ problem }) => problem === undefined);
     if (!violated)

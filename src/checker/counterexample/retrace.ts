@@ -4,25 +4,25 @@
  * properties and fairness.
  */
 import type { Label, Machine, Named, State, Step } from "../interpreter/index.ts";
-import { problemWith } from "./behaviours/lasso.ts";
+import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { lastState, stateAt, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
 import { sameValue } from "./match.ts";
 import type { Finding } from "./verdict.ts";
 
 /** The maximum number of times to repeat a loop while waiting for it to close. */
-const mostLaps = 3;
+const maxLaps = 3;
 
 /** Replays a trace from `initial`, an initial state of `machine`. Returns the violation that it shows there, if any. */
 export function retraceOn({ steps, loop }: Trace, initial: State, machine: Machine): Finding | undefined {
   const { model } = machine;
   let trace = extendedTrace({ model, initial, steps: [] }, steps.slice(0, loop), machine);
-  if (loop === undefined) return trace && brokenInvariant(trace, machine);
+  if (loop === undefined) return trace && violatedInvariant(trace, machine);
   const starts: number[] = [];
-  while (trace && starts.length < mostLaps) {
+  while (trace && starts.length < maxLaps) {
     starts.push(trace.steps.length);
     const longer = extendedTrace(trace, steps.slice(loop), machine);
     const back = longer && starts.find((at) => machine.key(stateAt(longer, at)) === machine.key(lastState(longer)));
-    if (longer && back !== undefined) return brokenProperty({ ...longer, loop: back }, machine);
+    if (longer && back !== undefined) return violatedTemporalProperty({ ...longer, loop: back }, machine);
     trace = longer;
   }
   return undefined;
@@ -61,7 +61,7 @@ function isLike(one: Label, other: Label): boolean {
   );
 }
 
-function brokenInvariant(trace: Trace, machine: Machine): Finding | undefined {
+function violatedInvariant(trace: Trace, machine: Machine): Finding | undefined {
   const before = stateBeforeLast(trace);
   const property = machine.model.properties.find((one) => {
     if (one.kind !== "invariant" && !(one.kind === "step invariant" && before)) return false;
@@ -71,10 +71,10 @@ function brokenInvariant(trace: Trace, machine: Machine): Finding | undefined {
   return property && { kind: "violated", property, trace };
 }
 
-function brokenProperty(lasso: Trace, machine: Machine): Finding | undefined {
+function violatedTemporalProperty(lasso: Trace, machine: Machine): Finding | undefined {
   // Reachability is unknown here, so a property that depends on it is never reported as violated.
   const property = machine.model.behaviours.properties.find(
-    (one) => one.kind !== "possible" && problemWith(lasso, one, machine, () => undefined) === undefined,
+    (one) => one.kind !== "possible" && validateTemporalTrace(lasso, one, machine, () => undefined) === undefined,
   );
   return property && { kind: "liveness", property, trace: lasso };
 }

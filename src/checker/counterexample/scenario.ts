@@ -12,7 +12,7 @@ import { explain } from "./explain.ts";
 import { distance, matches, matchesEnvelope } from "./match.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText, actor, messageText } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 export interface RunResult {
   readonly run: Run;
@@ -23,15 +23,15 @@ export interface RunResult {
 }
 
 /** A scenario with more candidate states than this is rejected as too vague. */
-const mostCandidates = 20_000;
+const maxCandidates = 20_000;
 
 export function runScenario(machine: Machine, run: Run): RunResult {
   const arrivals = new WeakMap<State, { readonly from: State; readonly step: Step }>();
   const traceTo = (state: State | undefined): Trace | undefined => {
     if (!state) return undefined;
-    const way = [];
-    for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) way.unshift(last);
-    return { model: machine.model, initial: way[0]?.from ?? state, steps: way.map(({ step }) => step) };
+    const path = [];
+    for (let last = arrivals.get(state); last; last = arrivals.get(last.from)) path.unshift(last);
+    return { model: machine.model, initial: path[0]?.from ?? state, steps: path.map(({ step }) => step) };
   };
   const fail = (diagnostic: Omit<Diagnostic, "rule">, state?: State): RunResult => ({
     run,
@@ -46,7 +46,7 @@ export function runScenario(machine: Machine, run: Run): RunResult {
   for (const step of run.steps) {
     if (step.kind === "expect") {
       for (const state of candidates) {
-        const failure = expectation(machine, run, step, state, candidates.length);
+        const failure = checkExpect(machine, run, step, state, candidates.length);
         if (failure) return fail(failure, state);
       }
       continue;
@@ -71,12 +71,12 @@ export function runScenario(machine: Machine, run: Run): RunResult {
       next.push(...found.map((item) => item.target));
     }
     if (step.kind === "disabled") continue;
-    if (next.length === 0) return fail(impossible(machine, run, step.target, candidates), candidates[0]);
+    if (next.length === 0) return fail(disabledStepError(machine, run, step.target, candidates), candidates[0]);
     candidates = distinct(machine, next);
-    if (candidates.length > mostCandidates) {
+    if (candidates.length > maxCandidates) {
       return fail({
         span: step.span,
-        message: `run ${run.name}: more than ${mostCandidates} states are possible after this step`,
+        message: `run ${run.name}: more than ${maxCandidates} states are possible after this step`,
         hint: "specify the members, parameters and picks of the steps",
       });
     }
@@ -91,7 +91,7 @@ function distinct(machine: Machine, states: readonly State[]): readonly State[] 
   return [...known.values()];
 }
 
-function expectation(
+function checkExpect(
   machine: Machine,
   run: Run,
   step: RunStep & { kind: "expect" },
@@ -117,13 +117,13 @@ function expectation(
 }
 
 /** Builds the diagnostic for a step that is not enabled: why not, and which steps are. */
-function impossible(
+function disabledStepError(
   machine: Machine,
   run: Run,
   target: RunTarget,
   candidates: readonly State[],
 ): Omit<Diagnostic, "rule"> {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const enabled = new Set<string>();
   for (const state of candidates) {
     for (const { label } of machine.expand(state).steps) {
@@ -135,7 +135,7 @@ function impossible(
   }
   const listed = [...enabled].slice(0, 8).join(", ");
   const [state] = candidates;
-  const reason = state && obstacle(machine, target, state);
+  const reason = state && blockingReason(machine, target, state);
   return {
     span: target.span,
     message: `run ${run.name}: ${text(target)} cannot happen here${reason === undefined ? "" : `: ${reason}`}`,
@@ -147,10 +147,10 @@ function impossible(
 }
 
 /** Explains why the wanted step is not enabled: its message is not in flight, or a guard blocks it. */
-function obstacle(machine: Machine, target: RunTarget, state: State): string | undefined {
+function blockingReason(machine: Machine, target: RunTarget, state: State): string | undefined {
   const { envelope: wanted } = target;
   const to = wanted?.to && machine.value(wanted.to, state);
-  const missing = wanted && absence(machine, wanted, to, state);
+  const missing = wanted && missingMessageReason(machine, wanted, to, state);
   if (missing !== undefined) return missing;
   const self = target.self ? machine.value(target.self, state) : to;
   const blocked = machine
@@ -169,7 +169,7 @@ function obstacle(machine: Machine, target: RunTarget, state: State): string | u
 }
 
 /** Reports that the wanted message is not in flight, and names the closest one. Undefined if it is in flight. */
-function absence(
+function missingMessageReason(
   machine: Machine,
   wanted: NonNullable<RunTarget["envelope"]>,
   to: Value | undefined,
@@ -181,9 +181,9 @@ function absence(
     .map(({ envelope }) => envelope)
     .filter((envelope) => envelope.message === message && (to === undefined || envelope.to === to));
   const distances = inFlight.map((envelope) => distance(machine, wanted, envelope, state));
-  const least = Math.min(...distances);
-  if (least === 0) return undefined;
-  const nearest = inFlight[distances.indexOf(least)];
+  const minDistance = Math.min(...distances);
+  if (minDistance === 0) return undefined;
+  const nearest = inFlight[distances.indexOf(minDistance)];
   if (!nearest) return `no ${message.name}${to === undefined ? "" : ` to ${machine.show(to)}`} is in flight`;
-  return `no such message is in flight; the closest is ${messageText(nearest, shower(machine))} from ${nearest.from} to ${nearest.to}`;
+  return `no such message is in flight; the closest is ${messageText(nearest, valueFormatter(machine))} from ${nearest.from} to ${nearest.to}`;
 }

@@ -18,7 +18,7 @@ import { stateAt, type Trace } from "./behaviours/trace.ts";
 import { eventsOf } from "./client-events.ts";
 import { isVariant, stateChanges, timerText } from "./text/changes.ts";
 import { actionText, actor, arrow, type Dispatch, dispatches, messageText } from "./text/label.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
 export interface Row {
   /** The 1-based number of the step, or 0 for the initial state. */
@@ -40,15 +40,15 @@ export interface Snapshot {
   readonly inFlight: readonly string[];
 }
 
-export interface Story {
+export interface FormattedTrace {
   /** Row 0 shows the choices made in the initial state, and is present only if there were any. */
   readonly rows: readonly Row[];
   readonly final: Snapshot;
   readonly loop?: number;
 }
 
-export function tell(trace: Trace, machine: Machine): Story {
-  const show = shower(machine);
+export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
+  const show = valueFormatter(machine);
   const choices = initialChoices(trace, machine);
   const rows: Row[] = [];
   if (choices.length > 0) {
@@ -79,7 +79,7 @@ export function tell(trace: Trace, machine: Machine): Story {
 
 /** The row of a step that failed partway, and so changed nothing. */
 export function failedRow(number: number, label: Label, state: State, machine: Machine): Row {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   return {
     number,
     process: actor(label),
@@ -137,7 +137,11 @@ export function valuesByOwner(
 }
 
 const flag = (name: string): ShownValue => ({ text: name, name });
-const named = (name: string, sign: string, value: string): ShownValue => ({ text: name + sign + value, name, value });
+const named = (name: string, separator: string, value: string): ShownValue => ({
+  text: name + separator + value,
+  name,
+  value,
+});
 
 /** Formats a variable. Undefined for a hidden variable that has its usual value. */
 function shownValue(variable: Variable, value: Value, machine: Machine): ShownValue | undefined {
@@ -161,20 +165,20 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
     case "byzantine":
       return members("byzantine", value);
     case "timer":
-      return named(variable.name, " ", timerText(value, shower(machine)));
+      return named(variable.name, " ", timerText(value, valueFormatter(machine)));
     case "control": {
       const at = named("at", " ", isVariant(value) ? value.tag : machine.show(value));
       const tasks = machine.model.variables.filter((one) => one.role === "control" && one.process === variable.process);
       return tasks.length > 1 ? { ...at, name: `${variable.name} at` } : at;
     }
     default:
-      return named(variable.name, " = ", shower(machine)(value, variable.type));
+      return named(variable.name, " = ", valueFormatter(machine)(value, variable.type));
   }
 }
 
 /** Formats the in-flight messages. Receivers of the same message share one arrow. */
 export function inFlightTexts(state: State, machine: Machine): readonly string[] {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const groups = new Map<string, { envelope: Envelope; count: number; receivers: string[] }>();
   for (const network of machine.model.networks) {
     for (const { envelope, count } of state.envelopes(network.id)) {
@@ -191,7 +195,7 @@ export function inFlightTexts(state: State, machine: Machine): readonly string[]
 }
 
 /** Counts how often consecutive steps belong to different processes. Reordering tries to minimize this. */
-export function switches(steps: readonly Step[]): number {
+export function processSwitches(steps: readonly Step[]): number {
   let count = 0;
   for (let index = 1; index < steps.length; index++) {
     const before = steps[index - 1];

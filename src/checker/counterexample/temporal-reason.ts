@@ -5,11 +5,11 @@
 
 import type { Expr, TemporalProperty } from "../../language/ir/index.ts";
 import type { Machine } from "../interpreter/index.ts";
-import { stops } from "./behaviours/behaviour.ts";
+import { endsInStuttering } from "./behaviours/behaviour.ts";
 import { LassoValues, type Term } from "./behaviours/lasso-values.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { explainValue, type Reason } from "./explain.ts";
-import { phrase } from "./text/expressions.ts";
+import { substitutedText } from "./text/expressions.ts";
 
 /** Facts about a behaviour, and when they hold: `after step 3`, `from step 3 on, forever`. */
 export interface TimedReason extends Reason {
@@ -55,13 +55,13 @@ class TemporalDescent {
     const { expression, scope, negated } = term;
     if (negated) return this.blame({ expression, scope }, !truth, at, recurs);
     if (!this.#lasso.isTemporal(expression))
-      return this.#stated(this.#reason(term, truth, at), this.#moment(at, recurs), at);
+      return this.#timed(this.#reason(term, truth, at), this.#whenText(at, recurs), at);
     if (expression.kind === "temporal")
       return this.#blameOperation(this.#lasso.expanded(expression), term, truth, at, recurs);
     if (expression.kind === "taken") {
       const when =
-        at < this.#trace.steps.length ? `in step ${at + 1}${recurs ? onEveryPass : ""}` : this.#moment(at, recurs);
-      return this.#stated(this.#quoted(term, truth), when, at);
+        at < this.#trace.steps.length ? `in step ${at + 1}${recurs ? onEveryPass : ""}` : this.#whenText(at, recurs);
+      return this.#timed(this.#quoted(term, truth), when, at);
     }
     const junction = this.#lasso.junction(term, at);
     if (!junction) return [];
@@ -96,7 +96,8 @@ class TemporalDescent {
     recurs: boolean,
   ): readonly Found[] {
     const [left, right] = operands.map((expression): Term => ({ expression, scope: whole.scope }));
-    if (operator === "canReach" || !left) return this.#stated(this.#quoted(whole, truth), this.#moment(at, recurs), at);
+    if (operator === "canReach" || !left)
+      return this.#timed(this.#quoted(whole, truth), this.#whenText(at, recurs), at);
     const sometime = (term: Term, value: boolean): readonly Found[] =>
       this.#witness(this.#lasso.from(at), (later) => this.#lasso.value(term, later), value).flatMap((later) =>
         this.blame(term, value, later, recurs || later < at),
@@ -123,9 +124,11 @@ class TemporalDescent {
     const isConstant = (part: "facts" | "values"): boolean =>
       reasons.every((one) => `${one?.[part]}` === `${first?.[part]}`);
     if (first && isConstant("facts"))
-      return this.#stated({ ...first, values: isConstant("values") ? first.values : [] }, `${since}, forever`, at);
-    const example = isState ? this.blame(term, truth, stops(this.#trace) ? length - 1 : Math.max(at, loop), true) : [];
-    return [...this.#stated(this.#quoted(term, true), `${since}, ${truth ? "always" : "never"}`, at), ...example];
+      return this.#timed({ ...first, values: isConstant("values") ? first.values : [] }, `${since}, forever`, at);
+    const example = isState
+      ? this.blame(term, truth, endsInStuttering(this.#trace) ? length - 1 : Math.max(at, loop), true)
+      : [];
+    return [...this.#timed(this.#quoted(term, true), `${since}, ${truth ? "always" : "never"}`, at), ...example];
   }
 
   #reason({ expression, scope }: Term, truth: boolean, at: number): Reason | undefined {
@@ -135,17 +138,17 @@ class TemporalDescent {
 
   /** Uses the formula's source text as the only fact. */
   #quoted({ expression, scope }: Term, truth: boolean): Reason {
-    const text = phrase(expression, scope, this.#machine);
+    const text = substitutedText(expression, scope, this.#machine);
     return { facts: [truth ? text : `¬${text}`], bindings: scope.names, span: expression.span, values: [] };
   }
 
-  #moment(at: number, recurs: boolean): string {
-    const isLast = this.#trace.loop !== undefined && stops(this.#trace) && at === this.#trace.steps.length;
+  #whenText(at: number, recurs: boolean): string {
+    const isLast = this.#trace.loop !== undefined && endsInStuttering(this.#trace) && at === this.#trace.steps.length;
     if (isLast && recurs) return "in the last state, forever";
     return `${at === 0 ? "at the start" : `after step ${at}`}${recurs ? onEveryPass : ""}`;
   }
 
-  #stated(reason: Reason | undefined, when: string, from: number): readonly Found[] {
+  #timed(reason: Reason | undefined, when: string, from: number): readonly Found[] {
     return reason ? [{ ...reason, when, from }] : [];
   }
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Model, Formula as Said } from "../../language/ir/index.ts";
-import { type Formula, isTrueByForm } from "../explore/index.ts";
+import { type Formula, isTriviallyTrue } from "../explore/index.ts";
 import { valuesInAnyState } from "../interpreter/index.ts";
 
 /**
@@ -13,18 +13,18 @@ import { valuesInAnyState } from "../interpreter/index.ts";
  * was found but there were too many to try them all.
  */
 export function couldFail(model: Model, name: string, theory?: string): boolean | undefined {
-  const isMeant = (item: { readonly name: string; readonly theory?: string }) =>
+  const matches = (item: { readonly name: string; readonly theory?: string }) =>
     item.name === name && item.theory === theory;
   const { behaviours } = model;
-  const property = model.properties.find(isMeant);
+  const property = model.properties.find(matches);
   if (property) {
     const { found, complete } = valuesInAnyState(model, property.formula, (values) => values.has(false));
     return found.has(false) ? true : complete ? false : undefined;
   }
-  const temporal = behaviours.properties.find(isMeant);
-  if (!temporal || !isOfTime(temporal.formula)) return undefined;
+  const temporal = behaviours.properties.find(matches);
+  if (!temporal || !isLinearTime(temporal.formula)) return undefined;
   let isKnown = true;
-  const isTrue = isTrueByForm(temporal.formula, (kind, number) => {
+  const isTrue = isTriviallyTrue(temporal.formula, (kind, number) => {
     if (kind !== "state") return undefined;
     const { found, complete } = valuesInAnyState(model, behaviours.atoms[number]!, ({ size }) => size === 2);
     isKnown &&= complete || found.size === 2;
@@ -34,19 +34,19 @@ export function couldFail(model: Model, name: string, theory?: string): boolean 
 }
 
 /** Whether the formula is linear-time, that is, does not use `canReach`. */
-function isOfTime(formula: Said): formula is Formula {
+function isLinearTime(formula: Said): formula is Formula {
   switch (formula.kind) {
     case "canReach":
       return false;
     case "not":
     case "always":
     case "eventually":
-      return isOfTime(formula.operand);
+      return isLinearTime(formula.operand);
     case "and":
     case "or":
-      return formula.operands.every(isOfTime);
+      return formula.operands.every(isLinearTime);
     case "until":
-      return isOfTime(formula.left) && isOfTime(formula.right);
+      return isLinearTime(formula.left) && isLinearTime(formula.right);
     case "constant":
     case "state":
     case "taken":

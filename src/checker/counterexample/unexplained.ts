@@ -5,10 +5,10 @@
 
 import { spanText } from "../../base/source/index.ts";
 import {
-  isAboutHistory,
   type Model,
   type ModelHistory,
   type Property,
+  propertyUsesHistory,
   type TemporalProperty,
 } from "../../language/ir/index.ts";
 import {
@@ -22,9 +22,9 @@ import {
 } from "../interpreter/index.ts";
 import type { Trace } from "./behaviours/trace.ts";
 import { eventsOf, type Invocation, type TracedEvent } from "./client-events.ts";
-import { shower } from "./text/show.ts";
+import { valueFormatter } from "./text/show.ts";
 
-export interface Unexplained {
+export interface LinearizabilityViolation {
   readonly why: string;
   readonly before: string;
   /** Indices into the trace's events: of the failing response, and of the invocations in the last valid order. */
@@ -39,36 +39,39 @@ interface Interval extends Invocation {
   readonly answer?: TracedEvent["answer"];
 }
 
-interface Explanation {
+interface Linearization {
   readonly order: readonly Interval[];
   readonly holds: Value;
 }
 
-type Explain = (operations: readonly Interval[]) => Explanation | undefined;
+type Linearize = (operations: readonly Interval[]) => Linearization | undefined;
 
 /** Explains the first history that the property refers to and that is not linearizable. */
-export function unexplainedIn(
+export function explainLinearizability(
   property: Property | TemporalProperty,
   trace: Trace,
   machine: Machine,
-): Unexplained | undefined {
+): LinearizabilityViolation | undefined {
   const { model } = machine;
-  for (const history of model.histories.filter((one) => isAboutHistory(property, one, model))) {
+  for (const history of model.histories.filter((one) => propertyUsesHistory(property, one, model))) {
     const all = eventsOf(trace, machine);
     const events = all.filter(({ invocation }) => invocation.history === history);
-    const explain = explainer(history, machine, trace.initial);
-    const last = events.findIndex(({ kind }, at) => kind === "respond" && !explain(intervals(events.slice(0, at + 1))));
+    const linearize = linearizer(history, machine, trace.initial);
+    const last = events.findIndex(
+      ({ kind }, at) => kind === "respond" && !linearize(intervals(events.slice(0, at + 1))),
+    );
     if (last < 0) continue;
-    const { order, holds } = explain(intervals(events.slice(0, last)))!;
+    const { order, holds } = linearize(intervals(events.slice(0, last)))!;
     const fields = history.object.fields.map(
-      ({ name, type }) => `${name} = ${shower(machine)((holds as ImmutableMap<string, Value>).get(name)!, type)}`,
+      ({ name, type }) =>
+        `${name} = ${valueFormatter(machine)((holds as ImmutableMap<string, Value>).get(name)!, type)}`,
     );
     const worked =
       order.length === 0
         ? "no operation needed to have taken effect"
-        : `this order was valid: ${order.map(named).join(", ")}`;
+        : `this order was valid: ${order.map(operationText).join(", ")}`;
     return {
-      why: blame(events.slice(0, last + 1), explain),
+      why: blame(events.slice(0, last + 1), linearize),
       before: `${worked} · then ${history.object.name} has ${fields.join(", ")}`,
       answer: all.indexOf(events[last]!),
       order: order.map(({ begin }) => all.indexOf(events[begin]!)),
@@ -85,43 +88,43 @@ function intervals(events: readonly TracedEvent[]): readonly Interval[] {
   });
 }
 
-const named = ({ text, answer, client }: Interval): string =>
+const operationText = ({ text, answer, client }: Interval): string =>
   `${text}${answer ? ` → ${answer.text}` : ""} by ${client}`;
 
 /**
  * Describes why the last event cannot be linearized. It finds the conflicting operation by testing which change to the
  * history would make it linearizable.
  */
-function blame(events: readonly TracedEvent[], explain: Explain): string {
+function blame(events: readonly TracedEvent[], linearize: Linearize): string {
   const all = intervals(events);
   const failing = all.find(({ end }) => end === events.length - 1)!;
   const others = all.filter((one) => one !== failing);
   const answered = others.filter(({ end }) => Number.isFinite(end)).sort((a, b) => b.end - a.end);
-  const placed = (one: Interval) => {
+  const withSteps = (one: Interval) => {
     const [first, last] = [events[one.begin]!.step, events[one.end]!.step];
-    return `${named(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
+    return `${operationText(one)} (${first === last ? `step ${first}` : `steps ${first}–${last}`})`;
   };
   const reason = (): string => {
-    if (!explain([...others, { ...failing, answer: undefined }]))
+    if (!linearize([...others, { ...failing, answer: undefined }]))
       return `${failing.history.object.name} cannot perform it in any order, because a \`require\` is false or a range or capacity is too small`;
     const earlier = answered.find(
-      ({ end }) => end < failing.begin && explain([...others, { ...failing, begin: end - 0.5 }]),
+      ({ end }) => end < failing.begin && linearize([...others, { ...failing, begin: end - 0.5 }]),
     );
     if (earlier)
-      return `it began after ${named(earlier)} had completed (step ${events[earlier.end]!.step}), but would have to come before it`;
+      return `it began after ${operationText(earlier)} had completed (step ${events[earlier.end]!.step}), but would have to come before it`;
     const rival =
-      answered.find((one) => explain(all.filter((other) => other !== one))) ??
+      answered.find((one) => linearize(all.filter((other) => other !== one))) ??
       answered.find(({ end }) =>
-        explain([...others.filter((other) => other.end < end || !answered.includes(other)), failing]),
+        linearize([...others.filter((other) => other.end < end || !answered.includes(other)), failing]),
       );
     return rival
-      ? `it can come neither before nor after ${placed(rival)}`
+      ? `it can come neither before nor after ${withSteps(rival)}`
       : "no sequence of the invoked operations produces this result";
   };
-  return `no order explains ${placed(failing)}: ${reason()}`;
+  return `no order explains ${withSteps(failing)}: ${reason()}`;
 }
 
-function explainer({ perform, initial }: ModelHistory, machine: Machine, state: State): Explain {
+function linearizer({ perform, initial }: ModelHistory, machine: Machine, state: State): Linearize {
   const after = (holds: Value, { call, answer }: Interval): Value | undefined => {
     const bindings = new Map(perform.parameters.map(({ id }, at) => [id, at === 0 ? holds : call]));
     const option = machine.value(perform.body, state, undefined, bindings) as Variant | undefined;
@@ -132,7 +135,7 @@ function explainer({ perform, initial }: ModelHistory, machine: Machine, state: 
   };
   return (operations) => {
     const tried = new Set<string>();
-    const search = (holds: Value, left: readonly Interval[]): Explanation | undefined => {
+    const search = (holds: Value, left: readonly Interval[]): Linearization | undefined => {
       const due = left[0]?.end ?? Number.POSITIVE_INFINITY;
       if (!Number.isFinite(due)) return { order: [], holds };
       const key = `${left.map(({ begin }) => begin)} ${machine.show(holds)}`;

@@ -13,27 +13,27 @@ import type { Verdict } from "./verdict.ts";
 export function warningsOf(machine: Machine, verdict: Verdict): readonly Diagnostic[] {
   if (!verdict.marks || verdict.findings.length > 0) return [];
   const { model } = machine;
-  const seen = new Seen(machine, verdict.marks);
+  const seen = new SeenMarks(machine, verdict.marks);
   const never = [
     ...neverReceived(model, seen),
     ...neverEnabled(model, seen),
     ...unusedFaults(model, seen),
     ...withoutChoice(model, seen),
-    ...emptyImplications(model, verdict, seen),
+    ...vacuousImplications(model, verdict, seen),
   ];
   const isCut = verdict.statistics.cut > 0;
   const all = [
     ...never.map((item) => (isCut ? { ...item, message: `within the bounds, ${item.message}` } : item)),
     ...heldUp(model, verdict),
   ];
-  return all.sort((left, right) => inSource(left.span, right.span));
+  return all.sort((left, right) => compareSourceOrder(left.span, right.span));
 }
 
-class Seen {
+class SeenMarks {
   readonly #machine: Machine;
   readonly #model: Model;
   readonly #marks: Uint8Array;
-  #some: State | undefined;
+  #sampleState: State | undefined;
 
   constructor(machine: Machine, marks: Uint8Array) {
     this.#machine = machine;
@@ -44,8 +44,8 @@ class Seen {
   /** Whether a condition depends only on parameters, and is false. */
   rulesOut(condition: Expr): boolean {
     if (!isFixed(condition)) return false;
-    this.#some ??= this.#machine.initialStates().states[0];
-    return this.#some !== undefined && this.#machine.value(condition, this.#some) === false;
+    this.#sampleState ??= this.#machine.initialStates().states[0];
+    return this.#sampleState !== undefined && this.#machine.value(condition, this.#sampleState) === false;
   }
 
   mark(number: number | undefined): boolean {
@@ -69,22 +69,22 @@ class Seen {
   }
 }
 
-const isRuledOut = ({ guard }: Action, seen: Seen) => conjunctsOf(guard).some((part) => seen.rulesOut(part));
+const isRuledOut = ({ guard }: Action, seen: SeenMarks) => conjunctsOf(guard).some((part) => seen.rulesOut(part));
 
-function neverReceived(model: Model, seen: Seen): readonly Diagnostic[] {
+function neverReceived(model: Model, seen: SeenMarks): readonly Diagnostic[] {
   /** Whether the parameters disable all handlers of the message. */
-  const isLeftOut = (message: Model["messages"][number]) => {
+  const isDisabledByParameters = (message: Model["messages"][number]) => {
     const handlers = model.actions.filter(({ receives }) => receives?.message === message);
     return handlers.length > 0 && handlers.every((handler) => isRuledOut(handler, seen));
   };
   return model.messages
-    .filter((message) => !seen.message(message) && !isLeftOut(message))
+    .filter((message) => !seen.message(message) && !isDisabledByParameters(message))
     .map(({ name, span }) => ({ rule: "never-received", span, message: `no ${name} is ever received` }));
 }
 
-const written: readonly Action["kind"][] = ["action", "step", "handler"];
+const userWrittenKinds: readonly Action["kind"][] = ["action", "step", "handler"];
 
-function neverEnabled(model: Model, seen: Seen): readonly Diagnostic[] {
+function neverEnabled(model: Model, seen: SeenMarks): readonly Diagnostic[] {
   const { properties } = model;
   /** Whether an invariant of the model states that the action is never enabled. */
   const isClaimed = (action: Action) =>
@@ -97,7 +97,7 @@ function neverEnabled(model: Model, seen: Seen): readonly Diagnostic[] {
         formula.operand.actions().includes(action),
     );
   return model.actions
-    .filter((action) => written.includes(action.kind) && !seen.action(action) && !isClaimed(action))
+    .filter((action) => userWrittenKinds.includes(action.kind) && !seen.action(action) && !isClaimed(action))
     .filter((action) => !isRuledOut(action, seen))
     .filter(({ receives }) => !receives || seen.message(receives.message))
     .map(({ process, name, span }) => ({
@@ -107,7 +107,7 @@ function neverEnabled(model: Model, seen: Seen): readonly Diagnostic[] {
     }));
 }
 
-function unusedFaults(model: Model, seen: Seen): readonly Diagnostic[] {
+function unusedFaults(model: Model, seen: SeenMarks): readonly Diagnostic[] {
   const { byzantine, actions, networks, faults } = model;
   const isUsed = (kind: (typeof faults)[number]["kind"]): boolean => {
     if (kind === "byzantine") {
@@ -128,7 +128,7 @@ function unusedFaults(model: Model, seen: Seen): readonly Diagnostic[] {
     }));
 }
 
-function withoutChoice(model: Model, seen: Seen): readonly Diagnostic[] {
+function withoutChoice(model: Model, seen: SeenMarks): readonly Diagnostic[] {
   return [...coverageMarksOf(model).picks]
     .filter(([, { reached, several }]) => seen.mark(reached) && !seen.mark(several))
     .map(([{ binders, span }]) => ({
@@ -139,26 +139,26 @@ function withoutChoice(model: Model, seen: Seen): readonly Diagnostic[] {
 }
 
 /** Warns about each antecedent that is never true, in properties that were checked and hold. */
-function emptyImplications(model: Model, { properties }: Verdict, seen: Seen): readonly Diagnostic[] {
+function vacuousImplications(model: Model, { properties }: Verdict, seen: SeenMarks): readonly Diagnostic[] {
   const verdicts = new Map(properties.map((item) => [item.name, item]));
-  const places = new Map<string, { readonly span: Span; isSeen: boolean }>();
+  const antecedentSpans = new Map<string, { readonly span: Span; isSeen: boolean }>();
   const note = (span: Span, isSeen: boolean): void => {
     const name = `${span.source.path} ${span.start} ${span.end}`;
-    const place = places.get(name) ?? { span, isSeen: false };
-    place.isSeen ||= isSeen;
-    places.set(name, place);
+    const entry = antecedentSpans.get(name) ?? { span, isSeen: false };
+    entry.isSeen ||= isSeen;
+    antecedentSpans.set(name, entry);
   };
-  const isMeant = (fixed: readonly Expr[]) => !fixed.some((condition) => seen.rulesOut(condition));
+  const isPossible = (fixed: readonly Expr[]) => !fixed.some((condition) => seen.rulesOut(condition));
   for (const { property, span, mark, fixed } of coverageMarksOf(model).implications) {
     const verdict = verdicts.get(model.properties[property]?.name ?? "")?.verdict;
-    if (verdict === "holds") note(span, seen.mark(mark) || !fixed.some(isMeant));
+    if (verdict === "holds") note(span, seen.mark(mark) || !fixed.some(isPossible));
   }
   for (const { name, antecedents } of model.behaviours.properties) {
     const verdict = verdicts.get(name);
     if (verdict?.verdict !== "holds") continue;
-    for (const { span, fixed } of antecedents) note(span, !verdict.empty?.includes(span) || !isMeant(fixed));
+    for (const { span, fixed } of antecedents) note(span, !verdict.empty?.includes(span) || !isPossible(fixed));
   }
-  return [...places.values()]
+  return [...antecedentSpans.values()]
     .filter(({ isSeen }) => !isSeen)
     .map(({ span }) => ({
       rule: "empty-implication",
@@ -191,7 +191,7 @@ function grouped(conditions: readonly string[]): readonly string[] {
   return [...owners].map(([what, members]) => (members.length === 0 ? what : `${what} of ${members.join(", ")}`));
 }
 
-function inSource(left: Span | undefined, right: Span | undefined): number {
+function compareSourceOrder(left: Span | undefined, right: Span | undefined): number {
   if (left?.source !== right?.source) return (left?.source.path ?? "") < (right?.source.path ?? "") ? -1 : 1;
   return (left?.start ?? 0) - (right?.start ?? 0);
 }

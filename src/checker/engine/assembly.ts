@@ -8,11 +8,11 @@ import { compile } from "./compile.ts";
 import { type GraphImage, graphImages } from "./graph-assembly.ts";
 import type { Layout } from "./layout/layout.ts";
 import { type AssembledImage, assembleImages } from "./probe.ts";
-import { mostKeys } from "./remembered/memory.ts";
+import { maxCacheEntries } from "./remembered/memory.ts";
 import { declareRuntime, type RuntimeOptions } from "./search/declared-runtime.ts";
-import { defineRuntime, type Places } from "./search/runtime.ts";
+import { defineRuntime, type SearchAddresses } from "./search/runtime.ts";
 import { tableModule } from "./search/table.ts";
-import { mostPages } from "./search/table-layout.ts";
+import { maxPages } from "./search/table-layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 
 export interface Assembly {
@@ -23,7 +23,7 @@ export interface Assembly {
   readonly search: Uint8Array<ArrayBuffer>;
   readonly table: Uint8Array<ArrayBuffer>;
   readonly wordCount: number;
-  readonly places: Places;
+  readonly addresses: SearchAddresses;
   readonly tables: number;
   readonly exact: boolean;
   /** The location of the coverage marks, one byte each (see `coverageMarksOf`). */
@@ -104,7 +104,7 @@ export type AssemblyOptions = Omit<RuntimeOptions, "tables" | "exact"> &
 
 export function assemble(model: Model, layout: Layout, options: AssemblyOptions = {}): Assembly {
   const { compiler = compile, exact = false, fingerprintMask, properties, sorts, recording } = options;
-  const { remembered = mostKeys } = options;
+  const { maxMemoEntries = maxCacheEntries } = options;
   const tables = recording ? 1 : (options.tables ?? 1);
   const runtimeOptions = { tables, exact, fingerprintMask, recording };
   const module = new ModuleBuilder();
@@ -112,23 +112,23 @@ export function assemble(model: Model, layout: Layout, options: AssemblyOptions 
   const compiled = compiler(model, layout, module, runtime, {
     properties,
     sorts,
-    remembered,
+    maxMemoEntries,
     exact,
     marks: true,
     ...(recording ? { atoms: recording.atoms, refinements: recording.refinements } : {}),
   });
-  const places = defineRuntime(runtime, compiled, runtimeOptions);
+  const addresses = defineRuntime(runtime, compiled, runtimeOptions);
   module.exportGlobal(compiled.cut, "cut");
   if (compiled.orderShows !== undefined) module.exportGlobal(compiled.orderShows, "orderShows");
   if (compiled.representatives?.gaveUp !== undefined) module.exportGlobal(compiled.representatives.gaveUp, "gaveUp");
-  module.importMemory({ module: "search", name: "memory", initial: places.pages, maximum: mostPages, shared: false });
+  module.importMemory({ module: "search", name: "memory", initial: addresses.pages, maximum: maxPages, shared: false });
   const { wordCount } = layout;
   const symmetric = compiled.representatives !== undefined;
   const images = assembleImages(compiled, runtime.frame);
   const { offset = 0, count = 0 } = compiled.marks ?? {};
   const marks = { address: runtime.frame + offset, count };
   const kind = recording ? "numbered" : "plain";
-  const assembled = { search: module.bytes(), table: tableModule(kind), wordCount, places, tables, exact };
+  const assembled = { search: module.bytes(), table: tableModule(kind), wordCount, addresses, tables, exact };
   const recorded = recording && {
     shift: recording.shift,
     labels: recording.classes.labels,

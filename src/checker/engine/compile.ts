@@ -3,12 +3,12 @@
  * The interpreter defines their semantics. This file only determines which functions exist.
  */
 import { type Action, coverageMarksOf, type Expr, type Property } from "../../language/ir/index.ts";
-import { lookAtImplications, see } from "./actions/coverage-marks.ts";
+import { checkImplications, setMark } from "./actions/coverage-marks.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
 import { runInstance } from "./actions/run.ts";
 import { callActions } from "./actions/whereabouts.ts";
-import type { Compile, CompiledModel, CompileOptions, ImagePlace, Runtime } from "./code/compiled-model.ts";
+import type { Compile, CompiledModel, CompileOptions, ImageBuffer, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
 import { packWords, unpackWords, wordsOf } from "./code/packing.ts";
 import { Area, type Compilation, Routine, type Scope, Sites } from "./code/routine.ts";
@@ -19,14 +19,14 @@ import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
 import type { Plan } from "./layout/plan.ts";
 import { refinementFunction } from "./refinement.ts";
-import { remembering, statesOfStep } from "./remembered/properties.ts";
+import { memoize, statesOfStep } from "./remembered/properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, i64, local, ret, select } from "./wasm/instructions.ts";
 import type { ModuleBuilder } from "./wasm/module.ts";
 import { block, jump, jumpIf, Label, when } from "./wasm/structure.ts";
 
-interface Places {
+interface StateSlots {
   readonly cur: number;
   readonly next: number;
   /** An i32 global, set when a step exists that rules out a deadlock. */
@@ -36,7 +36,7 @@ interface Places {
 export const compile: Compile = (model, layout, module, runtime, options = {}): CompiledModel => {
   const unit = makeUnit(layout, module, runtime, options);
   const { plan } = layout;
-  const places: Places = {
+  const slots: StateSlots = {
     cur: unit.area.take(4 * plan.cellCount),
     next: unit.area.take(4 * plan.cellCount),
     live: module.global("i32"),
@@ -48,45 +48,49 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
   const inside = model.constraints.length > 0 ? module.function("inside", ["i32"], ["i32"]) : undefined;
 
   const unpacking = new Routine(unit, unpack);
-  const { past, next } = statesOf(unit, places);
+  const { past, next } = statesOf(unit, slots);
   // The flags of per-state caches, which must be cleared when a new state is unpacked.
-  const forgotten: number[] = [];
+  const cacheFlags: number[] = [];
 
   const tables: LabelTables = new Map();
-  const actions = model.actions.map((action) => actionFunction(unit, places, action, tables));
+  const actions = model.actions.map((action) => actionFunction(unit, slots, action, tables));
   const expanding = new Routine(unit, expand);
   expanding.finish([
-    global.set(places.live, i32.const(0)),
+    global.set(slots.live, i32.const(0)),
     callActions(
       expanding,
       actions.map(({ index }, at) => ({ action: model.actions[at]!, index })),
       past,
     ),
-    when(i32.eqz(global.get(places.live)), deadlock(expanding, places)),
+    when(i32.eqz(global.get(slots.live)), deadlock(expanding, slots)),
   ]);
 
   const wanted = [...model.properties.entries()].filter(([position]) => isWanted(options, position));
-  const ofSteps = wanted.filter(([, property]) => isOfSteps(property));
-  const ofStates = wanted.filter((item) => !ofSteps.includes(item));
+  const stepProperties = wanted.filter(([, property]) => isStepProperty(property));
+  const stateProperties = wanted.filter((item) => !stepProperties.includes(item));
   const checking = new Routine(unit, check);
-  const images = new Map<number, ImagePlace>();
+  const images = new Map<number, ImageBuffer>();
   const refinement = (property: Property, position: number): number => {
     const compiled = refinementFunction(unit, layout, { past, next }, property, position);
     images.set(position, compiled.place);
-    forgotten.push(compiled.known);
+    cacheFlags.push(compiled.known);
     return compiled.index;
   };
   const properties = new Map([
-    ...ofStates.map(([position, property]) => [position, stateProperty(unit, places, property, position)] as const),
-    ...ofSteps.map(([position, property]) => {
+    ...stateProperties.map(
+      ([position, property]) => [position, stateProperty(unit, slots, property, position)] as const,
+    ),
+    ...stepProperties.map(([position, property]) => {
       const isRefinement = property.kind === "refinement";
-      const index = isRefinement ? refinement(property, position) : stepProperty(unit, places, property, position);
+      const index = isRefinement ? refinement(property, position) : stepProperty(unit, slots, property, position);
       return [position, index] as const;
     }),
   ]);
   checking.finish([
-    ofStates.map(([position]) => call(properties.get(position) ?? -1, local.get(0))),
-    lookAtImplications(unit, implicationsOf(unit, ofStates), () => stateRoutine(unit, "implications"), [local.get(0)]),
+    stateProperties.map(([position]) => call(properties.get(position) ?? -1, local.get(0))),
+    checkImplications(unit, implicationsOf(unit, stateProperties), () => stateRoutine(unit, "implications"), [
+      local.get(0),
+    ]),
   ]);
   const stepping = new Routine(unit, checkStep);
   const wordsAt = (pointer: number) => ({ base: global.get(pointer), offset: 0 });
@@ -94,36 +98,41 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
     // A step that changes nothing is stuttering, which every step property allows.
     when(
       i32.eqz(sameCells(stepping, wordsAt(runtime.tail), wordsAt(runtime.parent), layout.wordCount)),
-      ofSteps.map(([position]) => call(properties.get(position) ?? -1)),
+      stepProperties.map(([position]) => call(properties.get(position) ?? -1)),
     ),
-    lookAtImplications(unit, implicationsOf(unit, ofSteps), () => stepRoutine(unit, places, "step implications"), []),
+    checkImplications(
+      unit,
+      implicationsOf(unit, stepProperties),
+      () => stepRoutine(unit, slots, "step implications"),
+      [],
+    ),
   ]);
   if (inside) constraints(new Routine(unit, inside));
   const atoms = options.atoms && atomsFunction(unit, layout, options.atoms, options.refinements ?? []);
-  const mapped = options.tellsRenaming ? atomsFunction(unit, layout, [], options.refinements ?? []) : undefined;
+  const mapped = options.reportsRenaming ? atomsFunction(unit, layout, [], options.refinements ?? []) : undefined;
   const observe = options.observed && observer(unit, options.observed);
   const { sorts = [] } = options;
-  const states = { past: runtime.frame + places.cur, next: runtime.frame + places.next };
+  const states = { past: runtime.frame + slots.cur, next: runtime.frame + slots.next };
   const symmetry = sorts.length > 0 ? defineOrbits(unit, options, states) : undefined;
-  forgotten.push(...(symmetry?.known ?? []));
+  cacheFlags.push(...(symmetry?.known ?? []));
   unpacking.finish([
     unpackWords(unpacking, plan, local.get(0), past, next),
-    forgotten.map((known) => global.set(known, i32.const(0))),
+    cacheFlags.map((known) => global.set(known, i32.const(0))),
   ]);
   for (let generate = unit.waiting.shift(); generate; generate = unit.waiting.shift()) generate();
 
   return {
     layout,
     privateBytes: unit.area.bytes,
-    curOffset: places.cur,
-    nextOffset: places.next,
+    curOffset: slots.cur,
+    nextOffset: slots.next,
     unpack: unpack.index,
     expand: expand.index,
     check: check.index,
     checkStep: checkStep.index,
     inside: inside?.index,
-    hasStateProperties: ofStates.length > 0,
-    hasStepProperties: ofSteps.length > 0,
+    hasStateProperties: stateProperties.length > 0,
+    hasStepProperties: stepProperties.length > 0,
     cut: unit.cut,
     marks: unit.marks && { offset: unit.marks.offset, count: unit.marks.marks.count },
     touched: actions.map(({ touched }) => touched),
@@ -141,7 +150,7 @@ export const compile: Compile = (model, layout, module, runtime, options = {}): 
 };
 
 /** Whether a property constrains steps rather than states. */
-export const isOfSteps = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
+export const isStepProperty = ({ kind }: Property): boolean => kind === "step invariant" || kind === "refinement";
 
 const isWanted = ({ properties }: CompileOptions, position: number): boolean =>
   properties === undefined || properties.includes(position);
@@ -161,7 +170,7 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
     area,
     marks: marks && { marks, offset: area.take(marks.count) },
     sites: new Sites(),
-    remembered: options.remembered,
+    maxMemoEntries: options.maxMemoEntries,
     evaluate: evaluateForm,
     someCompletes,
     cut: module.global("i64"),
@@ -173,50 +182,53 @@ function makeUnit(layout: Layout, module: ModuleBuilder, runtime: Runtime, optio
 }
 
 /** The addresses of the state being expanded and of its working copy. */
-const statesOf = ({ runtime }: Compilation, { cur, next }: Places): { readonly past: Code; readonly next: Code } => ({
+const statesOf = (
+  { runtime }: Compilation,
+  { cur, next }: StateSlots,
+): { readonly past: Code; readonly next: Code } => ({
   past: i32.const(runtime.frame + cur),
   next: i32.const(runtime.frame + next),
 });
 
-const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
+const progressKinds = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
 /**
  * Whether a step rules out a deadlock. Faults do not, but recovery that the environment is assumed to perform (a fair
  * restart or heal) does.
  */
-function countsAgainstDeadlock(action: Action, { forged }: Instance): boolean {
+function rulesOutDeadlock(action: Action, { forged }: Instance): boolean {
   if (action.kind === "restart" || action.kind === "heal") return action.fair;
-  return living.has(action.kind) && !forged;
+  return progressKinds.has(action.kind) && !forged;
 }
 
 /** Generates a function () → () that runs all instances of an action in order. */
 function actionFunction(
   unit: Compilation,
-  places: Places,
+  slots: StateSlots,
   action: Action,
   tables: LabelTables,
 ): { readonly index: number; readonly touched: readonly number[] } {
   const { runtime, plan } = unit;
   const builder = unit.module.function(`action ${action.id} ${action.name}`);
   const routine = new Routine(unit, builder);
-  const { past, next } = statesOf(unit, places);
+  const { past, next } = statesOf(unit, slots);
   const touchedByAll = new Set<number>();
   const [tail, parent] = [routine.local(), routine.local()];
   const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
   const number = i32.const(unit.model.actions.indexOf(action));
-  const alive = (instance: Instance): Code =>
-    countsAgainstDeadlock(action, instance) ? global.set(places.live, i32.const(1)) : [];
+  const markLive = (instance: Instance): Code =>
+    rulesOutDeadlock(action, instance) ? global.set(slots.live, i32.const(1)) : [];
   const seen = ({ forged }: Instance): Code => [
-    see(unit, ({ actions }) => actions.get(action)),
-    forged ? see(unit, (marks) => marks.forged) : [],
+    setMark(unit, ({ actions }) => actions.get(action)),
+    forged ? setMark(unit, (marks) => marks.forged) : [],
   ];
   const cut = (instance: Instance, inner: Scope): Code => [
     global.set(unit.cut, i64.add(global.get(unit.cut), i64.const(1))),
     seen(instance),
-    alive(instance),
+    markLive(instance),
     runtime.labels ? [setLabel(action, inner, runtime.labels, tables, instance.forged), call(runtime.labels.cut)] : [],
   ];
-  const failed = (instance: Instance): Code => [call(runtime.fail, number), alive(instance)];
+  const failed = (instance: Instance): Code => [call(runtime.fail, number), markLive(instance)];
   const code = eachInstance(action, scope, {
     cut,
     failed,
@@ -227,7 +239,9 @@ function actionFunction(
         const cells = allCells(plan, routine.touched);
         for (const cell of cells) touchedByAll.add(cell);
         const moves =
-          action.kind === "tick" ? when(i32.eqz(isSame(routine, plan, next, past)), alive(instance)) : alive(instance);
+          action.kind === "tick"
+            ? when(i32.eqz(isSame(routine, plan, next, past)), markLive(instance))
+            : markLive(instance);
         return {
           start: [],
           completed: [
@@ -254,9 +268,9 @@ const isSame = (routine: Routine, plan: Plan, next: Code, past: Code): Code =>
   sameCells(routine, { base: next, offset: 0 }, { base: past, offset: 0 }, plan.cellCount);
 
 /** Generates the code for a state with no step: reports a deadlock unless a terminal formula holds. */
-function deadlock(routine: Routine, places: Places): Code {
+function deadlock(routine: Routine, slots: StateSlots): Code {
   const { runtime, model } = routine.unit;
-  const { past } = statesOf(routine.unit, places);
+  const { past } = statesOf(routine.unit, slots);
   const scope: Scope = { routine, state: past, past, changes: false, names: new Map() };
   const done = new Label("terminal");
   return [
@@ -271,15 +285,15 @@ function deadlock(routine: Routine, places: Places): Code {
 }
 
 /** Generates a function (cells) → () that checks an invariant or a `reachable` property. */
-function stateProperty(unit: Compilation, places: Places, property: Property, position: number): number {
+function stateProperty(unit: Compilation, slots: StateSlots, property: Property, position: number): number {
   const { runtime } = unit;
   const { routine, scope } = stateRoutine(unit, `property ${position} ${property.name}`);
-  const { past } = statesOf(unit, places);
+  const { past } = statesOf(unit, slots);
   const { builder } = routine;
   const words = routine.local();
   const memoized = (code: () => Code): Code => [
     local.set(words, select(global.get(runtime.parent), global.get(runtime.tail), i32.eq(local.get(0), past))),
-    remembering(routine, [{ cells: scope.state, words: local.get(words) }], unit.remembered, () =>
+    memoize(routine, [{ cells: scope.state, words: local.get(words) }], unit.maxMemoEntries, () =>
       routine.trying(code, [call(runtime.failed, i32.const(position)), ret()]),
     ),
   ];
@@ -303,16 +317,16 @@ function stateProperty(unit: Compilation, places: Places, property: Property, po
  * Generates a function () → () that checks a step invariant on the step from `cur` to `next`. It means □[P]_vars, so a
  * stuttering step satisfies it.
  */
-function stepProperty(unit: Compilation, places: Places, property: Property, position: number): number {
+function stepProperty(unit: Compilation, slots: StateSlots, property: Property, position: number): number {
   const { runtime, plan } = unit;
-  const { routine, scope } = stepRoutine(unit, places, `property ${position} ${property.name}`);
+  const { routine, scope } = stepRoutine(unit, slots, `property ${position} ${property.name}`);
   const { past, state: next } = scope;
   // Do not cache the result for a stuttering step. A real step might match it in all the cells that the formula reads.
-  const ifChanged = (tell: number): Code => [
-    when(i32.eqz(isSame(routine, plan, next, past)), call(tell, i32.const(position))),
+  const ifChanged = (callback: number): Code => [
+    when(i32.eqz(isSame(routine, plan, next, past)), call(callback, i32.const(position))),
     ret(),
   ];
-  const code = remembering(routine, statesOfStep(runtime, scope), unit.remembered, () =>
+  const code = memoize(routine, statesOfStep(runtime, scope), unit.maxMemoEntries, () =>
     routine.trying(
       () => when(i32.eqz(holds(property.formula, scope)), ifChanged(runtime.violated)),
       ifChanged(runtime.failed),
@@ -327,9 +341,9 @@ function observer(unit: Compilation, expr: Expr): CompiledModel["observe"] {
   const state = local.get(0);
   const value = evaluate(expr, { routine, state, past: state, changes: false, names: new Map() });
   const cells = unit.shapes.cells(value.type);
-  const place = routine.temporary(cells);
-  routine.finish([convertInto(routine, place, value, value.type), i32.const(0)], ret(i32.const(1)));
-  return { index: routine.builder.index, address: place.offset, cells };
+  const result = routine.temporary(cells);
+  routine.finish([convertInto(routine, result, value, value.type), i32.const(0)], ret(i32.const(1)));
+  return { index: routine.builder.index, address: result.offset, cells };
 }
 
 /** Starts a function that takes the address of a state's cells. */
@@ -342,11 +356,11 @@ function stateRoutine(unit: Compilation, name: string): { readonly routine: Rout
 /** Starts a function over the step from `cur` to `next`. */
 function stepRoutine(
   unit: Compilation,
-  places: Places,
+  slots: StateSlots,
   name: string,
 ): { readonly routine: Routine; readonly scope: Scope } {
   const routine = new Routine(unit, unit.module.function(name));
-  const { past, next } = statesOf(unit, places);
+  const { past, next } = statesOf(unit, slots);
   return { routine, scope: { routine, state: next, past, changes: false, names: new Map() } };
 }
 

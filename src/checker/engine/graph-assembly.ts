@@ -9,8 +9,8 @@ import type { Runtime } from "./code/compiled-model.ts";
 import { compile } from "./compile.ts";
 import { imageWords, type Layout, layOutAbstraction } from "./layout/layout.ts";
 import { assembleProbe, type ProbeAssembly } from "./probe.ts";
-import { type GraphOptions, type GraphPlaces, GraphWriter, graphFrame } from "./search/graph-writer.ts";
-import { mostPages } from "./search/table-layout.ts";
+import { type GraphAddresses, type GraphOptions, GraphWriter, graphFrame } from "./search/graph-writer.ts";
+import { maxPages } from "./search/table-layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 
 export interface GraphAssembly {
@@ -22,7 +22,7 @@ export interface GraphAssembly {
   readonly atomWords: number;
   /** For each refinement: the word range of its image, and the abstract model's engine. */
   readonly images: readonly GraphImage[];
-  readonly places: GraphPlaces;
+  readonly addresses: GraphAddresses;
 }
 
 export interface GraphImage {
@@ -87,7 +87,7 @@ export function assembleGraph(model: Model, layout: Layout, options: GraphOption
   const drain = module.importFunction("graph", "drain", [], []);
   const crowded = module.importFunction("graph", "crowded", ["i32"], []);
   const ignored = module.function("ignore", ["i32"]);
-  const nothingCounts = module.function("deadlock");
+  const ignoreDeadlock = module.function("deadlock");
   const emit = module.function("emit", ["i32"]);
   const cutStep = module.function("cut step");
   const fail = module.function("fail", ["i32"]);
@@ -99,7 +99,7 @@ export function assembleGraph(model: Model, layout: Layout, options: GraphOption
     site: module.global("i32"),
     emit: emit.index,
     fail: fail.index,
-    deadlock: nothingCounts.index,
+    deadlock: ignoreDeadlock.index,
     violated: ignored.index,
     reached: ignored.index,
     failed: ignored.index,
@@ -113,16 +113,16 @@ export function assembleGraph(model: Model, layout: Layout, options: GraphOption
     atoms: options.atoms,
     refinements: options.refinements,
     sorts: options.sorts,
-    tellsRenaming: (options.sorts ?? []).length > 0,
+    reportsRenaming: (options.sorts ?? []).length > 0,
   });
-  const places = writer.define(compiled, emit, cutStep, fail);
-  module.importMemory({ module: "graph", name: "memory", initial: places.pages, maximum: mostPages, shared: false });
+  const addresses = writer.define(compiled, emit, cutStep, fail);
+  module.importMemory({ module: "graph", name: "memory", initial: addresses.pages, maximum: maxPages, shared: false });
   return {
     search: module.bytes(),
     states: options.states,
     wordCount: layout.wordCount,
     atomWords: imageWords(options, layout).at(-1) ?? 0,
     images: graphImages(options, layout),
-    places,
+    addresses,
   };
 }

@@ -36,25 +36,25 @@ export function setLabel(
   if (dimensions.length === 0 && scope.selfNumber !== undefined)
     return global.set(label, i32.const(table[scope.selfNumber - start] ?? 0));
   const index = routine.local();
-  const place = routine.local();
+  const valueIndex = routine.local();
   assert(!bySelf || scope.self, "the acting member is bound");
   const parts = dimensions.map(({ local: name, values }): Code => {
     const left: Expr = { kind: "local", local: name, type: name.type, span: action.span };
     return [
-      local.set(place, i32.const(values.length)),
+      local.set(valueIndex, i32.const(values.length)),
       values.map((right, at) => {
         const same: Expr = { kind: "compare", operator: "=", left, right, type: bool, span: action.span };
-        return when(holds(same, scope), local.set(place, i32.const(at)));
+        return when(holds(same, scope), local.set(valueIndex, i32.const(at)));
       }),
-      local.set(index, i32.add(i32.mul(local.get(index), i32.const(values.length + 1)), local.get(place))),
+      local.set(index, i32.add(i32.mul(local.get(index), i32.const(values.length + 1)), local.get(valueIndex))),
     ];
   });
-  let place_ = tables.get(table);
-  if (!place_) {
-    place_ = { offset: unit.area.take(4 * table.length), values: table };
-    tables.set(table, place_);
+  let stored = tables.get(table);
+  if (!stored) {
+    stored = { offset: unit.area.take(4 * table.length), values: table };
+    tables.set(table, stored);
   }
-  const base = unit.runtime.frame + place_.offset;
+  const base = unit.runtime.frame + stored.offset;
   return [
     local.set(index, bySelf && scope.self ? i32.sub(scope.self, i32.const(start)) : i32.const(0)),
     parts,

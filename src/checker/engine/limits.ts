@@ -6,27 +6,27 @@
 import { cached, type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
 import { type Expr, isTestedByStructure, type Model, type Type, testedTypes } from "../../language/ir/index.ts";
 import { contentType } from "./layout/plan.ts";
-import { makeRoom } from "./layout/room.ts";
+import { makeCapacities } from "./layout/room.ts";
 import { Shapes } from "./layout/shapes.ts";
-import { canGoThrough } from "./values/enumeration.ts";
+import { canEnumerate } from "./values/enumeration.ts";
 
 /** The maximum number of cells in one variable or message. */
-const mostCells = 2 ** 16;
+const maxCells = 2 ** 16;
 
 const hint = "use smaller sizes, or `--engine interpreter`, which is slow";
 
 export function limitsOf(model: Model): readonly Diagnostic[] {
-  const shapes = new Shapes(model, makeRoom(model, []).items);
+  const shapes = new Shapes(model, makeCapacities(model, []).items);
   const found: Diagnostic[] = [];
   const measure = (name: string, type: Type, members: number, span: Span): void => {
     const cells = shapes.cells(type) * members;
-    if (cells <= mostCells) return;
+    if (cells <= maxCells) return;
     const size = Number.isFinite(cells) ? `${cells} numbers` : "too many numbers to count";
     found.push({
       rule: "state-size",
       span,
       message: `\`${name}\` is too large: storing it would take ${size} in every state`,
-      expected: `at most ${mostCells}`,
+      expected: `at most ${maxCells}`,
       hint,
     });
   };
@@ -35,7 +35,7 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
   for (const message of model.messages) measure(message.name, contentType(message), 1, message.span);
   if (found.length > 0) return found;
   for (const { of, span } of domainsIn([model.actions, model.properties, model.terminal, model.constraints])) {
-    if (canGoThrough(shapes, of)) continue;
+    if (canEnumerate(shapes, of)) continue;
     const message = `the values of \`${spanText(span)}\` cannot be enumerated`;
     found.push({ rule: "uncounted-values", span, message, hint });
   }
@@ -44,7 +44,7 @@ export function limitsOf(model: Model): readonly Diagnostic[] {
 
 /** Whether the engine can evaluate an expression that is not part of the model, under the same limits. */
 export const canEvaluate = (expr: Expr, shapes: Shapes): boolean =>
-  shapes.cells(expr.type) <= mostCells && domainsIn(expr).every(({ of }) => canGoThrough(shapes, of));
+  shapes.cells(expr.type) <= maxCells && domainsIn(expr).every(({ of }) => canEnumerate(shapes, of));
 
 type Domain = Extract<Expr, { kind: "domain" }>;
 type SetOperation = Extract<Expr, { kind: "setOperation" }>;

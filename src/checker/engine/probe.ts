@@ -10,7 +10,7 @@
 import { assert } from "../../base/source/index.ts";
 import type { StepClasses, StepLabel } from "../../language/ir/index.ts";
 import type { CompiledModel, CompileOptions, Runtime } from "./code/compiled-model.ts";
-import { compile, isOfSteps } from "./compile.ts";
+import { compile, isStepProperty } from "./compile.ts";
 import type { Layout } from "./layout/layout.ts";
 import { ModuleBuilder } from "./wasm/module.ts";
 import { pageBytes } from "./wasm/platform.ts";
@@ -22,7 +22,7 @@ export interface ProbeAssembly {
   readonly cellCount: number;
   readonly actionCount: number;
   /** The indices of the properties that are checked, and whether each is a step property. */
-  readonly properties: readonly { readonly position: number; readonly ofSteps: boolean }[];
+  readonly properties: readonly { readonly position: number; readonly isStepProperty: boolean }[];
   /** For each refinement, where the images of a step are stored. */
   readonly images: ReadonlyMap<number, AssembledImage>;
   /** The step labels, and the lookup tables that must be copied to memory before labels can be computed. */
@@ -37,7 +37,7 @@ export interface ProbeAssembly {
    * The addresses of the current state and its successor: as packed words (`parent`, `tail`) and as cells (`current`,
    * `next`).
    */
-  readonly places: {
+  readonly addresses: {
     readonly parent: number;
     readonly tail: number;
     readonly current: number;
@@ -93,7 +93,7 @@ export interface AssembledImage {
   readonly address: number;
   readonly abstract: ProbeAssembly;
   /** Add this to a capacity id of the abstract model to get the corresponding id in the concrete model. */
-  readonly roomFrom: number;
+  readonly capacityIdOffset: number;
 }
 
 /** `frame` is the address of the private area. */
@@ -104,7 +104,7 @@ export const assembleImages = (compiled: CompiledModel, frame: number): Readonly
       {
         address: frame + offset,
         abstract: assembleProbe(layout, []),
-        roomFrom: compiled.layout.model.networks.length,
+        capacityIdOffset: compiled.layout.model.networks.length,
       },
     ]),
   );
@@ -117,7 +117,7 @@ interface ProbeOptions extends Pick<CompileOptions, "observed">, Pick<Runtime, "
 }
 
 /** `checked` lists the indices of the properties to compile. */
-export function assembleProbe(layout: Layout, looked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
+export function assembleProbe(layout: Layout, checked: readonly number[], options: ProbeOptions = {}): ProbeAssembly {
   const { classes, observed, everyImage } = options;
   const { model, wordCount, cellCount } = layout;
   const module = new ModuleBuilder();
@@ -133,8 +133,8 @@ export function assembleProbe(layout: Layout, looked: readonly number[], options
     cutStep: module.importFunction("probe", "cutStep", [], []),
     deadlock: module.importFunction("probe", "deadlock", [], []),
   };
-  const room = (4 * wordCount + 63) & ~63;
-  const [parent, tail, frame] = [base, base + room, base + 2 * room];
+  const stateBytes = (4 * wordCount + 63) & ~63;
+  const [parent, tail, frame] = [base, base + stateBytes, base + 2 * stateBytes];
   const compiled = compile(
     model,
     layout,
@@ -148,7 +148,7 @@ export function assembleProbe(layout: Layout, looked: readonly number[], options
       site: module.global("i32"),
       labels: classes && { classes, label: module.global("i32", 0, "label"), cut: functions.cutStep },
     },
-    { properties: looked, observed },
+    { properties: checked, observed },
   );
   module.exportFunction(compiled.unpack, "unpack");
   module.exportFunction(compiled.expand, "expand");
@@ -166,7 +166,7 @@ export function assembleProbe(layout: Layout, looked: readonly number[], options
     actionCount: model.actions.length,
     properties: [...compiled.properties.keys()].map((position) => ({
       position,
-      ofSteps: isOfSteps(model.properties[position]!),
+      isStepProperty: isStepProperty(model.properties[position]!),
     })),
     images: assembleImages(compiled, frame),
     labels: classes && {
@@ -176,12 +176,12 @@ export function assembleProbe(layout: Layout, looked: readonly number[], options
     observe: compiled.observe,
     isConstrained: compiled.inside !== undefined,
     pages,
-    places: { parent, tail, current: frame + compiled.curOffset, next: frame + compiled.nextOffset },
+    addresses: { parent, tail, current: frame + compiled.curOffset, next: frame + compiled.nextOffset },
   };
 }
 
 export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Probe {
-  const { pages, places, wordCount, cellCount } = assembly;
+  const { pages, addresses, wordCount, cellCount } = assembly;
   const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
   const ignore = () => {};
   const imports = {
@@ -208,34 +208,34 @@ export function openProbe(assembly: ProbeAssembly, listener: ProbeListener): Pro
   const observe = assembly.observe && exported("observe");
   const observed = assembly.observe && new Uint32Array(memory.buffer, assembly.observe.address, assembly.observe.cells);
   const cut = instance.exports.cut as WebAssembly.Global<"i64">;
-  const input = new Uint32Array(memory.buffer, places.parent, wordCount);
+  const input = new Uint32Array(memory.buffer, addresses.parent, wordCount);
   const label = instance.exports.label as WebAssembly.Global<"i32"> | undefined;
   for (const { address, values } of assembly.labels?.tables ?? [])
     new Int32Array(memory.buffer, address, values.length).set(values);
   return {
     load(words) {
       input.set(words);
-      unpack(places.parent);
+      unpack(addresses.parent);
     },
     expand: () => void expand(),
     actions: Array.from({ length: assembly.actionCount }, (_, at) => exported(`action${at}`) as () => void),
     properties: new Map(
-      assembly.properties.map(({ position, ofSteps }) => {
+      assembly.properties.map(({ position, isStepProperty }) => {
         const run = exported(`property${position}`);
-        return [position, ofSteps ? () => void run() : () => void run(places.current)];
+        return [position, isStepProperty ? () => void run() : () => void run(addresses.current)];
       }),
     ),
-    inside: () => (inside === undefined ? 1 : inside(places.next)),
+    inside: () => (inside === undefined ? 1 : inside(addresses.next)),
     label: () => assembly.labels?.labels[label?.value ?? 0],
-    successor: new Uint32Array(memory.buffer, places.tail, wordCount),
+    successor: new Uint32Array(memory.buffer, addresses.tail, wordCount),
     images: new Map(
       [...assembly.images].map(([position, { address, abstract }]) => [
         position,
         new Uint32Array(memory.buffer, address, 2 * abstract.wordCount),
       ]),
     ),
-    observe: () => (observe?.(places.current) === 0 ? observed : undefined),
-    cells: new Int32Array(memory.buffer, places.current, cellCount),
+    observe: () => (observe?.(addresses.current) === 0 ? observed : undefined),
+    cells: new Int32Array(memory.buffer, addresses.current, cellCount),
     cut: () => Number(cut.value),
   };
 }

@@ -6,26 +6,26 @@
 
 import { assert } from "../../base/source/index.ts";
 import type { Property } from "../../language/ir/index.ts";
-import type { ImagePlace } from "./code/compiled-model.ts";
+import type { ImageBuffer } from "./code/compiled-model.ts";
 import { evaluate } from "./code/evaluate.ts";
 import { packWords } from "./code/packing.ts";
 import { type Address, addressCode, offsetBy } from "./code/representation.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
 import { copyCells, sameCells } from "./code/values.ts";
 import { type Layout, layOutAbstraction } from "./layout/layout.ts";
-import { remembering, statesOfStep } from "./remembered/properties.ts";
+import { memoize, statesOfStep } from "./remembered/properties.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, local, ret } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";
 
 /** The size limit of the pair cache in bytes, and the bounds on its number of entries. */
 const tableBytes = 2 ** 22;
-const mostPairs = 2 ** 18;
-const leastPairs = 16;
+const maxPairs = 2 ** 18;
+const minPairs = 16;
 
 interface CompiledRefinement {
   readonly index: number;
-  readonly place: ImagePlace;
+  readonly place: ImageBuffer;
   /** An i32 global, set once the image of the state being expanded has been computed. */
   readonly known: number;
 }
@@ -46,7 +46,7 @@ export function refinementFunction(
   const pairs = pairsFor(wordCount);
   const { write: image } = imageWriter(routine, concrete, property);
   // The two images are adjacent, so that they are hashed and compared as one row.
-  const place: ImagePlace = { offset: unit.area.take(8 * wordCount), layout };
+  const place: ImageBuffer = { offset: unit.area.take(8 * wordCount), layout };
   const table = unit.area.take(8 * wordCount * pairs);
   const known = module.global("i32");
   const before = routine.at(place.offset);
@@ -68,7 +68,7 @@ export function refinementFunction(
       ]),
     ]),
   ];
-  const code = remembering(routine, statesOfStep(runtime, { past, state: next }), unit.remembered, () =>
+  const code = memoize(routine, statesOfStep(runtime, { past, state: next }), unit.maxMemoEntries, () =>
     routine.trying(compared, [call(runtime.failed, i32.const(position)), ret()]),
   );
   routine.finish(code);
@@ -96,12 +96,12 @@ export function imageWriter(
  */
 function evaluateInto(scope: Scope, { model, plan }: Layout, { formula }: Property, cells: Address): Code {
   assert(formula.kind === "tuple", "a mapping is a tuple");
-  const places = model.variables.flatMap((variable) => {
+  const cellIndices = model.variables.flatMap((variable) => {
     const { cell, stride } = plan.variables.get(variable) ?? { cell: 0, stride: 0 };
     return Array.from({ length: variable.process?.members.length ?? 1 }, (_none, member) => cell + member * stride);
   });
   return formula.items.map((item, at) =>
-    convertInto(scope.routine, offsetBy(cells, 4 * (places[at] ?? 0)), evaluate(item, scope), item.type),
+    convertInto(scope.routine, offsetBy(cells, 4 * (cellIndices[at] ?? 0)), evaluate(item, scope), item.type),
   );
 }
 
@@ -122,7 +122,7 @@ function hash(routine: Routine, { base, offset }: Address, words: number): Code 
 
 /** Returns the number of cache entries, a power of two. */
 function pairsFor(words: number): number {
-  let pairs = mostPairs;
-  while (pairs > leastPairs && 8 * words * pairs > tableBytes) pairs /= 2;
+  let pairs = maxPairs;
+  while (pairs > minPairs && 8 * words * pairs > tableBytes) pairs /= 2;
   return pairs;
 }

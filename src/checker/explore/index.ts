@@ -8,45 +8,45 @@ export {
   type AbstractBehaviour,
   AbstractEngine,
   Annotations,
-  type Beginning,
   type Behaviour,
   type BuiltGraph,
+  buildCompiledGraph,
   buildGraph,
-  bytesOfWriting,
   type CaseWorkers,
   type CompiledGraph,
   type Decision,
   decide,
-  type Exchange,
   type FairCondition,
   FairCore,
+  type FinitePrefix,
   type Formula,
-  findBeginning,
   findBehaviour,
-  firstForEver,
-  foresee,
+  findDecidingPrefix,
+  firstPermanentState,
   GraphDraft,
   type GraphEngine,
   type GraphSize,
   type GraphStep,
+  graphBuildBytes,
   holdsByCore,
-  insideOf,
   isEverTrue,
-  isTrueByForm,
-  type Labelled,
+  isTriviallyTrue,
+  type LabelledSystem,
   type Lasso,
+  type MemberSwap,
   outside,
+  ParallelCaseSearch,
   type Pause,
   type Permutation,
-  Reach,
+  planSearches,
+  Reachability,
   type ReachFormula,
   refinedGraph,
-  SideBySide,
   StateGraph,
   type StepLabel,
   shiftFor,
   stateWhere,
-  writeCompiledGraph,
+  subgraphWhere,
 } from "./liveness/index.ts";
 export {
   type ActionProfile,
@@ -56,18 +56,18 @@ export {
   type PropertyProfile,
   profileStates,
 } from "./profile/profile.ts";
-export { NumberedRows } from "./search/numbered-rows.ts";
-export type { Figures, Limit, Outcome, Path, PropertyVerdict, Violation } from "./search/outcome.ts";
+export { RowInterner } from "./search/numbered-rows.ts";
+export type { Limit, Outcome, Path, PropertyVerdict, SearchStatistics, Violation } from "./search/outcome.ts";
 export { type Progress, type SearchOptions, search } from "./search/search.ts";
-export type { Answer, Edge, FailedStep, PropertyOutline, Searchable } from "./search/searchable.ts";
-export { type Endable, Ended } from "./search/stretches.ts";
+export type { Edge, Evaluation, FailedStep, PropertyOutline, Searchable } from "./search/searchable.ts";
+export { type Cancellable, Cancelled } from "./search/stretches.ts";
 export type { Worker } from "./search/worker.ts";
 export {
   randomWalks,
-  type Simulated,
   type SimulationOptions,
   type SimulationResult,
-  type WalkFigures,
+  type WalkableModel,
+  type WalkCounts,
   type WalkStatistics,
 } from "./simulation/simulate.ts";
-export { beginTask, type StartWorker, type Task } from "./task.ts";
+export { createTaskHandler, type StartWorker, type Task } from "./task.ts";

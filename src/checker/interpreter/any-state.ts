@@ -25,10 +25,10 @@ import { anyValue, combinations, enumerate } from "./values/domains.ts";
 import type { Value } from "./values/values.ts";
 
 /** The number of states tried at random, and then the number enumerated systematically. */
-const mostGuesses = 300;
-const mostStates = 5_000;
+const maxRandomStates = 300;
+const maxStates = 5_000;
 /** Types with more values than this are not enumerated. */
-const mostValues = 4_096;
+const maxValues = 4_096;
 
 export interface ValuesInAnyState {
   readonly found: ReadonlySet<boolean>;
@@ -48,65 +48,65 @@ export function valuesInAnyState(
   const universe = new Universe(model);
   const evaluator = evaluatorOf(universe);
   const found = new Set<boolean>();
-  const look = (ways: Ways, most: number, next: () => boolean): boolean => {
-    const anything = new Anything(evaluator, ways);
+  const sample = (chooser: Chooser, maxTries: number, next: () => boolean): boolean => {
+    const arbitrary = new ArbitraryStates(evaluator, chooser);
     try {
-      for (let looked = 0; looked < most; looked++) {
+      for (let tried = 0; tried < maxTries; tried++) {
         // Skip states in which the formula cannot be evaluated: it is not meant to apply there.
-        const result = attempt(() => holds(formula, anything.scope()));
+        const result = attempt(() => holds(formula, arbitrary.scope()));
         if ("value" in result) found.add(result.value);
         if (enough(found)) return false;
         if (!next()) return true;
       }
     } catch (problem) {
-      if (!(problem instanceof TooMuch)) throw problem;
+      if (!(problem instanceof TooLargeError)) throw problem;
     }
     return false;
   };
-  look(atRandom(universe), mostGuesses, () => true);
+  sample(randomChooser(universe), maxRandomStates, () => true);
   if (enough(found)) return { found, complete: false };
   const choices = new Choices();
-  const complete = look(oneByOne(choices, universe), mostStates, () => choices.advance());
+  const complete = sample(exhaustiveChooser(choices, universe), maxStates, () => choices.advance());
   return { found, complete };
 }
 
 /** Thrown if the formula needs more than can be enumerated. */
-class TooMuch extends Error {}
+class TooLargeError extends Error {}
 
 /** A strategy for choosing among alternatives. */
-interface Ways {
+interface Chooser {
   choose(of: number): number;
   among<T>(list: () => readonly T[]): T | undefined;
   valueOf(variable: Variable): Value;
 }
 
-const oneByOne = (choices: Choices, universe: Universe): Ways => ({
+const exhaustiveChooser = (choices: Choices, universe: Universe): Chooser => ({
   choose: (of) => choices.choose(of),
   among: (list) => choices.among(list),
   valueOf: ({ type, span }) => {
-    if (cardinality(type) > mostValues) throw new TooMuch();
+    if (cardinality(type) > maxValues) throw new TooLargeError();
     return choices.among(() => universe.domain(type, span).items)!;
   },
 });
 
 /** Chooses pseudo-randomly with a fixed seed, so that results are reproducible. */
-function atRandom({ order }: Universe): Ways {
+function randomChooser({ order }: Universe): Chooser {
   let seed = 1;
   const choose = (of: number) => {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((seed / 2 ** 32) * of);
   };
   const among = <T>(list: () => readonly T[]) => {
-    const ways = list();
-    return ways[choose(ways.length)];
+    const chooser = list();
+    return chooser[choose(chooser.length)];
   };
   return { choose, among, valueOf: ({ type }) => anyValue(type, order, choose) };
 }
 
-class Anything {
+class ArbitraryStates {
   readonly #evaluator: Evaluator;
   readonly #universe: Universe;
-  readonly #ways: Ways;
+  readonly #chooser: Chooser;
   /** Indexed by slot. */
   readonly #variables: readonly Variable[];
   readonly #changed: ReadonlySet<Variable>;
@@ -115,12 +115,12 @@ class Anything {
   /** The initial state that unassigned variables are read from, chosen on first use. */
   #start: State | undefined;
 
-  constructor(evaluator: Evaluator, ways: Ways) {
+  constructor(evaluator: Evaluator, chooser: Chooser) {
     const { universe } = evaluator;
     const { model } = universe;
     this.#evaluator = evaluator;
     this.#universe = universe;
-    this.#ways = ways;
+    this.#chooser = chooser;
     this.#variables = model.variables.flatMap((variable) =>
       variable.process ? variable.process.members.map(() => variable) : [variable],
     );
@@ -137,21 +137,21 @@ class Anything {
     const slots = new Map<number, Value>();
     const inFlight = new Map<string, boolean>();
     return {
-      slots: listOf((slot) => {
+      slots: lazyArray((slot) => {
         const value = slots.get(slot) ?? this.#valueOf(slot);
         slots.set(slot, value);
         return value;
       }),
-      networks: listOf(() => {
-        throw new TooMuch();
+      networks: lazyArray(() => {
+        throw new TooLargeError();
       }),
       parcelsOf: ({ network }) =>
         onlySome((matches) =>
           this.#parcels(network).some((item) => {
             if (!matches(item)) return false;
-            const isThere = inFlight.get(item.text) ?? this.#ways.choose(2) === 1;
-            inFlight.set(item.text, isThere);
-            return isThere;
+            const isPresent = inFlight.get(item.text) ?? this.#chooser.choose(2) === 1;
+            inFlight.set(item.text, isPresent);
+            return isPresent;
           }),
         ),
     };
@@ -159,10 +159,10 @@ class Anything {
 
   #valueOf(slot: number): Value {
     const variable = this.#variables[slot]!;
-    if (this.#changed.has(variable)) return this.#ways.valueOf(variable);
+    if (this.#changed.has(variable)) return this.#chooser.valueOf(variable);
     this.#initial ??= initialStates(this.#evaluator).states;
-    this.#start ??= this.#ways.among(() => this.#initial!);
-    if (!this.#start) throw new TooMuch();
+    this.#start ??= this.#chooser.among(() => this.#initial!);
+    if (!this.#start) throw new TooLargeError();
     return this.#start.get(variable, variable.process?.members[slot - this.#variables.indexOf(variable)]);
   }
 
@@ -182,7 +182,7 @@ function parcelsOf(message: Message, universe: Universe): readonly Parcel[] {
   const senders = membersOf(message.from);
   const receivers = membersOf(message.to);
   const contents = message.fields.reduce((count, { type }) => count * cardinality(type), 1);
-  if (senders.length * receivers.length * contents > mostValues) throw new TooMuch();
+  if (senders.length * receivers.length * contents > maxValues) throw new TooLargeError();
   const fields = combinations(message.fields.map(({ type }) => enumerate(type, universe.order)));
   return senders.flatMap((from) =>
     receivers.flatMap((to) => fields.map((values) => parcel(universe, message, from, to, List(values)))),
@@ -190,12 +190,12 @@ function parcelsOf(message: Message, universe: Universe): readonly Parcel[] {
 }
 
 /** A lazy array that supports only indexing. */
-function listOf<T>(itemAt: (position: number) => T): readonly T[] {
+function lazyArray<T>(itemAt: (position: number) => T): readonly T[] {
   return new Proxy<readonly T[]>([], {
     get: (_none, name) => {
       if (typeof name === "string" && /^\d+$/.test(name)) return itemAt(Number(name));
       // Running an action copies the whole state, so formulas that do this, such as `enabled`, are not supported.
-      throw new TooMuch();
+      throw new TooLargeError();
     },
   });
 }
@@ -205,7 +205,7 @@ function onlySome<T>(some: (matches: (item: T) => boolean) => boolean): readonly
   return new Proxy({} as readonly T[], {
     get: (_none, name) => {
       if (name === "some") return some;
-      throw new TooMuch();
+      throw new TooLargeError();
     },
   });
 }

@@ -11,27 +11,27 @@ import { evaluate, holds, type Memo, Scope } from "./expressions/scope.ts";
 import { initialStates } from "./initial.ts";
 import type { Bindings, Evaluation, Machine } from "./machine.ts";
 import { Refinement } from "./refinement.ts";
-import { changed, changesOf } from "./states/changes.ts";
+import { applyChanges, changesOf } from "./states/changes.ts";
 import { attempt } from "./states/failure.ts";
-import { arranged } from "./states/network.ts";
+import { parcelsFromEnvelopes } from "./states/network.ts";
 import { keyOf, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
-import { hashWell } from "./values/hashing.ts";
+import { installHashFunctions } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
 /** Creates a machine. `observer` is notified of everything that is evaluated and executed. */
 export function createMachine(model: Model, observer?: Observer): Machine {
-  hashWell();
+  installHashFunctions();
   const universe = new Universe(model);
   let evaluator = evaluatorOf(universe, observer);
   // Locals are always bound before they are read, so all non-nested evaluations can share one table.
   const locals = new Map<number, Value>();
   // Memo tables for the two most recently used states, which are usually the two ends of a step.
-  let known: readonly { readonly state: StoredState; readonly memo: Memo }[] = [];
+  let cached: readonly { readonly state: StoredState; readonly memo: Memo }[] = [];
   const memoOf = (state: StoredState): Memo => {
-    const found = known.find((entry) => entry.state === state) ?? { state, memo: new Map() };
-    if (known[0] !== found) known = [found, ...known.filter((entry) => entry !== found).slice(0, 1)];
+    const found = cached.find((entry) => entry.state === state) ?? { state, memo: new Map() };
+    if (cached[0] !== found) cached = [found, ...cached.filter((entry) => entry !== found).slice(0, 1)];
     return found.memo;
   };
   const evaluateIn = (formula: Expr, state: State, old?: State): Evaluation => {
@@ -41,13 +41,13 @@ export function createMachine(model: Model, observer?: Observer): Machine {
     const scope = new Scope(evaluator, view, { locals, before, pastMemo, memo: memoOf(view) });
     return attempt(() => holds(formula, scope));
   };
-  const looking = (state: State, old?: State, bindings?: Bindings, self?: string) =>
+  const scopeFor = (state: State, old?: State, bindings?: Bindings, self?: string) =>
     new Scope(evaluator, stored(state), { before: old && stored(old), self, locals: new Map(bindings) });
 
   const refinements = new Map<Property, Refinement>();
   const refinementOf = (property: Property): Refinement => {
-    const known = refinements.get(property);
-    if (known) return known;
+    const cached = refinements.get(property);
+    if (cached) return cached;
     const { abstraction, formula } = property;
     assert(abstraction, "only a refinement has an image");
     const valuesOf = (state: State) => {
@@ -71,18 +71,18 @@ export function createMachine(model: Model, observer?: Observer): Machine {
 
   return {
     model,
-    initialStates: (tell) => initialStates(evaluator, tell),
+    initialStates: (onProgress) => initialStates(evaluator, onProgress),
     expand: (state, actions) => expand(evaluator, stored(state), locals, memoOf(stored(state)), actions),
     take: (state, wanted) => take(evaluator, stored(state), wanted, locals, memoOf(stored(state))),
     changes: (before, steps) => changesOf(universe, stored(before), steps),
-    changed: (state, changes) => changed(universe, stored(state), changes),
+    changed: (state, changes) => applyChanges(universe, stored(state), changes),
     key: (state) => keyOf(universe, stored(state)),
     // Slots are ordered by variable, then by member, so flattening gives the right order.
     stateWith: (values, envelopes) =>
       new StoredState(
         universe,
         values.flat(),
-        model.networks.map((network) => arranged(universe, network, envelopes[network.id] ?? [])),
+        model.networks.map((network) => parcelsFromEnvelopes(universe, network, envelopes[network.id] ?? [])),
       ),
     evaluate: evaluateIn,
     property: (property, state, old) => {
@@ -102,17 +102,17 @@ export function createMachine(model: Model, observer?: Observer): Machine {
         return is(wanted, at < 0 ? label.envelope?.from : label.parameters[at]?.value);
       }),
     value: (expression, state, old, bindings, self) => {
-      const result = attempt(() => evaluate(expression, looking(state, old, bindings, self)));
+      const result = attempt(() => evaluate(expression, scopeFor(state, old, bindings, self)));
       return "failure" in result ? undefined : result.value;
     },
     items: (domain, state, old, bindings, self) => {
-      const result = attempt(() => itemsOf(domain, looking(state, old, bindings, self)));
+      const result = attempt(() => itemsOf(domain, scopeFor(state, old, bindings, self)));
       return "failure" in result ? undefined : result.value;
     },
     watch: (watcher) => {
       evaluator = evaluatorOf(universe, watcher);
     },
-    blocked: (state, most) => blockedIn(evaluator, stored(state), most),
+    blocked: (state, maxEntries) => blockedIn(evaluator, stored(state), maxEntries),
     show: universe.order.text,
   };
 }

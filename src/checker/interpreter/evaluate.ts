@@ -9,13 +9,13 @@ import { someCompletes, someUrgent } from "./actions/enabled.ts";
 import { chooseWitness, integersOf, quantify, tabulate, total } from "./expressions/bind.ts";
 import { applyBuiltin } from "./expressions/builtins.ts";
 import { store } from "./expressions/checked.ts";
-import { contributions } from "./expressions/contributions.ts";
+import { contributingValues } from "./expressions/contributions.ts";
 import { matchArm } from "./expressions/match.ts";
 import { contains, isSubset } from "./expressions/membership.ts";
 import type { Observer } from "./expressions/observer.ts";
 import { calculate, combine, compareBy } from "./expressions/operators.ts";
 import { at, caseFieldOf, change, fieldOf, slice } from "./expressions/paths.ts";
-import { recall } from "./expressions/recall.ts";
+import { evaluateMemoized } from "./expressions/recall.ts";
 import { type Evaluator, evaluate, evaluateNumber, holds, type Scope } from "./expressions/scope.ts";
 import { fail } from "./states/failure.ts";
 import { isInFlight, wasSent } from "./states/network.ts";
@@ -82,7 +82,7 @@ function compute(expr: Expr, scope: Scope): Value {
           "missing",
           `${spanText(expr.option.span)} is None, so it has no value`,
           expr.span,
-          contributions(expr, scope),
+          contributingValues(expr, scope),
         );
       return value;
     }
@@ -190,5 +190,5 @@ function apply({ define, self, arguments: passed }: Extract<Expr, { kind: "apply
   const inner = self ? scope.as(evaluate(self, scope) as string) : scope;
   const { parameters } = define;
   for (let at = 0; at < parameters.length; at++) inner.locals.set(parameters[at]!.id, values[at]!);
-  return recall(define, values, inner);
+  return evaluateMemoized(define, values, inner);
 }

@@ -66,7 +66,7 @@ export class IncrementalEvaluator {
     this.#before = this.#state;
     this.#state = state;
     const generation = this.#generation;
-    if (!generation || this.#isWornOut(generation)) {
+    if (!generation || this.#needsRebuild(generation)) {
       this.#rebuild(state);
       return;
     }
@@ -120,7 +120,7 @@ export class IncrementalEvaluator {
     this.#generation = { compiler, workAtStart: this.work, upkeep: 0 };
   }
 
-  #isWornOut(generation: Generation): boolean {
+  #needsRebuild(generation: Generation): boolean {
     const { graph } = generation.compiler;
     const { smallSize } = this.#cache;
     const work = this.work - generation.workAtStart;

@@ -5,39 +5,39 @@ import type { Variable } from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
-import { type Choices, everyWay } from "./states/choices.ts";
+import { type Choices, forEachBranch } from "./states/choices.ts";
 import { ModelFailure } from "./states/failure.ts";
 import { Branch, StoredState } from "./states/state.ts";
 import type { Failure, State } from "./states/steps.ts";
 import type { Value } from "./values/values.ts";
 
-const betweenTellings = 1024;
+const progressInterval = 1024;
 
 /** Returns the initial states. `onProgress` is called periodically with the number found so far. */
 export function initialStates(
   evaluator: Evaluator,
-  tell?: (count: number) => void,
+  onProgress?: (count: number) => void,
 ): { states: readonly State[]; failures: readonly Failure[] } {
   const states: State[] = [];
-  const obstacle = new Obstacle();
+  const rejections = new RejectionTracker();
   const failures: Failure[] = [];
   let tried = 0;
-  everyWay((choices) => {
-    if (++tried % betweenTellings === 0) tell?.(states.length);
+  forEachBranch((choices) => {
+    if (++tried % progressInterval === 0) onProgress?.(states.length);
     try {
-      const state = start(evaluator, choices, obstacle);
+      const state = buildInitialState(evaluator, choices, rejections);
       if (state) states.push(state);
     } catch (problem) {
       if (!(problem instanceof ModelFailure)) throw problem;
       failures.push(problem.failure);
     }
   });
-  if (states.length === 0 && failures.length === 0) failures.push(obstacle.failure());
+  if (states.length === 0 && failures.length === 0) failures.push(rejections.failure());
   return { states, failures };
 }
 
 /** Tracks why a model has no initial state, by recording the furthest condition that rejected a candidate. */
-class Obstacle {
+class RejectionTracker {
   #position = -1;
   #span: Span | undefined;
   #message = "";
@@ -46,7 +46,7 @@ class Obstacle {
    * Records a rejection. Conditions are checked in a fixed order, so if no candidate passes, the furthest one rejected
    * all that reached it.
    */
-  met(position: number, span: Span, message: string): void {
+  record(position: number, span: Span, message: string): void {
     if (position <= this.#position) return;
     this.#position = position;
     this.#span = span;
@@ -63,7 +63,7 @@ class Obstacle {
  * Builds one initial state. Each variable's initializer sees the variables before it. Undefined if the candidate is
  * rejected.
  */
-function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): State | undefined {
+function buildInitialState(evaluator: Evaluator, choices: Choices, rejections: RejectionTracker): State | undefined {
   const { universe } = evaluator;
   const { model } = universe;
   const empty = { slots: new Array<Value>(universe.slotCount), networks: model.networks.map(() => []) };
@@ -73,7 +73,7 @@ function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): Stat
       const value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);
       if (value === undefined) {
         const { span } = variable.initial.value;
-        obstacle.met(position, span, `\`${variable.name}\` has no initial value, because this set is empty`);
+        rejections.record(position, span, `\`${variable.name}\` has no initial value, because this set is empty`);
         return undefined;
       }
       branch.slots[universe.slot(variable, self)] = value;
@@ -86,7 +86,7 @@ function start(evaluator: Evaluator, choices: Choices, obstacle: Obstacle): Stat
   if (!formula) return state;
   const alone = refusing === 0 ? "" : " together with the conditions before it";
   const message = `the model has no initial state: no state satisfies \`initially ${spanText(formula.span)}\`${alone}`;
-  obstacle.met(model.initializationOrder.length + refusing, formula.span, message);
+  rejections.record(model.initializationOrder.length + refusing, formula.span, message);
   return undefined;
 }
 

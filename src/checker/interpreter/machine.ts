@@ -6,16 +6,16 @@ import type { Expr, Model, Property, StepPattern } from "../../language/ir/index
 import type { Observer } from "./expressions/observer.ts";
 import type { Changes } from "./states/changes.ts";
 import type {
-  Approach,
   Attempt,
   Blocked,
+  ClosestAction,
   Envelope,
   Expansion,
   Failure,
   Label,
   State,
   Step,
-  Wanted,
+  StepFilter,
 } from "./states/steps.ts";
 import type { Value } from "./values/values.ts";
 
@@ -29,7 +29,7 @@ export interface Image {
    * Finds the abstract action that comes closest to leading from `before` to `after`. Undefined if there is no
    * candidate.
    */
-  nearest(before: State, after: State): Approach | undefined;
+  nearest(before: State, after: State): ClosestAction | undefined;
 }
 
 export type Evaluation = { readonly value: boolean } | { readonly failure: Failure };
@@ -43,14 +43,14 @@ export interface Machine {
    * Returns every initial state. Duplicates are kept, because each counts as a transition. `onProgress` is called
    * periodically with the number found so far.
    */
-  initialStates(tell?: (count: number) => void): {
+  initialStates(onProgress?: (count: number) => void): {
     readonly states: readonly State[];
     readonly failures: readonly Failure[];
   };
   /** Computes the steps from a state, using all actions or only those given. */
   expand(state: State, actions?: Model["actions"]): Expansion;
   /** Computes only the steps that match a partial description. */
-  take(state: State, wanted: Wanted): Attempt;
+  take(state: State, wanted: StepFilter): Attempt;
   /** Records what a sequence of steps changed in a state, so that it can be applied to other states. */
   changes(before: State, steps: readonly Step[]): Changes;
   /**
@@ -82,7 +82,7 @@ export interface Machine {
   /** Whether a step with this label matches the pattern. */
   fits(pattern: StepPattern, label: Label): boolean;
   /** Explains why actions are disabled in `state`, with one entry per disabled instance, up to `maxEntries`. */
-  blocked(state: State, most: number): readonly Blocked[];
+  blocked(state: State, maxEntries: number): readonly Blocked[];
   /** Formats a value: `s1`, `{s1, s2}`, `Some(v1)`, `[{term: 1, value: v1}]`. */
   show(value: Value): string;
 }

@@ -10,20 +10,20 @@ import { Choices } from "./states/choices.ts";
 import { attempt } from "./states/failure.ts";
 import { Branch, StoredState } from "./states/state.ts";
 import { Universe } from "./states/universe.ts";
-import { hashWell } from "./values/hashing.ts";
+import { installHashFunctions } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
 /** The new field values and the result, or the reason why the operation is not allowed. */
-type Performed = { readonly fields: readonly Value[]; readonly result?: Value } | { readonly refusal: string };
+type OperationResult = { readonly fields: readonly Value[]; readonly result?: Value } | { readonly refusal: string };
 
 interface ObjectRunner {
-  readonly initial: Performed;
-  perform(operation: TypedOperation, given: readonly Value[], fields: readonly Value[]): Performed;
+  readonly initial: OperationResult;
+  perform(operation: TypedOperation, given: readonly Value[], fields: readonly Value[]): OperationResult;
   show(value: Value): string;
 }
 
 export function createObjectRunner(object: TypedObject): ObjectRunner {
-  hashWell();
+  installHashFunctions();
   // All result variables share one id, and therefore one slot, which is the last.
   const results = object.operations.flatMap(({ result }) => result ?? []).slice(0, 1);
   // An object is self-contained: its code needs only variables and the members of types from a model.
@@ -33,13 +33,13 @@ export function createObjectRunner(object: TypedObject): ObjectRunner {
     object,
   } as unknown as Model);
   const evaluator = evaluatorOf(universe);
-  const tried = (run: () => Performed): Performed => {
+  const tried = (run: () => OperationResult): OperationResult => {
     const outcome = attempt(run);
     return "value" in outcome ? outcome.value : { refusal: outcome.failure.message };
   };
-  const nowhere = new Scope(evaluator, new StoredState(universe, [], []));
+  const emptyScope = new Scope(evaluator, new StoredState(universe, [], []));
   return {
-    initial: tried(() => ({ fields: object.fields.map(({ initial }) => evaluate(initial.value, nowhere)) })),
+    initial: tried(() => ({ fields: object.fields.map(({ initial }) => evaluate(initial.value, emptyScope)) })),
     perform: ({ parameters, body }, given, slots) =>
       tried(() => {
         const branch = new Branch(new StoredState(universe, slots, []), new Choices());

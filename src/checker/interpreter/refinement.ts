@@ -8,10 +8,10 @@ import { nearest } from "./actions/nearest.ts";
 import type { Evaluator } from "./expressions/scope.ts";
 import type { Evaluation, Image, Machine } from "./machine.ts";
 import { StoredState } from "./states/state.ts";
-import type { Approach, Failure, State } from "./states/steps.ts";
+import type { ClosestAction, Failure, State } from "./states/steps.ts";
 import type { Value } from "./values/values.ts";
 
-interface Seen {
+interface KeyedState {
   readonly state: StoredState;
   readonly key: string;
 }
@@ -20,9 +20,9 @@ export class Refinement implements Image {
   readonly machine: Machine;
   readonly #evaluator: Evaluator;
   readonly #valuesOf: (state: State) => { readonly value: List<Value> } | { readonly failure: Failure };
-  readonly #images = new WeakMap<State, Seen>();
+  readonly #images = new WeakMap<State, KeyedState>();
   /** The keys of the successors of each abstract state, by its key. */
-  readonly #followers = new Map<string, ReadonlySet<string>>();
+  readonly #successors = new Map<string, ReadonlySet<string>>();
   #initial: ReadonlySet<string> | undefined;
 
   /** `evaluator` belongs to the abstract model. `valuesOf` computes the abstract variables from a concrete state. */
@@ -37,31 +37,31 @@ export class Refinement implements Image {
   }
 
   of(state: State): { readonly value: State } | { readonly failure: Failure } {
-    const seen = this.#look(state);
+    const seen = this.#imageOf(state);
     return "failure" in seen ? seen : { value: seen.value.state };
   }
 
   holds(state: State, old?: State): Evaluation {
-    const after = this.#look(state);
+    const after = this.#imageOf(state);
     if ("failure" in after) return after;
     if (!old) return this.#startsAt(after.value.key);
-    const before = this.#look(old);
+    const before = this.#imageOf(old);
     if ("failure" in before) return before;
     return { value: this.#allows(before.value, after.value) };
   }
 
-  nearest(before: State, after: State): Approach | undefined {
+  nearest(before: State, after: State): ClosestAction | undefined {
     return nearest(this.#evaluator, before as StoredState, after as StoredState);
   }
 
-  #allows(before: Seen, after: Seen): boolean {
+  #allows(before: KeyedState, after: KeyedState): boolean {
     if (before.key === after.key) return true;
-    let followers = this.#followers.get(before.key);
-    if (!followers) {
-      followers = new Set(this.machine.expand(before.state).steps.map(({ target }) => this.machine.key(target)));
-      this.#followers.set(before.key, followers);
+    let successors = this.#successors.get(before.key);
+    if (!successors) {
+      successors = new Set(this.machine.expand(before.state).steps.map(({ target }) => this.machine.key(target)));
+      this.#successors.set(before.key, successors);
     }
-    return followers.has(after.key);
+    return successors.has(after.key);
   }
 
   #startsAt(key: string): Evaluation {
@@ -74,7 +74,7 @@ export class Refinement implements Image {
     return { value: this.#initial.has(key) };
   }
 
-  #look(state: State): { readonly value: Seen } | { readonly failure: Failure } {
+  #imageOf(state: State): { readonly value: KeyedState } | { readonly failure: Failure } {
     const known = this.#images.get(state);
     if (known) return { value: known };
     const values = this.#valuesOf(state);

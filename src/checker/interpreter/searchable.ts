@@ -8,20 +8,23 @@ import type { Expansion, Failure, State } from "./states/steps.ts";
 
 export interface SearchableMachine {
   readonly properties: readonly Property[];
-  initial(tell?: (count: number) => void): { readonly states: readonly State[]; readonly failures: readonly Failure[] };
+  initial(onProgress?: (count: number) => void): {
+    readonly states: readonly State[];
+    readonly failures: readonly Failure[];
+  };
   expand(state: State): Expansion;
   key(state: State): string;
   property(position: number, state: State, old?: State): Evaluation;
   terminal(state: State): Evaluation;
   inside(state: State): Evaluation;
-  classify(failure: Failure): { readonly kind: "error" | "assertion"; readonly place: string };
+  classify(failure: Failure): { readonly kind: "error" | "assertion"; readonly location: string };
 }
 
 export function asSearchable(machine: Machine): SearchableMachine {
   const { properties, terminal, constraints } = machine.model;
   return {
     properties,
-    initial: (tell) => machine.initialStates(tell),
+    initial: (onProgress) => machine.initialStates(onProgress),
     expand: (state) => machine.expand(state),
     key: (state) => machine.key(state),
     property: (position, state, old) => machine.property(properties[position]!, state, old),
@@ -39,6 +42,6 @@ export function asSearchable(machine: Machine): SearchableMachine {
       }
       return { value: true };
     },
-    classify: ({ kind, span }) => ({ kind, place: `${span.source.path}:${span.start}-${span.end}` }),
+    classify: ({ kind, span }) => ({ kind, location: `${span.source.path}:${span.start}-${span.end}` }),
   };
 }

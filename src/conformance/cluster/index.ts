@@ -3,7 +3,7 @@
  * are the only ones that access files, the network and the clock.
  */
 
-export { type Listener, NodeLinks, type Reach } from "./clients/node-links.ts";
+export { type ConnectionSettings, type Listener, NodeLinks } from "./clients/node-links.ts";
 export type { RequestKind } from "./clients/open-requests.ts";
 export type { Feedback, Shell, ShellSettings } from "./clients/shell.ts";
 export { createSystemShell, type SystemShellSettings } from "./clients/system-shell.ts";
@@ -21,10 +21,10 @@ export {
   parsePeers,
   showAddress,
 } from "./network/addresses.ts";
-export { type Answer, Entrance } from "./network/entrance.ts";
+export { type Answer, NodeServer } from "./network/entrance.ts";
 export { Link } from "./network/link.ts";
 export { type CrashPoint, dieAfter, never } from "./node/crash-point.ts";
-export { type NodeFiles, type NodePlaces, openNodeFiles, storedIdentity } from "./node/node-files.ts";
+export { type NodeFileOptions, type NodeFiles, openNodeFiles, storedIdentity } from "./node/node-files.ts";
 export type { ProcessNode } from "./node/process-node.ts";
 export { type StartSettings, startNode } from "./node/start-node.ts";
 export { type System, type SystemNode, systemOf } from "./node/system.ts";

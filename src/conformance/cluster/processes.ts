@@ -30,24 +30,24 @@ export interface ClusterSettings {
   /** The address at which `from` reaches `to`, if there is a proxy between them. */
   readonly route?: (from: string, to: string) => Address | undefined;
   /** Receives each line of a node's output, and a message if the node exits unexpectedly. */
-  hear(node: string, line: string): void;
+  onOutput(node: string, line: string): void;
 }
 
 interface Member {
   readonly address: Address;
   process: ChildProcess | undefined;
   /** Whether it was asked to stop. */
-  dismissed: boolean;
+  isStopRequested: boolean;
   isPaused: boolean;
   /** The lines that it has written to standard error since it was last started. */
   errors: string[];
 }
 
 /** The exit code of a node that ran out of disk space. */
-export const fullExit = 3;
+export const diskFullExitCode = 3;
 
 /** The time in milliseconds that a node has to start listening, and to shut down gracefully. */
-const patience = { start: 60_000, stop: 5_000 };
+const timeouts = { start: 60_000, stop: 5_000 };
 
 export class Cluster {
   readonly addresses: ReadonlyMap<string, Address>;
@@ -62,7 +62,7 @@ export class Cluster {
     this.#members = new Map(
       [...addresses].map(([node, address]) => [
         node,
-        { address, process: undefined, dismissed: false, isPaused: false, errors: [] },
+        { address, process: undefined, isStopRequested: false, isPaused: false, errors: [] },
       ]),
     );
   }
@@ -93,7 +93,7 @@ export class Cluster {
   }
 
   /** The process id of a running node. */
-  processOf(node: string): number | undefined {
+  pidOf(node: string): number | undefined {
     return this.#members.get(node)?.process?.pid;
   }
 
@@ -113,36 +113,39 @@ export class Cluster {
     }) as ChildProcessWithoutNullStreams;
     if (model) child.send(model, () => {});
     member.process = child;
-    member.dismissed = false;
+    member.isStopRequested = false;
     member.isPaused = false;
     member.errors = [];
     child.stdin.on("error", () => {}); // The child has died, which the `close` event reports.
     createInterface({ input: child.stderr }).on("line", (line) => member.errors.push(line));
     return new Promise((resolve) => {
-      const late = setTimeout(() => child.kill("SIGKILL"), patience.start);
-      let listens = false;
+      const killTimer = setTimeout(() => child.kill("SIGKILL"), timeouts.start);
+      let isListening = false;
       const lines = createInterface({ input: child.stdout });
       lines.on("line", (line) => {
-        const said = line.startsWith(`${node} `) ? line.slice(node.length + 1) : line;
-        if (said.startsWith("listens at ")) {
-          clearTimeout(late);
-          listens = true;
+        const text = line.startsWith(`${node} `) ? line.slice(node.length + 1) : line;
+        if (text.startsWith("listens at ")) {
+          clearTimeout(killTimer);
+          isListening = true;
           resolve(undefined);
         }
-        this.#settings.hear(node, said);
+        this.#settings.onOutput(node, text);
       });
       child.once("error", (error) => resolve({ about: "usage", failure: `cannot start ${node}: ${error.message}` }));
       child.once("close", (code, signal) => {
-        clearTimeout(late);
+        clearTimeout(killTimer);
         if (member.process === child) member.process = undefined;
-        const [said, ...hints] = member.errors;
-        const why = said?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
-        if (listens && (!member.dismissed || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))) {
+        const [text, ...hints] = member.errors;
+        const why = text?.replace(/^error\[[a-z-]+\] /, "") ?? `it exited with ${signal ?? `code ${code}`}`;
+        if (
+          isListening &&
+          (!member.isStopRequested || (code !== 0 && member.errors.some((line) => line.startsWith("error["))))
+        ) {
           this.failures.push({ node, reason: why });
-          this.#settings.hear(node, `has ended: ${why}`);
+          this.#settings.onOutput(node, `has ended: ${why}`);
         }
         const hint = /^ +hint +(.*)$/.exec(hints.join(" "))?.[1]?.replace(/ {2,}/g, " ");
-        resolve({ about: "usage", failure: `${node} did not start: ${why}`, hint, isFull: code === fullExit });
+        resolve({ about: "usage", failure: `${node} did not start: ${why}`, hint, isFull: code === diskFullExitCode });
       });
     });
   }
@@ -176,7 +179,7 @@ export class Cluster {
   }
 
   /** Resolves when the node's process exits. */
-  died(node: string): Promise<void> {
+  waitForExit(node: string): Promise<void> {
     const child = this.#members.get(node)?.process;
     return child ? new Promise((resolve) => child.once("close", () => resolve())) : Promise.resolve();
   }
@@ -190,22 +193,22 @@ export class Cluster {
     const child = this.#members.get(node)?.process;
     const member = this.#members.get(node);
     if (!child || !member) return;
-    member.dismissed = true;
+    member.isStopRequested = true;
     const gone = new Promise<void>((resolve) => child.once("close", () => resolve()));
     // On Windows every signal kills immediately, so close the node's input to stop it gracefully.
     if (signal === "SIGTERM" && process.platform === "win32") child.stdin?.end();
     else child.kill(signal);
     if (member.isPaused) this.resume(node); // A paused process handles the signal only after it is resumed.
-    const late = setTimeout(() => child.kill("SIGKILL"), patience.stop);
+    const killTimer = setTimeout(() => child.kill("SIGKILL"), timeouts.stop);
     await gone;
-    clearTimeout(late);
+    clearTimeout(killTimer);
   }
 
   #argumentsOf(node: string): readonly string[] {
     const { protocol, folder, key, nodes, route, model } = this.#settings;
     const peers = nodes.map((peer) => {
-      const way = peer === node ? undefined : route?.(node, peer);
-      const address = way ?? this.addresses.get(peer);
+      const proxy = peer === node ? undefined : route?.(node, peer);
+      const address = proxy ?? this.addresses.get(peer);
       return `${peer}=${address ? showAddress(address) : ""}`;
     });
     const trace = this.traceOf(node);

@@ -10,10 +10,10 @@ import type { Operation } from "./operation.ts";
 import type { Linearization } from "./search.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import type { States } from "./state-table.ts";
-import type { Timetable } from "./timetable.ts";
+import type { OperationTable } from "./timetable.ts";
 
 /** An open operation that is not in the linearization. */
-export interface Unplaced {
+export interface OpenOperation {
   readonly operation: Operation;
   readonly text: string;
   /**
@@ -23,7 +23,7 @@ export interface Unplaced {
   readonly reasons: readonly string[];
 }
 
-export interface Placed {
+export interface LinearizedOperation {
   readonly operation: Operation;
   readonly text: string;
   /** A sentence that describes the object's state after the operation. */
@@ -40,16 +40,16 @@ export interface Anomaly {
    */
   readonly exact: boolean;
   /** A longest linearization of the prefix. */
-  readonly order: readonly Placed[];
+  readonly order: readonly LinearizedOperation[];
   /** A sample of the states that the object can have after the prefix. */
   readonly states: readonly string[];
   /** The operations that are open at the end of the prefix, starting with the failing one. */
-  readonly unplaced: readonly Unplaced[];
+  readonly unplaced: readonly OpenOperation[];
 }
 
 export function anomalyOf(
   progress: Linearization,
-  table: Timetable,
+  table: OperationTable,
   states: States,
   object: SequentialObject,
   exact: boolean,
@@ -60,11 +60,11 @@ export function anomalyOf(
   const text = (number: number) => effectOf(number)?.text ?? "";
   // Blame the next completed operation, not a pending one that only has an inferred deadline.
   const rest = [...byEnd.subarray(progress.reached)];
-  const due = rest.find((number) => operation(number).outcome === "ok") ?? 0;
-  const limit = endOf[table.rank[due] ?? 0] ?? 0;
+  const failing = rest.find((number) => operation(number).outcome === "ok") ?? 0;
+  const limit = endOf[table.rank[failing] ?? 0] ?? 0;
   const { deadEnds } = progress;
   let state: Datum = object.initial;
-  const order = (deadEnds[0]?.order ?? []).map((number): Placed => {
+  const order = (deadEnds[0]?.order ?? []).map((number): LinearizedOperation => {
     const after = effectOf(number)?.apply(state);
     // `null` is a state: a free lock, or a key without a value.
     if (after !== undefined) state = after;
@@ -75,9 +75,9 @@ export function anomalyOf(
     const overBefore = number < ended && (table.rank[number] ?? 0) < progress.reached;
     const predecessor = table.predecessor[number] ?? -1;
     if (predecessor >= 0 && !first.has(predecessor)) return false;
-    return number !== due && !first.has(number) && !overBefore && (begin[number] ?? 0) < limit;
+    return number !== failing && !first.has(number) && !overBefore && (begin[number] ?? 0) < limit;
   });
-  const unplaced = [due, ...open].map((number): Unplaced => {
+  const unplaced = [failing, ...open].map((number): OpenOperation => {
     const reasons = deadEnds.flatMap((end) => {
       const there = states.state(end.state);
       const fits = end.order.includes(number) || effectOf(number)?.apply(there) !== undefined;
@@ -86,8 +86,8 @@ export function anomalyOf(
     return { operation: operation(number), text: text(number), reasons: [...new Set(reasons)] };
   });
   return {
-    operation: operation(due),
-    text: text(due),
+    operation: operation(failing),
+    text: text(failing),
     exact,
     order,
     states: deadEnds.map((end) => object.describe(states.state(end.state))),

@@ -4,11 +4,11 @@
  * stops at the first violation.
  */
 import { canonical, type Datum } from "./datum.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 import { Partition, type PartitionResult } from "./partition.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 
-export interface HistoryQuestion {
+export interface HistoryCheckOptions {
   readonly object: SequentialObject;
   /** The maximum number of configurations to store, across all keys. */
   readonly maxConfigurations?: number;
@@ -22,10 +22,10 @@ export interface HistoryResult {
   readonly partitions: readonly PartitionResult[];
   readonly configurations: number;
   /** Operations that the object does not support. They are omitted, so the verdict covers only the others. */
-  readonly misfits: readonly Misfit[];
+  readonly misfits: readonly InvalidOperation[];
 }
 
-const firstTurn = 1024;
+const firstSlice = 1024;
 const defaultConfigurations = 20_000_000;
 const defaultBytes = 2 ** 30;
 
@@ -40,17 +40,17 @@ export class HistoryCheck {
    */
   #round: readonly Partition[];
   #current = 0;
-  #turn = firstTurn;
-  #left = firstTurn;
+  #slice = firstSlice;
+  #left = firstSlice;
   #nextRound: Partition[] = [];
   #violated = false;
   #stored = 0;
   #bytes = 0;
 
-  constructor(operations: readonly Operation[], question: HistoryQuestion) {
-    const { object } = question;
-    this.#maxConfigurations = question.maxConfigurations ?? defaultConfigurations;
-    this.#maxBytes = question.maxBytes ?? defaultBytes;
+  constructor(operations: readonly Operation[], options: HistoryCheckOptions) {
+    const { object } = options;
+    this.#maxConfigurations = options.maxConfigurations ?? defaultConfigurations;
+    this.#maxBytes = options.maxBytes ?? defaultBytes;
     const parts = object.isOnePerKey ? byKey(operations) : [{ key: undefined, operations }];
     this.#partitions = parts.map(({ key, operations: own }) => new Partition(key, own, object));
     this.#round = this.#partitions;
@@ -96,21 +96,21 @@ export class HistoryCheck {
       remaining -= portion;
       this.#left -= portion;
       if (partition.outcome === "unexplainable") this.#violated = true;
-      else if (partition.outcome === "explained" || this.#left === 0) this.#pass(partition);
+      else if (partition.outcome === "explained" || this.#left === 0) this.#nextPartition(partition);
     }
   }
 
   /** Switches to the next partition. The slice length doubles with each round. */
-  #pass(partition: Partition): void {
+  #nextPartition(partition: Partition): void {
     if (partition.outcome === "unfinished") this.#nextRound.push(partition);
     this.#current++;
     if (this.#current === this.#round.length) {
       this.#round = this.#nextRound;
       this.#nextRound = [];
       this.#current = 0;
-      this.#turn *= 2;
+      this.#slice *= 2;
     }
-    this.#left = this.#turn;
+    this.#left = this.#slice;
   }
 
   /** Returns the verdict and statistics, without explaining a violation. */
@@ -136,11 +136,11 @@ export class HistoryCheck {
 /** Runs the whole check. `shouldContinue` is polled periodically and can stop it. */
 export function checkHistory(
   operations: readonly Operation[],
-  question: HistoryQuestion,
-  goesOn: () => boolean = () => true,
+  options: HistoryCheckOptions,
+  shouldContinue: () => boolean = () => true,
 ): HistoryResult {
-  const check = new HistoryCheck(operations, question);
-  while (!check.finished && goesOn()) check.advance(16 * firstTurn);
+  const check = new HistoryCheck(operations, options);
+  while (!check.finished && shouldContinue()) check.advance(16 * firstSlice);
   return check.result();
 }
 

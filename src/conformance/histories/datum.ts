@@ -53,7 +53,7 @@ export const wordOf = (value: Datum | undefined): string => (typeof value === "s
 const maxShownLength = 40;
 
 /** Formats a value for display, eliding the middle of long ones. */
-export function shown(value: Datum): string {
+export function formatDatum(value: Datum): string {
   const text = typeof value === "string" && /^[\w.:-]+$/.test(value) ? value : canonical(value);
   if (text.length <= maxShownLength) return text;
   return `${text.slice(0, maxShownLength / 2)}…${text.slice(1 - maxShownLength / 2)}`;

@@ -3,9 +3,9 @@
  * dequeues between its invocation and its completion, the last of which finds the queue empty.
  */
 import { canonical, type Datum, isList, isSet } from "./datum.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 
-export function drainMisfit(operation: Operation): Misfit | undefined {
+export function validateDrain(operation: Operation): InvalidOperation | undefined {
   const { call, outcome, result } = operation;
   if (call.name !== "drain" || outcome !== "ok") return undefined;
   if (isList(result) && !result.includes(null) && !(isSet(result) && result.length > 1)) return undefined;

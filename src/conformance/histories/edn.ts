@@ -4,7 +4,7 @@
  * in sorted order. Tags and metadata are dropped, so a record `#jepsen.history.Op{…}` is its fields.
  */
 import { inputLimits, type Line, recordTooLong, stripDecoration, tooDeep } from "../input/index.ts";
-import { canonical, type Datum, type Fields, setOf, shown } from "./datum.ts";
+import { canonical, type Datum, type Fields, formatDatum, setOf } from "./datum.ts";
 import { ednCharacter, ednNumber, symbolicValues } from "./edn-atoms.ts";
 
 export interface Position {
@@ -243,7 +243,7 @@ export class EdnReader {
     if (word === "...") throw new EdnError(start, "`...` stands for items that were not printed (`*print-length*`)");
     if (!/^[+-]?\d/.test(word)) return word;
     const number = ednNumber(word);
-    if (number === undefined) throw new EdnError(start, `\`${shown(word)}\` is not a valid or supported number`);
+    if (number === undefined) throw new EdnError(start, `\`${formatDatum(word)}\` is not a valid or supported number`);
     return number;
   }
 }
@@ -279,7 +279,7 @@ function fieldsOf(items: readonly Datum[], start: Position, namespace = ""): Fie
     let name = fieldName(key, namespace);
     // Different keys can have one name: `:a` and "a", or 1 and "1".
     if (fields.has(name)) keys ??= new Set(items.filter((_, one) => one < at && one % 2 === 0).map(canonical));
-    if (keys?.has(canonical(key))) throw new EdnError(start, `this map has the key ${shown(key)} twice`);
+    if (keys?.has(canonical(key))) throw new EdnError(start, `this map has the key ${formatDatum(key)} twice`);
     keys?.add(canonical(key));
     while (fields.has(name)) name += "'";
     fields.set(name, items[at + 1] ?? null);

@@ -8,7 +8,7 @@ import { canonical, type Datum, sameDatum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
 import type { Conventions, Specification } from "./sequential-object.ts";
 
-export interface FirstValue {
+export interface InferredInitialValue {
   readonly value: Datum;
   /** Whether the history is linearizable with this initial value, or undefined if the check was inconclusive. */
   readonly explains: boolean | undefined;
@@ -16,13 +16,13 @@ export interface FirstValue {
 
 const reads = new Set(["read", "get"]);
 /** The maximum number of configurations to spend on a hint. */
-const mostConfigurations = 200_000;
+const maxConfigurations = 200_000;
 
-export function firstValue(
+export function inferInitialValue(
   operations: readonly Operation[],
   specification: Specification,
   conventions?: Conventions,
-): FirstValue | undefined {
+): InferredInitialValue | undefined {
   const keys = new Map<string, Operation[]>();
   for (const operation of operations) {
     const key = canonical(operation.call.key ?? null);
@@ -47,7 +47,7 @@ export function firstValue(
   ];
   if (typeof usual === "string" || typeof object === "string" || sameDatum(usual.initial, object.initial))
     return undefined;
-  const check = new HistoryCheck(operations, { object, maxConfigurations: mostConfigurations });
+  const check = new HistoryCheck(operations, { object, maxConfigurations });
   check.advance(Number.POSITIVE_INFINITY);
   const { verdict } = check;
   return { value, explains: verdict === "unknown" ? undefined : verdict === "linearizable" };

@@ -6,17 +6,17 @@ import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
-import { type OtherReading, otherReadingsOf } from "./other-readings.ts";
+import { type AlternativeInterpretation, findAlternatives } from "./other-readings.ts";
 import { prefixOf } from "./pairing.ts";
-import { type Choices, type HistoryOptions, interpret, type Reading } from "./reading.ts";
+import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./reading.ts";
 import type { Specification } from "./sequential-object.ts";
 
 export interface HistoryInput extends HistoryFile {
   /** The primary interpretation. Undefined if errors leave nothing to check. */
-  readonly about?: Reading;
-  readonly otherReadings: readonly OtherReading[];
+  readonly about?: InterpretedHistory;
+  readonly alternatives: readonly AlternativeInterpretation[];
   /** The history was cut at an unsupported operation, so the object or the interpretation may be wrong. */
-  readonly hasMisfits: boolean;
+  readonly hasInvalidOperations: boolean;
   /** Notes on the assumptions made while reading. */
   readonly notes: readonly string[];
 }
@@ -42,7 +42,7 @@ export function prepareHistory(
       ? [`ignored fields of invocations: ${file.annotations.slice(0, 10).join(", ")}`]
       : []),
   ];
-  let input: HistoryInput = { ...file, otherReadings: [], hasMisfits: false, notes };
+  let input: HistoryInput = { ...file, alternatives: [], hasInvalidOperations: false, notes };
   const refused = (...more: readonly Diagnostic[]) => ({ ...input, diagnostics: [...input.diagnostics, ...more] });
   if (file.history.operations.length === 0 && file.diagnostics.length === 0) {
     const hint = "a history lists invocations and completions as JSON, EDN or Jepsen's text log (docs/histories.md)";
@@ -54,13 +54,13 @@ export function prepareHistory(
     specified ??= options.specify(operations);
     return specified;
   };
-  let about: Reading | undefined;
-  while (!about) {
+  let interpretation: InterpretedHistory | undefined;
+  while (!interpretation) {
     const { history, cutAt = Number.POSITIVE_INFINITY } = input;
     if (history.operations.length === 0) return input;
     const outcome = interpret(path, history.operations, choices, { ...options, specify: specifyOnce });
     if ("diagnostics" in outcome) return refused(...outcome.diagnostics);
-    if ("object" in outcome) about = outcome;
+    if ("object" in outcome) interpretation = outcome;
     else {
       const errors = outcome.misfits.slice(0, maxErrors).map(({ operation, problem, hint, isInResult }): Diagnostic => {
         const span = spanAt((isInResult && operation.lastLine) || operation.firstLine);
@@ -68,7 +68,7 @@ export function prepareHistory(
         return { rule: "history-operation", span, message: problem, ...(hint && { hint: hint + keyed }) };
       });
       // The lines before an error are a prefix of the history only if the lines are in time order.
-      if (choices.clock || input.hasMisfits) return input.hasMisfits ? input : refused(...errors);
+      if (choices.clock || input.hasInvalidOperations) return input.hasInvalidOperations ? input : refused(...errors);
       const { begin, firstLine } = outcome.misfits.reduce((a, b) =>
         b.operation.begin < a.operation.begin ? b : a,
       ).operation;
@@ -76,13 +76,16 @@ export function prepareHistory(
         ...refused(...errors),
         history: prefixOf(history, begin),
         cutAt: Math.min(firstLine, cutAt),
-        hasMisfits: true,
+        hasInvalidOperations: true,
       };
     }
   }
   if (input.diagnostics.length > 0)
-    return choices.clock || (timeConflict && !options.order) ? input : { ...input, about };
+    return choices.clock || (timeConflict && !options.order) ? input : { ...input, about: interpretation };
 
-  const others = otherReadingsOf({ path, file, about, choices, mayHaveKeys: detected === "possible", spanAt }, options);
-  return Array.isArray(others) ? { ...input, about, otherReadings: others } : refused(others);
+  const others = findAlternatives(
+    { path, file, interpretation, choices, mayHaveKeys: detected === "possible", spanAt },
+    options,
+  );
+  return Array.isArray(others) ? { ...input, about: interpretation, alternatives: others } : refused(others);
 }

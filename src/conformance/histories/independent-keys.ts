@@ -1,6 +1,6 @@
 /** Jepsen's independent keys: `jepsen.independent` replaces the value of every operation with a pair `[key value]`. */
 import { type Datum, isList, sameDatum } from "./datum.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 import { isTransaction } from "./transactions.ts";
 
 const observers = new Set(["read", "get"]);
@@ -42,25 +42,25 @@ export function detectKeys(operations: readonly Operation[]): "certain" | "possi
 }
 
 /** Takes the key out of each value. An operation that was invoked without a value has its key in the result. */
-export function splitKeys(operations: readonly Operation[]): { operations: Operation[]; misfits: Misfit[] } {
+export function splitKeys(operations: readonly Operation[]): { operations: Operation[]; misfits: InvalidOperation[] } {
   const split: Operation[] = [];
-  const misfits: Misfit[] = [];
+  const misfits: InvalidOperation[] = [];
   for (const operation of operations) {
     const { call, outcome, result } = operation;
     const { name } = call;
-    const [asked, answered] = [pairIn(name, call.value), pairIn(name, result)];
-    const pair = call.value === undefined ? answered : asked;
+    const [invoked, completed] = [pairIn(name, call.value), pairIn(name, result)];
+    const pair = call.value === undefined ? completed : invoked;
     const refuse = (problem: string) =>
       misfits.push({ operation, problem, hint: "`--no-keyed` reads values without splitting them" });
     if (!operation.isJepsen) split.push(operation);
     else if (!pair && (outcome === "fail" || (outcome === "pending" && observers.has(name)))) continue;
-    else if (!pair || (outcome === "ok" && !answered))
+    else if (!pair || (outcome === "ok" && !completed))
       refuse("with independent keys, a value must be a [key value] pair");
-    else if (answered && !sameDatum(answered[0], pair[0]))
+    else if (completed && !sameDatum(completed[0], pair[0]))
       refuse("this operation completes with a different key than it was invoked with");
     else {
-      const value = name === "write" || name === "put" ? asked?.[1] : (asked?.[1] ?? undefined);
-      split.push({ ...operation, call: { ...call, key: pair[0], value }, result: answered?.[1] });
+      const value = name === "write" || name === "put" ? invoked?.[1] : (invoked?.[1] ?? undefined);
+      split.push({ ...operation, call: { ...call, key: pair[0], value }, result: completed?.[1] });
     }
   }
   return { operations: split, misfits };

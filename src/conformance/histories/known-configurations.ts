@@ -8,7 +8,7 @@
  */
 const rowsPerChunk = 2 ** 9;
 
-export class KnownConfigurations {
+export class VisitedConfigurations {
   readonly #width: number;
   readonly #keyWidth: number;
   readonly #chunks: Int32Array[] = [];
@@ -40,8 +40,8 @@ export class KnownConfigurations {
       const chunk = this.#chunkOf(entry - 1);
       const start = this.#startOf(entry - 1);
       if (this.#sameKey(chunk, start, row)) {
-        if (this.#within(chunk, start, row)) return false;
-        if (this.#within(row, 0, chunk, start)) {
+        if (this.#isSubset(chunk, start, row)) return false;
+        if (this.#isSubset(row, 0, chunk, start)) {
           chunk.set(row, start);
           return true;
         }
@@ -69,7 +69,7 @@ export class KnownConfigurations {
   }
 
   /** Whether all pending operations used in `a` are used in `b`. */
-  #within(a: Int32Array, aStart: number, b: Int32Array, bStart = 0): boolean {
+  #isSubset(a: Int32Array, aStart: number, b: Int32Array, bStart = 0): boolean {
     for (let at = this.#keyWidth; at < this.#width; at++)
       if (((a[aStart + at] ?? 0) & ~(b[bStart + at] ?? 0)) !== 0) return false;
     return true;

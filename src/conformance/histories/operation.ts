@@ -19,7 +19,7 @@ export interface Call {
  * `ok`: the operation took effect and returned a result. `fail`: it did not take effect and never will. `pending`: the
  * outcome is unknown; it may have taken effect at any time after its invocation, or never.
  */
-export type OperationEnd = "ok" | "fail" | "pending";
+export type OperationOutcome = "ok" | "fail" | "pending";
 
 export interface Operation {
   readonly client: string;
@@ -32,7 +32,7 @@ export interface Operation {
   readonly taggedResult?: Fields;
   /** True for Jepsen's formats, in which a completion without a result repeats the argument. */
   readonly isJepsen?: boolean;
-  readonly outcome: OperationEnd;
+  readonly outcome: OperationOutcome;
   /**
    * The positions of the invocation and completion among all events of the history. `end` is `Infinity` if there is no
    * completion.
@@ -63,7 +63,7 @@ export interface Problem {
 }
 
 /** An operation that cannot be checked. */
-export interface Misfit extends Problem {
+export interface InvalidOperation extends Problem {
   readonly operation: Operation;
 }
 

@@ -4,18 +4,18 @@
  */
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { HistoryFile } from "./history-file.ts";
-import { type Choices, type HistoryOptions, interpret, type Reading } from "./reading.ts";
+import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./reading.ts";
 import { inTimeOrder } from "./time-order.ts";
 
-export interface OtherReading extends Reading {
+export interface AlternativeInterpretation extends InterpretedHistory {
   /** Returns the error to report if this interpretation's verdict differs from the primary one. */
   disagreement(isLinearizable: boolean): Diagnostic;
 }
 
-interface FirstReading {
+interface PrimaryInterpretation {
   readonly path: string;
   readonly file: HistoryFile;
-  readonly about: Reading;
+  readonly interpretation: InterpretedHistory;
   readonly choices: Choices;
   /** Its values could also be `[key value]` pairs. */
   readonly mayHaveKeys: boolean;
@@ -26,17 +26,18 @@ interface FirstReading {
  * Returns the alternatives, or a diagnostic if the timestamps contradict the line order without defining a valid order
  * themselves.
  */
-export function otherReadingsOf(
-  { path, file, about, choices, mayHaveKeys, spanAt }: FirstReading,
+export function findAlternatives(
+  { path, file, interpretation, choices, mayHaveKeys, spanAt }: PrimaryInterpretation,
   options: HistoryOptions,
-): OtherReading[] | Diagnostic {
+): AlternativeInterpretation[] | Diagnostic {
   const {
     timeConflict,
     history: { operations },
   } = file;
-  const doubts: Doubt[] = [];
-  if (mayHaveKeys) doubts.push(pairsDoubt);
-  else if (options.keyed === undefined && !choices.keys && hasLockNames(about)) doubts.push(lockNamesDoubt);
+  const ambiguities: Ambiguity[] = [];
+  if (mayHaveKeys) ambiguities.push(pairsAmbiguity);
+  else if (options.keyed === undefined && !choices.keys && hasLockNames(interpretation))
+    ambiguities.push(lockNamesAmbiguity);
   if (timeConflict && !options.order) {
     const { clock, line, earlierLine } = timeConflict;
     const [noun, plural] = clock === "time" ? ["timestamp", "timestamps"] : ["`index`", "indexes"];
@@ -55,24 +56,28 @@ export function otherReadingsOf(
     }
     const hint = "choose the real order with `--order time` or `--order lines`";
     const readings = ["in the order of its lines", `in the order of its ${plural}`] as const;
-    doubts.push({ choices: { clock }, line, cause, readings, hint });
+    ambiguities.push({ choices: { clock }, line, cause, readings, hint });
   }
   const combined =
-    doubts.length > 1 ? [{ ...doubts[1]!, choices: { ...doubts[0]!.choices, ...doubts[1]!.choices } }] : [];
-  return [...doubts, ...combined].flatMap(({ line, cause, readings, hint, ...doubt }): OtherReading[] => {
-    const other = interpret(path, operations, { ...choices, ...doubt.choices }, options);
-    if (!("object" in other)) return [];
-    const disagreement = (isLinearizable: boolean): Diagnostic => {
-      const [holds, fails] = isLinearizable ? readings.toReversed() : readings;
-      const message = `${cause}: the history is linearizable ${holds}, but not ${fails}`;
-      return { rule: "history-event", span: spanAt(line ?? operations[0]!.firstLine), message, hint };
-    };
-    return [{ ...other, disagreement }];
-  });
+    ambiguities.length > 1
+      ? [{ ...ambiguities[1]!, choices: { ...ambiguities[0]!.choices, ...ambiguities[1]!.choices } }]
+      : [];
+  return [...ambiguities, ...combined].flatMap(
+    ({ line, cause, readings, hint, ...ambiguity }): AlternativeInterpretation[] => {
+      const other = interpret(path, operations, { ...choices, ...ambiguity.choices }, options);
+      if (!("object" in other)) return [];
+      const disagreement = (isLinearizable: boolean): Diagnostic => {
+        const [holds, fails] = isLinearizable ? readings.toReversed() : readings;
+        const message = `${cause}: the history is linearizable ${holds}, but not ${fails}`;
+        return { rule: "history-event", span: spanAt(line ?? operations[0]!.firstLine), message, hint };
+      };
+      return [{ ...other, disagreement }];
+    },
+  );
 }
 
 /** An ambiguity that allows the history to be read with different choices. */
-interface Doubt {
+interface Ambiguity {
   readonly choices: Choices;
   readonly line?: number;
   readonly cause: string;
@@ -81,18 +86,19 @@ interface Doubt {
   readonly hint: string;
 }
 
-const pairsDoubt: Doubt = {
+const pairsAmbiguity: Ambiguity = {
   choices: { keys: "pairs" },
   cause: "every value is a pair",
   readings: ["with pairs as values", "with independent keys"],
   hint: "`--keyed` reads values as [key value] pairs, and `--no-keyed` as plain values",
 };
 
-const lockNamesDoubt: Doubt = {
+const lockNamesAmbiguity: Ambiguity = {
   choices: { keys: "values" },
   cause: "the lock operations have a value",
   readings: ["if the value names the holder", "if the value names the lock"],
   hint: "`--key-field value` treats it as the lock, `--no-keyed` as the holder, and `--ignore-field value` ignores it",
 };
 
-const hasLockNames = ({ operations, object }: Reading): boolean => operations.some(object.takesValueAsClient);
+const hasLockNames = ({ operations, object }: InterpretedHistory): boolean =>
+  operations.some(object.takesValueAsClient);

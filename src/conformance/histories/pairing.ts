@@ -23,16 +23,16 @@ export class Pairing {
     const { kind, client, id } = event;
     const name = `${client.length} ${client} ${id ?? ""}`;
     const operation = this.#open.get(name);
-    const error = misplaced(event, operation);
+    const error = validateEvent(event, operation);
     if (error) return error;
-    const place = this.#events++;
+    const position = this.#events++;
     if (!operation) {
       const begun: Operation = {
         client,
         call: event.call ?? { name: "" },
         outcome: "pending",
         result: undefined,
-        begin: place,
+        begin: position,
         end: Number.POSITIVE_INFINITY,
         firstLine: line,
         lastLine: undefined,
@@ -48,7 +48,7 @@ export class Pairing {
     operation.lastLine = line;
     if (kind === "info") return undefined;
     operation.outcome = kind === "fail" ? "fail" : "ok";
-    operation.end = place;
+    operation.end = position;
     if (event.to !== undefined) operation.endTime = event.to;
     if (event.index !== undefined) operation.endIndex = event.index;
     if (kind === "ok") operation.result = event.result;
@@ -61,7 +61,10 @@ export class Pairing {
   }
 }
 
-function misplaced({ kind, client, id, name }: HistoryEvent, begun: Operation | undefined): PairingError | undefined {
+function validateEvent(
+  { kind, client, id, name }: HistoryEvent,
+  begun: Operation | undefined,
+): PairingError | undefined {
   if (kind === "invoke") {
     if (!begun) return undefined;
     const message =
@@ -84,8 +87,8 @@ export function asPending({ result, taggedResult, endTime, endIndex, lastLine, .
 }
 
 /** Returns the history before the event at `position`. Operations that complete later become pending. */
-export function prefixOf({ operations }: History, place: number): History {
-  const begun = operations.filter((operation) => operation.begin < place);
-  const kept = begun.map((one) => (one.end < place || one.outcome === "pending" ? one : asPending(one)));
-  return { operations: kept, events: place };
+export function prefixOf({ operations }: History, position: number): History {
+  const begun = operations.filter((operation) => operation.begin < position);
+  const kept = begun.map((one) => (one.end < position || one.outcome === "pending" ? one : asPending(one)));
+  return { operations: kept, events: position };
 }

@@ -6,10 +6,10 @@
 import { assert } from "../../base/source/index.ts";
 import { type Anomaly, anomalyOf } from "./anomaly.ts";
 import type { Datum } from "./datum.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Linearization, LinearizationSearch } from "./search.ts";
 import { type Effect, isEffect, type SequentialObject } from "./sequential-object.ts";
-import { layOutOperations, type Timetable } from "./timetable.ts";
+import { layOutOperations, type OperationTable } from "./timetable.ts";
 
 /** The result for one object of the history. */
 export interface PartitionResult {
@@ -29,16 +29,16 @@ export interface PartitionResult {
   readonly violation?: Anomaly;
 }
 
-const stepsForBlame = 200_000;
-const stepsForTelling = 5_000_000;
+const maxStepsToLocate = 200_000;
+const maxStepsToExplain = 5_000_000;
 
 export class Partition {
-  readonly misfits: readonly Misfit[];
+  readonly misfits: readonly InvalidOperation[];
   readonly ends: number;
   readonly #key: Datum | undefined;
   readonly #operations: readonly Operation[];
   readonly #object: SequentialObject;
-  readonly #table: Timetable;
+  readonly #table: OperationTable;
   #search: LinearizationSearch | undefined;
   #answer: PartitionResult | undefined;
 
@@ -46,8 +46,8 @@ export class Partition {
     this.#key = key;
     this.#operations = operations;
     this.#object = object;
-    const { timetable, misfits } = layOutOperations(operations, object, true);
-    this.#table = timetable;
+    const { table, misfits } = layOutOperations(operations, object, true);
+    this.#table = table;
     this.misfits = misfits;
     this.ends = operations.filter((operation) => operation.outcome === "ok").length;
   }
@@ -67,7 +67,7 @@ export class Partition {
   }
 
   get reached(): number {
-    return this.#answer?.reached ?? answers(this.#table, this.#search?.deepest ?? 0);
+    return this.#answer?.reached ?? countCompletions(this.#table, this.#search?.deepest ?? 0);
   }
 
   advance(steps: number): void {
@@ -77,7 +77,7 @@ export class Partition {
     const table = this.#table;
     const object = this.#object;
     const order = this.#search.progress.order.map((number) => table.operations[number] as Operation);
-    confirm(order, table, object);
+    verifyLinearization(order, table, object);
     const texts = order.map((operation) => meaningOf(operation, object).text);
     this.#answer = { ...this.summary(), outcome: "explained", order, texts };
     this.#search = undefined;
@@ -103,10 +103,10 @@ export class Partition {
   /** Returns the summary plus an explanation of any violation, which requires further searches. */
   result(): PartitionResult {
     if (this.#search?.outcome !== "unexplainable") return this.summary();
-    const { found, table, exact } = this.#blame(this.#search);
+    const { found, table, exact } = this.#locateFailure(this.#search);
     const { progress, states } = found;
     const violation = anomalyOf(progress, table, states, this.#object, exact);
-    return { ...this.summary(), reached: answers(table, progress.reached), violation };
+    return { ...this.summary(), reached: countCompletions(table, progress.reached), violation };
   }
 
   /**
@@ -114,26 +114,26 @@ export class Partition {
    * without lookahead to linearize a longer prefix, up to a step limit. Then repeat that search to collect the dead
    * ends to report.
    */
-  #blame(search: LinearizationSearch): {
+  #locateFailure(search: LinearizationSearch): {
     readonly found: LinearizationSearch;
-    readonly table: Timetable;
+    readonly table: OperationTable;
     readonly exact: boolean;
   } {
     const { initial } = this.#object;
     if (!search.looksAhead) {
       const found = new LinearizationSearch(this.#table, initial, false, search.deepest);
-      found.advance(stepsForTelling);
+      found.advance(maxStepsToExplain);
       return { found, table: this.#table, exact: found.deepest === search.deepest };
     }
-    const { timetable: table } = layOutOperations(this.#operations, this.#object, false);
+    const { table } = layOutOperations(this.#operations, this.#object, false);
     const plain = new LinearizationSearch(table, initial, false);
-    plain.advance(stepsForBlame);
+    plain.advance(maxStepsToLocate);
     assert(
       plain.outcome !== "explained",
       "the search without lookahead linearized a history that the search with lookahead rejected",
     );
     const found = new LinearizationSearch(table, initial, false, plain.deepest);
-    found.advance(stepsForBlame);
+    found.advance(maxStepsToLocate);
     return { found, table, exact: plain.outcome === "unexplainable" };
   }
 }
@@ -145,12 +145,12 @@ function meaningOf(operation: Operation, object: SequentialObject): Effect {
 }
 
 /** Counts the real completions among the first `passed` ends, excluding inferred deadlines. */
-function answers({ byEnd, operations }: Timetable, passed: number): number {
+function countCompletions({ byEnd, operations }: OperationTable, passed: number): number {
   return byEnd.subarray(0, passed).reduce((sum, number) => sum + (operations[number]?.outcome === "ok" ? 1 : 0), 0);
 }
 
 /** Verifies a linearization by replaying it independently of the search's tables and pruning. */
-function confirm(order: readonly Operation[], table: Timetable, object: SequentialObject): void {
+function verifyLinearization(order: readonly Operation[], table: OperationTable, object: SequentialObject): void {
   let state: Datum = object.initial;
   for (const operation of order) {
     const after = meaningOf(operation, object).apply(state);

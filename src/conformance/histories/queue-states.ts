@@ -7,8 +7,8 @@
  * the maximum over its items, take logarithmic time.
  */
 import { canonical, type Datum } from "./datum.ts";
-import type { QueueStep, Stay } from "./sequential-object.ts";
-import { type States, unfit } from "./state-table.ts";
+import type { DequeueInterval, QueueStep } from "./sequential-object.ts";
+import { noState, type States } from "./state-table.ts";
 
 const hashBase = 0x9e3779b1;
 /** Hashes are shortened by this many bits, which keeps the map of buckets below V8's limit of 2^24 entries. */
@@ -22,7 +22,7 @@ const emptyQueue = 0;
 export class QueueStates implements States {
   readonly initial: number;
   readonly #steps: readonly QueueStep[];
-  readonly #stayOf: ((item: Datum) => Stay | undefined) | undefined;
+  readonly #dequeueIntervalOf: ((item: Datum) => DequeueInterval | undefined) | undefined;
   readonly #mergesUnseen: boolean;
   readonly #items: Datum[] = [];
   readonly #itemNumbers = new Map<string, number>();
@@ -42,7 +42,7 @@ export class QueueStates implements States {
   readonly #last = [root];
   readonly #length = [0];
   readonly #hash = [0];
-  readonly #nextInBucket = [unfit];
+  readonly #nextInBucket = [noState];
   readonly #isInOrder = [true];
 
   readonly #buckets = new Map<number, number>([[0, emptyQueue]]);
@@ -55,12 +55,12 @@ export class QueueStates implements States {
   constructor(
     steps: readonly QueueStep[],
     initial: readonly Datum[],
-    stayOf?: (item: Datum) => Stay | undefined,
+    dequeueIntervalOf?: (item: Datum) => DequeueInterval | undefined,
     mergesUnseen = false,
   ) {
     this.#mergesUnseen = mergesUnseen;
     this.#steps = steps;
-    this.#stayOf = stayOf;
+    this.#dequeueIntervalOf = dequeueIntervalOf;
     this.#enqueued = Int32Array.from(steps, (step) => (step.kind === "enqueue" ? this.#itemNumber(step.item) : -1));
     this.initial = initial.reduce<number>((state, item) => this.#enqueue(state, this.#itemNumber(item)), emptyQueue);
   }
@@ -79,24 +79,24 @@ export class QueueStates implements States {
   next(state: number, effect: number): number {
     const step = this.#steps[effect]!;
     if (step.kind === "enqueue") return this.#enqueue(state, this.#enqueued[effect]!);
-    if (step.kind === "findEmpty") return state === emptyQueue ? state : unfit;
-    if (state === emptyQueue) return unfit;
+    if (step.kind === "findEmpty") return state === emptyQueue ? state : noState;
+    if (state === emptyQueue) return noState;
     const last = this.#last[state]!;
     const length = this.#length[state]! - 1;
     const head = this.#item[this.#ancestor(last, length)]!;
-    if (!step.accepts(this.#items[head]!)) return unfit;
+    if (!step.accepts(this.#items[head]!)) return noState;
     const hash = (this.#hash[state]! - Math.imul(itemHash(head), this.#power(length))) | 0;
     const known = this.#find(hash, length, (other) => this.#sameItems(other, last, length));
-    return known === unfit ? this.#add(last, length, hash, true) : known;
+    return known === noState ? this.#add(last, length, hash, true) : known;
   }
 
   /** False if some item must be dequeued before an item in front of it can be. */
-  hasOutlook(state: number): boolean {
+  isViable(state: number): boolean {
     return this.#isInOrder[state]!;
   }
 
   #itemNumber(item: Datum): number {
-    const isUnseen = this.#mergesUnseen && this.#stayOf?.(item)?.to === Number.POSITIVE_INFINITY;
+    const isUnseen = this.#mergesUnseen && this.#dequeueIntervalOf?.(item)?.to === Number.POSITIVE_INFINITY;
     const key = isUnseen ? unseenKey : canonical(item);
     let number = this.#itemNumbers.get(key);
     if (number === undefined) {
@@ -112,17 +112,17 @@ export class QueueStates implements States {
     const hash = (Math.imul(this.#hash[state]!, hashBase) + itemHash(item)) | 0;
     const isSame = (other: number) => this.#item[other] === item && this.#sameItems(this.#parent[other]!, last, length);
     const known = this.#find(hash, length + 1, isSame);
-    if (known !== unfit) return known;
-    const stay = this.#stayOf?.(this.#items[item]!);
+    if (known !== noState) return known;
+    const stay = this.#dequeueIntervalOf?.(this.#items[item]!);
     const isInOrder = this.#isInOrder[state]! && !(stay && stay.to < this.#latestIn(last, length));
     return this.#add(this.#addNode(last, item, stay?.from ?? Number.NEGATIVE_INFINITY), length + 1, hash, isInOrder);
   }
 
   /** The state with this hash and length whose last node passes `isSame`, or `noState`. */
   #find(hash: number, length: number, isSame: (last: number) => boolean): number {
-    let state = this.#buckets.get(hash >>> bucketShift) ?? unfit;
+    let state = this.#buckets.get(hash >>> bucketShift) ?? noState;
     while (
-      state !== unfit &&
+      state !== noState &&
       !(this.#hash[state] === hash && this.#length[state] === length && isSame(this.#last[state]!))
     )
       state = this.#nextInBucket[state]!;
@@ -134,7 +134,7 @@ export class QueueStates implements States {
     this.#length.push(length);
     this.#hash.push(hash);
     this.#isInOrder.push(isInOrder);
-    this.#nextInBucket.push(this.#buckets.get(hash >>> bucketShift) ?? unfit);
+    this.#nextInBucket.push(this.#buckets.get(hash >>> bucketShift) ?? noState);
     this.#buckets.set(hash >>> bucketShift, state);
     return state;
   }

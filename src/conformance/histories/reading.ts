@@ -4,14 +4,14 @@
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import type { Datum } from "./datum.ts";
-import { drainMisfit, expandDrains } from "./drain.ts";
+import { expandDrains, validateDrain } from "./drain.ts";
 import type { EventOptions } from "./history-event.ts";
 import { splitKeys } from "./independent-keys.ts";
 import { withoutNilReads } from "./nil-reads.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Conventions, isEffect, type SequentialObject, type Specification } from "./sequential-object.ts";
 import { inTimeOrder } from "./time-order.ts";
-import { normalizeTransactions, transactionMisfit } from "./transactions.ts";
+import { normalizeTransactions, validateTransaction } from "./transactions.ts";
 import { unsupportedWorkload } from "./workloads.ts";
 
 export interface HistoryOptions extends EventOptions, Conventions {
@@ -29,7 +29,7 @@ export interface HistoryOptions extends EventOptions, Conventions {
 }
 
 /** A history in which every operation has an unambiguous meaning for the object. */
-export interface Reading {
+export interface InterpretedHistory {
   readonly operations: readonly Operation[];
   readonly specification: Specification;
   readonly object: SequentialObject;
@@ -41,7 +41,10 @@ export interface Choices {
   readonly clock?: "time" | "index";
 }
 
-type Outcome = Reading | { readonly misfits: readonly Misfit[] } | { readonly diagnostics: readonly Diagnostic[] };
+type Outcome =
+  | InterpretedHistory
+  | { readonly misfits: readonly InvalidOperation[] }
+  | { readonly diagnostics: readonly Diagnostic[] };
 
 export function interpret(
   path: string,
@@ -65,15 +68,15 @@ export function interpret(
 
   const { value: specification, diagnostics } = options.specify(operations);
   if (!specification) return { diagnostics };
-  const knows = (name: string) => specification.operations.includes(name);
+  const supports = (name: string) => specification.operations.includes(name);
   const workload = unsupportedWorkload(
     path,
-    operations.filter(({ call }) => !knows(call.name)),
+    operations.filter(({ call }) => !supports(call.name)),
   );
   if (workload) return { diagnostics: [workload] };
-  const hasDrains = knows("dequeue") && !knows("drain") && operations.some(({ call }) => call.name === "drain");
+  const hasDrains = supports("dequeue") && !supports("drain") && operations.some(({ call }) => call.name === "drain");
   const malformed = operations.flatMap(
-    (one) => transactionMisfit(one) ?? (hasDrains ? drainMisfit(one) : undefined) ?? [],
+    (one) => validateTransaction(one) ?? (hasDrains ? validateDrain(one) : undefined) ?? [],
   );
   if (malformed.length > 0) return { misfits: malformed.map((misfit) => ({ ...misfit, isInResult: true })) };
   if (hasDrains) operations = expandDrains(operations, options.initial);
@@ -82,7 +85,7 @@ export function interpret(
   const object = specification.objectFor(operations, options.initial, options);
   if (typeof object === "string") return { diagnostics: [{ rule: "usage", message: object }] };
   const hint = `the object is \`${specification.name}\`; \`--object\` chooses another`;
-  const misfits = operations.flatMap((operation): Misfit[] => {
+  const misfits = operations.flatMap((operation): InvalidOperation[] => {
     const meaning = object.meaning(operation);
     const problem = object.ambiguity(operation) ?? (isEffect(meaning) ? undefined : meaning);
     return problem ? [{ operation, hint, ...problem }] : [];

@@ -14,10 +14,10 @@
  * nothing before it can remove anything, or if the object reports that its state is a dead end.
  */
 import { type Datum, isList } from "./datum.ts";
-import { KnownConfigurations } from "./known-configurations.ts";
+import { VisitedConfigurations } from "./known-configurations.ts";
 import { QueueStates } from "./queue-states.ts";
-import { type States, StateTable, unfit } from "./state-table.ts";
-import { fromStart, noSource, type Timetable } from "./timetable.ts";
+import { noState, type States, StateTable } from "./state-table.ts";
+import { fromStart, noSource, type OperationTable } from "./timetable.ts";
 
 /** A configuration that cannot be extended: the indexes of the linearized operations, in order, and the state. */
 interface DeadEnd {
@@ -36,28 +36,34 @@ export interface Linearization {
   readonly configurations: number;
 }
 
-const mostDeadEnds = 8;
+const maxDeadEnds = 8;
 /**
  * Lookahead limits: the number of future reads to examine, and the number of future operations to check for a unique
  * source.
  */
-const farthestLook = 6;
-const farthestSource = 64;
+const maxReadLookahead = 6;
+const maxSourceLookahead = 64;
 const start = -2;
 const none = -1;
 
-function statesFor({ effects, outlook, stayOf }: Timetable, initial: Datum, mergesUnseen: boolean): States {
+function statesFor(
+  { effects, isViable, dequeueIntervalOf }: OperationTable,
+  initial: Datum,
+  mergesUnseen: boolean,
+): States {
   const steps = effects.flatMap(({ queueStep }) => queueStep ?? []);
-  const isQueue = isList(initial) && steps.length === effects.length && !outlook;
-  return isQueue ? new QueueStates(steps, initial, stayOf, mergesUnseen) : new StateTable(effects, initial, outlook);
+  const isQueue = isList(initial) && steps.length === effects.length && !isViable;
+  return isQueue
+    ? new QueueStates(steps, initial, dequeueIntervalOf, mergesUnseen)
+    : new StateTable(effects, initial, isViable);
 }
 
 export class LinearizationSearch {
-  readonly #table: Timetable;
+  readonly #table: OperationTable;
   /** Whether lookahead is active: it was requested, and the history offers something to prune on. */
   readonly looksAhead: boolean;
   readonly states: States;
-  readonly #known: KnownConfigurations;
+  readonly #visited: VisitedConfigurations;
   readonly #slotWords: number;
   readonly #width: number;
   /**
@@ -74,7 +80,7 @@ export class LinearizationSearch {
    */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
-  readonly #placed: Uint8Array;
+  readonly #linearized: Uint8Array;
   readonly #trail: number[] = [];
   /** The stack of choice points: for each, the row, the length of the trail, and the last candidate tried. */
   #frameRows: Int32Array;
@@ -82,7 +88,7 @@ export class LinearizationSearch {
   readonly #frameTried: number[] = [];
   outcome: Linearization["outcome"] = "unfinished";
   readonly #target: number;
-  #arriving = true;
+  #isEntering = true;
   #reached = 0;
   readonly #deadEnds = new Map<number, DeadEnd>();
 
@@ -90,22 +96,23 @@ export class LinearizationSearch {
    * With `target`, the search records the dead ends that pass that many completions. This is used when a search is
    * repeated to explain a violation.
    */
-  constructor(table: Timetable, initial: Datum, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
+  constructor(table: OperationTable, initial: Datum, looksAhead: boolean, target = Number.POSITIVE_INFINITY) {
     this.#target = target;
     this.#table = table;
     this.looksAhead =
-      looksAhead && (table.grows || table.hasSources || table.outlook !== undefined || table.stayOf !== undefined);
+      looksAhead &&
+      (table.grows || table.hasSources || table.isViable !== undefined || table.dequeueIntervalOf !== undefined);
     // The states of a search with a target are displayed, so they must contain the real items.
     this.states = statesFor(table, initial, this.looksAhead && target === Number.POSITIVE_INFINITY);
     this.#slotWords = Math.ceil(table.slots / 32);
-    this.#width = 2 + this.#slotWords + Math.ceil(table.twin.length / 32);
-    this.#known = new KnownConfigurations(this.#width, 2 + this.#slotWords);
+    this.#width = 2 + this.#slotWords + Math.ceil(table.previousEquivalent.length / 32);
+    this.#visited = new VisitedConfigurations(this.#width, 2 + this.#slotWords);
     this.#row = new Int32Array(this.#width);
     this.#row[1] = this.states.initial;
     this.#frameRows = new Int32Array(64 * this.#width);
     this.#next = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === table.ended ? 0 : at + 1));
     this.#previous = Int32Array.from({ length: table.ended + 1 }, (_, at) => (at === 0 ? table.ended : at - 1));
-    this.#placed = new Uint8Array(table.ended);
+    this.#linearized = new Uint8Array(table.ended);
   }
 
   get progress(): Linearization {
@@ -115,8 +122,8 @@ export class LinearizationSearch {
       outcome,
       reached: this.#reached,
       order,
-      deadEnds: [...this.#deadEnds.values()].sort((a, b) => this.#worth(b.order) - this.#worth(a.order)),
-      configurations: this.#known.size,
+      deadEnds: [...this.#deadEnds.values()].sort((a, b) => this.#score(b.order) - this.#score(a.order)),
+      configurations: this.#visited.size,
     };
   }
 
@@ -127,18 +134,18 @@ export class LinearizationSearch {
 
   /** The approximate memory used by the search. */
   get bytes(): number {
-    return this.#known.bytes + this.states.bytes;
+    return this.#visited.bytes + this.states.bytes;
   }
 
   get configurations(): number {
-    return this.#known.size;
+    return this.#visited.size;
   }
 
   /** Runs at most `steps` steps. A step visits a configuration or tries an operation. */
   advance(steps: number): void {
     for (let left = steps; left > 0 && this.outcome === "unfinished"; left--) {
-      if (this.#arriving) this.#arrive();
-      else this.#depart();
+      if (this.#isEntering) this.#enterConfiguration();
+      else this.#tryNextCandidate();
     }
   }
 
@@ -154,16 +161,16 @@ export class LinearizationSearch {
    * Enters a new configuration: applies the forced moves, then pushes a choice point unless it is pruned or already
    * visited.
    */
-  #arrive(): void {
-    this.#arriving = false;
-    this.#settle();
+  #enterConfiguration(): void {
+    this.#isEntering = false;
+    this.#applyForcedMoves();
     if (this.#end === this.#table.ended) {
       this.outcome = "explained";
       this.#reached = this.#end;
       return;
     }
     this.#reached = Math.max(this.#reached, this.#end);
-    if ((this.looksAhead && this.#isHopeless()) || !this.#known.add(this.#row)) return;
+    if ((this.looksAhead && this.#canPrune()) || !this.#visited.add(this.#row)) return;
     const frame = this.#frameTrail.length;
     if ((frame + 1) * this.#width > this.#frameRows.length) {
       const larger = new Int32Array(2 * this.#frameRows.length);
@@ -176,40 +183,40 @@ export class LinearizationSearch {
   }
 
   /** Restores the last choice point and tries its next candidate. */
-  #depart(): void {
+  #tryNextCandidate(): void {
     const frame = this.#frameTrail.length - 1;
     if (frame < 0) {
       this.outcome = "unexplainable";
       return;
     }
     const length = this.#frameTrail[frame] ?? 0;
-    while (this.#trail.length > length) this.#putBack(this.#trail.pop() ?? 0);
+    while (this.#trail.length > length) this.#undo(this.#trail.pop() ?? 0);
     this.#row.set(this.#frameRows.subarray(frame * this.#width, (frame + 1) * this.#width));
     const candidate = this.#candidateAfter(this.#frameTried[frame] ?? none);
     if (candidate === none) {
-      if (this.#end >= this.#target) this.#remember();
+      if (this.#end >= this.#target) this.#recordDeadEnd();
       this.#frameTrail.pop();
       this.#frameTried.pop();
       return;
     }
     this.#frameTried[frame] = candidate;
     const after = this.states.next(this.#state, this.#table.effect[candidate] ?? 0);
-    if (after === unfit) return;
+    if (after === noState) return;
     if (candidate < this.#table.ended) this.#take(candidate);
     else if (after === this.#state) return;
     else this.#use(candidate);
     this.#row[1] = after;
-    this.#arriving = true;
+    this.#isEntering = true;
   }
 
   /**
    * Repeatedly passes the completions of linearized operations and linearizes valid read-only operations, until neither
    * is possible.
    */
-  #settle(): void {
-    const { ended, byEnd, slot, observes, effect, begin, endOf } = this.#table;
+  #applyForcedMoves(): void {
+    const { ended, byEnd, slot, isReadOnly, effect, begin, endOf } = this.#table;
     for (;;) {
-      while (this.#end < ended && this.#placed[byEnd[this.#end] ?? 0] === 1) {
+      while (this.#end < ended && this.#linearized[byEnd[this.#end] ?? 0] === 1) {
         const bit = slot[byEnd[this.#end] ?? 0] ?? 0;
         const word = 2 + (bit >> 5);
         this.#row[word] = (this.#row[word] ?? 0) & ~(1 << (bit & 31));
@@ -220,30 +227,36 @@ export class LinearizationSearch {
       let at = this.#next[ended] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
         const following = this.#next[at] ?? ended;
-        if (observes[at] === 1 && this.#isReady(at) && this.states.next(this.#state, effect[at] ?? 0) !== unfit)
+        if (isReadOnly[at] === 1 && this.#isReady(at) && this.states.next(this.#state, effect[at] ?? 0) !== noState)
           this.#take(at);
         at = following;
       }
-      if (this.#placed[byEnd[this.#end] ?? 0] === 0) return;
+      if (this.#linearized[byEnd[this.#end] ?? 0] === 0) return;
     }
   }
 
   /** Whether lookahead shows that some future operation can never be valid. */
-  #isHopeless(): boolean {
-    if (!this.states.hasOutlook(this.#state)) return true;
-    return (this.#table.hasSources && this.#isTooLate()) || (this.#table.grows && this.#isTooMuch());
+  #canPrune(): boolean {
+    if (!this.states.isViable(this.#state)) return true;
+    return (
+      (this.#table.hasSources && this.#needsOverwrittenState()) || (this.#table.grows && this.#exceedsFutureRead())
+    );
   }
 
   /** Whether a future operation needs a state that has been overwritten and cannot recur. */
-  #isTooLate(): boolean {
+  #needsOverwrittenState(): boolean {
     const { ended, source, effect } = this.#table;
-    let looks = 0;
-    for (let at = this.#next[ended] ?? ended; at !== ended && looks < farthestSource; at = this.#next[at] ?? ended) {
-      looks++;
+    let examined = 0;
+    for (
+      let at = this.#next[ended] ?? ended;
+      at !== ended && examined < maxSourceLookahead;
+      at = this.#next[at] ?? ended
+    ) {
+      examined++;
       const from = source[at] ?? noSource;
       if (from === noSource) continue;
-      const happened = from === fromStart || (from < ended ? this.#placed[from] === 1 : this.#isUsed(from - ended));
-      if (happened && this.states.next(this.#state, effect[at] ?? 0) === unfit) return true;
+      const happened = from === fromStart || (from < ended ? this.#linearized[from] === 1 : this.#isUsed(from - ended));
+      if (happened && this.states.next(this.#state, effect[at] ?? 0) === noState) return true;
     }
     return false;
   }
@@ -251,23 +264,24 @@ export class LinearizationSearch {
   /**
    * Whether the state already contains more than a future read returns, and can only grow until that read completes.
    */
-  #isTooMuch(): boolean {
+  #exceedsFutureRead(): boolean {
     const { ended, begin, rank, endOf, effect, effects, nextReset, pendingResets } = this.#table;
     let at = this.#next[ended] ?? ended;
     let reset = nextReset[at] ?? ended;
-    while (reset < ended && this.#placed[reset] === 1) reset = nextReset[reset + 1] ?? ended;
+    while (reset < ended && this.#linearized[reset] === 1) reset = nextReset[reset + 1] ?? ended;
     const free = pendingResets.find((pending) => !this.#isUsed(pending - ended));
     const answered = reset < ended ? (begin[reset] ?? 0) : Number.POSITIVE_INFINITY;
     const until = Math.min(answered, free === undefined ? Number.POSITIVE_INFINITY : (begin[free] ?? 0));
     for (
-      let looks = 0;
-      at !== ended && (begin[at] ?? 0) < until && looks < farthestLook;
+      let examined = 0;
+      at !== ended && (begin[at] ?? 0) < until && examined < maxReadLookahead;
       at = this.#next[at] ?? ended
     ) {
       const observation = effects[effect[at] ?? 0];
-      if (!observation?.ahead) continue;
-      looks++;
-      if ((endOf[rank[at] ?? 0] ?? 0) < until && !observation.ahead(this.states.state(this.#state))) return true;
+      if (!observation?.canBecomeValid) continue;
+      examined++;
+      if ((endOf[rank[at] ?? 0] ?? 0) < until && !observation.canBecomeValid(this.states.state(this.#state)))
+        return true;
     }
     return false;
   }
@@ -285,7 +299,12 @@ export class LinearizationSearch {
     if (tried < ended) {
       let at = this.#next[tried === due ? ended : tried] ?? ended;
       while (at !== ended && (begin[at] ?? 0) < limit) {
-        if (at !== due && this.#table.observes[at] === 0 && this.#isReady(at) && !this.#hasEarlierTwin(at, limit))
+        if (
+          at !== due &&
+          this.#table.isReadOnly[at] === 0 &&
+          this.#isReady(at) &&
+          !this.#hasEarlierEquivalent(at, limit)
+        )
           return at;
         at = this.#next[at] ?? ended;
       }
@@ -293,8 +312,8 @@ export class LinearizationSearch {
     }
     for (; pending < operations.length && (begin[pending] ?? 0) < limit; pending++) {
       if (this.#isUsed(pending - ended)) continue;
-      const twin = this.#table.twin[pending - ended] ?? none;
-      if ((twin === none || this.#isUsed(twin)) && !this.#isOpen(this.#table.effect[pending] ?? 0, limit))
+      const equivalent = this.#table.previousEquivalent[pending - ended] ?? none;
+      if ((equivalent === none || this.#isUsed(equivalent)) && !this.#isOpen(this.#table.effect[pending] ?? 0, limit))
         return pending;
     }
     return none;
@@ -309,7 +328,7 @@ export class LinearizationSearch {
   }
 
   /** Whether another open operation has the same effect and completes earlier. */
-  #hasEarlierTwin(operation: number, limit: number): boolean {
+  #hasEarlierEquivalent(operation: number, limit: number): boolean {
     const { ended, begin, effect, rank, isChained } = this.#table;
     if (isChained[operation] === 1) return false;
     let at = this.#next[ended] ?? ended;
@@ -324,7 +343,7 @@ export class LinearizationSearch {
   /** Whether the operation's predecessor in its chain, if any, is linearized. */
   #isReady(operation: number): boolean {
     const before = this.#table.predecessor[operation] ?? none;
-    return before === none || this.#placed[before] === 1;
+    return before === none || this.#linearized[before] === 1;
   }
 
   #isUsed(pending: number): boolean {
@@ -337,7 +356,7 @@ export class LinearizationSearch {
     const after = this.#next[operation] ?? 0;
     this.#next[before] = after;
     this.#previous[after] = before;
-    this.#placed[operation] = 1;
+    this.#linearized[operation] = 1;
     const bit = this.#table.slot[operation] ?? 0;
     const word = 2 + (bit >> 5);
     this.#row[word] = (this.#row[word] ?? 0) | (1 << (bit & 31));
@@ -353,22 +372,22 @@ export class LinearizationSearch {
   }
 
   /** Undoes the last linearization. The caller restores the row. */
-  #putBack(operation: number): void {
+  #undo(operation: number): void {
     if (operation >= this.#table.ended) return;
-    this.#placed[operation] = 0;
+    this.#linearized[operation] = 0;
     this.#next[this.#previous[operation] ?? 0] = operation;
     this.#previous[this.#next[operation] ?? 0] = operation;
   }
 
-  #remember(): void {
+  #recordDeadEnd(): void {
     const before = this.#deadEnds.get(this.#state);
-    if (before ? this.#worth(before.order) >= this.#worth(this.#trail) : this.#deadEnds.size >= mostDeadEnds) return;
+    if (before ? this.#score(before.order) >= this.#score(this.#trail) : this.#deadEnds.size >= maxDeadEnds) return;
     this.#deadEnds.set(this.#state, { order: [...this.#trail], state: this.#state });
   }
 
   /** Scores an order: more completed operations are better, and then fewer pending ones. */
-  #worth(order: readonly number[]): number {
+  #score(order: readonly number[]): number {
     const answered = order.reduce((sum, operation) => sum + (operation < this.#table.ended ? 1 : 0), 0);
-    return answered * (this.#table.twin.length + 1) - (order.length - answered);
+    return answered * (this.#table.previousEquivalent.length + 1) - (order.length - answered);
   }
 }

@@ -12,11 +12,11 @@ export interface Effect {
   /** A key that is equal for effects of one object that have the same meaning. */
   identity(): string;
   /** True for a read-only effect. */
-  readonly observes: boolean;
+  readonly isReadOnly: boolean;
   /** True for a monotonic update: a state that contains more than a read returned still does afterwards. */
   readonly grows?: boolean;
   /** For a read: whether it is valid in `state` or may become valid after monotonic updates. Undefined if unknown. */
-  readonly ahead?: (state: Datum) => boolean;
+  readonly canBecomeValid?: (state: Datum) => boolean;
   /** The same effect as a FIFO queue step, if it is one. It must agree with `apply`. */
   readonly queueStep?: QueueStep;
   /** Returns the next state, or undefined if the operation cannot have had its result in this state. */
@@ -31,7 +31,7 @@ export type QueueStep =
   | { readonly kind: "findEmpty" };
 
 /** The earliest and latest positions at which an item can leave a queue. */
-export interface Stay {
+export interface DequeueInterval {
   readonly from: number;
   readonly to: number;
 }
@@ -99,9 +99,9 @@ export interface Narrowing {
    */
   source?(operation: Operation): Operation | "start" | undefined;
   /** Returns false only for states from which no linearization exists. True is inconclusive. */
-  outlook?(state: Datum): boolean;
+  isViable?(state: Datum): boolean;
   /** For a queue: the interval in which this item is dequeued, if known. */
-  stayOf?(item: Datum): Stay | undefined;
+  dequeueIntervalOf?(item: Datum): DequeueInterval | undefined;
 }
 
 export const isEffect = (meaning: Meaning): meaning is Effect => !("problem" in meaning);

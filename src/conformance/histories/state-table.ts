@@ -6,12 +6,12 @@ import { canonical, type Datum } from "./datum.ts";
 import type { Effect } from "./sequential-object.ts";
 
 const entriesPerMap = 2 ** 23;
-const mostCached = 2 ** 16;
+const maxCached = 2 ** 16;
 /** The approximate memory cost of a state, excluding its text. */
 const bytesPerState = 120;
 
 /** Returned by `next` if the effect is not valid in the state. */
-export const unfit = -1;
+export const noState = -1;
 
 /** The states that a search has encountered, identified by number. */
 export interface States {
@@ -22,28 +22,33 @@ export interface States {
   /** Returns the state that results from applying `effect` to `state`, or `noState`. */
   next(state: number, effect: number): number;
   /** Returns false only for states from which the remaining operations cannot be linearized. True is inconclusive. */
-  hasOutlook(state: number): boolean;
+  isViable(state: number): boolean;
 }
 
 export class StateTable implements States {
   readonly initial: number;
-  readonly #outlook: ((state: Datum) => boolean) | undefined;
-  readonly #outlooks: boolean[] = [];
+  readonly #viabilityTest: ((state: Datum) => boolean) | undefined;
+  readonly #viability: boolean[] = [];
   readonly #states: Datum[] = [];
   readonly #maps: Map<string, number>[] = [new Map()];
   readonly #effects: readonly Effect[];
-  readonly #room: number;
+  readonly #mapCapacity: number;
   /** A direct-mapped cache of transitions. Each entry is three words: state, effect, next state. */
   readonly #cache: Int32Array;
   readonly #cacheMask: number;
   #characters = 0;
 
-  constructor(effects: readonly Effect[], initial: Datum, outlook?: (state: Datum) => boolean, room = entriesPerMap) {
-    this.#outlook = outlook;
+  constructor(
+    effects: readonly Effect[],
+    initial: Datum,
+    viabilityTest?: (state: Datum) => boolean,
+    mapCapacity = entriesPerMap,
+  ) {
+    this.#viabilityTest = viabilityTest;
     this.#effects = effects;
-    this.#room = room;
-    const cached = Math.min(mostCached, 2 ** Math.ceil(Math.log2(64 * (effects.length + 1))));
-    this.#cache = new Int32Array(3 * cached).fill(unfit);
+    this.#mapCapacity = mapCapacity;
+    const cached = Math.min(maxCached, 2 ** Math.ceil(Math.log2(64 * (effects.length + 1))));
+    this.#cache = new Int32Array(3 * cached).fill(noState);
     this.#cacheMask = cached - 1;
     this.initial = this.number(initial);
   }
@@ -53,10 +58,10 @@ export class StateTable implements States {
     return this.#states.length * bytesPerState + 4 * this.#characters;
   }
 
-  hasOutlook(state: number): boolean {
-    if (!this.#outlook) return true;
-    this.#outlooks[state] ??= this.#outlook(this.state(state));
-    return this.#outlooks[state];
+  isViable(state: number): boolean {
+    if (!this.#viabilityTest) return true;
+    this.#viability[state] ??= this.#viabilityTest(this.state(state));
+    return this.#viability[state];
   }
 
   state(number: number): Datum {
@@ -71,7 +76,7 @@ export class StateTable implements States {
       if (found !== undefined) return found;
     }
     let last = this.#maps.at(-1);
-    if (!last || last.size >= this.#room) {
+    if (!last || last.size >= this.#mapCapacity) {
       last = new Map();
       this.#maps.push(last);
     }
@@ -82,10 +87,10 @@ export class StateTable implements States {
 
   next(state: number, effect: number): number {
     const at = 3 * (((Math.imul(state, 0x9e3779b1) ^ Math.imul(effect, 0x85ebca6b)) >>> 12) & this.#cacheMask);
-    if (this.#cache[at] === state && this.#cache[at + 1] === effect) return this.#cache[at + 2] ?? unfit;
+    if (this.#cache[at] === state && this.#cache[at + 1] === effect) return this.#cache[at + 2] ?? noState;
     const before = this.state(state);
     const after = this.#effects[effect]?.apply(before);
-    const next = after === undefined ? unfit : after === before ? state : this.number(after);
+    const next = after === undefined ? noState : after === before ? state : this.number(after);
     this.#cache[at] = state;
     this.#cache[at + 1] = effect;
     this.#cache[at + 2] = next;

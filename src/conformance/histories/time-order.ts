@@ -3,7 +3,7 @@
  * `:index` is checked in the same way if the times show no conflict.
  */
 import type { HistoryEvent } from "./history-event.ts";
-import type { Misfit, Operation, Time } from "./operation.ts";
+import type { InvalidOperation, Operation, Time } from "./operation.ts";
 
 export type Clock = "time" | "index";
 
@@ -54,7 +54,7 @@ export class TimeCheck {
  * Renumbers the positions of the operations by a clock. An operation that completes at the time when another is invoked
  * overlaps it, unless both belong to one client and the lines show that it completed first.
  */
-export function inTimeOrder(operations: readonly Operation[], clock: Clock): readonly Operation[] | Misfit {
+export function inTimeOrder(operations: readonly Operation[], clock: Clock): readonly Operation[] | InvalidOperation {
   const moments: { readonly time: Time; readonly at: number; readonly isEnd: boolean }[] = [];
   const beginOf = (operation: Operation) => (clock === "time" ? operation.beginTime : operation.beginIndex);
   const endOf = (operation: Operation) => (clock === "time" ? operation.endTime : operation.endIndex);
@@ -70,7 +70,7 @@ export function inTimeOrder(operations: readonly Operation[], clock: Clock): rea
   }
   moments.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : Number(a.isEnd) - Number(b.isEnd)));
   const ordered = operations.map((operation) => ({ ...operation }));
-  for (const [place, { at, isEnd }] of moments.entries()) ordered[at]![isEnd ? "end" : "begin"] = place;
+  for (const [position, { at, isEnd }] of moments.entries()) ordered[at]![isEnd ? "end" : "begin"] = position;
 
   const lastOfClient = new Map<string, number>();
   for (const [at, operation] of operations.entries()) {

@@ -5,10 +5,10 @@
  * Only overlapping operations must be distinguished in a set, so each gets a slot: a bit that is reused once the
  * operation has completed. A set of linearized operations is then the number of completions passed plus a few bits.
  */
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 import { type Effect, isEffect, type Narrowing, type SequentialObject } from "./sequential-object.ts";
 
-export interface Timetable {
+export interface OperationTable {
   readonly effects: readonly Effect[];
   /**
    * First the operations with a completion or a deadline, then the pending operations that might change the state, each
@@ -20,7 +20,7 @@ export interface Timetable {
   /** For each operation, the index of its effect. */
   readonly effect: Int32Array;
   readonly begin: Float64Array;
-  readonly observes: Uint8Array;
+  readonly isReadOnly: Uint8Array;
   /** For each completed operation: its slot while it is open, and its rank in completion order. */
   readonly slot: Int32Array;
   readonly rank: Int32Array;
@@ -32,7 +32,7 @@ export interface Timetable {
    * For each pending operation, the previous one with the same effect, or -1. Interchangeable operations are used in
    * this order.
    */
-  readonly twin: Int32Array;
+  readonly previousEquivalent: Int32Array;
   /** Whether there are monotonic updates. All other updates are called resets. */
   readonly grows: boolean;
   /** For each index of a completed operation, the first reset at or after it, or `ended`. */
@@ -44,8 +44,8 @@ export interface Timetable {
   /** For each completed operation: its predecessor in its chain (or -1), and whether it is in a chain. */
   readonly predecessor: Int32Array;
   readonly isChained: Uint8Array;
-  readonly outlook?: Narrowing["outlook"];
-  readonly stayOf?: Narrowing["stayOf"];
+  readonly isViable?: Narrowing["isViable"];
+  readonly dequeueIntervalOf?: Narrowing["dequeueIntervalOf"];
 }
 
 /** Any operation may produce a state in which this one is valid. */
@@ -57,9 +57,9 @@ export function layOutOperations(
   operations: readonly Operation[],
   object: SequentialObject,
   narrows: boolean,
-): { readonly timetable: Timetable; readonly misfits: readonly Misfit[] } {
+): { readonly table: OperationTable; readonly misfits: readonly InvalidOperation[] } {
   const narrowing = narrows ? object.narrow?.(operations) : undefined;
-  const misfits: Misfit[] = [];
+  const misfits: InvalidOperation[] = [];
   const numbers = new Map<string, number>();
   const effects: Effect[] = [];
   const ended: Entry[] = [];
@@ -74,7 +74,7 @@ export function layOutOperations(
     const effect = narrowing ? narrowing.effect(operation, meaning) : meaning;
     if (!effect) continue;
     // A pending read neither explains nor constrains anything.
-    if (operation.outcome === "pending" && effect.observes) continue;
+    if (operation.outcome === "pending" && effect.isReadOnly) continue;
     const identity = effect.identity();
     let number = numbers.get(identity);
     if (number === undefined) {
@@ -87,7 +87,7 @@ export function layOutOperations(
     const end = deadline !== undefined && deadline > operation.begin ? deadline : operation.end;
     (Number.isFinite(end) ? ended : pending).push({ operation, number, end });
   }
-  return { timetable: arrange(effects, ended, pending, narrowing), misfits };
+  return { table: arrange(effects, ended, pending, narrowing), misfits };
 }
 
 interface Entry {
@@ -102,7 +102,7 @@ function arrange(
   ended: readonly Entry[],
   pending: readonly Entry[],
   narrowing: Narrowing | undefined,
-): Timetable {
+): OperationTable {
   const all = [...ended, ...pending];
   const effect = Int32Array.from(all, ({ number }) => number);
   const byEnd = Int32Array.from(ended.keys()).sort((a, b) => (ended[a]?.end ?? 0) - (ended[b]?.end ?? 0));
@@ -111,7 +111,7 @@ function arrange(
     rank[operation] = at;
   });
   const latest = new Map<number, number>();
-  const twin = Int32Array.from(pending, ({ number }, at) => {
+  const previousEquivalent = Int32Array.from(pending, ({ number }, at) => {
     const before = latest.get(number) ?? -1;
     latest.set(number, at);
     return before;
@@ -124,22 +124,22 @@ function arrange(
     ended: ended.length,
     effect,
     begin,
-    observes: Uint8Array.from(effect, (number) => (effects[number]?.observes ? 1 : 0)),
+    isReadOnly: Uint8Array.from(effect, (number) => (effects[number]?.isReadOnly ? 1 : 0)),
     rank,
     byEnd,
     endOf,
-    twin,
+    previousEquivalent,
     ...findSources(all, ended.length, narrowing),
     ...findChains(ended),
-    outlook: narrowing?.outlook,
-    stayOf: narrowing?.stayOf,
+    isViable: narrowing?.isViable,
+    dequeueIntervalOf: narrowing?.dequeueIntervalOf,
     grows: effects.some(({ grows }) => grows),
     ...findResets(effects, effect, ended.length),
-    ...giveSlots(begin, byEnd, endOf),
+    ...assignSlots(begin, byEnd, endOf),
   };
 }
 
-function findChains(ended: readonly Entry[]): Pick<Timetable, "predecessor" | "isChained"> {
+function findChains(ended: readonly Entry[]): Pick<OperationTable, "predecessor" | "isChained"> {
   const predecessor = new Int32Array(ended.length).fill(-1);
   const isChained = new Uint8Array(ended.length);
   const latest = new Map<number, number>();
@@ -156,13 +156,13 @@ function findSources(
   all: readonly Entry[],
   ended: number,
   narrowing: Narrowing | undefined,
-): Pick<Timetable, "source" | "hasSources"> {
+): Pick<OperationTable, "source" | "hasSources"> {
   const source = new Int32Array(ended).fill(noSource);
   if (!narrowing?.source) return { source, hasSources: false };
-  const places = new Map(all.map(({ operation }, at) => [operation, at]));
+  const indexes = new Map(all.map(({ operation }, at) => [operation, at]));
   for (const [at, { operation }] of all.slice(0, ended).entries()) {
     const found = narrowing.source(operation);
-    if (found !== undefined) source[at] = found === "start" ? fromStart : (places.get(found) ?? noSource);
+    if (found !== undefined) source[at] = found === "start" ? fromStart : (indexes.get(found) ?? noSource);
   }
   return { source, hasSources: source.some((number) => number !== noSource) };
 }
@@ -171,10 +171,10 @@ function findResets(
   effects: readonly Effect[],
   effect: Int32Array,
   ended: number,
-): Pick<Timetable, "nextReset" | "pendingResets"> {
+): Pick<OperationTable, "nextReset" | "pendingResets"> {
   const resets = (operation: number): boolean => {
-    const { observes, grows } = effects[effect[operation] ?? 0] ?? {};
-    return !observes && !grows;
+    const { isReadOnly, grows } = effects[effect[operation] ?? 0] ?? {};
+    return !isReadOnly && !grows;
   };
   const nextReset = new Int32Array(ended + 1).fill(ended);
   for (let at = ended - 1; at >= 0; at--) nextReset[at] = resets(at) ? at : (nextReset[at + 1] ?? ended);
@@ -182,7 +182,11 @@ function findResets(
 }
 
 /** Sweeps over invocations and completions in time order, and assigns each operation a free slot. */
-function giveSlots(begin: Float64Array, byEnd: Int32Array, endOf: Float64Array): Pick<Timetable, "slot" | "slots"> {
+function assignSlots(
+  begin: Float64Array,
+  byEnd: Int32Array,
+  endOf: Float64Array,
+): Pick<OperationTable, "slot" | "slots"> {
   const slot = new Int32Array(byEnd.length);
   const free: number[] = [];
   let slots = 0;

@@ -1,6 +1,6 @@
 /** Transactions as Elle, Knossos and Maelstrom write them: lists of micro-operations such as `[:r :x nil]` and `[:append 1 5]`. */
 import { type Datum, isList, sameDatum, wordOf } from "./datum.ts";
-import type { Misfit, Operation } from "./operation.ts";
+import type { InvalidOperation, Operation } from "./operation.ts";
 
 export type MicroOperation = readonly [mode: Datum, key: Datum, value: Datum];
 
@@ -37,18 +37,18 @@ export function normalizeTransactions(operations: readonly Operation[]): readonl
 }
 
 /** The completion of a transaction repeats its invocation, with the values of its reads filled in. */
-export function transactionMisfit(operation: Operation): Misfit | undefined {
+export function validateTransaction(operation: Operation): InvalidOperation | undefined {
   const { call, result, outcome, isJepsen } = operation;
-  const asked = call.value;
-  if (!isJepsen || call.name !== "txn" || outcome !== "ok" || !isTransaction(asked)) return undefined;
+  const invoked = call.value;
+  if (!isJepsen || call.name !== "txn" || outcome !== "ok" || !isTransaction(invoked)) return undefined;
   const matches = (micro: MicroOperation, other: MicroOperation) =>
     modeOf(micro) === modeOf(other) &&
     sameDatum(micro[1], other[1]) &&
     (modeOf(micro) === "r" || sameDatum(micro[2], other[2]));
   if (
     isTransaction(result) &&
-    result.length === asked.length &&
-    asked.every((micro, at) => matches(micro, result[at]!))
+    result.length === invoked.length &&
+    invoked.every((micro, at) => matches(micro, result[at]!))
   )
     return undefined;
   const hint = "a completion repeats the invocation, with the values of the reads filled in";

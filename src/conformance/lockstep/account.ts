@@ -4,18 +4,18 @@
  */
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import { isDeclared } from "./activity.ts";
-import { type CalmStory, calmStory } from "./calm-story.ts";
-import type { Breach } from "./code/calls.ts";
+import { type FaultFreeTrace, formatFaultFreeRun } from "./calm-story.ts";
+import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
-import type { Parting, StatePair } from "./pairs.ts";
+import type { Divergence, ProductState } from "./pairs.ts";
 import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
 import { nearestRound } from "./rounds.ts";
 import { oneWriteText, splitWriteIn } from "./split-write.ts";
 import {
   actionTexts,
   arrows,
-  type CodeHappening,
+  type CodeEvent,
   changesOfCode,
   changesOfModel,
   rowOf,
@@ -30,7 +30,7 @@ export interface Note {
   readonly text: string;
 }
 
-export interface PartingAccount {
+export interface DivergenceExplanation {
   /**
    * `model`: the model does not allow the step. `contract`: a postcondition fails. `goal`: the code does not reach its
    * goal. `call`: a call into the code failed or was not pure.
@@ -40,24 +40,32 @@ export interface PartingAccount {
   /** The last row is the divergence, unless a fault-free phase follows. */
   readonly rows: readonly StepRow[];
   /** The steps that the code takes afterwards, in the fault-free phase. */
-  readonly calm?: CalmStory;
+  readonly calm?: FaultFreeTrace;
   readonly notes: readonly Note[];
   /** Lines about a call, to be printed verbatim. */
   readonly details?: readonly string[] | undefined;
   readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
   readonly repairs?: Repairs;
   /** The data behind the rows, for the web UI. It is a function so that it is omitted from JSON. */
-  readonly course?: () => { readonly parting: Parting; readonly machine: Machine; readonly lastSteps: readonly Step[] };
+  readonly course?: () => {
+    readonly divergence: Divergence;
+    readonly machine: Machine;
+    readonly lastSteps: readonly Step[];
+  };
 }
 
-const mostRefusals = 4;
+const maxRefusals = 4;
 
-export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
-  const words = wordsOf(parting, nodes, model);
+export function explainDivergence(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const words = describeDivergence(divergence, nodes, model);
   return {
     ...words,
-    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(parting.pair, nodes))],
-    course: () => ({ parting, machine: model.machine, lastSteps: lastSteps(parting, model) }),
+    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes))],
+    course: () => ({ divergence, machine: model.machine, lastSteps: lastSteps(divergence, model) }),
   };
 }
 
@@ -65,13 +73,17 @@ export function accountOfParting(parting: Parting, nodes: readonly CodeNode[], m
  * Builds the explanation without searching for what the model could have done instead. Used when a limit leaves no time
  * for that search.
  */
-export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
-  const { pair, happening, complaint, breach } = parting;
+export function explainDivergenceBriefly(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const { pair, event, complaint, breach } = divergence;
   const { machine } = model;
-  const course = () => ({ parting, machine, lastSteps: [] });
-  if (!happening) return { ...wordsOf(parting, nodes, model), course };
-  const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, happening, [], [], machine)];
-  if (breach) return { ...brokenRule(breach), rows, course };
+  const course = () => ({ divergence, machine, lastSteps: [] });
+  if (!event) return { ...describeDivergence(divergence, nodes, model), course };
+  const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, event, [], [], machine)];
+  if (breach) return { ...explainContractViolation(breach), rows, course };
   const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
   const title = complaint?.message ?? "the code takes a step that the model does not allow";
   return {
@@ -89,9 +101,9 @@ export function briefAccountOfParting(parting: Parting, nodes: readonly CodeNode
  * Notes an earlier crash between two writes. If the model cannot see one of the writes, the divergence appears only in
  * a later step.
  */
-function earlierSplitWrite(pair: StatePair, nodes: readonly CodeNode[]): readonly Note[] {
+function earlierSplitWrite(pair: ProductState, nodes: readonly CodeNode[]): readonly Note[] {
   for (let at = pair; at.from; at = at.from.pair) {
-    const split = splitWriteIn(at.from.happening, at.from.pair, nodes);
+    const split = splitWriteIn(at.from.event, at.from.pair, nodes);
     if (!split) continue;
     const text = `the crash in step ${at.depth} falls between two writes; if that is the cause, ${oneWriteText(split)}`;
     return [{ label: "note", text }];
@@ -99,15 +111,19 @@ function earlierSplitWrite(pair: StatePair, nodes: readonly CodeNode[]): readonl
   return [];
 }
 
-function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): PartingAccount {
-  const { pair, happening, complaint, breach, standstill, lost, overdue } = parting;
+function describeDivergence(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const { pair, event, complaint, breach, livelock, lost, overdue } = divergence;
   const rows = rowsTo(pair, model.machine);
-  if (standstill) {
-    const { missing, breach: broken, complaint: failed } = standstill;
-    const calm = calmStory(standstill, rows.length);
-    if (broken) return { ...brokenRule(broken), rows, calm };
-    const lapse = standstill.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
-    const title = failed?.message ?? `the code ${lapse}${missing === "" ? "" : `: ${missing}`}`;
+  if (livelock) {
+    const { missing, breach: broken, complaint: failed } = livelock;
+    const calm = formatFaultFreeRun(livelock, rows.length);
+    if (broken) return { ...explainContractViolation(broken), rows, calm };
+    const goalFailure = livelock.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
+    const title = failed?.message ?? `the code ${goalFailure}${missing === "" ? "" : `: ${missing}`}`;
     return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
   }
   if (lost)
@@ -124,9 +140,9 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
       ],
       differences: [],
     };
-  if (overdue) return { ...lateness(overdue, model), rows };
-  const last = happening ? [lastRow(parting, nodes, model)] : [];
-  if (breach) return { ...brokenRule(breach), rows: [...rows, ...last] };
+  if (overdue) return { ...explainMissedUrgentAction(overdue, model), rows };
+  const last = event ? [lastRow(divergence, nodes, model)] : [];
+  if (breach) return { ...explainContractViolation(breach), rows: [...rows, ...last] };
   if (complaint)
     return {
       kind: "call",
@@ -136,19 +152,19 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
       details: complaint.details,
       differences: [],
     };
-  if (happening?.kind === "code") return { ...partedByCode(happening, pair, nodes, model), rows: [...rows, ...last] };
-  const round = happening?.kind === "round" ? nearestRound(model, pair, happening) : undefined;
-  const differences = round?.differences ?? [...differencesWithout(parting, nodes, model)];
+  if (event?.kind === "code") return { ...explainCodeStep(event, pair, nodes, model), rows: [...rows, ...last] };
+  const round = event?.kind === "round" ? nearestRound(model, pair, event) : undefined;
+  const differences = round?.differences ?? [...differencesWithout(divergence, nodes, model)];
   const [difference] = differences;
   const { model: checked } = model.machine;
   const kind = difference?.variable?.process?.name ?? "the code";
   const action = round?.steps[0]?.label.action;
-  const split = splitWriteIn(happening, pair, nodes);
+  const split = splitWriteIn(event, pair, nodes);
   return {
     kind: "model",
     title: round
       ? "the code takes a step that the model does not allow"
-      : happening
+      : event
         ? "the code recovers to a state that the model does not allow"
         : "the code starts in a state that the model does not allow",
     rows: [...rows, ...last],
@@ -156,14 +172,14 @@ function wordsOf(parting: Parting, nodes: readonly CodeNode[], model: ModelSide)
     differences: differences.map(told),
     repairs: split
       ? splitWriteRepairs(split, differences, action, checked)
-      : repairsOf({ happening, kind, difference, action }, checked),
+      : repairsOf({ event, kind, difference, action }, checked),
   };
 }
 
-function lateness(
-  { node, action }: NonNullable<Parting["overdue"]>,
+function explainMissedUrgentAction(
+  { node, action }: NonNullable<Divergence["overdue"]>,
   { machine }: ModelSide,
-): Omit<PartingAccount, "rows"> {
+): Omit<DivergenceExplanation, "rows"> {
   const where = lineOf(action.span, machine.model);
   return {
     kind: "model",
@@ -177,7 +193,7 @@ function lateness(
   };
 }
 
-const brokenRule = ({ rule, why }: Breach): Omit<PartingAccount, "rows"> => ({
+const explainContractViolation = ({ rule, why }: ContractViolation): Omit<DivergenceExplanation, "rows"> => ({
   kind: "contract",
   title: `the code violates its contract: ${why}`,
   notes: [{ label: "rule", text: rule }],
@@ -188,65 +204,65 @@ const told = ({ what, code, model }: Disagreement) => ({ what, code, model });
 
 /** Yields the differences in the initial state, or after a crash between two steps. */
 function* differencesWithout(
-  { pair, happening }: Parting,
+  { pair, event }: Divergence,
   nodes: readonly CodeNode[],
   model: ModelSide,
 ): Generator<Disagreement> {
   const first = { state: pair.states[0]!, steps: [] };
   for (const [at, node] of nodes.entries()) {
-    if (!happening) yield* model.differences(first, node, { after: pair.nodes[at]! });
-    else if (happening.kind === "crash" && happening.node === node)
+    if (!event) yield* model.differences(first, node, { after: pair.nodes[at]! });
+    else if (event.kind === "crash" && event.node === node)
       for (const crashed of model.crash(first, node).slice(0, 1))
         yield* model.differences(crashed, node, { after: node.crashed(pair.nodes[at]!) });
   }
 }
 
 /** Returns the model's steps that come closest to the diverging step. */
-function lastSteps({ pair, happening, complaint, breach }: Parting, model: ModelSide): readonly Step[] {
-  if (happening?.kind === "round") return nearestRound(model, pair, happening).steps;
-  if (happening?.kind === "crash")
-    return model.crash({ state: pair.states[0]!, steps: [] }, happening.node)[0]?.steps ?? [];
-  if (happening?.kind !== "code" || complaint || !happening.deed) return [];
-  const { node, deed, opening } = happening;
-  const [followed] = breach ? model.follow(pair.states, node, opening, deed) : nearestTo(happening, pair, model);
+function lastSteps({ pair, event, complaint, breach }: Divergence, model: ModelSide): readonly Step[] {
+  if (event?.kind === "round") return nearestRound(model, pair, event).steps;
+  if (event?.kind === "crash") return model.crash({ state: pair.states[0]!, steps: [] }, event.node)[0]?.steps ?? [];
+  if (event?.kind !== "code" || complaint || !event.effects) return [];
+  const { node, effects: stepEffects, opening } = event;
+  const [followed] = breach ? model.follow(pair.states, node, opening, stepEffects) : nearestTo(event, pair, model);
   return followed?.steps ?? [];
 }
 
-function lastRow(parting: Parting, nodes: readonly CodeNode[], model: ModelSide): StepRow {
-  const { pair, happening } = parting;
+function lastRow(divergence: Divergence, nodes: readonly CodeNode[], model: ModelSide): StepRow {
+  const { pair, event } = divergence;
   const { machine } = model;
   const changes =
-    happening?.kind === "code" && happening.deed
-      ? changesOfCode(machine, happening.node, pair.nodes[nodes.indexOf(happening.node)]!, happening.deed)
+    event?.kind === "code" && event.effects
+      ? changesOfCode(machine, event.node, pair.nodes[nodes.indexOf(event.node)]!, event.effects)
       : [];
-  return rowOf(pair.depth + 1, happening!, lastSteps(parting, model), changes, machine);
+  return rowOf(pair.depth + 1, event!, lastSteps(divergence, model), changes, machine);
 }
 
 // ------------------------------------------------------------------------------- steps that the model does not allow
 
-function partedByCode(
-  happening: CodeHappening,
-  pair: StatePair,
+function explainCodeStep(
+  event: CodeEvent,
+  pair: ProductState,
   nodes: readonly CodeNode[],
   model: ModelSide,
-): Omit<PartingAccount, "rows"> {
+): Omit<DivergenceExplanation, "rows"> {
   const { machine } = model;
-  const { node, input } = happening;
-  const [nearest] = nearestTo(happening, pair, model);
-  const { asked, refusals } = refusalsOf(happening, pair, model);
+  const { node, input } = event;
+  const [nearest] = nearestTo(event, pair, model);
+  const { asked, refusals } = refusalsOf(event, pair, model);
   const [difference] = nearest?.differences ?? [];
   const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
-  const split = splitWriteIn(happening, pair, nodes);
+  const split = splitWriteIn(event, pair, nodes);
   const ownAction = nearest?.steps.findLast(({ label }) => isDeclared(label.action))?.label.action;
   const [refusal] = asked ? refusals : [];
-  const { received, deed } = happening;
-  const isIgnored = received !== undefined && deed?.sent.length === 0 && deed.after === pair.nodes[nodes.indexOf(node)];
+  const { received, effects: stepEffects } = event;
+  const isIgnored =
+    received !== undefined && stepEffects?.sent.length === 0 && stepEffects.after === pair.nodes[nodes.indexOf(node)];
   return {
     kind: "model",
     title: "the code takes a step that the model does not allow",
     notes: [
-      ...(nearest ? insteadOf(nearest, happening, pair, nodes, model) : []),
-      ...refusals.slice(0, mostRefusals).map(({ label, reason, span, values }): Note => {
+      ...(nearest ? insteadOf(nearest, event, pair, nodes, model) : []),
+      ...refusals.slice(0, maxRefusals).map(({ label, reason, span, values }): Note => {
         const told = values
           .filter(({ value }) => typeof value !== "boolean")
           .map(({ text, value }) => ({ text: text.replace(/\s+/g, " "), shown: machine.show(value) }))
@@ -262,7 +278,7 @@ function partedByCode(
       ? splitWriteRepairs(split, nearest?.differences ?? [], ownAction, machine.model)
       : repairsOf(
           {
-            happening,
+            event,
             kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
             difference,
             action,
@@ -285,14 +301,14 @@ interface Nearest {
  * the one with more steps.
  */
 export function nearestTo(
-  { node, opening, deed }: CodeHappening,
-  { states }: StatePair,
+  { node, opening, effects: stepEffects }: CodeEvent,
+  { states }: ProductState,
   model: ModelSide,
 ): readonly Nearest[] {
-  if (!deed) return [];
-  const expected = model.expected(states[0]!, opening, deed);
+  if (!stepEffects) return [];
+  const expected = model.expected(states[0]!, opening, stepEffects);
   const reached = model.reachable(states, node, opening);
-  const ends = deed.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
+  const ends = stepEffects.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
   // Keep only the shortest path to each state.
   const shortest = new Map<string, (typeof ends)[number]>();
   for (const one of ends) {
@@ -302,11 +318,11 @@ export function nearestTo(
   return [...shortest.values()]
     .map((one) => {
       // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
-      const own = deed.interrupted ? [...model.differences(one, node, deed)] : [];
+      const own = stepEffects.interrupted ? [...model.differences(one, node, stepEffects)] : [];
       return {
         steps: one.steps,
         changes: changesOfModel(model.machine, states[0]!, one.state),
-        differences: own.length > 0 ? own : [...model.differences(one, node, deed, expected)],
+        differences: own.length > 0 ? own : [...model.differences(one, node, stepEffects, expected)],
       };
     })
     .filter(({ differences }) => differences.length > 0)
@@ -320,16 +336,19 @@ const weight = ({ differences }: Pick<Nearest, "differences">): number =>
 /** Describes what the model could have done, if that differs from what the code did. */
 function insteadOf(
   { steps, changes }: Nearest,
-  { node, deed }: CodeHappening,
-  pair: StatePair,
+  { node, effects: stepEffects }: CodeEvent,
+  pair: ProductState,
   nodes: readonly CodeNode[],
   { machine }: ModelSide,
 ): readonly Note[] {
   const sent = sentByModel(steps, machine);
   const before = pair.nodes[nodes.indexOf(node)]!;
-  const own = deed && [...changesOfCode(machine, node, before, deed), ...arrows(deed.sent, machine)];
+  const own = stepEffects && [
+    ...changesOfCode(machine, node, before, stepEffects),
+    ...arrows(stepEffects.sent, machine),
+  ];
   const done = [...changes, ...sent];
-  if (!deed || deed.interrupted || steps.length === 0 || own?.join() === done.join()) return [];
+  if (!stepEffects || stepEffects.interrupted || steps.length === 0 || own?.join() === done.join()) return [];
   const effects = done.length > 0 ? done.join("; ") : "nothing changes";
   return [{ label: "could", text: `${actionTexts(steps, machine).join(" · ")}: ${effects}` }];
 }
@@ -339,8 +358,8 @@ function insteadOf(
  * is true if the input identifies the action.
  */
 export function refusalsOf(
-  { node, opening, input }: CodeHappening,
-  { states }: StatePair,
+  { node, opening, input }: CodeEvent,
+  { states }: ProductState,
   model: ModelSide,
 ): { readonly asked: boolean; readonly refusals: Attempt["refusals"] } {
   const [state] = states;

@@ -15,14 +15,14 @@ export const isDeclared = ({ kind }: Action): boolean => kind === "action" || ki
  * product state's nodes.
  */
 export function isActiveStep(
-  { happening, ways, pair }: Successor & { readonly kind: "pair" },
+  { event, ways, pair }: Successor & { readonly kind: "pair" },
   nodes: readonly CodeNode[],
 ): boolean {
-  if (happening.kind !== "code") return happening.kind === "round";
+  if (event.kind !== "code") return event.kind === "round";
   if (ways.some(({ steps }) => steps.some(({ label }) => isDeclared(label.action)))) return true;
-  const { deed, node } = happening;
-  if (!deed) return false;
-  if (deed.sent.length + deed.answers.length + deed.writes.size > 0) return true;
+  const { effects, node } = event;
+  if (!effects) return false;
+  if (effects.sent.length + effects.answers.length + effects.writes.size > 0) return true;
   const before = pair.from?.pair.nodes[nodes.indexOf(node)];
-  return before?.up === true && deed.after.up && !isSame(before.memory, deed.after.memory);
+  return before?.up === true && effects.after.up && !isSame(before.memory, effects.after.memory);
 }

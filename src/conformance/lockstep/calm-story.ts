@@ -2,12 +2,12 @@
  * Formats a fault-free run that fails to reach the goal: its last steps, and why no further step helps. The run may be
  * far beyond the model's bounds, so the implementation's own names and values are shown.
  */
-import { dataText, isRecord } from "../protocol/runtime/index.ts";
+import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import { answerText } from "./code/node.ts";
-import type { CalmStep, Standstill } from "./goal/calm.ts";
+import type { FaultFreeStep, Livelock } from "./goal/calm.ts";
 import { inputText, type StepRow } from "./story.ts";
 
-export interface CalmStory {
+export interface FaultFreeTrace {
   /** The line that marks the start of the fault-free phase. */
   readonly start: string;
   /** The last steps. */
@@ -16,11 +16,11 @@ export interface CalmStory {
   readonly end: string;
 }
 
-const mostRows = 6;
+const maxRows = 6;
 /** The maximum displayed length of a value, which can grow without bound in an endless run. */
-const mostLetters = 80;
+const maxValueLength = 80;
 
-const endings: Readonly<Record<Standstill["ending"], string>> = {
+const endings: Readonly<Record<Livelock["ending"], string>> = {
   rest: "no message is in flight and no timer is running",
   round: "the state repeats, so the run cycles forever",
   endless: "the run was abandoned; raise the goal's `maxSteps` to allow more",
@@ -29,8 +29,12 @@ const endings: Readonly<Record<Standstill["ending"], string>> = {
 };
 
 /** `before` is the number of steps that led to the product state where the run starts. */
-export function calmStory({ steps, silence, ending }: Standstill, before: number, most = mostRows): CalmStory {
-  const first = Math.max(0, steps.length - most);
+export function formatFaultFreeRun(
+  { steps, silence, ending }: Livelock,
+  before: number,
+  rowLimit = maxRows,
+): FaultFreeTrace {
+  const first = Math.max(0, steps.length - rowLimit);
   const lost =
     silence > 0 ? "; but in-flight messages are lost, and so is everything sent until timers have expired twice" : "";
   const left = first > 0 ? `; steps ${before + 1} to ${before + first} are omitted` : "";
@@ -41,7 +45,7 @@ export function calmStory({ steps, silence, ending }: Standstill, before: number
   };
 }
 
-function rowOf(number: number, { before: { node, memory }, input, call }: CalmStep): StepRow {
+function rowOf(number: number, { before: { node, memory }, input, call }: FaultFreeStep): StepRow {
   const { after, sent, answers, timers } = call;
   const what = {
     [node.name]:
@@ -71,11 +75,11 @@ function rowOf(number: number, { before: { node, memory }, input, call }: CalmSt
 function changes(before: unknown, after: unknown): readonly string[] {
   if (!isRecord(before) || !isRecord(after)) return [];
   const text = (value: unknown, name: string) => {
-    const whole = typeof value === "string" ? value : dataText(value, name);
-    return whole.length > mostLetters ? `${whole.slice(0, mostLetters)}…` : whole;
+    const whole = typeof value === "string" ? value : canonicalText(value, name);
+    return whole.length > maxValueLength ? `${whole.slice(0, maxValueLength)}…` : whole;
   };
   return Object.keys({ ...before, ...after }).flatMap((name) => {
-    if (dataText(before[name], name) === dataText(after[name], name)) return [];
+    if (canonicalText(before[name], name) === canonicalText(after[name], name)) return [];
     return [`${name}: ${text(before[name], name)} → ${text(after[name], name)}`];
   });
 }

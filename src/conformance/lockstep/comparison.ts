@@ -7,7 +7,7 @@ import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
-import { accountOfParting, briefAccountOfParting, type PartingAccount } from "./account.ts";
+import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./account.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
@@ -17,11 +17,11 @@ import { ModelSide } from "./model-side.ts";
 import type { Stop } from "./pausable.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
-import { wayOf } from "./replay.ts";
-import { type PartingScene, sceneOfParting } from "./scene.ts";
+import { pathTo } from "./replay.ts";
+import { type DivergenceContext, divergenceContextOf } from "./scene.ts";
 import { type Compared, type Exploration, explorePairs } from "./search.ts";
 
-export interface CodeAndModel extends Pick<Exploration, "runner" | "legacy"> {
+export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
   /** If set, only this path is replayed. */
@@ -34,36 +34,36 @@ export interface ComparisonOutcome extends Compared {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
   /** The explanation of the divergence, if there is one. */
-  readonly account?: PartingAccount;
-  readonly scene?: PartingScene;
+  readonly explanation?: DivergenceExplanation;
+  readonly scene?: DivergenceContext;
   /** The explanation of `goal.givenUp`, unless there is a violation. */
-  readonly givenUpAccount?: PartingAccount;
+  readonly givenUpAccount?: DivergenceExplanation;
   /** The path to the divergence, for replay. Undefined if the problem shows only across many calls. */
   readonly way?: readonly string[] | undefined;
 }
 
-const standardPairs = 100_000;
+const defaultMaxProductStates = 100_000;
 
 /** Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin. */
-export async function compareWithModel(question: CodeAndModel): Promise<ComparisonOutcome | Stop> {
-  const guard = guardProtocol(question.protocol, { inspects: true });
+export async function compareWithModel(request: ComparisonInput): Promise<ComparisonOutcome | Stop> {
+  const guard = guardProtocol(request.protocol, { inspects: true });
   try {
-    const run = () => compare({ ...question, protocol: guard.protocol }, guard.hiddenState);
+    const run = () => compare({ ...request, protocol: guard.protocol }, guard.hiddenState);
     let outcome = await run();
     // A promise from the code may only now have used a turn; if so, a second search fails at its first call.
     if (!("limit" in outcome || outcome.stop) && (await guard.hasFailedLate())) outcome = await run();
     return "limit" in outcome ? outcome : { ...outcome, warnings: guard.warnings() };
   } finally {
     guard.close();
-    abandonPrograms(Object.values(question.protocol.processes));
+    abandonPrograms(Object.values(request.protocol.processes));
   }
 }
 
 async function compare(
-  { protocol, model, larger, replay, runner, legacy }: CodeAndModel,
+  { protocol, model, larger, replay, runner, legacy }: ComparisonInput,
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
-  const { processes, within, pairs = standardPairs } = protocol;
+  const { processes, within, pairs = defaultMaxProductStates } = protocol;
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
   const prepared = runner.runBriefly(() => {
@@ -91,22 +91,22 @@ async function compare(
         return answer;
       }),
     protocol,
-    mostPairs: pairs,
+    maxPairs: pairs,
     replay,
     runner,
     legacy,
   });
   const compared = { ...explored, isNarrowed };
-  const { parting, goal } = compared;
-  if (!parting)
-    return goal.givenUp ? { ...compared, givenUpAccount: accountOfParting(goal.givenUp, nodes, side) } : compared;
-  const way = wayOf(parting, side.machine);
+  const { divergence, goal } = compared;
+  if (!divergence)
+    return goal.givenUp ? { ...compared, givenUpAccount: explainDivergence(goal.givenUp, nodes, side) } : compared;
+  const way = pathTo(divergence, side.machine);
   // The explanation enumerates the model's steps again, which may take longer than the search did.
-  const brief = briefAccountOfParting(parting, nodes, side);
+  const brief = explainDivergenceBriefly(divergence, nodes, side);
   const explained = runner.runBriefly(() => {
-    const account = accountOfParting(parting, nodes, side);
+    const account = explainDivergence(divergence, nodes, side);
     const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
-    return { account, scene: sceneOfParting(parting, nodes, codes, differing, side) };
+    return { explanation: account, scene: divergenceContextOf(divergence, nodes, codes, differing, side) };
   });
-  return { ...compared, way, ...("value" in explained ? explained.value : { account: brief }) };
+  return { ...compared, way, ...("value" in explained ? explained.value : { explanation: brief }) };
 }

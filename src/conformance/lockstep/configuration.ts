@@ -6,21 +6,21 @@
 import { closest } from "../../base/source/index.ts";
 import type { Fault, Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
-import { optionalParts } from "../protocol/definition/index.ts";
+import { optionalProcessProperties } from "../protocol/definition/index.ts";
 
 /** The faults that affect a whole node, and so all of its processes at once. */
-const together: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);
+const nodeFaults: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);
 
 /** Returns an error message if the implementation cannot be compared with the model. */
-export function problemWithPlay(model: Model, processes: Processes, goal?: Goal): string | undefined {
-  const problem = problemWithCode(model, processes);
+export function validateComparison(model: Model, processes: Processes, goal?: Goal): string | undefined {
+  const problem = validateCode(model, processes);
   if (problem !== undefined) return problem;
   for (const [name, { also = [] }] of Object.entries(processes)) {
-    const scarce = problemWithBudgets(model, [name, ...also]);
+    const scarce = validateBudgets(model, [name, ...also]);
     if (scarce !== undefined) return scarce;
   }
-  const played = new Set(Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]));
-  const without = model.processes.find(({ name }) => !played.has(name))?.name;
+  const implemented = new Set(Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]));
+  const without = model.processes.find(({ name }) => !implemented.has(name))?.name;
   if (goal && without !== undefined)
     return `a \`goal\` needs code for every process, but ${without} has none: implement it, or remove the goal`;
   if (goal && model.networks.some(({ discipline }) => discipline === "synchronous"))
@@ -32,37 +32,37 @@ export function problemWithPlay(model: Model, processes: Processes, goal?: Goal)
  * Validates `messages`. A message can have more fields than in the model only between implemented nodes, and not in
  * synchronous rounds.
  */
-export function problemWithMessages(model: Model, { processes, messages = {} }: Protocol): string | undefined {
-  const played = Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]);
+export function validateMessages(model: Model, { processes, messages = {} }: Protocol): string | undefined {
+  const implemented = Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]);
   const possible = model.messages.filter(
     ({ from, to, network }) =>
-      [...from.kinds, ...to.kinds].every(({ name }) => played.includes(name)) &&
+      [...from.kinds, ...to.kinds].every(({ name }) => implemented.includes(name)) &&
       model.networks[network]?.discipline !== "synchronous",
   );
-  const strange = Object.keys(messages).find((type) => !possible.some(({ name }) => name === type));
+  const unsupported = Object.keys(messages).find((type) => !possible.some(({ name }) => name === type));
   return (
-    strange &&
-    `\`messages\`: ${model.name} has no message ${strange} that is sent between implemented processes outside synchronous rounds`
+    unsupported &&
+    `\`messages\`: ${model.name} has no message ${unsupported} that is sent between implemented processes outside synchronous rounds`
   );
 }
 
 /** Returns an error message if this is not a valid implementation of the model's processes for any command. */
-export function problemWithCode(model: Model, processes: Processes): string | undefined {
+export function validateCode(model: Model, processes: Processes): string | undefined {
   if (model.networks.some(({ handshake }) => handshake))
     return `${model.name} has a network of \`capacity 0\`, but code takes the steps of one node at a time: give it a capacity of 1 or more`;
   const kinds = model.processes.map(({ name }) => name);
   const names = Object.keys(processes);
   if (names.length === 0) return `no code was given: implement a process of ${model.name}, as in { ${kinds[0]}: … }`;
-  const played = new Map<string, string>();
+  const implemented = new Map<string, string>();
   for (const name of names) {
     const process = processes[name] as Partial<Processes[string]>;
     for (const kind of [name, ...(process?.also ?? [])]) {
       const near = closest(kind, kinds);
       if (!kinds.includes(kind))
         return `${model.name} has no process ${kind}; ${near ? `did you mean ${near}?` : `it has ${kinds.join(", ")}`}`;
-      const other = played.get(kind);
+      const other = implemented.get(kind);
       if (other !== undefined) return `${kind} is implemented twice, by the code of ${other} and of ${name}`;
-      played.set(kind, name);
+      implemented.set(kind, name);
     }
     for (const part of ["recover", "step"] as const)
       if (typeof process?.[part] !== "function") return `the code of ${name} has no function \`${part}\``;
@@ -70,10 +70,10 @@ export function problemWithCode(model: Model, processes: Processes): string | un
     const unknown = process.uses?.find((used) => !global.some((variable) => variable.name === used));
     if (unknown !== undefined)
       return `the code of ${name} uses ${unknown}, which is not a global variable of the model (global variables: ${global.map((variable) => variable.name).join(", ") || "none"})`;
-    const strange = Object.keys(process).find(
-      (part) => part !== "recover" && part !== "step" && !optionalParts.includes(part),
+    const unsupported = Object.keys(process).find(
+      (part) => part !== "recover" && part !== "step" && !optionalProcessProperties.includes(part),
     );
-    if (strange !== undefined) return `the code of ${name} has \`${strange}\`, which is not supported`;
+    if (unsupported !== undefined) return `the code of ${name} has \`${unsupported}\`, which is not supported`;
   }
   return undefined;
 }
@@ -82,17 +82,17 @@ export function problemWithCode(model: Model, processes: Processes): string | un
  * Validates the fault budgets for a node with several processes. A crash or pause of the node affects all of them, so
  * with a smaller budget the fault would silently never be explored.
  */
-function problemWithBudgets(model: Model, all: readonly string[]): string | undefined {
+function validateBudgets(model: Model, all: readonly string[]): string | undefined {
   if (all.length === 1) return undefined;
   const node = `${all.join(", ")} form one node`;
   for (const { kind, of, total = Infinity, atOnce = Infinity } of model.faults) {
     // A node has one clock, shared by those of its processes that have timers.
-    const kinds = kind === "drift" ? all.filter((name) => hasTimer(model, name)) : together.has(kind) ? all : [];
-    const spared = kinds.filter((name) => !of.includes(name));
-    if (spared.length === kinds.length) continue;
+    const kinds = kind === "drift" ? all.filter((name) => hasTimer(model, name)) : nodeFaults.has(kind) ? all : [];
+    const unaffected = kinds.filter((name) => !of.includes(name));
+    if (unaffected.length === kinds.length) continue;
     const without = `disable it with { set: { "${kind}.${kind === "byzantine" ? "atOnce" : "total"}": 0 } }`;
-    if (spared.length > 0)
-      return `${node}, but \`fault ${kind}\` does not apply to ${spared.join(", ")}: apply it to all of them, or ${without}`;
+    if (unaffected.length > 0)
+      return `${node}, but \`fault ${kind}\` does not apply to ${unaffected.join(", ")}: apply it to all of them, or ${without}`;
     const scarce = total < kinds.length ? "total" : atOnce < kinds.length ? "atOnce" : undefined;
     if (scarce)
       return `${node}, so \`fault ${kind}\` affects them together and needs \`${kind}.${scarce}\` of at least ${kinds.length}: use { set: { "${kind}.${scarce}": ${kinds.length} } }, or ${without}`;

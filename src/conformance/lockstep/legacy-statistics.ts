@@ -2,7 +2,7 @@
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import type { Successor } from "./outcome.ts";
-import type { StatePair } from "./pairs.ts";
+import type { ProductState } from "./pairs.ts";
 
 /** The deprecated options of `check lockstep`. */
 export interface LegacyOptions {
@@ -12,7 +12,7 @@ export interface LegacyOptions {
   readonly progress?: number;
 }
 
-export interface LegacyFigures {
+export interface LegacyCounts {
   /** Steps of the code in which the model takes no action. */
   readonly stutters: number;
   /** Steps of the code that a crash interrupts. */
@@ -48,16 +48,16 @@ export class LegacyStatistics {
 
   count(successor: Successor): void {
     if (successor.kind !== "pair" && successor.kind !== "cut") return;
-    const { happening, ways = [] } = successor;
+    const { event, ways = [] } = successor;
     for (const { label } of ways[0]?.steps ?? []) increment(this.#taken, label.action);
     if (this.#leftOut) for (const { steps } of ways) if (steps[0]) this.#takenHere.add(this.#identity(steps[0]));
-    if (successor.kind === "cut" || happening?.kind !== "code") return;
+    if (successor.kind === "cut" || event?.kind !== "code") return;
     if (ways[0]?.steps.length === 0) this.#stutters++;
-    if (happening.deed?.interrupted) this.#interrupted++;
+    if (event.effects?.interrupted) this.#interrupted++;
   }
 
   /** Called when all successors of `pair` have been counted. */
-  expanded({ states }: StatePair): void {
+  expanded({ states }: ProductState): void {
     if (!this.#leftOut) return;
     for (const step of this.#machine.expand(states[0]!).steps) {
       increment(this.#possible, step.label.action);
@@ -67,7 +67,7 @@ export class LegacyStatistics {
   }
 
   /** `pairs` are in breadth-first order. */
-  figures(pairs: readonly StatePair[]): LegacyFigures {
+  counts(pairs: readonly ProductState[]): LegacyCounts {
     const actions = this.#machine.model.actions.map((action) => ({
       name: action.process ? `${action.process.name}.${action.name}` : action.name,
       taken: this.#taken.get(action) ?? 0,

@@ -3,11 +3,11 @@
  * clusters.
  */
 import type { Model } from "../../language/ir/index.ts";
-import type { Me } from "../protocol/definition/index.ts";
+import type { NodeContext } from "../protocol/definition/index.ts";
 import type { ModelNames } from "../protocol/runtime/index.ts";
 import { comparedVariables } from "./code/compared-fields.ts";
 
-export const modelNamesOf = (model: Model, { names }: Me, views?: ModelNames["views"]): ModelNames => ({
+export const modelNamesOf = (model: Model, { names }: NodeContext, views?: ModelNames["views"]): ModelNames => ({
   parts: Object.entries<string>(names).map(([kind, process]) => ({
     process,
     variables: comparedVariables(model, kind).map(({ name, type }) => ({
@@ -22,7 +22,7 @@ export const modelNamesOf = (model: Model, { names }: Me, views?: ModelNames["vi
 });
 
 /** For a node that implements several processes: which of them sends each message type. */
-export function sendersOf({ messages }: Model, { names }: Me): ReadonlyMap<string, string> {
+export function sendersOf({ messages }: Model, { names }: NodeContext): ReadonlyMap<string, string> {
   const own: readonly string[] = Object.values(names);
   return new Map(
     messages.flatMap(({ name, from }) => {

@@ -6,16 +6,16 @@
 
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
-import { isAsked, otherParameters } from "../logs/index.ts";
+import { matchesRequest, mismatchedParameters } from "../logs/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
-import type { Deed, Input } from "./code/node.ts";
-import { widenedDeed, widenedEnvelope, widenedState } from "./code/widening.ts";
-import { KnownSteps } from "./memo/known-steps.ts";
+import type { Input, StepEffects } from "./code/node.ts";
+import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
+import { StepCache } from "./memo/known-steps.ts";
 import { type Actor, Adversary, type Explained } from "./model/adversary.ts";
 import { Clocks } from "./model/clocks.ts";
-import { Mail, onlyIn } from "./model/mail.ts";
+import { InFlightMessages, onlyIn } from "./model/mail.ts";
 import { SharedVariables, type Writes } from "./model/shared-variables.ts";
-import { Sight } from "./model/sight.ts";
+import { ObservableProjection } from "./model/sight.ts";
 import { Synchrony } from "./model/synchrony.ts";
 
 /** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */
@@ -35,12 +35,12 @@ export interface Disagreement {
 
 interface Expected {
   readonly messages: readonly string[];
-  readonly sent: Deed["sent"];
+  readonly sent: StepEffects["sent"];
   readonly before: State;
-  readonly asked: Deed["asked"];
+  readonly asked: StepEffects["asked"];
   readonly writes: Writes;
   /** The timers that the code has started, by name. */
-  readonly started: Deed["started"];
+  readonly started: StepEffects["started"];
   readonly running: ReadonlySet<string>;
 }
 
@@ -48,19 +48,19 @@ interface Expected {
 export type Outage = "crash" | "restart";
 const failures: readonly Outage[] = ["crash", "restart"];
 
-const mostActions = 3;
+const maxActions = 3;
 /** Handling a node's messages to itself does not count toward `maxActions`, so this limit ensures termination. */
-const mostSteps = 12;
+const maxSteps = 12;
 
 export class ModelSide {
   readonly machine: Machine;
   readonly memory: SharedVariables;
-  readonly mail: Mail;
+  readonly inFlightMessages: InFlightMessages;
   readonly clocks: Clocks;
   readonly synchrony: Synchrony;
   readonly #adversary: Adversary;
-  readonly sight: Sight;
-  readonly #known: KnownSteps;
+  readonly projection: ObservableProjection;
+  readonly #stepCache: StepCache;
   readonly #isOneEnough: boolean;
 
   /**
@@ -70,17 +70,17 @@ export class ModelSide {
   constructor(machine: Machine, nodes: readonly Actor[], isOneEnough = false) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
-    this.mail = new Mail(machine);
+    this.inFlightMessages = new InFlightMessages(machine);
     this.clocks = new Clocks(machine);
-    this.synchrony = new Synchrony(machine, this.mail);
+    this.synchrony = new Synchrony(machine, this.inFlightMessages);
     this.#adversary = new Adversary(machine, nodes);
-    this.#known = new KnownSteps(machine);
+    this.#stepCache = new StepCache(machine);
     this.memory = new SharedVariables(
       machine.model,
       nodes.flatMap(({ uses = [] }) => uses),
     );
-    this.sight = new Sight(machine, this.mail, this.memory, kinds);
-    this.#isOneEnough = isOneEnough || this.sight.isClear;
+    this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, kinds);
+    this.#isOneEnough = isOneEnough || this.projection.isOneToOne;
   }
 
   // ------------------------------------------------------------------------------------------------ adversary steps
@@ -88,17 +88,17 @@ export class ModelSide {
   /** Returns the adversary's steps from any of these states. `cut` counts the steps that only the bounds prevent. */
   moves(states: readonly State[]): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
     const { found, cut } = this.#adversary.moves(states);
-    return { groups: this.sight.grouped(found), cut };
+    return { groups: this.projection.grouped(found), cut };
   }
 
   /** Returns the distinct messages that may be delivered now. */
   deliverable = (state: State, { parts }: Actor): readonly Envelope[] =>
-    this.mail.deliverable(
+    this.inFlightMessages.deliverable(
       state,
       parts.map(({ name }) => name),
     );
 
-  isInside(state: State): boolean {
+  satisfiesConstraints(state: State): boolean {
     return this.machine.model.constraints.every((constraint) => {
       const result = this.machine.evaluate(constraint, state);
       return "value" in result && result.value;
@@ -108,10 +108,10 @@ export class ModelSide {
   // ------------------------------------------------------------------------------------------- implementation steps
 
   /** Returns the ways in which the model can match a step of the code, or none if it cannot. */
-  follow(states: readonly State[], actor: Actor, opening: Opening, deed: Deed): readonly Explained[] {
-    const expected = this.expected(states[0]!, opening, deed);
-    return this.#explore(states, actor, opening, deed, (explained) => {
-      const [difference] = this.differences(explained, actor, deed, expected);
+  follow(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): readonly Explained[] {
+    const expected = this.expected(states[0]!, opening, effects);
+    return this.#explore(states, actor, opening, effects, (explained) => {
+      const [difference] = this.differences(explained, actor, effects, expected);
       return difference ? [] : [explained];
     });
   }
@@ -126,16 +126,16 @@ export class ModelSide {
     states: readonly State[],
     actor: Actor,
     opening: Opening,
-    part: Deed,
-    whole: Deed,
+    part: StepEffects,
+    whole: StepEffects,
   ): { readonly found: readonly Explained[]; readonly unsent: boolean } {
     const expected = this.expected(states[0]!, opening, part);
     let unsent = false;
     const bySettled = new Map<string, Explained[]>();
     const finish = (explained: Explained): readonly Explained[] => {
-      const lost = [...this.mail.inFlight(explained.state)];
+      const lost = [...this.inFlightMessages.inFlight(explained.state)];
       if (!this.memory.differences(states[0]!, part.writes, explained.state).next().done) return [];
-      const settled = this.mail.settled(expected, explained.steps, isInner(actor));
+      const settled = this.inFlightMessages.settled(expected, explained.steps, isInternal(actor));
       for (const text of settled) {
         const at = lost.indexOf(text);
         if (at < 0) return [];
@@ -156,20 +156,20 @@ export class ModelSide {
       for (const state of states) finish({ state, steps: [], origin: state });
     // If several sets of messages could be delayed, choose the smallest. Drops by a full network are not a choice, so
     // every such outcome counts.
-    const found = [...bySettled.values()].flatMap((list) => this.sight.grouped(list)[0] ?? []);
+    const found = [...bySettled.values()].flatMap((list) => this.projection.grouped(list)[0] ?? []);
     return { found, unsent };
   }
 
   crash = (explained: Explained, actor: Actor): readonly Explained[] =>
-    this.#adversary.befall(explained, actor, "crash");
+    this.#adversary.applyFault(explained, actor, "crash");
 
   /** Returns the outages that are possible during a step with this opening. The node must be up. */
   failuresOf(states: readonly State[], actor: Actor, opening?: Opening): readonly Outage[] {
     const up =
       opening === "restart"
-        ? states.flatMap((state) => this.#adversary.befall({ state, steps: [] }, actor, "restart"))
+        ? states.flatMap((state) => this.#adversary.applyFault({ state, steps: [] }, actor, "restart"))
         : states.map((state) => ({ state }));
-    return failures.filter((failure) => up.some(({ state }) => this.#adversary.mayBefall(state, actor, failure)));
+    return failures.filter((failure) => up.some(({ state }) => this.#adversary.isFaultEnabled(state, actor, failure)));
   }
 
   /**
@@ -177,15 +177,15 @@ export class ModelSide {
    * `restart` fault is a single model step, taken when the node is back; until then only durable variables are
    * compared.
    */
-  failed = (failure: Outage, explained: Explained, actor: Actor, after: Deed["after"]): readonly Explained[] =>
+  failed = (failure: Outage, explained: Explained, actor: Actor, after: StepEffects["after"]): readonly Explained[] =>
     this.fail(failure, explained, actor).filter((one) => this.isRecoverable(failure, one, actor, after));
 
   fail(failure: Outage, explained: Explained, actor: Actor): readonly Explained[] {
     if (failure === "crash") return this.crash(explained, actor);
-    return this.#adversary.mayBefall(explained.state, actor, failure) ? [explained] : [];
+    return this.#adversary.isFaultEnabled(explained.state, actor, failure) ? [explained] : [];
   }
 
-  isRecoverable(failure: Outage, explained: Explained, actor: Actor, after: Deed["after"]): boolean {
+  isRecoverable(failure: Outage, explained: Explained, actor: Actor, after: StepEffects["after"]): boolean {
     if (failure === "crash") return this.agrees(explained, actor, { after });
     return comparedFields(this.machine.model, actor).every(({ variable, owner }, at) => {
       const kept = after.kept[at];
@@ -213,11 +213,11 @@ export class ModelSide {
     );
 
   /** Groups the initial states by the state of the environment. */
-  worlds(initial: readonly State[]): readonly (readonly State[])[] {
-    return this.sight.worlds(initial.filter((state) => this.#adversary.isOfNodes(state)));
+  groupByEnvironment(initial: readonly State[]): readonly (readonly State[])[] {
+    return this.projection.groupByEnvironment(initial.filter((state) => this.#adversary.isConsistentWithNodes(state)));
   }
 
-  canRestart = (state: State, actor: Actor): boolean => this.#adversary.mayBefall(state, actor, "restart");
+  canRestart = (state: State, actor: Actor): boolean => this.#adversary.isFaultEnabled(state, actor, "restart");
 
   isPaused = (state: State, { parts }: Actor): boolean =>
     this.machine.model.variables.some(
@@ -239,13 +239,13 @@ export class ModelSide {
     return all;
   }
 
-  agrees = (explained: Explained, actor: Actor, deed: Pick<Deed, "after">): boolean =>
-    this.differences(explained, actor, deed).next().done === true;
+  agrees = (explained: Explained, actor: Actor, effects: Pick<StepEffects, "after">): boolean =>
+    this.differences(explained, actor, effects).next().done === true;
 
   *differences(
     explained: Explained,
     actor: Actor,
-    { after }: Pick<Deed, "after">,
+    { after }: Pick<StepEffects, "after">,
     expected?: Expected,
   ): Generator<Disagreement> {
     const { state, steps } = explained;
@@ -254,9 +254,9 @@ export class ModelSide {
     for (const [at, { variable, owner }] of comparedFields(this.machine.model, actor).entries()) {
       const value = state.get(variable, owner);
       const [shown, kept] = [after.shown[at], after.kept[at]];
-      const misreading = shown === undefined && after.up ? actor.misreading?.(after.memory, at) : undefined;
+      const conversionError = shown === undefined && after.up ? actor.conversionErrorAt?.(after.memory, at) : undefined;
       if (shown === undefined || !equal(shown, value))
-        yield { what: `${owner}.${variable.name}`, code: misreading ?? show(shown), model: show(value), variable };
+        yield { what: `${owner}.${variable.name}`, code: conversionError ?? show(shown), model: show(value), variable };
       else if (variable.storage === "durable" && (kept === undefined || !equal(kept, value)))
         yield {
           what: `${owner}.${variable.name} on disk`,
@@ -269,12 +269,12 @@ export class ModelSide {
     if (!expected) return;
     for (const { name, variable, ...values } of this.memory.differences(expected.before, expected.writes, state))
       yield { what: name, code: show(values.code), model: show(values.model), variable };
-    const found = this.mail.inFlight(state);
-    const wanted = this.mail.settled(expected, steps, isInner(actor));
+    const found = this.inFlightMessages.inFlight(state);
+    const wanted = this.inFlightMessages.settled(expected, steps, isInternal(actor));
     if (found.length !== wanted.length || found.some((text, at) => text !== wanted[at]))
       yield { what: "messages in flight", code: onlyIn(wanted, found), model: onlyIn(found, wanted) };
     if (expected.asked)
-      for (const { what, asked, taken } of otherParameters(steps, expected.asked))
+      for (const { what, asked, taken } of mismatchedParameters(steps, expected.asked))
         yield {
           what,
           code: `${show(taken)}, although the input requests ${show(asked)}`,
@@ -285,14 +285,15 @@ export class ModelSide {
   }
 
   /** Returns what the model must have outside the node's variables after a step of its code. */
-  expected(before: State, opening: Opening, { sent, writes, started, asked, after }: Deed): Expected {
-    const messages = this.mail.after(before, typeof opening === "object" ? [opening.envelope] : [], sent);
+  expected(before: State, opening: Opening, { sent, writes, started, asked, after }: StepEffects): Expected {
+    const messages = this.inFlightMessages.after(before, typeof opening === "object" ? [opening.envelope] : [], sent);
     const running = new Set((after.timers as readonly Input[]).map(({ type }) => type));
     return { messages, sent, before, writes, started, asked, running };
   }
 
   /** Whether receiving the message leaves the network unchanged. */
-  isUnmoved = (state: State, envelope: Envelope): boolean => this.mail.isUnmoved(state, envelope);
+  leavesNetworkUnchanged = (state: State, envelope: Envelope): boolean =>
+    this.inFlightMessages.leavesNetworkUnchanged(state, envelope);
 
   /** The model simulates Byzantine nodes; their behaviour shows only in what they send. */
   isByzantine = (state: State, actor: Actor): boolean => this.#adversary.isByzantine(state, actor);
@@ -301,7 +302,8 @@ export class ModelSide {
   adopted = (state: State, { model }: Machine): State => widenedState(this.machine, state, model);
 
   /** Converts the effects of a step in the same way. */
-  adoptedDeed = (actor: Actor, deed: Deed): Deed => widenedDeed(this.machine.model, actor, deed);
+  adoptedEffects = (actor: Actor, effects: StepEffects): StepEffects =>
+    widenedEffects(this.machine.model, actor, effects);
 
   adoptedOpening = (opening: Opening): Opening =>
     typeof opening === "object"
@@ -314,25 +316,26 @@ export class ModelSide {
     states: readonly State[],
     actor: Actor,
     opening: Opening,
-    deed: Pick<Deed, "sent" | "asked"> | undefined,
+    effects: Pick<StepEffects, "sent" | "asked"> | undefined,
     finish: (explained: Explained) => readonly Explained[],
   ): readonly Explained[] {
-    const sends = deed && new Set(deed.sent.map(this.mail.textOf));
-    const isNeedless = (envelope: Envelope) => isInner(actor)(envelope) || this.mail.isKept(states[0]!, envelope);
+    const sends = effects && new Set(effects.sent.map(this.inFlightMessages.textOf));
+    const isNeedless = (envelope: Envelope) =>
+      isInternal(actor)(envelope) || this.inFlightMessages.isAlreadyRetained(states[0]!, envelope);
     const isSent = ({ sent }: Step) =>
-      !sends || sent.every(({ envelope }) => sends.has(this.mail.textOf(envelope)) || isNeedless(envelope));
-    const isMeant = (step: Step) => isSent(step) && (!deed?.asked || isAsked(step, deed.asked));
-    const goOn = (from: Explained, steps: readonly Step[]): readonly Explained[] =>
+      !sends || sent.every(({ envelope }) => sends.has(this.inFlightMessages.textOf(envelope)) || isNeedless(envelope));
+    const isWanted = (step: Step) => isSent(step) && (!effects?.asked || matchesRequest(step, effects.asked));
+    const extend = (from: Explained, steps: readonly Step[]): readonly Explained[] =>
       steps.map((step) => ({ ...from, state: step.target, steps: [...from.steps, step] }));
     const take = (one: Explained, envelope: Envelope): readonly Explained[] => {
       const find = () => this.openings(one.state, actor, { envelope }).flatMap(({ steps }) => steps);
-      return goOn(one, this.#known.of(one.state, actor, this.mail.textOf(envelope), isSent, find));
+      return extend(one, this.#stepCache.of(one.state, actor, this.inFlightMessages.textOf(envelope), isSent, find));
     };
     /** Extends the list with the states reached when the node immediately handles its messages to itself. */
     const answered = (list: readonly Explained[]): readonly Explained[] => {
       const all = [...list];
       for (const one of all)
-        for (const envelope of one.steps.length < mostSteps ? this.#unanswered(one, actor, sends) : [])
+        for (const envelope of one.steps.length < maxSteps ? this.#unanswered(one, actor, sends) : [])
           all.push(...take(one, envelope));
       return all;
     };
@@ -340,23 +343,24 @@ export class ModelSide {
     const opened =
       opening === "restart"
         ? start
-            .flatMap((one) => this.#adversary.befall(one, actor, "restart"))
+            .flatMap((one) => this.#adversary.applyFault(one, actor, "restart"))
             .filter(({ steps }) => steps.every(isSent))
         : opening
           ? start.flatMap((one) => take(one, opening.envelope))
           : [];
     // A message that stays in its network may have been delivered without any effect.
-    const isOptional = opening === undefined || (opening !== "restart" && this.isUnmoved(states[0]!, opening.envelope));
-    let layer = this.sight.distinct([...(isOptional ? start : []), ...answered(opened)]);
+    const isOptional =
+      opening === undefined || (opening !== "restart" && this.leavesNetworkUnchanged(states[0]!, opening.envelope));
+    let layer = this.projection.distinct([...(isOptional ? start : []), ...answered(opened)]);
     const found: Explained[] = [];
     for (let count = 0; layer.length > 0; count++) {
       found.push(...layer.flatMap(finish));
-      if (count === mostActions || (found.length > 0 && this.#isOneEnough)) break;
-      layer = this.sight.distinct(
-        answered(layer.flatMap((one) => goOn(one, this.#known.ofActions(one.state, actor, isMeant)))),
+      if (count === maxActions || (found.length > 0 && this.#isOneEnough)) break;
+      layer = this.projection.distinct(
+        answered(layer.flatMap((one) => extend(one, this.#stepCache.ofActions(one.state, actor, isWanted)))),
       );
     }
-    return this.sight.distinct(found);
+    return this.projection.distinct(found);
   }
 
   openings(state: State, actor: Actor, opening: Opening, explained = false) {
@@ -365,9 +369,9 @@ export class ModelSide {
       return actor.parts.flatMap(({ name, kind }) =>
         this.actionsOf(kind, "restart").map((action) => this.machine.take(state, { action, self: name, explained })),
       );
-    const text = this.mail.textOf(opening.envelope);
+    const text = this.inFlightMessages.textOf(opening.envelope);
     const forgeries = [opening.envelope];
-    const envelope = (other: Envelope) => this.mail.textOf(other) === text;
+    const envelope = (other: Envelope) => this.inFlightMessages.textOf(other) === text;
     return actor.parts
       .filter(({ name }) => name === opening.envelope.to)
       .flatMap(({ name, kind }) =>
@@ -385,13 +389,15 @@ export class ModelSide {
    * the step.
    */
   #unanswered({ steps }: Explained, actor: Actor, sends: ReadonlySet<string> | undefined): readonly Envelope[] {
-    const received = steps.flatMap(({ label }) => (label.envelope ? [this.mail.textOf(label.envelope)] : []));
+    const received = steps.flatMap(({ label }) =>
+      label.envelope ? [this.inFlightMessages.textOf(label.envelope)] : [],
+    );
     return steps
       .flatMap(({ sent }) => sent)
-      .filter(({ envelope, dropped }) => !dropped && isInner(actor)(envelope))
+      .filter(({ envelope, dropped }) => !dropped && isInternal(actor)(envelope))
       .map(({ envelope }) => envelope)
       .filter((envelope) => {
-        const text = this.mail.textOf(envelope);
+        const text = this.inFlightMessages.textOf(envelope);
         return !sends?.has(text) && !received.includes(text);
       });
   }
@@ -401,10 +407,11 @@ export class ModelSide {
     const [loss] = this.machine.model.actions.filter(({ kind }) => kind === "loss");
     let { state, steps } = from;
     for (const text of lost) {
-      const found = state && this.mail.find(state, text);
-      if (!found || this.mail.keeps(found)) continue;
+      const found = state && this.inFlightMessages.find(state, text);
+      if (!found || this.inFlightMessages.retains(found)) continue;
       const [step] = loss
-        ? this.machine.take(state, { action: loss, envelope: (other) => this.mail.textOf(other) === text }).steps
+        ? this.machine.take(state, { action: loss, envelope: (other) => this.inFlightMessages.textOf(other) === text })
+            .steps
         : [];
       if (!step) return [];
       ({ target: state } = step);
@@ -415,7 +422,7 @@ export class ModelSide {
 }
 
 /** Whether a message stays within the node: from one of its processes to another, or to itself. */
-const isInner =
+const isInternal =
   ({ parts }: Actor) =>
   ({ from, to }: Envelope): boolean =>
     parts.some(({ name }) => name === from) && parts.some(({ name }) => name === to);

@@ -1,15 +1,15 @@
 /** The possible outcomes of an event in a product state: a successor, a cut at the model's bounds, or a divergence. */
 import type { State } from "../../checker/interpreter/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
-import { Complaint, complaintOf } from "../protocol/runtime/index.ts";
+import { ImplementationError, wrapThrown } from "../protocol/runtime/index.ts";
 import type { Calls } from "./code/calls.ts";
-import { cargoAfter } from "./code/cargo.ts";
+import { extraPayloadsAfter } from "./code/cargo.ts";
 import type { Forgeries } from "./code/forgeries.ts";
 import type { CodeNode, NodeState } from "./code/node.ts";
 import type { Values } from "./code/values.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { ModelSide } from "./model-side.ts";
-import type { Happening, Parting, StatePair } from "./pairs.ts";
+import type { Divergence, ProductEvent, ProductState } from "./pairs.ts";
 
 export interface Sides {
   readonly nodes: readonly CodeNode[];
@@ -24,9 +24,9 @@ export interface Sides {
 }
 
 /** Evaluates the definition's `within` on the product state after one node has moved. */
-export function standingOf(
+export function evaluateWithin(
   { within, nodes, model }: Sides,
-  pair: StatePair,
+  pair: ProductState,
   mover: number,
   after: NodeState,
 ): boolean | "edge" {
@@ -37,68 +37,68 @@ export function standingOf(
   try {
     return within(memories, nodes[0]!.me.parameters);
   } catch (problem) {
-    throw complaintOf("the definition", problem, "within(…)");
+    throw wrapThrown("the definition", problem, "within(…)");
   }
 }
 
 /** Returns the shared memory as the code sees it. */
 export const sharedIn = (
   { model, values }: Sides,
-  { states: [state] }: Pick<StatePair, "states">,
+  { states: [state] }: Pick<ProductState, "states">,
 ): object | undefined => model.memory.shown(state!, (type, value) => values.write(type, value));
 
 export type Successor =
   /** A successor state, with every way in which the model can follow. */
   | {
       readonly kind: "pair";
-      readonly pair: StatePair;
-      readonly happening: Happening;
+      readonly pair: ProductState;
+      readonly event: ProductEvent;
       readonly ways: readonly Explained[];
     }
   /** An input without any effect. */
-  | { readonly kind: "nothing"; readonly happening: Happening }
+  | { readonly kind: "nothing"; readonly event: ProductEvent }
   /** `count` steps exceed the model's bounds. */
   | {
       readonly kind: "cut";
       readonly count: number;
-      readonly happening?: Happening;
+      readonly event?: ProductEvent;
       readonly ways?: readonly Explained[];
     }
   /** A message would have to be lost, but the model has no such fault. */
-  | { readonly kind: "unsent"; readonly happening: Happening }
-  | { readonly kind: "parting"; readonly parting: Parting };
+  | { readonly kind: "unsent"; readonly event: ProductEvent }
+  | { readonly kind: "divergence"; readonly divergence: Divergence };
 
 /** The classification of a step that the model does not follow. */
-export type Unfollowed = "nothing" | "unsent" | "cut" | "parting";
+export type Unfollowed = "nothing" | "unsent" | "cut" | "divergence";
 
-export function leftOf(pair: StatePair, happening: Happening, why: Unfollowed): Successor {
-  if (why === "parting") return { kind: why, parting: { pair, happening } };
-  return why === "cut" ? { kind: why, count: 1, happening } : { kind: why, happening };
+export function unfollowedSuccessor(pair: ProductState, event: ProductEvent, why: Unfollowed): Successor {
+  if (why === "divergence") return { kind: why, divergence: { pair, event } };
+  return why === "cut" ? { kind: why, count: 1, event } : { kind: why, event };
 }
 
 /** Builds the successor product state. Model states that violate a constraint are not explored further. */
 export function reachedBy(
   model: ModelSide,
-  pair: StatePair,
-  happening: Happening,
+  pair: ProductState,
+  event: ProductEvent,
   found: readonly Explained[],
   nodes: readonly NodeState[],
 ): Successor {
-  const inside = found.filter(({ state }) => model.isInside(state));
+  const inside = found.filter(({ state }) => model.satisfiesConstraints(state));
   const [first] = inside;
-  if (!first) return { kind: "cut", count: 1, happening, ways: found };
-  const states = model.sight.distinct(inside).map(({ state }) => state);
-  const from = { pair, happening, steps: first.steps };
-  const sent = happening.kind === "code" ? (happening.deed?.meant ?? happening.deed?.sent) : undefined;
-  const cargo = cargoAfter(pair.cargo, sent ?? [], first.state, model.mail);
-  const next = { nodes, states, cargo, waiting: pair.waiting, depth: pair.depth + 1, from };
-  return { kind: "pair", pair: next, happening, ways: found };
+  if (!first) return { kind: "cut", count: 1, event, ways: found };
+  const states = model.projection.distinct(inside).map(({ state }) => state);
+  const from = { pair, event, steps: first.steps };
+  const sent = event.kind === "code" ? (event.effects?.intendedSends ?? event.effects?.sent) : undefined;
+  const payload = extraPayloadsAfter(pair.payload, sent ?? [], first.state, model.inFlightMessages);
+  const next = { nodes, states, payload, waiting: pair.waiting, depth: pair.depth + 1, from };
+  return { kind: "pair", pair: next, event, ways: found };
 }
 
-export const still = (state: State): Explained => ({ state, steps: [] });
+export const withoutSteps = (state: State): Explained => ({ state, steps: [] });
 
 /** Returns an `ImplementationError`, so that it can be reported with the path to it, and rethrows any other error. */
-export function complaintIn(problem: unknown): Complaint {
-  if (problem instanceof Complaint) return problem;
+export function asImplementationError(problem: unknown): ImplementationError {
+  if (problem instanceof ImplementationError) return problem;
   throw problem;
 }

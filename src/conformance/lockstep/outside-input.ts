@@ -5,8 +5,8 @@
 
 import { closest } from "../../base/source/index.ts";
 import type { Field, Model, ProcessKind } from "../../language/ir/index.ts";
-import { type Meanings, Misread, readFields } from "../logs/index.ts";
-import { Complaint, fieldsSeen, type Projections, type TypedData } from "../protocol/runtime/index.ts";
+import { ConversionError, type NameResolver, readFields } from "../logs/index.ts";
+import { ImplementationError, type Projections, projectFields, type TypedData } from "../protocol/runtime/index.ts";
 
 /** The inputs that a node's code declares as always available. */
 export interface OwnInputs {
@@ -16,7 +16,7 @@ export interface OwnInputs {
 }
 
 /** Returns the process types that have no code and send messages to types that do. */
-export function askersOf({ messages }: Model, hasCode: (kind: ProcessKind) => boolean): readonly ProcessKind[] {
+export function clientTypesOf({ messages }: Model, hasCode: (kind: ProcessKind) => boolean): readonly ProcessKind[] {
   const sent = messages.filter(({ to }) => to.kinds.some(hasCode));
   const senders = new Set(sent.flatMap(({ from }) => from.kinds));
   return [...senders].filter((kind) => !hasCode(kind));
@@ -27,7 +27,7 @@ export class OutsideInputs {
   readonly #hasCode: (kind: ProcessKind) => boolean;
   readonly #own: readonly OwnInputs[];
   readonly #views: Projections | undefined;
-  readonly #meanings: Meanings;
+  readonly #resolver: NameResolver;
 
   /** Nodes that are not in `own` take the model's actions as inputs. */
   constructor(model: Model, codeKinds: ReadonlySet<string>, own: readonly OwnInputs[], views?: Projections) {
@@ -35,11 +35,11 @@ export class OutsideInputs {
     this.#model = model;
     this.#own = own;
     this.#hasCode = ({ name }) => codeKinds.has(name);
-    const everybody = new Set(model.processes.flatMap(({ members }) => members));
+    const allProcesses = new Set(model.processes.flatMap(({ members }) => members));
     const anyClient = model.processes.find((kind) => !this.#hasCode(kind))?.members[0];
-    this.#meanings = {
+    this.#resolver = {
       // There may be more clients than the model has.
-      process: (name) => (everybody.has(name) ? name : (anyClient ?? name)),
+      process: (name) => (allProcesses.has(name) ? name : (anyClient ?? name)),
       member: ({ members }) => members[0] ?? "",
       absentIsNone: true,
     };
@@ -54,7 +54,7 @@ export class OutsideInputs {
     return known.includes(type) ? undefined : closest(type, known);
   }
 
-  askers = (): readonly ProcessKind[] => askersOf(this.#model, this.#hasCode);
+  clientTypes = (): readonly ProcessKind[] => clientTypesOf(this.#model, this.#hasCode);
 
   /**
    * Returns the processes without code that may send a message, and the nodes that may receive it. For a model action,
@@ -89,13 +89,13 @@ export class OutsideInputs {
     return [...messages, ...actions, ...others].flatMap(({ name, fields }) => {
       const { senders, receivers } = this.correspondents(name);
       if (receivers.length === 0) return [];
-      const told = fields.map((field) => `${field.name}=…`);
-      return [[...senders.slice(0, 1).map((sender) => `${sender}:`), name, ...told, receivers[0]].join(" ")];
+      const givenFields = fields.map((field) => `${field.name}=…`);
+      return [[...senders.slice(0, 1).map((sender) => `${sender}:`), name, ...givenFields, receivers[0]].join(" ")];
     });
   }
 
   /** Validates a message from another node to a node with these process types. */
-  problemWithMessage(kinds: readonly string[], { type, from, ...given }: TypedData): string | undefined {
+  validateMessage(kinds: readonly string[], { type, from, ...given }: TypedData): string | undefined {
     const { to, ...fields } = kinds.length > 1 ? given : { ...given, to: undefined };
     const message = this.#model.messages.find(({ name }) => name === type);
     if (!message) return `the model has no message ${type}`;
@@ -105,33 +105,38 @@ export class OutsideInputs {
     if (receivers.length === 0) return `${type} cannot be sent to ${kinds.join(", ")}`;
     if (kinds.length > 1 && !receivers.some(({ members }) => members.includes(String(to))))
       return `${type} cannot be sent to ${to}`;
-    return this.#problemWithFields(message.fields, fields, type);
+    return this.#validateFields(message.fields, fields, type);
   }
 
   /** Validates a client request. Requests that the model does not have are left to the code. */
-  problemWithRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
+  validateRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
     if (type === "start" || type === "restart") return `a client cannot request a ${type}`;
     const message = this.#model.messages.find(({ name }) => name === type);
     if (message) {
       if (message.from.kinds.every(this.#hasCode)) return `${type} is sent by nodes, not by clients`;
       if (!message.to.kinds.some(({ name }) => kinds.includes(name)))
         return `${type} cannot be sent to ${kinds.join(", ")}`;
-      return this.#problemWithFields(message.fields, fields, type);
+      return this.#validateFields(message.fields, fields, type);
     }
     const action = this.#model.actions.find(
       ({ name, process, kind }) => kind === "action" && name === type && kinds.includes(process?.name ?? ""),
     );
     const parameters = action?.parameters.map(({ local }) => local) ?? [];
-    const told = parameters.filter(({ name }) => name in fields);
-    return this.#problemWithFields(told, Object.fromEntries(told.map(({ name }) => [name, fields[name]])), type);
+    const givenFields = parameters.filter(({ name }) => name in fields);
+    return this.#validateFields(
+      givenFields,
+      Object.fromEntries(givenFields.map(({ name }) => [name, fields[name]])),
+      type,
+    );
   }
 
-  #problemWithFields(fields: readonly Field[], given: object, type: string): string | undefined {
+  #validateFields(fields: readonly Field[], given: object, type: string): string | undefined {
     try {
-      readFields(fields, fieldsSeen(this.#views, type, given), this.#meanings);
+      readFields(fields, projectFields(this.#views, type, given), this.#resolver);
       return undefined;
     } catch (problem) {
-      if (problem instanceof Misread || problem instanceof Complaint) return `invalid ${type}: ${problem.message}`;
+      if (problem instanceof ConversionError || problem instanceof ImplementationError)
+        return `invalid ${type}: ${problem.message}`;
       throw problem;
     }
   }

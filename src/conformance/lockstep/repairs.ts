@@ -5,9 +5,9 @@
 
 import { positionAt, type Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { dataText, isRecord } from "../protocol/runtime/index.ts";
+import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import type { Disagreement } from "./model-side.ts";
-import type { Happening } from "./pairs.ts";
+import type { ProductEvent } from "./pairs.ts";
 import { oneWriteText, type SplitWrite } from "./split-write.ts";
 
 export interface Repairs {
@@ -15,8 +15,8 @@ export interface Repairs {
   readonly model: string;
 }
 
-export interface Contention {
-  readonly happening: Happening | undefined;
+export interface HintContext {
+  readonly event: ProductEvent | undefined;
   /** The process type's name in the model. */
   readonly kind: string;
   readonly difference?: Disagreement | undefined;
@@ -32,7 +32,7 @@ export interface Contention {
 export function splitWriteRepairs(
   split: SplitWrite,
   differences: readonly Disagreement[],
-  action: Contention["action"],
+  action: HintContext["action"],
   model: Model,
 ): Repairs {
   const kind = split.node.parts[0]!.kind.name;
@@ -45,14 +45,11 @@ export function splitWriteRepairs(
   };
 }
 
-export function repairsOf(
-  { happening, kind, difference, action, isIgnored, refusal }: Contention,
-  model: Model,
-): Repairs {
+export function repairsOf({ event, kind, difference, action, isIgnored, refusal }: HintContext, model: Model): Repairs {
   const line = (span: Span) => lineOf(span, model);
-  const input = happening?.kind === "code" ? happening.input.type : "round";
-  const isStep = happening?.kind === "code" || happening?.kind === "round";
-  const isInterrupted = happening?.kind === "code" && happening.deed?.interrupted !== undefined;
+  const input = event?.kind === "code" ? event.input.type : "round";
+  const isStep = event?.kind === "code" || event?.kind === "round";
+  const isInterrupted = event?.kind === "code" && event.effects?.interrupted !== undefined;
   const step = `\`step\` of ${kind}`;
   const forbids = refusal && `${refusal.action} must be enabled here (${line(refusal.span)})`;
   if (isIgnored && !difference)
@@ -83,13 +80,13 @@ export function repairsOf(
   const begins = `start as ${difference.code}: ${declared}`;
   const recovered: Repairs = {
     code: `\`recover\` of ${kind} must set ${variable.name} to ${difference.model} given the disk's contents`,
-    model: !happening
+    model: !event
       ? `${variable.name} must ${begins}`
       : variable.storage === "durable"
         ? forgotten
         : `${variable.name} must survive a crash, or ${begins}`,
   };
-  if (!isStep || (isOnDisk ? isStored(happening, variable.name) : isRestart(happening))) return recovered;
+  if (!isStep || (isOnDisk ? isStored(event, variable.name) : isRestart(event))) return recovered;
   if (isOnDisk || (isInterrupted && variable.storage === "durable"))
     return {
       code: `${step} must \`store\` ${variable.name} on ${input}, before sending anything`,
@@ -105,16 +102,16 @@ export function repairsOf(
 }
 
 /** Whether the node restarted without changing its state, which is therefore exactly what `recover` returned. */
-const isRestart = (happening: Happening | undefined): boolean =>
-  happening?.kind === "code" &&
-  happening.opening === "restart" &&
-  happening.deed?.steps.every(({ state }) => state === undefined) === true;
+const isRestart = (event: ProductEvent | undefined): boolean =>
+  event?.kind === "code" &&
+  event.opening === "restart" &&
+  event.effects?.steps.every(({ state }) => state === undefined) === true;
 
 /** Whether the variable's in-memory value is on disk, so that only `recover` can have lost it. */
-function isStored(happening: Happening | undefined, name: string): boolean {
-  const after = happening?.kind === "code" ? happening.deed?.after : undefined;
+function isStored(event: ProductEvent | undefined, name: string): boolean {
+  const after = event?.kind === "code" ? event.effects?.after : undefined;
   if (!after || !isRecord(after.memory) || !isRecord(after.disk) || !Object.hasOwn(after.disk, name)) return false;
-  return dataText(after.memory[name], name) === dataText(after.disk[name], name);
+  return canonicalText(after.memory[name], name) === canonicalText(after.disk[name], name);
 }
 
 const missing = (kind: string): string => `${kind} needs an action that does this`;

@@ -4,73 +4,73 @@
  * code is being fixed. They are stored in users' tests: see `replayVersion` before changing them.
  */
 
-import { messageText, shower } from "../../checker/counterexample/index.ts";
+import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
-import { dataText } from "../protocol/runtime/index.ts";
+import { canonicalText } from "../protocol/runtime/index.ts";
 import type { Successor } from "./outcome.ts";
-import type { Happening, Parting, StatePair } from "./pairs.ts";
+import type { Divergence, ProductEvent, ProductState } from "./pairs.ts";
 import type { Successors } from "./successors.ts";
 
 /**
  * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.
  */
-export function wayOf({ pair, happening, complaint, lost }: Parting, machine: Machine): readonly string[] | undefined {
-  if (complaint && !happening && pair.nodes.length > 0) return undefined;
-  const way: string[] = [];
-  for (let at = pair; at.from; at = at.from.pair) way.unshift(textOf(at.from.happening, at.from.steps, machine));
-  if (lost) return [...way, lost.text];
-  return happening ? [...way, textOf(happening, [], machine)] : way;
+export function pathTo({ pair, event, complaint, lost }: Divergence, machine: Machine): readonly string[] | undefined {
+  if (complaint && !event && pair.nodes.length > 0) return undefined;
+  const path: string[] = [];
+  for (let at = pair; at.from; at = at.from.pair) path.unshift(textOf(at.from.event, at.from.steps, machine));
+  if (lost) return [...path, lost.text];
+  return event ? [...path, textOf(event, [], machine)] : path;
 }
 
-function textOf(happening: Happening, steps: readonly Step[], machine: Machine): string {
-  if (happening.kind === "crash") return `${happening.node.name}: crash`;
-  if (happening.kind === "code") {
-    const { node, input, deed } = happening;
+function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): string {
+  if (event.kind === "crash") return `${event.node.name}: crash`;
+  if (event.kind === "code") {
+    const { node, input, effects } = event;
     const { type, from, ...fields } = input;
-    const content = Object.keys(fields).length === 0 ? "" : ` ${dataText(fields, type)}`;
-    const part = deed?.interrupted ? `, crash after ${deed.interrupted.performed}` : "";
+    const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
+    const part = effects?.interrupted ? `, crash after ${effects.interrupted.performed}` : "";
     return `${node.name}: ${type}${content}${from === node.name ? "" : ` from ${from}`}${part}`;
   }
-  if (happening.kind === "round") {
-    const received = happening.received.map(
-      (one) => `${messageText(one, shower(machine))} from ${one.from} to ${one.to}`,
+  if (event.kind === "round") {
+    const received = event.received.map(
+      (one) => `${messageText(one, valueFormatter(machine))} from ${one.from} to ${one.to}`,
     );
-    const failed = happening.shares.flatMap(({ node, deed }) =>
-      deed.interrupted ? [`${node.name} crash after ${deed.interrupted.performed}`] : [],
+    const failed = event.shares.flatMap(({ node, effects }) =>
+      effects.interrupted ? [`${node.name} crash after ${effects.interrupted.performed}`] : [],
     );
     return `all: round${[...received.sort(), ...failed].map((part) => `, ${part}`).join("")}`;
   }
   const { action, self, envelope, parameters } = steps[0]!.label;
   const values = parameters.map(({ value }) => machine.show(value)).join(", ");
-  const message = envelope && messageText(envelope, shower(machine));
+  const message = envelope && messageText(envelope, valueFormatter(machine));
   if (message && action.kind === "handler") return `${self}: on ${message} from ${envelope.from}`;
   const what = `${action.name}${values === "" ? "" : `(${values})`}`;
   return `${self ?? "model"}: ${what}${message ? ` ${message} from ${envelope.from} to ${envelope.to}` : ""}`;
 }
 
 const textOfSuccessor = (successor: Successor, machine: Machine): string | undefined => {
-  if (successor.kind === "parting") {
-    const { happening } = successor.parting;
-    return happening && textOf(happening, [], machine);
+  if (successor.kind === "divergence") {
+    const { event } = successor.divergence;
+    return event && textOf(event, [], machine);
   }
   const steps = successor.kind === "pair" ? successor.ways[0]!.steps : [];
-  const { happening } = successor;
-  return happening && (happening.kind !== "model" || steps.length > 0) ? textOf(happening, steps, machine) : undefined;
+  const { event } = successor;
+  return event && (event.kind !== "model" || steps.length > 0) ? textOf(event, steps, machine) : undefined;
 };
 
 /**
  * Replays a path. If a label matches several events, all are followed, because one model action may have several
  * outcomes. Returns only the final product states.
  */
-export function retrace(
-  way: readonly string[],
-  first: readonly StatePair[],
+export function replayPath(
+  path: readonly string[],
+  first: readonly ProductState[],
   successors: Successors,
   machine: Machine,
-): { readonly pairs: readonly StatePair[]; readonly parting?: Parting } {
+): { readonly pairs: readonly ProductState[]; readonly divergence?: Divergence } {
   let pairs = first;
-  for (const text of way) {
-    const next: StatePair[] = [];
+  for (const text of path) {
+    const next: ProductState[] = [];
     const possible = new Set<string>();
     let isBeyond = false;
     for (const pair of pairs)
@@ -78,7 +78,7 @@ export function retrace(
         const found = textOfSuccessor(successor, machine);
         if (found !== undefined) possible.add(found);
         if (found !== text) continue;
-        if (successor.kind === "parting") return { pairs, parting: successor.parting };
+        if (successor.kind === "divergence") return { pairs, divergence: successor.divergence };
         if (successor.kind === "pair") next.push(successor.pair);
         // The event no longer has any effect, so the replay continues from the same state.
         else if (successor.kind === "nothing") next.push(pair);
@@ -87,7 +87,7 @@ export function retrace(
     // A step that the model allows only with larger bounds is not an error.
     if (next.length === 0 && isBeyond) return { pairs };
     if (next.length === 0)
-      return { pairs, parting: { pair: pairs[0]!, lost: { text, possible: [...possible].sort() } } };
+      return { pairs, divergence: { pair: pairs[0]!, lost: { text, possible: [...possible].sort() } } };
     pairs = next;
   }
   return { pairs };

@@ -6,23 +6,30 @@ import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
 import type { CodeNode, Input } from "./code/node.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
-import { complaintIn, leftOf, reachedBy, type Sides, type Successor, sharedIn } from "./outcome.ts";
-import type { Happening, Share, StatePair } from "./pairs.ts";
+import {
+  asImplementationError,
+  reachedBy,
+  type Sides,
+  type Successor,
+  sharedIn,
+  unfollowedSuccessor,
+} from "./outcome.ts";
+import type { ProductEvent, ProductState, RoundPart } from "./pairs.ts";
 
-export function* roundsOf(sides: Sides, pair: StatePair): Generator<Successor> {
+export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor> {
   const { model, nodes } = sides;
   const [state] = pair.states;
-  const { ways, cut } = model.synchrony.ways(pair.states);
+  const { outcomes, cut } = model.synchrony.outcomes(pair.states);
   if (cut > 0) yield { kind: "cut", count: cut };
-  if (ways.length === 0) return;
+  if (outcomes.length === 0) return;
   const active = nodes.filter(
     (node, at) => pair.nodes[at]!.up && !model.isPaused(state!, node) && !model.isByzantine(state!, node),
   );
   const names = active.flatMap(({ parts }) => parts.map(({ name }) => name));
   for (const received of model.synchrony.inboxes(state!, names)) {
-    const possible = ways.filter((way) => model.synchrony.isReceived(way, received, names));
+    const possible = outcomes.filter((outcome) => model.synchrony.isReceived(outcome, received, names));
     if (possible.length === 0) continue;
-    const taken: (readonly Share[])[] = [];
+    const taken: (readonly RoundPart[])[] = [];
     for (const node of active) {
       const input = inputOf(sides, pair, node, received);
       try {
@@ -33,68 +40,68 @@ export function* roundsOf(sides: Sides, pair: StatePair): Generator<Successor> {
           sharedIn(sides, pair),
         );
         if (breach) {
-          const happening: Happening = { kind: "code", node, input, opening: undefined, deed: whole };
-          yield { kind: "parting", parting: { pair, happening, breach } };
+          const event: ProductEvent = { kind: "code", node, input, opening: undefined, effects: whole };
+          yield { kind: "divergence", divergence: { pair, event, breach } };
           return;
         }
         const failed = (parts.length > 0 ? model.failuresOf(pair.states, node) : []).flatMap((failure) =>
-          parts.map((deed): Share => ({ node, input, deed, failure })),
+          parts.map((effects): RoundPart => ({ node, input, effects, failure })),
         );
-        taken.push([{ node, input, deed: whole }, ...failed]);
+        taken.push([{ node, input, effects: whole }, ...failed]);
       } catch (problem) {
-        const happening: Happening = { kind: "code", node, input, opening: undefined };
-        yield { kind: "parting", parting: { pair, happening, complaint: complaintIn(problem) } };
+        const event: ProductEvent = { kind: "code", node, input, opening: undefined };
+        yield { kind: "divergence", divergence: { pair, event, complaint: asImplementationError(problem) } };
         return;
       }
     }
     for (const shares of combinations(taken))
-      yield* together(sides, pair, possible, { kind: "round", shares, received });
+      yield* matchRound(sides, pair, possible, { kind: "round", shares, received });
   }
 }
 
 /** Matches the nodes' parts in a round against each way in which the model can run it. */
-function* together(
+function* matchRound(
   { model, nodes, unbounded }: Sides,
-  pair: StatePair,
+  pair: ProductState,
   ways: readonly Explained[],
-  happening: RoundHappening,
+  event: RoundEvent,
 ): Generator<Successor> {
-  const { shares } = happening;
+  const { shares } = event;
   const { found, unsent, isPossible } = follow(model, pair.states[0]!, ways, shares);
   if (!isPossible) return;
   if (found.length > 0) {
-    const after = pair.nodes.map((own, at) => shares.find(({ node }) => node === nodes[at])?.deed.after ?? own);
-    for (const group of model.sight.grouped(found)) yield reachedBy(model, pair, happening, group, after);
+    const after = pair.nodes.map((own, at) => shares.find(({ node }) => node === nodes[at])?.effects.after ?? own);
+    for (const group of model.projection.grouped(found)) yield reachedBy(model, pair, event, group, after);
     return;
   }
   const isBeyond = (side: ModelSide): boolean => {
     const states = pair.states.map((state) => side.adopted(state, model.machine));
-    const further = follow(side, states[0]!, side.synchrony.ways(states).ways, shares);
+    const further = follow(side, states[0]!, side.synchrony.outcomes(states).outcomes, shares);
     return further.found.length > 0 || further.unsent;
   };
   const side = unsent ? undefined : unbounded();
-  yield leftOf(pair, happening, unsent ? "unsent" : side && isBeyond(side) ? "cut" : "parting");
+  yield unfollowedSuccessor(pair, event, unsent ? "unsent" : side && isBeyond(side) ? "cut" : "divergence");
 }
 
 /**
  * Returns the model states that match all nodes' parts. `isPossible` is false if the model does not allow this many
  * simultaneous failures.
  */
-function follow(model: ModelSide, before: State, ways: readonly Explained[], shares: readonly Share[]) {
-  const writes = new Map(shares.flatMap(({ deed }) => [...deed.writes]));
+function follow(model: ModelSide, before: State, ways: readonly Explained[], shares: readonly RoundPart[]) {
+  const writes = new Map(shares.flatMap(({ effects }) => [...effects.writes]));
   const found: Explained[] = [];
   let [unsent, isPossible] = [false, false];
-  for (const way of ways) {
+  for (const outcome of ways) {
     const failed = shares.reduce<readonly Explained[]>(
       (all, { node, failure }) => (failure ? all.flatMap((one) => model.fail(failure, one, node)) : all),
-      [way],
+      [outcome],
     );
     isPossible ||= failed.length > 0;
-    if (!model.memory.differences(before, writes, way.state).next().done) continue;
-    const lost = lostIn(model, before, way, shares);
+    if (!model.memory.differences(before, writes, outcome.state).next().done) continue;
+    const lost = lostIn(model, before, outcome, shares);
     if (!lost) continue;
     const agreeing = failed.filter((one) =>
-      shares.every(({ node, deed: { after }, failure }) =>
+      shares.every(({ node, effects: { after }, failure }) =>
         failure ? model.isRecoverable(failure, one, node, after) : model.agrees(one, node, { after }),
       ),
     );
@@ -110,20 +117,22 @@ function follow(model: ModelSide, before: State, ways: readonly Explained[], sha
  * differ in any other way.
  */
 function lostIn(
-  { mail, synchrony }: ModelSide,
+  { inFlightMessages, synchrony }: ModelSide,
   before: State,
   { state, steps }: Explained,
-  shares: readonly Share[],
+  shares: readonly RoundPart[],
 ): readonly string[] | undefined {
-  const sentBy = (isMeant: (share: Share | undefined) => boolean) =>
+  const sentBy = (isIncluded: (share: RoundPart | undefined) => boolean) =>
     steps
       .flatMap(({ sent }) => sent)
-      .filter(({ dropped, envelope }) => !dropped && isMeant(shares.find(({ node }) => node.isCalled(envelope.from))))
+      .filter(
+        ({ dropped, envelope }) => !dropped && isIncluded(shares.find(({ node }) => node.isCalled(envelope.from))),
+      )
       .map(({ envelope }) => envelope);
   const others = sentBy((share) => share === undefined);
-  const late = sentBy((share) => share?.failure !== undefined).map(mail.textOf);
-  const lost = [...mail.inFlight(state)];
-  for (const text of synchrony.after(before, [...others, ...shares.flatMap(({ deed }) => deed.sent)])) {
+  const late = sentBy((share) => share?.failure !== undefined).map(inFlightMessages.textOf);
+  const lost = [...inFlightMessages.inFlight(state)];
+  for (const text of synchrony.after(before, [...others, ...shares.flatMap(({ effects }) => effects.sent)])) {
     const at = lost.indexOf(text);
     if (at < 0) return undefined;
     lost.splice(at, 1);
@@ -134,38 +143,38 @@ function lostIn(
 /** Returns the differences between the nodes and the model's closest run of the round. */
 export function nearestRound(
   model: ModelSide,
-  { states: [state] }: StatePair,
-  { shares, received }: RoundHappening,
+  { states: [state] }: ProductState,
+  { shares, received }: RoundEvent,
 ): { readonly steps: readonly Step[]; readonly differences: readonly Disagreement[] } {
-  const liars = model.mail.byzantine(state!);
-  const { ways } = model.synchrony.ways([state!]);
+  const byzantineSet = model.inFlightMessages.byzantine(state!);
+  const { outcomes } = model.synchrony.outcomes([state!]);
   const names = shares.flatMap(({ node }) => node.parts.map(({ name }) => name));
-  const [nearest] = ways
-    .filter((way) => model.synchrony.isReceived(way, received, names))
-    .map((way) => {
-      const sent = way.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
+  const [nearest] = outcomes
+    .filter((outcome) => model.synchrony.isReceived(outcome, received, names))
+    .map((outcome) => {
+      const sent = outcome.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
       const textOf = (node: CodeNode, list: readonly Envelope[]) =>
         list
-          .filter(({ from, to }) => node.isCalled(from) && !liars.has(to))
-          .map(model.mail.textOf)
+          .filter(({ from, to }) => node.isCalled(from) && !byzantineSet.has(to))
+          .map(model.inFlightMessages.textOf)
           .sort()
           .join(", ") || "none";
-      const differences = shares.flatMap(({ node, deed, failure }): readonly Disagreement[] => {
-        const ends = failure ? model.fail(failure, way, node) : [way];
-        const own = ends.slice(0, 1).flatMap((end) => [...model.differences(end, node, deed)]);
-        const [code, other] = [textOf(node, deed.sent), textOf(node, sent)];
+      const differences = shares.flatMap(({ node, effects, failure }): readonly Disagreement[] => {
+        const ends = failure ? model.fail(failure, outcome, node) : [outcome];
+        const own = ends.slice(0, 1).flatMap((end) => [...model.differences(end, node, effects)]);
+        const [code, other] = [textOf(node, effects.sent), textOf(node, sent)];
         return failure || code === other ? own : [...own, { what: `messages of ${node.name}`, code, model: other }];
       });
-      return { steps: way.steps, differences };
+      return { steps: outcome.steps, differences };
     })
     .sort((a, b) => a.differences.length - b.differences.length);
   return nearest ?? { steps: [], differences: [] };
 }
 
-type RoundHappening = Happening & { readonly kind: "round" };
+type RoundEvent = ProductEvent & { readonly kind: "round" };
 
 /** Builds a round input, such as `{ type: "round", round: 1, inbox: { Hello: { n2: { value: 1 } } } }`. */
-function inputOf({ model, values }: Sides, pair: StatePair, node: CodeNode, received: readonly Envelope[]): Input {
+function inputOf({ model, values }: Sides, pair: ProductState, node: CodeNode, received: readonly Envelope[]): Input {
   const inbox: { [message: string]: { [from: string]: object } } = {};
   for (const { message, from, to, fields } of received)
     if (node.isCalled(to)) {

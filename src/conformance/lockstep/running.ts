@@ -5,10 +5,10 @@
  */
 
 import { cached } from "../../base/source/index.ts";
-import { dataText } from "../protocol/runtime/index.ts";
-import type { CodeNode, Deed, Input } from "./code/node.ts";
+import { canonicalText } from "../protocol/runtime/index.ts";
+import type { CodeNode, Input, StepEffects } from "./code/node.ts";
 import { type RunningTimer, timersOf } from "./code/timers.ts";
-import type { StatePair } from "./pairs.ts";
+import type { ProductState } from "./pairs.ts";
 
 type Running = readonly (readonly RunningTimer[])[];
 
@@ -16,44 +16,44 @@ export class RunningTimers {
   readonly #nodes: readonly CodeNode[];
   /** The timers that run initially, after starting all nodes whose start only sets timers. */
   readonly #first: Running;
-  readonly #known = new WeakMap<StatePair, Running>();
-  readonly #timers = new Map<Deed, readonly RunningTimer[]>();
+  readonly #known = new WeakMap<ProductState, Running>();
+  readonly #timers = new Map<StepEffects, readonly RunningTimer[]>();
 
   constructor(nodes: readonly CodeNode[], first: Running) {
     this.#nodes = nodes;
     this.#first = first;
   }
 
-  in(pair: StatePair): Running {
+  in(pair: ProductState): Running {
     // Walk back to the nearest product state with a cached result.
-    const way: StatePair[] = [];
-    for (let at: StatePair | undefined = pair; at && !this.#known.has(at); at = at.from?.pair) way.push(at);
-    for (const one of way.toReversed()) this.#known.set(one, this.#after(one));
+    const path: ProductState[] = [];
+    for (let at: ProductState | undefined = pair; at && !this.#known.has(at); at = at.from?.pair) path.push(at);
+    for (const one of path.toReversed()) this.#known.set(one, this.#after(one));
     return this.#known.get(pair)!;
   }
 
-  #timersOf(node: CodeNode, deed: Deed): readonly RunningTimer[] {
-    return cached(this.#timers, deed, () => timersOf(node, deed.steps));
+  #timersOf(node: CodeNode, effects: StepEffects): readonly RunningTimer[] {
+    return cached(this.#timers, effects, () => timersOf(node, effects.steps));
   }
 
-  #after({ from }: StatePair): Running {
+  #after({ from }: ProductState): Running {
     if (!from) return this.#first;
     const before = this.#known.get(from.pair)!;
-    const { happening } = from;
-    if (happening.kind === "model") return before;
-    if (happening.kind === "crash") return before.with(this.#nodes.indexOf(happening.node), []);
-    const taken = happening.kind === "round" ? happening.shares : [happening];
-    return taken.reduce((running, { node, input, deed }) => {
+    const { event } = from;
+    if (event.kind === "model") return before;
+    if (event.kind === "crash") return before.with(this.#nodes.indexOf(event.node), []);
+    const taken = event.kind === "round" ? event.shares : [event];
+    return taken.reduce((running, { node, input, effects }) => {
       const at = this.#nodes.indexOf(node);
-      if (deed?.interrupted) return running.with(at, []);
+      if (effects?.interrupted) return running.with(at, []);
       const fired = input.type === "restart" ? [] : withoutFired(running[at]!, input);
-      return running.with(at, deed ? restarted(fired, this.#timersOf(node, deed)) : fired);
+      return running.with(at, effects ? restarted(fired, this.#timersOf(node, effects)) : fired);
     }, before);
   }
 }
 
 function withoutFired(timers: readonly RunningTimer[], { from: _itself, ...input }: Input): readonly RunningTimer[] {
-  const text = timers.length === 0 ? "" : dataText(input, "a timer");
+  const text = timers.length === 0 ? "" : canonicalText(input, "a timer");
   return timers.filter((timer) => timer.text !== text);
 }
 

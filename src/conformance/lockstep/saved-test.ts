@@ -8,7 +8,7 @@ export interface SavedTest {
   readonly runner: "vitest" | "node:test";
   readonly title: string;
   /** The counterexample report without colours, which becomes a comment. */
-  readonly card: string;
+  readonly report: string;
   /** The import path of the definition, and a model that overrides the definition's or is used without one. */
   readonly code: { readonly definition: string; readonly model?: string } | { readonly model: string };
   /** For each process type, the command of the program that implements it. */
@@ -22,7 +22,7 @@ const replayVersion = 1;
 const replayFormat = `lockstep/replay/${replayVersion}`;
 
 /** Returns an error message if a saved test with this `replayFormat` cannot be run. */
-export function problemWithReplayFormat(format: unknown = replayFormat): string | undefined {
+export function validateReplayFormat(format: unknown = replayFormat): string | undefined {
   const version = typeof format === "string" ? /^lockstep\/replay\/([1-9]\d*)$/.exec(format)?.[1] : undefined;
   if (version === undefined)
     return `\`${String(format)}\` is not a format of saved tests; this version of Lockstep reads \`${replayFormat}\``;
@@ -30,27 +30,27 @@ export function problemWithReplayFormat(format: unknown = replayFormat): string 
   return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${replayFormat}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
 }
 
-export function savedTestText({ runner, title, card, code, programs = {}, options, way }: SavedTest): string {
+export function savedTestText({ runner, title, report, code, programs = {}, options, way }: SavedTest): string {
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
   const model = code.model === undefined ? "" : text(code.model);
   const whole = model === "" ? "definition" : `{ ...definition, model: ${model} }`;
-  const played = Object.entries(programs).map(([kind, command]) => `${kind}: program(${text(command)})`);
+  const programEntries = Object.entries(programs).map(([kind, command]) => `${kind}: program(${text(command)})`);
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   return `/**
  * Saved by \`check lockstep\`. This test fails until the code is fixed:
  *
-${card
+${report
   .replaceAll("*/", "* /")
   .split("\n")
   .map((line) => ` * ${line}`.trimEnd())
   .join("\n")}
  */
-import { lockstep${played.length > 0 ? ", program" : ""} } from "lockstep";
+import { lockstep${programEntries.length > 0 ? ", program" : ""} } from "lockstep";
 import { test } from ${text(runner)};
 ${isDefinition ? `import definition from ${text(code.definition)};\n` : ""}
 test(${text(title)}, () =>
-  lockstep(${isDefinition ? whole : model}, {${played.length > 0 ? ` ${played.join(", ")} ` : ""}}, {
+  lockstep(${isDefinition ? whole : model}, {${programEntries.length > 0 ? ` ${programEntries.join(", ")} ` : ""}}, {
 ${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(replayFormat)},
     replay: [
 ${way.map((step) => `      ${text(step)},\n`).join("")}    ],

@@ -6,9 +6,9 @@ import type { Span } from "../../base/source/index.ts";
 import { nearestTo, refusalsOf } from "./account.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { ModelSide } from "./model-side.ts";
-import type { Parting } from "./pairs.ts";
+import type { Divergence } from "./pairs.ts";
 
-export interface PartingScene {
+export interface DivergenceContext {
   readonly places: readonly { readonly role: string; readonly span: Span }[];
   /** The actions that the model would have taken. */
   readonly actions: readonly string[];
@@ -24,15 +24,15 @@ export interface PartingScene {
 }
 
 /** `codes` is in the order of `nodes`. `differing` holds the explanation's names for the fields that differ. */
-export function sceneOfParting(
-  parting: Parting,
+export function divergenceContextOf(
+  divergence: Divergence,
   nodes: readonly CodeNode[],
   codes: readonly string[],
   differing: readonly string[],
   model: ModelSide,
-): PartingScene {
-  const { pair, happening, complaint, breach, overdue, lost } = parting;
-  const step = happening?.kind === "code" && !complaint && !breach ? happening : undefined;
+): DivergenceContext {
+  const { pair, event, complaint, breach, overdue, lost } = divergence;
+  const step = event?.kind === "code" && !complaint && !breach ? event : undefined;
   const actions = (step && nearestTo(step, pair, model)[0]?.steps.map(({ label }) => label.action)) ?? [];
   const refusals = step ? refusalsOf(step, pair, model).refusals : [];
   const words = differing.flatMap((what) => what.split(/[ .[]/));
@@ -40,34 +40,34 @@ export function sceneOfParting(
   const handlers = model.machine.model.actions.filter(
     ({ receives }) => receives && receives.message === step?.received?.message,
   );
-  const meant = actions.length > 0 ? actions : overdue ? [overdue.action] : handlers;
+  const relevant = actions.length > 0 ? actions : overdue ? [overdue.action] : handlers;
   return {
     places: [
-      ...meant.map(({ span }) => ({ role: "the model's action", span })),
+      ...relevant.map(({ span }) => ({ role: "the model's action", span })),
       ...[...new Set(refusals.map(({ span }) => span))].map((span) => ({ role: "the model forbids it", span })),
       ...fields.map(({ span }) => ({ role: "the model's field", span })),
     ],
-    actions: meant.map(({ name }) => name),
-    calls: [...callsTo(parting, nodes, codes)],
+    actions: relevant.map(({ name }) => name),
+    calls: [...callsTo(divergence, nodes, codes)],
     isLost: lost !== undefined,
   };
 }
 
 function* callsTo(
-  parting: Parting,
+  divergence: Divergence,
   nodes: readonly CodeNode[],
   codes: readonly string[],
-): Generator<PartingScene["calls"][number]> {
+): Generator<DivergenceContext["calls"][number]> {
   const recovery = (node: CodeNode, disk: object) =>
     ({ role: "recovery", code: codes[nodes.indexOf(node)]!, name: "recover", given: [disk, node.me] }) as const;
-  for (let at: Pick<Parting, "pair" | "happening"> | undefined = parting; at; at = at.pair.from) {
-    const { pair, happening } = at;
-    const steps = happening?.kind === "round" ? happening.shares : happening?.kind === "code" ? [happening] : [];
-    for (const { node, input, deed } of steps) {
+  for (let at: Pick<Divergence, "pair" | "event"> | undefined = divergence; at; at = at.pair.from) {
+    const { pair, event } = at;
+    const steps = event?.kind === "round" ? event.shares : event?.kind === "code" ? [event] : [];
+    for (const { node, input, effects } of steps) {
       const index = nodes.indexOf(node);
       const given = [pair.nodes[index]?.memory ?? pair.nodes[index]?.disk, input, node.me];
       yield { role: `step ${pair.depth + 1}`, code: codes[index]!, name: "step", given };
-      if (deed) yield recovery(node, deed.after.disk);
+      if (effects) yield recovery(node, effects.after.disk);
     }
   }
   for (const node of nodes) yield recovery(node, {});

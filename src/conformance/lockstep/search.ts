@@ -4,24 +4,24 @@
  */
 
 import type { Protocol, Report } from "../protocol/definition/index.ts";
-import { Complaint } from "../protocol/runtime/index.ts";
+import { ImplementationError } from "../protocol/runtime/index.ts";
 import { isActiveStep } from "./activity.ts";
 import { Calls } from "./code/calls.ts";
-import { CargoKeys } from "./code/cargo.ts";
+import { ExtraPayloadKeys } from "./code/cargo.ts";
 import type { CodeNode } from "./code/node.ts";
-import { type LegacyFigures, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
+import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { Sides, Successor } from "./outcome.ts";
-import type { Parting, StatePair } from "./pairs.ts";
+import type { Divergence, ProductState } from "./pairs.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
-import { rehearse } from "./rehearsal.ts";
-import { retrace } from "./replay.ts";
-import { Standstills } from "./standstills.ts";
+import { runPurityPrecheck } from "./rehearsal.ts";
+import { replayPath } from "./replay.ts";
+import { GoalChecker } from "./standstills.ts";
 import { Successors } from "./successors.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
-  readonly mostPairs: number;
+  readonly maxPairs: number;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
   readonly runner: Runner;
@@ -36,7 +36,7 @@ export interface GoalProgress {
   /** Whether every requested product state has been tried. */
   readonly isFinished: boolean;
   /** The first run that was abandoned at `Goal.maxSteps`. */
-  readonly givenUp?: Parting | undefined;
+  readonly givenUp?: Divergence | undefined;
 }
 
 export interface Compared extends Report {
@@ -50,8 +50,8 @@ export interface Compared extends Report {
   /** Whether the code has done anything but start, restart and set timers. */
   readonly isActive: boolean;
   readonly goal: GoalProgress;
-  readonly legacy: LegacyFigures;
-  readonly parting?: Parting;
+  readonly legacy: LegacyCounts;
+  readonly divergence?: Divergence;
   readonly stop?: Stop;
 }
 
@@ -61,7 +61,7 @@ interface Found {
   isSearched: boolean;
   isActive: boolean;
   goal: { -readonly [Field in keyof GoalProgress]: GoalProgress[Field] };
-  parting?: Parting | undefined;
+  divergence?: Divergence | undefined;
 }
 
 const nothingFound = (): Found => ({
@@ -85,19 +85,19 @@ export async function explorePairs(exploration: Exploration): Promise<Compared> 
 
 class PairSearch {
   readonly #search: Exploration;
-  readonly #pairs: StatePair[] = [];
+  readonly #pairs: ProductState[] = [];
   readonly #known = new Set<string>();
   readonly #taken = new Set<string>();
-  readonly #cargoKeys = new CargoKeys();
+  readonly #payloadKeys = new ExtraPayloadKeys();
   #steps = 0;
   #cut = 0;
   #unsent = 0;
   #found = nothingFound();
   #legacy: LegacyStatistics;
   /** The value of `restartCauses()` at the start of this pass. */
-  #learnt = 0;
+  #initialRestartCauses = 0;
   /** The product state that is being expanded. */
-  #current: StatePair | undefined;
+  #current: ProductState | undefined;
 
   constructor(search: Exploration) {
     this.#search = search;
@@ -107,15 +107,15 @@ class PairSearch {
   /** Runs the search, restarting it whenever the code turns out to distinguish states that were merged. */
   *run(): Pausable<void> {
     for (;;) {
-      this.#learnt = this.#lessons();
+      this.#initialRestartCauses = this.#restartCauses();
       try {
         yield* this.#explore();
       } catch (complaint) {
         // Thrown by a function of the definition that is not part of a step, such as `inputs`.
-        if (!(complaint instanceof Complaint) || !this.#current) throw complaint;
-        this.#found.parting = { pair: this.#current, complaint };
+        if (!(complaint instanceof ImplementationError) || !this.#current) throw complaint;
+        this.#found.divergence = { pair: this.#current, complaint };
       }
-      if (this.#isRight()) break;
+      if (this.#isPassValid()) break;
       this.#found = nothingFound();
       this.#legacy = new LegacyStatistics(this.#search.model.machine, this.#search.legacy);
       this.#pairs.length = 0;
@@ -124,14 +124,15 @@ class PairSearch {
       [this.#steps, this.#cut, this.#unsent] = [0, 0, 0];
     }
     // If a program printed extra output, its answers cannot be matched to the calls, so that error takes precedence.
-    this.#found.parting = this.#complaintAbout((node) => node.end(), this.#found.parting?.pair) ?? this.#found.parting;
+    this.#found.divergence =
+      this.#firstErrorOf((node) => node.end(), this.#found.divergence?.pair) ?? this.#found.divergence;
   }
 
   readonly progress = () => ({ pairs: this.#pairs.length, steps: this.#steps });
 
-  #lessons = (): number => this.#search.nodes.reduce((sum, { lessons }) => sum + lessons, 0);
+  #restartCauses = (): number => this.#search.nodes.reduce((sum, { restartCauses }) => sum + restartCauses, 0);
 
-  #isRight = (): boolean => this.#lessons() === this.#learnt;
+  #isPassValid = (): boolean => this.#restartCauses() === this.#initialRestartCauses;
 
   *#explore(): Pausable<void> {
     const { protocol, replay } = this.#search;
@@ -140,30 +141,30 @@ class PairSearch {
     const successors = new Successors(sides);
     const first = successors.first();
     this.#current = "pair" in first ? first.pair : first[0];
-    if ("pair" in first) found.parting = first;
-    else if (replay) this.#again(replay, first, sides, successors);
+    if ("pair" in first) found.divergence = first;
+    else if (replay) this.#replayOnly(replay, first, sides, successors);
     else yield* this.#breadthFirst(first, successors);
     yield;
-    if (!replay || "pair" in first) found.parting = this.#impurity(found.parting) ?? found.parting;
-    if (found.parting) return;
+    if (!replay || "pair" in first) found.divergence = this.#impurity(found.divergence) ?? found.divergence;
+    if (found.divergence) return;
     found.isSearched = true;
     yield* this.#checkGoal(sides, successors);
   }
 
-  *#breadthFirst(first: readonly StatePair[], successors: Successors): Pausable<void> {
+  *#breadthFirst(first: readonly ProductState[], successors: Successors): Pausable<void> {
     const found = this.#found;
     const legacy = this.#legacy;
     const pairs = this.#pairs;
-    found.parting = this.#complaintAbout((node) => rehearse(node, this.#search), first[0]);
-    if (found.parting) return;
+    found.divergence = this.#firstErrorOf((node) => runPurityPrecheck(node, this.#search), first[0]);
+    if (found.divergence) return;
     for (const pair of first) this.#add(pair);
     let at = 0;
-    for (; at < pairs.length && pairs.length < this.#search.mostPairs && this.#isRight(); at++) {
+    for (; at < pairs.length && pairs.length < this.#search.maxPairs && this.#isPassValid(); at++) {
       yield;
       this.#current = pairs[at]!;
       for (const successor of successors.of(this.#current)) {
-        if (successor.kind === "parting") {
-          found.parting = successor.parting;
+        if (successor.kind === "divergence") {
+          found.divergence = successor.divergence;
           return;
         }
         this.#count(successor);
@@ -175,15 +176,15 @@ class PairSearch {
   }
 
   /** Repeats all calls to detect impurity, which would invalidate any other finding. */
-  #impurity(found?: Parting): Parting | undefined {
-    return found?.complaint ? undefined : this.#complaintAbout((node) => node.repeat(), this.#pairs[0] ?? found?.pair);
+  #impurity(found?: Divergence): Divergence | undefined {
+    return found?.complaint ? undefined : this.#firstErrorOf((node) => node.repeat(), this.#pairs[0] ?? found?.pair);
   }
 
   /** Replays a single path. */
-  #again(way: readonly string[], first: readonly StatePair[], sides: Sides, successors: Successors): void {
-    const { pairs, parting } = retrace(way, first, successors, sides.model.machine);
+  #replayOnly(path: readonly string[], first: readonly ProductState[], sides: Sides, successors: Successors): void {
+    const { pairs, divergence } = replayPath(path, first, successors, sides.model.machine);
     this.#pairs.push(...pairs);
-    this.#found.parting = parting;
+    this.#found.divergence = divergence;
     this.#found.isComplete = true;
   }
 
@@ -194,21 +195,21 @@ class PairSearch {
     const pairs = this.#pairs;
     const stride = legacy?.progress ?? 1;
     if (!protocol.goal || stride === 0) return;
-    const standstills = new Standstills(sides, successors, protocol.goal, protocol.waits);
+    const livelocks = new GoalChecker(sides, successors, protocol.goal, protocol.waits);
     let givenUp = 0;
     for (let at = 0; at < pairs.length; at += stride) {
       yield;
       const pair = pairs[at]!;
-      const standstill = standstills.from(pair);
-      if (!standstill) found.goal.reached++;
-      else if (standstill.ending === "endless") {
-        found.goal.givenUp ??= { pair, standstill };
+      const livelock = livelocks.from(pair);
+      if (!livelock) found.goal.reached++;
+      else if (livelock.ending === "endless") {
+        found.goal.givenUp ??= { pair, livelock };
         if (++givenUp === maxRunsGivenUp) return;
       } else {
-        found.parting = { pair, standstill };
+        found.divergence = { pair, livelock };
         return;
       }
-      found.goal.longest = standstills.longest;
+      found.goal.longest = livelocks.longest;
     }
     found.goal.isFinished = true;
   }
@@ -216,7 +217,7 @@ class PairSearch {
   outcome(stop: Stop | undefined): Compared {
     const { nodes, model } = this.#search;
     // A pass that was stopped before it could be repeated has merged states that differ.
-    const { parting, ...found } = stop && !this.#isRight() ? nothingFound() : this.#found;
+    const { divergence, ...found } = stop && !this.#isPassValid() ? nothingFound() : this.#found;
     const own = ["action", "step", "handler"] as const;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind)));
     const actions = [...kinds].flatMap((kind) => own.flatMap((one) => model.actionsOf(kind, one)));
@@ -227,16 +228,23 @@ class PairSearch {
     const steps = this.#steps;
     const cut = this.#cut;
     const unsent = this.#unsent;
-    const figures = { pairs: this.#pairs.length, steps, cut, unsent, never, legacy: this.#legacy.figures(this.#pairs) };
-    return { ...figures, ...found, ...(parting ? { parting } : {}), ...(stop ? { stop } : {}) };
+    const statistics = {
+      pairs: this.#pairs.length,
+      steps,
+      cut,
+      unsent,
+      never,
+      legacy: this.#legacy.counts(this.#pairs),
+    };
+    return { ...statistics, ...found, ...(divergence ? { divergence } : {}), ...(stop ? { stop } : {}) };
   }
 
-  #count(successor: Exclude<Successor, { kind: "parting" }>): void {
+  #count(successor: Exclude<Successor, { kind: "divergence" }>): void {
     switch (successor.kind) {
       case "pair":
         this.#take(successor.ways);
-        if (successor.happening.kind === "code") this.#steps++;
-        if (successor.happening.kind === "round") this.#steps += successor.happening.shares.length;
+        if (successor.event.kind === "code") this.#steps++;
+        if (successor.event.kind === "round") this.#steps += successor.event.shares.length;
         this.#found.isActive ||= isActiveStep(successor, this.#search.nodes);
         this.#add(successor.pair);
         return;
@@ -255,25 +263,25 @@ class PairSearch {
     for (const { steps } of ways) for (const { label } of steps) this.#taken.add(label.action.name);
   }
 
-  #add(pair: StatePair): void {
+  #add(pair: ProductState): void {
     const { model } = this.#search;
     const key = [
       pair.waiting.join(),
-      this.#cargoKeys.of(pair.cargo),
+      this.#payloadKeys.of(pair.payload),
       ...pair.nodes.map(({ id }) => id),
-      ...pair.states.map((state) => model.sight.key(state)).sort(),
+      ...pair.states.map((state) => model.projection.key(state)).sort(),
     ].join("\n");
     if (this.#known.has(key)) return;
     this.#known.add(key);
     this.#pairs.push(pair);
   }
 
-  #complaintAbout(act: (node: CodeNode) => void, pair = this.#pairs[0]!): Parting | undefined {
+  #firstErrorOf(act: (node: CodeNode) => void, pair = this.#pairs[0]!): Divergence | undefined {
     try {
       for (const node of this.#search.nodes) act(node);
       return undefined;
     } catch (complaint) {
-      if (complaint instanceof Complaint) return { pair, complaint };
+      if (complaint instanceof ImplementationError) return { pair, complaint };
       throw complaint;
     }
   }

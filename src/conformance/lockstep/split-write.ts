@@ -1,7 +1,7 @@
 /** Detects a crash between two writes of one step, and names the fields written before and after it. */
 import { diskAfter, isSame, partsOfStep, type StepPart } from "../protocol/runtime/index.ts";
-import type { CodeNode, Deed, NodeState } from "./code/node.ts";
-import type { Happening, StatePair } from "./pairs.ts";
+import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
+import type { ProductEvent, ProductState } from "./pairs.ts";
 
 export interface SplitWrite {
   readonly node: CodeNode;
@@ -16,19 +16,25 @@ export interface SplitWrite {
  * nodes.
  */
 export function splitWriteIn(
-  happening: Happening | undefined,
-  pair: StatePair,
+  event: ProductEvent | undefined,
+  pair: ProductState,
   nodes: readonly CodeNode[],
 ): SplitWrite | undefined {
-  const steps = happening?.kind === "round" ? happening.shares : happening?.kind === "code" ? [happening] : [];
-  return steps.flatMap(({ node, deed }) => splitWriteOf(node, deed, pair.nodes[nodes.indexOf(node)]) ?? [])[0];
+  const steps = event?.kind === "round" ? event.shares : event?.kind === "code" ? [event] : [];
+  return steps.flatMap(
+    ({ node, effects: stepEffects }) => splitWriteOf(node, stepEffects, pair.nodes[nodes.indexOf(node)]) ?? [],
+  )[0];
 }
 
-function splitWriteOf(node: CodeNode, deed: Deed | undefined, before: NodeState | undefined): SplitWrite | undefined {
-  if (!deed?.interrupted || !before) return undefined;
-  const effects = deed.steps.flatMap((step) => partsOfStep(step, node.name));
+function splitWriteOf(
+  node: CodeNode,
+  stepEffects: StepEffects | undefined,
+  before: NodeState | undefined,
+): SplitWrite | undefined {
+  if (!stepEffects?.interrupted || !before) return undefined;
+  const effects = stepEffects.steps.flatMap((step) => partsOfStep(step, node.name));
   const changes = changedFields(effects, before.disk);
-  const { performed } = deed.interrupted;
+  const { performed } = stepEffects.interrupted;
   const written = changes[performed - 1] ?? [];
   const pending = [...new Set(changes.slice(performed).flat())];
   return written.length > 0 && pending.length > 0 ? { node, written, pending } : undefined;

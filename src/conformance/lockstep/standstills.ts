@@ -8,31 +8,31 @@
 import { cached } from "../../base/source/index.ts";
 import type { Envelope } from "../../checker/interpreter/index.ts";
 import type { Goal, Protocol } from "../protocol/definition/index.ts";
-import { Complaint } from "../protocol/runtime/index.ts";
+import { ImplementationError } from "../protocol/runtime/index.ts";
 import { ArrivingInputs } from "./code/cargo.ts";
 import type { Input } from "./code/node.ts";
 import { timersOf } from "./code/timers.ts";
-import { Calm, type CalmStart, type CalmStep, type Standstill } from "./goal/calm.ts";
-import { CalmCalls, type Letter } from "./goal/calm-calls.ts";
+import { FaultFreeRun, type FaultFreeStart, type FaultFreeStep, type Livelock } from "./goal/calm.ts";
+import { FaultFreeCalls, type InFlightMessage } from "./goal/calm-calls.ts";
 import { type Sides, sharedIn } from "./outcome.ts";
-import type { StatePair } from "./pairs.ts";
+import type { ProductState } from "./pairs.ts";
 import { RunningTimers } from "./running.ts";
 import { restartOf, type Successors, startOf } from "./successors.ts";
 
 const defaultMaxSteps = 3000;
 /** On a lossy network, the number of times that time advances before messages are delivered again. */
-const silentTurns = 2;
+const lossyTurns = 2;
 
-export class Standstills {
+export class GoalChecker {
   readonly #sides: Sides;
   readonly #goal: Goal;
-  readonly #calls: CalmCalls;
+  readonly #calls: FaultFreeCalls;
   readonly #running: RunningTimers;
   readonly #silences: readonly number[];
   readonly #arrivals: ArrivingInputs;
-  readonly #letters = new Map<Input, Letter>();
+  readonly #messages = new Map<Input, InFlightMessage>();
   /** For each state known to reach the goal, the number of steps that this takes. */
-  readonly #done = new Map<string, number>();
+  readonly #stepsToGoal = new Map<string, number>();
   /** The most steps that any run has needed to reach the goal. */
   longest = 0;
 
@@ -40,8 +40,8 @@ export class Standstills {
     const { nodes, model, calls } = sides;
     this.#sides = sides;
     this.#goal = goal;
-    this.#arrivals = new ArrivingInputs(model.mail);
-    this.#calls = new CalmCalls(nodes, calls, waits);
+    this.#arrivals = new ArrivingInputs(model.inFlightMessages);
+    this.#calls = new FaultFreeCalls(nodes, calls, waits);
     const begun = nodes.map((node, at) =>
       successors.isStarting(at) ? [] : timersOf(node, calls.take(node, node.first(), startOf(node)).whole.steps),
     );
@@ -50,11 +50,11 @@ export class Standstills {
     const { networks, faults } = model.machine.model;
     const isSet = networks.some(({ discipline }) => discipline === "set");
     const isLossy = faults.some(({ kind, total }) => kind === "loss" && total === undefined);
-    this.#silences = isSet ? [silentTurns] : isLossy ? [0, silentTurns] : [0];
+    this.#silences = isSet ? [lossyTurns] : isLossy ? [0, lossyTurns] : [0];
   }
 
   /** Returns the run that fails to reach the goal from this product state, if there is one. */
-  from(pair: StatePair): Standstill | undefined {
+  from(pair: ProductState): Livelock | undefined {
     for (const silence of this.#silences) {
       const stuck = this.#follow(this.#start(pair, silence));
       if (stuck) return stuck;
@@ -62,7 +62,7 @@ export class Standstills {
     return undefined;
   }
 
-  #start(pair: StatePair, silence: number): CalmStart {
+  #start(pair: ProductState, silence: number): FaultFreeStart {
     const { nodes, model } = this.#sides;
     const [state] = pair.states;
     // If the run starts with a period of message loss, all in-flight messages are lost.
@@ -76,29 +76,29 @@ export class Standstills {
         ...pair.waiting.map((at) => [at, startOf(nodes[at]!)] as const),
         ...nodes.flatMap((node, at) => (pair.nodes[at]!.up ? [] : [[at, restartOf(node)] as const])),
       ],
-      letters: envelopes.map((envelope) => this.#letterOf(envelope, pair)),
+      messages: envelopes.map((envelope) => this.#messageOf(envelope, pair)),
       silent: [...nodes.keys()].filter((at) => model.isByzantine(state!, nodes[at]!)),
       shared: sharedIn(this.#sides, pair),
       silence,
     };
   }
 
-  #letterOf(envelope: Envelope, { cargo }: StatePair): Letter {
+  #messageOf(envelope: Envelope, { payload }: ProductState): InFlightMessage {
     const { nodes } = this.#sides;
     const at = nodes.findIndex((node) => node.isCalled(envelope.to));
-    const input = this.#arrivals.at(nodes[at]!, envelope, cargo);
-    return cached(this.#letters, input, () => this.#calls.letter(at, input));
+    const input = this.#arrivals.at(nodes[at]!, envelope, payload);
+    return cached(this.#messages, input, () => this.#calls.internMessage(at, input));
   }
 
-  #follow(start: CalmStart): Standstill | undefined {
-    const calm = new Calm(this.#calls, this.#goal, start);
+  #follow(start: FaultFreeStart): Livelock | undefined {
+    const faultFreeRun = new FaultFreeRun(this.#calls, this.#goal, start);
     /** The number of steps before each state of this run. */
     const seen = new Map<string, number>();
     let steps = 0;
-    const stuck = (ending: Standstill["ending"], more: Partial<Standstill> = {}): Standstill => ({
-      steps: this.#stepsOf(new Calm(this.#calls, this.#goal, start), steps),
+    const stuck = (ending: Livelock["ending"], more: Partial<Livelock> = {}): Livelock => ({
+      steps: this.#stepsOf(new FaultFreeRun(this.#calls, this.#goal, start), steps),
       silence: start.silence,
-      missing: ending === "complaint" ? "" : (calm.missing() ?? ""),
+      missing: ending === "complaint" ? "" : (faultFreeRun.missing() ?? ""),
       ending,
       ...more,
     });
@@ -106,39 +106,39 @@ export class Standstills {
     let remaining: number | undefined;
     try {
       for (;;) {
-        const key = calm.key;
-        remaining = this.#done.get(key);
+        const key = faultFreeRun.key;
+        remaining = this.#stepsToGoal.get(key);
         if (remaining !== undefined) break;
         if (seen.has(key)) return stuck("round");
         seen.set(key, steps);
-        const step = calm.advance();
+        const step = faultFreeRun.advance();
         if (step) {
           steps++;
           if (step.call.breach) return stuck("breach", { breach: step.call.breach });
           if (steps > maxSteps) return stuck("endless");
           continue;
         }
-        if (calm.missing() === undefined) break;
-        if (!calm.isWaiting) return stuck("rest");
-        calm.wait();
+        if (faultFreeRun.missing() === undefined) break;
+        if (!faultFreeRun.isWaiting) return stuck("rest");
+        faultFreeRun.wait();
       }
     } catch (complaint) {
-      if (complaint instanceof Complaint) return stuck("complaint", { complaint });
+      if (complaint instanceof ImplementationError) return stuck("complaint", { complaint });
       throw complaint;
     }
     const total = steps + (remaining ?? 0);
-    for (const [key, before] of seen) this.#done.set(key, total - before);
+    for (const [key, before] of seen) this.#stepsToGoal.set(key, total - before);
     this.longest = Math.max(this.longest, total);
     return undefined;
   }
 
   /** Replays a run to collect its steps for the report. */
-  #stepsOf(calm: Calm, count: number): readonly CalmStep[] {
-    const steps: CalmStep[] = [];
+  #stepsOf(faultFreeRun: FaultFreeRun, count: number): readonly FaultFreeStep[] {
+    const steps: FaultFreeStep[] = [];
     while (steps.length < count) {
-      const step = calm.advance();
+      const step = faultFreeRun.advance();
       if (step) steps.push(step);
-      else calm.wait();
+      else faultFreeRun.wait();
     }
     return steps;
   }

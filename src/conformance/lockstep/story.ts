@@ -3,12 +3,12 @@
  * sent.
  */
 
-import { arrow, differences, messageText, shower } from "../../checker/counterexample/index.ts";
+import { arrow, differences, messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
-import { dataText } from "../protocol/runtime/index.ts";
+import { canonicalText } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
-import type { CodeNode, Deed, NodeState } from "./code/node.ts";
-import type { Happening, StatePair } from "./pairs.ts";
+import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
+import type { ProductEvent, ProductState } from "./pairs.ts";
 
 export interface StepRow {
   /** The step number, starting at 1. */
@@ -23,48 +23,48 @@ export interface StepRow {
   readonly sent: readonly string[];
 }
 
-export type CodeHappening = Happening & { readonly kind: "code" };
+export type CodeEvent = ProductEvent & { readonly kind: "code" };
 
 /** Returns the rows for all steps that led to a product state. */
-export function rowsTo(pair: StatePair, machine: Machine): readonly StepRow[] {
+export function rowsTo(pair: ProductState, machine: Machine): readonly StepRow[] {
   const rows: StepRow[] = [];
   for (let at = pair; at.from; at = at.from.pair) {
     const { from, states, depth } = at;
     const changes = changesOfModel(machine, from.pair.states[0]!, states[0]!);
-    rows.unshift(rowOf(depth, from.happening, from.steps, changes, machine));
+    rows.unshift(rowOf(depth, from.event, from.steps, changes, machine));
   }
   return rows;
 }
 
 export function rowOf(
   number: number,
-  happening: Happening,
+  event: ProductEvent,
   steps: readonly Step[],
   changes: readonly string[],
   machine: Machine,
 ): StepRow {
   const row = { number, actions: actionTexts(steps, machine), changes };
-  if (happening.kind === "round") {
-    const failed = happening.shares.filter(({ failure }) => failure).map(({ node }) => node.name);
+  if (event.kind === "round") {
+    const failed = event.shares.filter(({ failure }) => failure).map(({ node }) => node.name);
     const what =
       failed.length === 0
         ? "run a round"
         : `run a round, and ${failed.join(", ")} ${failed.length === 1 ? "crashes" : "crash"} during it`;
-    return { ...row, who: "all", what, sent: happening.shares.flatMap(({ deed }) => sentByCode(deed, machine)) };
+    return { ...row, who: "all", what, sent: event.shares.flatMap(({ effects }) => sentByCode(effects, machine)) };
   }
-  if (happening.kind === "crash") return { ...row, who: happening.node.name, what: "crashes", sent: [] };
-  if (happening.kind === "code") {
-    const { node, deed } = happening;
+  if (event.kind === "crash") return { ...row, who: event.node.name, what: "crashes", sent: [] };
+  if (event.kind === "code") {
+    const { node, effects } = event;
     return {
       ...row,
       who: node.name,
-      what: codeText(happening, steps, machine),
-      sent: deed ? sentByCode(deed, machine) : [],
+      what: codeText(event, steps, machine),
+      sent: effects ? sentByCode(effects, machine) : [],
     };
   }
   const [step] = steps;
   const { self, envelope, action } = step!.label;
-  const message = envelope && messageText(envelope, shower(machine));
+  const message = envelope && messageText(envelope, valueFormatter(machine));
   const what =
     action.kind === "handler"
       ? `receives ${message} from ${envelope?.from}`
@@ -84,22 +84,23 @@ export const actionTexts = (steps: readonly Step[], machine: Machine): readonly 
     return `${label.action.name}${values === "" ? "" : `(${values})`}`;
   });
 
-function codeText(happening: CodeHappening, steps: readonly Step[], machine: Machine): string {
-  const part = happening.deed?.interrupted;
+function codeText(event: CodeEvent, steps: readonly Step[], machine: Machine): string {
+  const part = event.effects?.interrupted;
   const end = part ? `, crashes after ${part.performed} of ${part.of} writes and messages` : "";
-  const { received, opening, input } = happening;
+  const { received, opening, input } = event;
   const forged = steps[0]?.label.forged === true ? "forged " : "";
-  if (received) return `receives ${forged}${messageText(received, shower(machine))} from ${received.from}${end}`;
+  if (received)
+    return `receives ${forged}${messageText(received, valueFormatter(machine))} from ${received.from}${end}`;
   return `${opening === "restart" ? "restarts" : inputText(input)}${end}`;
 }
 
 /** Formats an input, such as `input write { value: "v1" }`. */
-export function inputText({ type, from: _somebody, ...rest }: CodeHappening["input"]): string {
+export function inputText({ type, from: _sender, ...rest }: CodeEvent["input"]): string {
   if (type === "start") return "starts";
-  return `input ${type}${Object.keys(rest).length === 0 ? "" : ` ${dataText(rest, type)}`}`;
+  return `input ${type}${Object.keys(rest).length === 0 ? "" : ` ${canonicalText(rest, type)}`}`;
 }
 
-const sentByCode = ({ sent, answers }: Deed, machine: Machine): readonly string[] => [
+const sentByCode = ({ sent, answers }: StepEffects, machine: Machine): readonly string[] => [
   ...arrows(sent, machine),
   ...answers,
 ];
@@ -114,14 +115,14 @@ export const sentByModel = (steps: readonly Step[], machine: Machine): readonly 
 export function arrows(sent: readonly Envelope[], machine: Machine): readonly string[] {
   const groups = new Map<string, Envelope[]>();
   for (const envelope of sent) {
-    const key = `${envelope.from} ${messageText(envelope, shower(machine))}`;
+    const key = `${envelope.from} ${messageText(envelope, valueFormatter(machine))}`;
     groups.set(key, [...(groups.get(key) ?? []), envelope]);
   }
   return [...groups.values()].map((group) =>
     arrow(
       group[0]!,
       group.map(({ to }) => to),
-      shower(machine),
+      valueFormatter(machine),
     ),
   );
 }
@@ -143,9 +144,9 @@ export function changesOfCode(
   machine: Machine,
   node: CodeNode,
   before: NodeState,
-  { after, writes }: Deed,
+  { after, writes }: StepEffects,
 ): readonly string[] {
-  const written = [...writes].map(([place, value]) => `${place} := ${machine.show(value)}`);
+  const written = [...writes].map(([location, value]) => `${location} := ${machine.show(value)}`);
   const changes = comparedFields(machine.model, node).flatMap(({ variable: { name, type } }, at) => {
     const [old, now] = [before.shown[at], after.shown[at]];
     if (old === undefined || now === undefined || machine.show(old) === machine.show(now)) return [];

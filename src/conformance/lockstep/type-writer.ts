@@ -10,27 +10,27 @@ import { comparedVariables } from "./code/compared-fields.ts";
 export function kindTypes(model: Model, path: string): string {
   const taken = new Set([model.name, ...model.processes.map(({ name }) => name)]);
   /** Imports are renamed if the model itself uses their name. */
-  const called = (name: string) => (taken.has(name) ? `${name}Of` : name);
-  const imported = (name: string) => (taken.has(name) ? `${name} as ${called(name)}` : name);
-  const some = called("Some");
+  const localName = (name: string) => (taken.has(name) ? `${name}Of` : name);
+  const imported = (name: string) => (taken.has(name) ? `${name} as ${localName(name)}` : name);
+  const some = localName("Some");
   const kinds = model.processes.map((kind) => new KindWriter(model, kind, some));
   const texts = kinds.map((kind) => kind.text()).join("\n");
   const names = texts.includes(` ${some}<`) ? ["Model", "Some"] : ["Model"];
-  const played = kinds.map((kind) => kind.played()).join("; ");
+  const implemented = kinds.map((kind) => kind.implemented()).join("; ");
   // A line break in the file name would end the generated comment.
-  const shown = path.replace(commanding, "·");
-  const file = quoted(path).replace(commanding, (sign) => `\\u{${sign.codePointAt(0)?.toString(16)}}`);
+  const shown = path.replace(controlCharacters, "·");
+  const file = quoted(path).replace(controlCharacters, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
   return `// The names of the model ${model.name} (${shown}), for code. Written by \`check types\`: do not edit.
 import type { ${names.map(imported).join(", ")} } from "lockstep";
 
 ${texts}
 /** For \`lockstep(${model.name}, { … })\`, and as the \`model\` of a protocol. */
-export const ${model.name}: ${called("Model")}<{ ${played} }> = { file: ${file} };
+export const ${model.name}: ${localName("Model")}<{ ${implemented} }> = { file: ${file} };
 `;
 }
 
 /** Control characters that a terminal or an editor would interpret. */
-const commanding = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+const controlCharacters = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 class KindWriter {
   readonly #model: Model;
@@ -73,7 +73,7 @@ class KindWriter {
     const sent = model.messages
       .filter(({ from }) => from.kinds.some(isThis))
       .map((one) => this.#typed(one.name, `to: ${this.#some}<${nameOf(one.to.kinds)}>`, one.fields, true));
-    const actions = own.filter((action) => played.has(action.kind)).map((action) => quoted(action.name));
+    const actions = own.filter((action) => implemented.has(action.kind)).map((action) => quoted(action.name));
     const nodes = model.processes.map((other) =>
       property(other.name, other.single ? `readonly [${nameOf([other])}]` : `readonly ${nameOf([other])}[]`),
     );
@@ -93,7 +93,7 @@ class KindWriter {
   }
 
   /** The entry in the model's type. It accepts code with any values for the symmetric types. */
-  played(): string {
+  implemented(): string {
     const { name } = this.#kind;
     const given = [...this.#open].map(() => "never").join(", ");
     return `${name}: ${name}${given === "" ? "" : `<${given}>`}`;
@@ -175,7 +175,7 @@ class KindWriter {
   }
 }
 
-const played: ReadonlySet<Model["actions"][number]["kind"]> = new Set(["action", "step", "handler"]);
+const implemented: ReadonlySet<Model["actions"][number]["kind"]> = new Set(["action", "step", "handler"]);
 
 /** A message or an input: its type, and its other fields. */
 interface Message {
@@ -198,7 +198,7 @@ const block = (fields: readonly string[]): string => `{\n${fields.map((field) =>
 const choices = (texts: readonly string[]): string =>
   texts.length < 2 ? union(texts) : texts.map((text) => `\n    | ${text}`).join("");
 
-const property = (name: string, type: string, mayLack = false): string => {
+const property = (name: string, type: string, isOptional = false): string => {
   const key = /^[\p{ID_Start}$_][\p{ID_Continue}$]*$/u.test(name) ? name : quoted(name);
-  return `readonly ${key}${mayLack ? "?" : ""}:${type.startsWith("\n") ? "" : " "}${type}`;
+  return `readonly ${key}${isOptional ? "?" : ""}:${type.startsWith("\n") ? "" : " "}${type}`;
 };

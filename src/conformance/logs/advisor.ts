@@ -6,8 +6,8 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import type { Model, Variable } from "../../language/ir/index.ts";
-import { allVariablesTold } from "./log/told.ts";
-import type { LogPosition } from "./log-position.ts";
+import { allLoggedVariables } from "./log/told.ts";
+import type { SearchNode } from "./log-position.ts";
 import type { Moves } from "./moves.ts";
 
 export interface Advice {
@@ -31,23 +31,23 @@ export class Advisor {
 
   constructor(header: HeaderLine, model: Model) {
     this.#header = header;
-    const logged = allVariablesTold(header);
+    const logged = allLoggedVariables(header);
     this.#unlogged = model.variables.filter(
       ({ process, role, name }) => process && role === "field" && !logged.has(name),
     );
   }
 
-  follow(places: readonly LogPosition[], moves: Moves): void {
-    for (const place of places) {
-      const { via } = place;
+  follow(searchNodes: readonly SearchNode[], moves: Moves): void {
+    for (const searchNode of searchNodes) {
+      const { via } = searchNode;
       const node = via?.node;
       if (!via?.others || node === undefined) continue;
       this.#ambiguous += 1;
       this.#others += via.others.length;
-      const owner = moves.around.matcher.member(this.#header.nodes[node] ?? "");
+      const owner = moves.context.matcher.member(this.#header.nodes[node] ?? "");
       for (const variable of this.#unlogged) {
         if (!variable.process?.members.includes(owner)) continue;
-        const count = via.others.filter((state) => !this.#agree(variable, owner, state, place.state)).length;
+        const count = via.others.filter((state) => !this.#agree(variable, owner, state, searchNode.state)).length;
         this.#excluded.set(variable.name, (this.#excluded.get(variable.name) ?? 0) + count);
       }
       if (!this.#header.logged.msg && via.steps.some(({ label }) => label.envelope)) this.#message += via.others.length;
@@ -58,14 +58,14 @@ export class Advisor {
     const variables = [...this.#excluded]
       .map(([name, excludes]) => ({ name, excludes }))
       .filter(({ excludes }) => excludes > 0)
-      .sort((one, other) => other.excludes - one.excludes || (one.name < other.name ? -1 : 1));
+      .sort((first, second) => second.excludes - first.excludes || (first.name < second.name ? -1 : 1));
     const ambiguous = this.#ambiguous;
     const others = this.#others;
     const message = this.#message;
     return { ambiguous, others, variables, message };
   }
 
-  #agree(variable: Variable, owner: string, one: State, other: State): boolean {
-    return equal(one.get(variable, owner), other.get(variable, owner));
+  #agree(variable: Variable, owner: string, first: State, second: State): boolean {
+    return equal(first.get(variable, owner), second.get(variable, owner));
   }
 }

@@ -6,10 +6,10 @@
 import type { Variables } from "../../base/log/index.ts";
 import { equal, type Refusal, type Step, type Value } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
-import { Misread } from "./model-value.ts";
+import { ConversionError } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
-export interface AskedAction {
+export interface RequestedAction {
   readonly name: string;
   readonly parameters: ReadonlyMap<string, Value>;
 }
@@ -18,8 +18,8 @@ export interface AskedAction {
  * Yields the parameters for which the model needed a value other than the requested one to reach the implementation's
  * state.
  */
-export function* otherParameters(steps: readonly Step[], asked: AskedAction) {
-  const other = steps.find((step) => !isAsked(step, asked));
+export function* mismatchedParameters(steps: readonly Step[], asked: RequestedAction) {
+  const other = steps.find((step) => !matchesRequest(step, asked));
   for (const { name, value } of other?.label.parameters ?? []) {
     const wanted = asked.parameters.get(name);
     if (wanted !== undefined && !equal(wanted, value))
@@ -28,12 +28,16 @@ export function* otherParameters(steps: readonly Step[], asked: AskedAction) {
 }
 
 /** True if the step is a different action, or is the requested action with the requested parameters. */
-export const isAsked = ({ label: { action, parameters } }: Step, asked: AskedAction): boolean =>
+export const matchesRequest = ({ label: { action, parameters } }: Step, asked: RequestedAction): boolean =>
   action.name !== asked.name ||
   parameters.every(({ name, value }) => equal(asked.parameters.get(name) ?? value, value));
 
 /** Yields a range error for each requested integer outside its parameter's type, since a bound may have to grow. */
-export function* beyondTheirTypes(action: Action, self: string, asked: AskedAction | undefined): Generator<Refusal> {
+export function* outOfRangeParameters(
+  action: Action,
+  self: string,
+  asked: RequestedAction | undefined,
+): Generator<Refusal> {
   if (action.name !== asked?.name) return;
   for (const { local, domain } of action.parameters) {
     const value = asked.parameters.get(local.name);
@@ -41,33 +45,33 @@ export function* beyondTheirTypes(action: Action, self: string, asked: AskedActi
     const { low, high } = domain.of;
     if (low <= value && value <= high) continue;
     const reason = `${local.name} = ${value} is outside ${low}..${high}`;
-    const place = { span: domain.span, values: [] };
-    const failure = { kind: "error", rule: "range", message: reason, ...place } as const;
-    yield { label: { action, self, parameters: [], picks: [], forged: false }, reason, failure, ...place };
+    const location = { span: domain.span, values: [] };
+    const failure = { kind: "error", rule: "range", message: reason, ...location } as const;
+    yield { label: { action, self, parameters: [], picks: [], forged: false }, reason, failure, ...location };
   }
 }
 
-/** Reads the arguments that are named after the action's parameters. Throws `Misread` if a value has the wrong type. */
-export function parametersTold(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
-  const told = action.parameters.flatMap(({ local: { name, type } }) => {
+/** Reads the arguments that are named after the action's parameters. Throws `ConversionError` if a value has the wrong type. */
+export function loggedParameters(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
+  const logged = action.parameters.flatMap(({ local: { name, type } }) => {
     const given = args[name];
     return given === undefined ? [] : [[name, values.read(type, given)] as const];
   });
-  return new Map(told);
+  return new Map(logged);
 }
 
 /**
  * Like `loggedParameters`, but ignores arguments of the wrong type: an implementation may use the same names for
  * something else.
  */
-export function parametersMeant(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
-  const meant = Object.entries(args).flatMap(([name, given]) => {
+export function compatibleParameters(values: ValueReader, action: Action, args: Variables): ReadonlyMap<string, Value> {
+  const compatible = Object.entries(args).flatMap(([name, given]) => {
     try {
-      return [...parametersTold(values, action, { [name]: given })];
+      return [...loggedParameters(values, action, { [name]: given })];
     } catch (problem) {
-      if (!(problem instanceof Misread)) throw problem;
+      if (!(problem instanceof ConversionError)) throw problem;
       return [];
     }
   });
-  return new Map(meant);
+  return new Map(compatible);
 }

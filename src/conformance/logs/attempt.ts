@@ -1,24 +1,24 @@
 /** Sets up one search through a log. Any assumptions beyond the log's contents are passed in as parameters. */
-import type { Endable } from "../../checker/explore/index.ts";
+import type { Cancellable } from "../../checker/explore/index.ts";
 import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
 import type { Program } from "../../language/ir/index.ts";
 import type { Setting, Unit } from "../../language/syntax/index.ts";
 import type { ByteSource } from "../input/index.ts";
-import { startsWith } from "./byzantine.ts";
+import { initialStatesWithByzantine } from "./byzantine.ts";
 import { limitedMachine } from "./limited-machine.ts";
 import { LogItems } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import { Matcher } from "./matcher.ts";
-import { envelopeTexts, Messages } from "./messages.ts";
+import { countEnvelopes, MessageTracker } from "./messages.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { whyNotLocal } from "./model/locality.ts";
 import type { Mapping } from "./model/mapping.ts";
 import { initialStatesInBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, Moves } from "./moves.ts";
-import { Outlook } from "./outlook.ts";
+import { SendLookahead } from "./outlook.ts";
 import { Search, type SearchResult } from "./search.ts";
-import { missingAtTheEnd, silentSteps } from "./silence.ts";
+import { silentSteps, validateLosses } from "./silence.ts";
 import { ValueReader } from "./values.ts";
 
 export interface ConformanceRequest {
@@ -34,11 +34,11 @@ export interface ConformanceRequest {
   /** Whether to search for changes that would make a rejected log pass. */
   readonly seekRemedies: boolean;
   /** The number of recent moves to keep for a diagram. */
-  readonly remembered?: number;
+  readonly movesToKeep?: number;
   /** Called regularly in every phase. Throws when the time limit has been reached. */
   readonly checkpoint?: (() => void) | undefined;
   /** Runs the whole check and can cancel it at any point: on an interrupt, or if no checkpoint is reached in time. */
-  readonly endable?: Endable;
+  readonly cancellable?: Cancellable;
 }
 
 export interface Limits {
@@ -66,14 +66,14 @@ export interface LogSearch {
   readonly values: ValueReader;
   readonly result: SearchResult;
   /** The most recent committed search nodes. */
-  readonly certain: readonly LogPosition[];
+  readonly committed: readonly SearchNode[];
   readonly local: boolean;
 }
 
 /** A search that is ready to run. */
 export interface PreparedSearch {
   /** The initial search node, or undefined if there are several. */
-  readonly onlyStart: LogPosition | undefined;
+  readonly onlyStart: SearchNode | undefined;
   run(): LogSearch;
   /** Returns the partial result after `run` was cancelled. */
   partial(): LogSearch;
@@ -87,48 +87,58 @@ export function prepareSearch(
   request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint">,
   survey: Survey,
   fitted: FittedModel,
-  real: ReadonlySet<string>,
+  genuineErrors: ReadonlySet<string>,
   assumptions: Assumptions,
-  onCertain: (places: readonly LogPosition[], moves: Moves) => void = () => {},
-  from?: { readonly moves: Moves; readonly starts: readonly LogPosition[]; readonly values: ValueReader },
+  onCommit: (places: readonly SearchNode[], moves: Moves) => void = () => {},
+  from?: { readonly moves: Moves; readonly starts: readonly SearchNode[]; readonly values: ValueReader },
 ): PreparedSearch {
   const { header } = survey;
   const { mapping, limits } = request;
   const machine =
-    from?.moves.around.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
+    from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
   const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
   const values = from?.values ?? new ValueReader(members);
-  const matcher = from?.moves.around.matcher ?? new Matcher(machine, header, mapping, values);
-  const copies = envelopeTexts(matcher, survey.duplications);
-  const messages = new Messages(machine, copies, envelopeTexts(matcher, survey.losses));
-  const items = from ? from.moves.around.items : new LogItems(request.open, survey);
-  const usual = silentSteps(fitted, survey, mapping);
-  const silent = { ...usual, faults: new Map([...usual.faults, ...(assumptions.silent ?? [])]) };
+  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values);
+  const copies = countEnvelopes(matcher, survey.duplications);
+  const messages = new MessageTracker(machine, copies, countEnvelopes(matcher, survey.losses));
+  const items = from ? from.moves.context.items : new LogItems(request.open, survey);
+  const defaultSilent = silentSteps(fitted, survey, mapping);
+  const silent = { ...defaultSilent, faults: new Map([...defaultSilent.faults, ...(assumptions.silent ?? [])]) };
   const actionsOf = (node: string, name: string | null) => matcher.actionsOf(node, name);
-  const outlook = new Outlook(header, survey, machine.model.actions, actionsOf);
-  const around = { header, items, matcher, messages, outlook, silent, assumptions, gapAtMost: limits.gap, real };
+  const outlook = new SendLookahead(header, survey, machine.model.actions, actionsOf);
+  const around = {
+    header,
+    items,
+    matcher,
+    messages,
+    outlook,
+    silent,
+    assumptions,
+    maxGapEvents: limits.gap,
+    genuineErrors,
+  };
   const moves = new Moves(around);
-  const certain: LogPosition[] = [];
+  const committed: SearchNode[] = [];
   const local = whyNotLocal(fitted.lean) === undefined;
   const engine = new Search(moves, {
-    mostPlaces: limits.places,
+    maxSearchNodes: limits.places,
     checkpoint: request.checkpoint,
     local,
     commit: (places) => {
-      onCertain(places, moves);
-      certain.push(...places);
-      certain.splice(0, certain.length - 8);
+      onCommit(places, moves);
+      committed.push(...places);
+      committed.splice(0, committed.length - 8);
       const last = places.at(-1);
-      if (!from && last) for (const [node, position] of last.positions.entries()) items.forget(node, position);
+      if (!from && last) for (const [node, position] of last.positions.entries()) items.discard(node, position);
     },
-    finish: (place) => missingAtTheEnd(matcher, survey, place),
+    finish: (searchNode) => validateLosses(matcher, survey, searchNode),
   });
   const none = header.nodes.map(() => 0);
   const byzantine = header.byzantine?.map((node) => matcher.member(node));
   const starts =
     from?.starts ??
-    startsWith(machine.model, initialStatesInBounds(machine, real), byzantine).map(
-      (state): LogPosition => ({
+    initialStatesWithByzantine(machine.model, initialStatesInBounds(machine, genuineErrors), byzantine).map(
+      (state): SearchNode => ({
         state,
         positions: none,
         reached: none,
@@ -140,7 +150,7 @@ export function prepareSearch(
         explained: 0,
       }),
     );
-  const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, certain, local });
+  const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, committed, local });
   return {
     onlyStart: starts.length === 1 ? starts[0] : undefined,
     run: () => searchWith(engine.run(starts)),

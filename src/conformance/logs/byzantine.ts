@@ -5,23 +5,27 @@
 import { ImmutableSet, type State } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import type { LoggedMessage } from "./message-views.ts";
-import { NoStart } from "./model/out-of-bounds.ts";
+import { NoInitialState } from "./model/out-of-bounds.ts";
 
-export const byzantineIn = ({ byzantine }: Model, state: State): ImmutableSet<string> =>
+export const byzantineNodes = ({ byzantine }: Model, state: State): ImmutableSet<string> =>
   byzantine ? (state.get(byzantine.variable) as ImmutableSet<string>) : ImmutableSet();
 
 export const isForged = (model: Model, state: State, { message, from }: LoggedMessage): boolean =>
-  byzantineIn(model, state).has(from) && model.byzantine?.forges.includes(message) === true;
+  byzantineNodes(model, state).has(from) && model.byzantine?.forges.includes(message) === true;
 
 /**
  * Filters the initial states to those whose Byzantine set is the one named in the header. Keeps all of them if the
  * header names none.
  */
-export function startsWith(model: Model, states: readonly State[], named?: readonly string[]): readonly State[] {
+export function initialStatesWithByzantine(
+  model: Model,
+  states: readonly State[],
+  named?: readonly string[],
+): readonly State[] {
   if (!named) return states;
-  const found = states.filter((state) => byzantineIn(model, state).equals(ImmutableSet(named)));
+  const found = states.filter((state) => byzantineNodes(model, state).equals(ImmutableSet(named)));
   if (found.length > 0) return found;
-  throw new NoStart(
+  throw new NoInitialState(
     undefined,
     `the header declares {${named.join(", ")}} as byzantine, but no \`fault byzantine\` allows this set`,
   );

@@ -6,7 +6,7 @@ import type { Json } from "../../base/log/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
 import { equal } from "../../checker/interpreter/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
-import { isSameEnvelope, type Keeps } from "./code-steps.ts";
+import { type IsRetained, isSameEnvelope } from "./code-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -19,7 +19,7 @@ export interface Difference {
 }
 
 /** Variables that are excluded from the comparison. */
-export interface Overlooked {
+export interface IgnoredVariables {
   readonly variables: ReadonlySet<string>;
 }
 
@@ -27,7 +27,7 @@ export interface Overlooked {
 export class Comparison {
   readonly #values: ValueReader;
   readonly #self: string;
-  readonly #overlooked: ReadonlySet<string>;
+  readonly #ignored: ReadonlySet<string>;
   /** Formats a value, or returns "" if no explanation is needed: formatting costs more than comparing. */
   readonly #show: (value: Value) => string;
 
@@ -36,24 +36,24 @@ export class Comparison {
     machine: Machine,
     values: ValueReader,
     self: string,
-    overlooked: Overlooked | undefined,
+    ignored: IgnoredVariables | undefined,
     explained: boolean,
   ) {
     this.#show = explained ? (value) => machine.show(value) : () => "";
     this.#values = values;
     this.#self = self;
-    this.#overlooked = overlooked?.variables ?? new Set();
+    this.#ignored = ignored?.variables ?? new Set();
   }
 
   /** Compares logged values with `state`. Values logged as deltas are relative to `before`. */
-  told(
+  compareLogged(
     values: readonly (readonly [Variable, Json])[],
     before: State,
     state: State,
     when: Difference["when"],
   ): readonly Difference[] {
     return values.flatMap(([variable, json]) => {
-      if (this.#overlooked.has(variable.name)) return [];
+      if (this.#ignored.has(variable.name)) return [];
       const model = state.get(variable, this.#self);
       const logged = this.#values.readChange(variable.type, json, before.get(variable, this.#self));
       if (equal(logged, model)) return [];
@@ -61,10 +61,10 @@ export class Comparison {
     });
   }
 
-  unchanged(variables: readonly Variable[], before: State, after: State): readonly Difference[] {
+  compareUnchanged(variables: readonly Variable[], before: State, after: State): readonly Difference[] {
     return variables.flatMap((variable) => {
       const [was, is] = [before.get(variable, this.#self), after.get(variable, this.#self)];
-      if (equal(was, is) || this.#overlooked.has(variable.name)) return [];
+      if (equal(was, is) || this.#ignored.has(variable.name)) return [];
       const logged = `${this.#show(was)} (unchanged)`;
       return [{ name: variable.name, when: "after" as const, logged, model: this.#show(is) }];
     });
@@ -81,24 +81,24 @@ export function compareSent(
   sent: readonly LoggedMessage[] | undefined,
   steps: readonly Step[],
   show: ((envelope: Envelope) => string) | undefined,
-  keeps: Keeps,
-  isForEver: (envelope: Envelope) => boolean,
-  isCut = false,
+  isRetained: IsRetained,
+  isPermanent: (envelope: Envelope) => boolean,
+  isInterrupted = false,
 ): readonly Difference[] {
   if (!sent) return [];
   const all = steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
-  const lasting = all.filter(isForEver);
-  const isAgain = (envelope: Envelope, at: number) =>
-    isForEver(envelope) && all.findIndex((other) => isSameEnvelope(other, envelope)) < at;
+  const permanent = all.filter(isPermanent);
+  const isRepeat = (envelope: Envelope, at: number) =>
+    isPermanent(envelope) && all.findIndex((other) => isSameEnvelope(other, envelope)) < at;
   // Omitted fields of a logged message match anything, so prefer to match it with a new message.
-  const rest = all.filter((envelope, at) => !keeps(envelope) && !isAgain(envelope, at));
-  const strange = sent.filter((message) => {
+  const rest = all.filter((envelope, at) => !isRetained(envelope) && !isRepeat(envelope, at));
+  const unmatched = sent.filter((message) => {
     const found = rest.findIndex(message.fits);
     if (found >= 0) rest.splice(found, 1);
-    return found < 0 && !keeps(message) && !lasting.some(message.fits);
+    return found < 0 && !isRetained(message) && !permanent.some(message.fits);
   });
-  if (strange.length === 0 && (rest.length === 0 || isCut)) return [];
+  if (unmatched.length === 0 && (rest.length === 0 || isInterrupted)) return [];
   if (!show) return [{ name: "sent", when: "after", logged: "", model: "" }];
-  const logged = strange.map(({ text }) => text()).join(", ") || "no other message";
+  const logged = unmatched.map(({ text }) => text()).join(", ") || "no other message";
   return [{ name: "sent", when: "after", logged, model: rest.map(show).join(", ") || "no other message" }];
 }

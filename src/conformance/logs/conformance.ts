@@ -5,28 +5,28 @@
  */
 
 import type { Diagnostic } from "../../base/source/index.ts";
-import { type Endable, Ended } from "../../checker/explore/index.ts";
+import { type Cancellable, Cancelled } from "../../checker/explore/index.ts";
 import { InputError, showJson } from "../input/index.ts";
 import { Advisor } from "./advisor.ts";
 import { type ConformanceRequest, prepareSearch } from "./attempt.ts";
 import { withCheckpoints } from "./checkpoints.ts";
-import { Damage } from "./log/damage.ts";
+import { LogErrors } from "./log/damage.ts";
 import { LogTooWide } from "./log/items.ts";
 import { survey as readSurvey, type Survey } from "./log/survey.ts";
-import { isAlwaysTold } from "./log/told.ts";
+import { isAlwaysLogged } from "./log/told.ts";
 import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
-import { withKeptMessages } from "./model/lean-model.ts";
-import { NoStart, OutOfBounds } from "./model/out-of-bounds.ts";
+import { withRetainedMessages } from "./model/lean-model.ts";
+import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import type { ConformanceOutcome } from "./outcome.ts";
 import { PathCheck } from "./path-check.ts";
 import { type FinishedPass, type Pass, Progress } from "./progress.ts";
-import { rejection } from "./rejection.ts";
-import { seekRemedies } from "./remedies.ts";
+import { explainRejection } from "./rejection.ts";
+import { findRemedies } from "./remedies.ts";
 import { TooFewMembers } from "./values.ts";
 
 export function conform(request: ConformanceRequest): ConformanceOutcome {
-  const progress = new Progress(new Damage(request.path));
-  const endable: Endable = request.endable ?? ((work) => work());
+  const progress = new Progress(new LogErrors(request.path));
+  const cancellable: Cancellable = request.cancellable ?? ((work) => work());
   // The report uses the machines in the outcome, so their checkpoints must stop throwing once the check is over.
   let isRunning = true;
   const checkpoint =
@@ -35,10 +35,12 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
       if (isRunning) request.checkpoint?.();
     });
   try {
-    return endable(() => check({ ...request, checkpoint, open: withCheckpoints(request.open, checkpoint) }, progress));
+    return cancellable(() =>
+      check({ ...request, checkpoint, open: withCheckpoints(request.open, checkpoint) }, progress),
+    );
   } catch (problem) {
     if (problem instanceof InputError) return { kind: "refused", diagnostics: [problem.diagnostic(request.path)] };
-    if (!(problem instanceof Ended)) throw problem;
+    if (!(problem instanceof Cancelled)) throw problem;
     return progress.stoppedBy(problem.limit);
   } finally {
     isRunning = false;
@@ -46,16 +48,16 @@ export function conform(request: ConformanceRequest): ConformanceOutcome {
 }
 
 function check(request: ConformanceRequest, progress: Progress): ConformanceOutcome {
-  const { damage } = progress;
-  const survey = readSurvey(request.open, damage);
-  if (!survey) return { kind: "refused", diagnostics: damage.diagnostics };
+  const { damage: logErrors } = progress;
+  const survey = readSurvey(request.open, logErrors);
+  if (!survey) return { kind: "refused", diagnostics: logErrors.diagnostics };
   progress.survey = survey;
   progress.phase = "fitting";
-  const strange = otherModel(request, survey);
+  const unexpected = checkModelName(request, survey);
   const fitter = new ModelFitter(request.program, request.unit, request.settings, survey);
   fitter.startWith(request.mapping);
-  const diagnostics = [...strange, ...fitter.diagnostics];
-  if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...diagnostics] };
+  const diagnostics = [...unexpected, ...fitter.diagnostics];
+  if (diagnostics.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...diagnostics] };
 
   /** For each model error message, how often the bounds were enlarged because of it. */
   const errors = new Map<string, number>();
@@ -64,21 +66,21 @@ function check(request: ConformanceRequest, progress: Progress): ConformanceOutc
   for (;;) {
     progress.phase = "fitting";
     request.checkpoint?.();
-    const { value: fitted, diagnostics: wrong } = fitter.build();
-    if (!fitted) return { kind: "refused", diagnostics: [...damage.diagnostics, ...wrong] };
-    const nodes = unknownNodes(request, survey, fitted);
-    if (nodes.length > 0) return { kind: "refused", diagnostics: [...damage.diagnostics, ...nodes] };
-    const real = new Set([...errors].filter(([, count]) => count > 2).map(([message]) => message));
+    const { value: fitted, diagnostics: buildErrors } = fitter.build();
+    if (!fitted) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...buildErrors] };
+    const nodes = checkNodeNames(request, survey, fitted);
+    if (nodes.length > 0) return { kind: "refused", diagnostics: [...logErrors.diagnostics, ...nodes] };
+    const genuineErrors = new Set([...errors].filter(([, count]) => count > 2).map(([message]) => message));
     try {
-      return decide({ request, survey, fitted, real, progress });
+      return decide({ request, survey, fitted, genuineErrors, progress });
     } catch (problem) {
       progress.retract();
       if (problem instanceof TooFewMembers) {
         if (fitter.grow(problem.members)) continue;
         return { kind: "refused", diagnostics: [{ rule: "trace-header", message: problem.message }] };
       }
-      if (problem instanceof NoStart)
-        return { kind: "refused", diagnostics: [noStart(survey, fitted, problem, first)] };
+      if (problem instanceof NoInitialState)
+        return { kind: "refused", diagnostics: [noInitialStateError(survey, fitted, problem, first)] };
       if (problem instanceof LogTooWide)
         return { kind: "refused", diagnostics: [{ rule: "trace-order", message: problem.message }] };
       if (!(problem instanceof OutOfBounds)) throw problem;
@@ -97,46 +99,46 @@ interface Round {
   readonly survey: Survey;
   readonly fitted: FittedModel;
   /** The messages of model errors that are not caused by a bound. */
-  readonly real: ReadonlySet<string>;
+  readonly genuineErrors: ReadonlySet<string>;
   readonly progress: Progress;
 }
 
 function decide(round: Round): ConformanceOutcome {
   const { request, survey, fitted, progress } = round;
-  const finished = followWithCopies(round);
+  const finished = searchWithDuplicates(round);
   const { attempt } = finished;
   progress.decided = finished;
   if (attempt.result.verdict !== "accepted") {
     progress.phase = "explanation";
     request.checkpoint?.();
-    progress.rejection = rejection(attempt);
+    progress.rejection = explainRejection(attempt);
     progress.phase = "remedies";
     if (attempt.result.verdict === "rejected" && request.seekRemedies)
-      seekRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
+      findRemedies(request, { attempt, survey, fitted, rejection: progress.rejection }, progress.remedies);
   }
   return { kind: "held", conformance: progress.conformance(finished) };
 }
 
 /** Searches the model `searched` for a path that matches the log, and checks the invariants along that path. */
-function follow({ request, survey, fitted, real, progress }: Round, searched = fitted): FinishedPass {
-  const path = new PathCheck(fitted, request, survey.events, real);
+function searchAndCheck({ request, survey, fitted, genuineErrors, progress }: Round, searched = fitted): FinishedPass {
+  const path = new PathCheck(fitted, request, survey.events, genuineErrors);
   const advisor = request.advise ? new Advisor(survey.header, fitted.lean) : undefined;
   let first = true;
-  const search = prepareSearch(request, survey, searched, real, {}, (places, moves) => {
+  const search = prepareSearch(request, survey, searched, genuineErrors, {}, (places, moves) => {
     const start = places[0]?.before;
     if (!start) return;
     progress.phase = "invariants";
-    const remember = (shown: typeof places) => {
+    const keepRecent = (shown: typeof places) => {
       const { recent } = pass;
-      if (request.remembered)
-        pass.recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.remembered - 1);
+      if (request.movesToKeep)
+        pass.recent = [...(recent.length > 0 ? recent : [start]), ...shown].slice(-request.movesToKeep - 1);
     };
     if (first) path.start(start.state);
     first = false;
-    remember([]);
-    for (const place of places) {
-      if (!path.hasViolation) remember([place]);
-      path.follow(place);
+    keepRecent([]);
+    for (const searchNode of places) {
+      if (!path.hasViolation) keepRecent([searchNode]);
+      path.follow(searchNode);
     }
     advisor?.follow(places, moves);
     progress.phase = "search";
@@ -158,25 +160,26 @@ function follow({ request, survey, fitted, real, progress }: Round, searched = f
  * one by one never terminates. Search without duplicates first. If that fails, and so does a search in which every
  * message can be redelivered indefinitely, then duplicates cannot explain the log.
  */
-function followWithCopies(round: Round): FinishedPass {
-  const { request, survey, fitted, real, progress } = round;
-  const lean = withKeptMessages(fitted.lean);
-  if (!fitted.budgets.has("duplication") || isAlwaysTold("duplication", survey) || !lean) return follow(round);
+function searchWithDuplicates(round: Round): FinishedPass {
+  const { request, survey, fitted, genuineErrors, progress } = round;
+  const lean = withRetainedMessages(fitted.lean);
+  if (!fitted.budgets.has("duplication") || isAlwaysLogged("duplication", survey) || !lean)
+    return searchAndCheck(round);
   const budgets = new Map([...fitted.budgets].filter(([kind]) => kind !== "duplication"));
-  const without = follow(round, { ...fitted, budgets });
+  const without = searchAndCheck(round, { ...fitted, budgets });
   const { verdict, places } = without.attempt.result;
   if (verdict === "accepted" || places > request.limits.places) return without;
   progress.phase = "search";
   const isHopeless =
     verdict === "rejected" &&
-    prepareSearch(request, survey, { ...fitted, budgets, lean }, real, {}).run().result.verdict === verdict;
-  return isHopeless ? without : follow(round);
+    prepareSearch(request, survey, { ...fitted, budgets, lean }, genuineErrors, {}).run().result.verdict === verdict;
+  return isHopeless ? without : searchAndCheck(round);
 }
 
-function noStart(
+function noInitialStateError(
   { header }: Survey,
   { whole }: FittedModel,
-  { message, failure }: NoStart,
+  { message, failure }: NoInitialState,
   first: ReadonlyMap<number, string>,
 ): Diagnostic {
   const constants = Object.entries(header.constants).map(([name, value]) => `${name} = ${showJson(value)}`);
@@ -188,7 +191,7 @@ function noStart(
   };
 }
 
-function otherModel({ unit }: ConformanceRequest, { header }: Survey): readonly Diagnostic[] {
+function checkModelName({ unit }: ConformanceRequest, { header }: Survey): readonly Diagnostic[] {
   if (header.model === unit.name.text) return [];
   return [
     {
@@ -198,28 +201,28 @@ function otherModel({ unit }: ConformanceRequest, { header }: Survey): readonly 
   ];
 }
 
-function unknownNodes(
+function checkNodeNames(
   { mapping }: ConformanceRequest,
   { header }: Survey,
   { whole }: FittedModel,
 ): readonly Diagnostic[] {
   const known = whole.processes.flatMap(({ members }) => members);
   const named = header.nodes.map((node) => mapping.nodes?.[node] ?? node);
-  const strange = named.filter((node) => !known.includes(node));
+  const unexpected = named.filter((node) => !known.includes(node));
   const silent = known.filter((node) => !named.includes(node));
-  const complain = (nodes: readonly string[], words: string): readonly Diagnostic[] =>
+  const errorFor = (nodes: readonly string[], prefix: string): readonly Diagnostic[] =>
     nodes.length === 0
       ? []
       : [
           {
             rule: "trace-header",
-            message: `${words} ${nodes.join(", ")}`,
+            message: `${prefix} ${nodes.join(", ")}`,
             expected: known.join(", "),
             found: named.join(", "),
           },
         ];
   return [
-    ...complain(strange, "the model has no node named"),
-    ...complain(silent, "the log's list of nodes is missing"),
+    ...errorFor(unexpected, "the model has no node named"),
+    ...errorFor(silent, "the log's list of nodes is missing"),
   ];
 }

@@ -6,7 +6,7 @@
 import type { EventLine, HeaderLine, MessageView, Variables } from "../../base/log/index.ts";
 import type { Machine, State } from "../../checker/interpreter/index.ts";
 import { Matcher, type Matches } from "./matcher.ts";
-import { type BlockedEvent, worthShowing } from "./rejection.ts";
+import { type BlockedEvent, selectReasons } from "./rejection.ts";
 import { ValueReader } from "./values.ts";
 
 /** A logged event without its sequence number and clocks. An omitted field matches anything. */
@@ -24,7 +24,7 @@ type EventExplanation = Pick<Matches, "explanations"> &
   Pick<BlockedEvent, "problem" | "nearest" | "refusals" | "mismatches">;
 
 /** Explains one event. Members of symmetric types must use the names that the model gives them. */
-export function explainEvent(machine: Machine, state: State, told: ModelEvent): EventExplanation {
+export function explainEvent(machine: Machine, state: State, modelEvent: ModelEvent): EventExplanation {
   const { model } = machine;
   const nodes = model.processes.flatMap(({ members }) => members);
   const header: HeaderLine = {
@@ -36,7 +36,7 @@ export function explainEvent(machine: Machine, state: State, told: ModelEvent): 
     order: [],
   };
   const matcher = new Matcher(machine, header, {}, new ValueReader(new Map(), true));
-  const event: EventLine = { ...told, action: told.action ?? null, i: 1 };
+  const event: EventLine = { ...modelEvent, action: modelEvent.action ?? null, i: 1 };
   const found = matcher.match({ kind: "event", line: 1, event }, state, () => true, true);
-  return { ...found, ...worthShowing(found.refusals, found.mismatches) };
+  return { ...found, ...selectReasons(found.refusals, found.mismatches) };
 }

@@ -5,14 +5,14 @@
  */
 import type { State, Step } from "../../checker/interpreter/index.ts";
 import type { Model, Property, Variable } from "../../language/ir/index.ts";
-import { looksFurther, variablesOf } from "./model/reads.ts";
+import { readsBeyondVariables, variablesOf } from "./model/reads.ts";
 
 const environment = new Set<Variable["role"]>(["up", "paused", "byzantine", "side", "budget"]);
 
 /** Whether a property reads only fault state: no system variables, no messages and no enabledness of actions. */
 export function isAboutFaultsOnly({ formula }: Property): boolean {
   const reads = [...variablesOf(formula)];
-  return reads.length > 0 && reads.every(({ role }) => environment.has(role)) && !looksFurther(formula);
+  return reads.length > 0 && reads.every(({ role }) => environment.has(role)) && !readsBeyondVariables(formula);
 }
 
 /**

@@ -1,22 +1,29 @@
 /** Trace validation: checks the log of a running system against a model. */
 
 export type { Advice } from "./advisor.ts";
-export { type AskedAction, isAsked, otherParameters } from "./asked-action.ts";
+export { matchesRequest, mismatchedParameters, type RequestedAction } from "./asked-action.ts";
 export { type ConformanceRequest, defaultLimits, type Limits } from "./attempt.ts";
 export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
 export { spanOfLine } from "./log/damage.ts";
 export type { Item } from "./log/items.ts";
-export { allVariablesTold } from "./log/told.ts";
-export type { LogPosition } from "./log-position.ts";
+export { allLoggedVariables } from "./log/told.ts";
+export type { SearchNode } from "./log-position.ts";
 export type { Mismatch } from "./matcher.ts";
 export { boundingParameters } from "./model/bounds.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
 export { type Ignored, isIgnored, type Mapping as TraceMapping, readMapping } from "./model/mapping.ts";
 export { eachRead, eachStatement, variablesOf } from "./model/reads.ts";
 export { mappingTypes } from "./model/type-writer.ts";
-export { blankOf, type Meanings, Misread, misread, modelValue, readFields } from "./model-value.ts";
+export {
+  ConversionError,
+  defaultEntries,
+  type NameResolver,
+  readFields,
+  throwTypeMismatch,
+  toModelValue,
+} from "./model-value.ts";
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
 export type { InvariantReport } from "./path-check.ts";
 export type { BlockedEvent, Prefix, Rejection } from "./rejection.ts";

@@ -18,7 +18,7 @@ export interface Move {
   readonly others?: readonly State[];
 }
 
-export interface LogPosition {
+export interface SearchNode {
   readonly state: State;
   /** For each node, the number of items matched. */
   readonly positions: readonly number[];
@@ -38,12 +38,12 @@ export interface LogPosition {
   readonly explained: number;
   readonly via?: Move;
   /** The parent search node. Cleared once the search can no longer backtrack past this node. */
-  before?: LogPosition;
+  before?: SearchNode;
 }
 
 /** Returns the search nodes on the path to `searchNode`, starting after the oldest retained ancestor. */
-export function movesTo(place: LogPosition): readonly LogPosition[] {
-  const places: LogPosition[] = [];
-  for (let at: LogPosition | undefined = place; at?.before; at = at.before) places.push(at);
-  return places.reverse();
+export function movesTo(searchNode: SearchNode): readonly SearchNode[] {
+  const path: SearchNode[] = [];
+  for (let at: SearchNode | undefined = searchNode; at?.before; at = at.before) path.push(at);
+  return path.reverse();
 }

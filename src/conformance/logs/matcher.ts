@@ -8,20 +8,20 @@ import {
   type EventLine,
   type HeaderLine,
   type Json,
+  loggedVariablesOf,
   type MessageView,
   type Variables,
-  variablesTold,
 } from "../../base/log/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
-import { type AskedAction, parametersMeant, parametersTold } from "./asked-action.ts";
-import { byzantineIn, isForged } from "./byzantine.ts";
-import { type Explanation, type Further, followCode, furtherOf, keptIn } from "./code-steps.ts";
-import { Comparison, compareSent, type Difference, type Overlooked } from "./comparison.ts";
+import { compatibleParameters, loggedParameters, type RequestedAction } from "./asked-action.ts";
+import { byzantineNodes, isForged } from "./byzantine.ts";
+import { type Explanation, type FollowUps, followUpsOf, matchImplementationStep, retainedIn } from "./code-steps.ts";
+import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import { MessageViews } from "./message-views.ts";
 import { isIgnored, type Mapping } from "./model/mapping.ts";
-import { Misread } from "./model-value.ts";
+import { ConversionError } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
 /** A step sequence that the model can take but that differs from the logged event. */
@@ -44,9 +44,9 @@ export interface Matches {
 }
 
 /** Whether the vector clocks allow the current event to have received this envelope. */
-type Received = (envelope: Envelope) => boolean;
+type CanReceive = (envelope: Envelope) => boolean;
 
-interface Told {
+interface ParsedEvent {
   /**
    * The model actions to take, in order; actions that share a name are alternatives. Empty if the event is a no-op in
    * the model.
@@ -54,7 +54,7 @@ interface Told {
   readonly sequence: readonly (readonly Action[])[];
   readonly args: Variables;
   /** For an implementation step, the action that its input requested. */
-  readonly asked?: AskedAction | undefined;
+  readonly asked?: RequestedAction | undefined;
   readonly received?: MessageView;
   readonly sent?: readonly MessageView[];
   readonly set: readonly (readonly [Variable, Json])[];
@@ -62,13 +62,14 @@ interface Told {
   /** Variables that are logged whenever they change and that this event does not mention. */
   readonly unchanged: readonly Variable[];
   /** For an implementation step, the follow-up actions that may be part of it. */
-  readonly further?: Further;
+  readonly followUps?: FollowUps;
 }
 
 /** The kinds of action that a node performs itself, as opposed to faults. */
-export const ownSteps: ReadonlySet<Action["kind"]> = new Set(["action", "step", "handler"]);
+export const nodeActionKinds: ReadonlySet<Action["kind"]> = new Set(["action", "step", "handler"]);
 
-const takes = (action: Action, name: string): boolean => action.parameters.some(({ local }) => local.name === name);
+const hasParameter = (action: Action, name: string): boolean =>
+  action.parameters.some(({ local }) => local.name === name);
 
 export class Matcher {
   readonly machine: Machine;
@@ -76,7 +77,7 @@ export class Matcher {
   readonly #header: HeaderLine;
   readonly #mapping: Mapping;
   readonly #values: ValueReader;
-  readonly #told = new WeakMap<Item, Told | { readonly problem: string }>();
+  readonly #parsed = new WeakMap<Item, ParsedEvent | { readonly problem: string }>();
   /** Translates logged messages to model messages. */
   readonly views: MessageViews;
   /** For each node, the model variables that it logs whenever they change. */
@@ -89,7 +90,7 @@ export class Matcher {
     this.#mapping = mapping;
     this.#values = values;
     this.views = new MessageViews(machine, mapping, values);
-    const namesOf = (node: string) => variablesTold(header, node).flatMap((name) => this.#variableName(name) ?? []);
+    const namesOf = (node: string) => loggedVariablesOf(header, node).flatMap((name) => this.#variableName(name) ?? []);
     this.#logged = new Map(header.nodes.map((node) => [node, new Set(namesOf(node))]));
   }
 
@@ -106,17 +107,17 @@ export class Matcher {
   match(
     item: Extract<Item, { readonly kind: "event" | "fault" }>,
     state: State,
-    received: Received,
+    received: CanReceive,
     explained: boolean,
-    overlooked?: Overlooked,
+    ignored?: IgnoredVariables,
   ): Matches {
-    const told = this.#read(item);
-    if ("problem" in told) return { explanations: [], mismatches: [], refusals: [], problem: told.problem };
+    const parsed = this.#read(item);
+    if ("problem" in parsed) return { explanations: [], mismatches: [], refusals: [], problem: parsed.problem };
     const self = this.member(item.kind === "event" ? item.event.node : item.fault.node);
     try {
-      return this.#explain(told, self, state, received, explained, overlooked);
+      return this.#explain(parsed, self, state, received, explained, ignored);
     } catch (problem) {
-      if (!(problem instanceof Misread)) throw problem;
+      if (!(problem instanceof ConversionError)) throw problem;
       return { explanations: [], mismatches: [], refusals: [], problem: problem.message };
     }
   }
@@ -126,126 +127,130 @@ export class Matcher {
     const process = this.#model.processes.find(({ members }) => members.includes(this.member(node)));
     const names = this.#actionNames(name);
     return this.#model.actions.filter(
-      (action) => action.process === process && (names?.includes(action.name) ?? ownSteps.has(action.kind)),
+      (action) => action.process === process && (names?.includes(action.name) ?? nodeActionKinds.has(action.kind)),
     );
   }
 
   /** Returns the message types that the event may receive. */
   receivable(item: Extract<Item, { readonly kind: "event" }>): ReadonlySet<Message> {
-    const told = this.#read(item);
-    const actions = "problem" in told ? [] : told.sequence.flat();
+    const parsed = this.#read(item);
+    const actions = "problem" in parsed ? [] : parsed.sequence.flat();
     return new Set(actions.flatMap(({ receives }) => (receives ? [receives.message] : [])));
   }
 
   /**
    * Whether the event could receive one of several messages, so that more candidates may arrive as other nodes advance.
    */
-  isOpen(item: Item): boolean {
+  hasAmbiguousReceive(item: Item): boolean {
     if (item.kind === "gap") return true;
-    const told = this.#read(item);
-    if ("problem" in told) return false;
-    const receives = told.sequence.some((actions) => actions.some((action) => action.receives));
-    return receives && !(told.received && this.views.isWhole(told.received));
+    const parsed = this.#read(item);
+    if ("problem" in parsed) return false;
+    const receives = parsed.sequence.some((actions) => actions.some((action) => action.receives));
+    return receives && !(parsed.received && this.views.isComplete(parsed.received));
   }
 
   #explain(
-    told: Told,
+    parsed: ParsedEvent,
     self: string,
     state: State,
-    received: Received,
+    received: CanReceive,
     explained: boolean,
-    overlooked: Overlooked | undefined,
+    ignored: IgnoredVariables | undefined,
   ): Matches {
     const mismatches: Mismatch[] = [];
     const refusals: Refusal[] = [];
-    const comparison = new Comparison(this.machine, this.#values, self, overlooked, explained);
-    const before = comparison.told(told.pre, state, state, "before");
-    const keeps = keptIn(this.#model, state);
-    const isForEver = ({ message }: Envelope) => this.#model.networks[message.network]?.discipline === "set";
-    const isNews = (envelope: Envelope) => !keeps(envelope);
-    const byzantine = byzantineIn(this.#model, state);
-    const sent = told.sent?.filter(({ to }) => !byzantine.has(this.member(to))).map((view) => this.views.pattern(view));
-    let ways: Explanation[] = [{ steps: [], target: state }];
+    const comparison = new Comparison(this.machine, this.#values, self, ignored, explained);
+    const before = comparison.compareLogged(parsed.pre, state, state, "before");
+    const isRetained = retainedIn(this.#model, state);
+    const isPermanent = ({ message }: Envelope) => this.#model.networks[message.network]?.discipline === "set";
+    const isNewMessage = (envelope: Envelope) => !isRetained(envelope);
+    const byzantine = byzantineNodes(this.#model, state);
+    const sent = parsed.sent
+      ?.filter(({ to }) => !byzantine.has(this.member(to)))
+      .map((view) => this.views.pattern(view));
+    let candidates: Explanation[] = [{ steps: [], target: state }];
     let others: readonly Explanation[] = [];
     let nearest: Matches["nearest"];
-    const pattern = told.received && this.views.pattern(told.received);
-    const isLie = pattern !== undefined && isForged(this.#model, state, pattern);
-    const forgery = isLie && told.received ? this.views.envelope(told.received) : undefined;
-    for (const [at, actions] of told.sequence.entries()) {
-      const before = ways;
-      const follow = (envelope: Received) =>
+    const pattern = parsed.received && this.views.pattern(parsed.received);
+    const isForgedMessage = pattern !== undefined && isForged(this.#model, state, pattern);
+    const forgery = isForgedMessage && parsed.received ? this.views.envelope(parsed.received) : undefined;
+    for (const [at, actions] of parsed.sequence.entries()) {
+      const before = candidates;
+      const follow = (envelope: CanReceive) =>
         before.flatMap(({ steps, target }) =>
           actions.flatMap((action) => {
             const attempt = this.machine.take(target, {
               action,
               self: action.process ? self : undefined,
-              parameters: parametersTold(this.#values, action, told.args),
+              parameters: loggedParameters(this.#values, action, parsed.args),
               envelope,
-              forgeries: forgery ? [forgery] : pattern && !isLie ? [] : undefined,
+              forgeries: forgery ? [forgery] : pattern && !isForgedMessage ? [] : undefined,
               explained,
             });
             refusals.push(...attempt.refusals);
             return attempt.steps.map((step) => ({ steps: [...steps, step], target: step.target }));
           }),
         );
-      ways = follow((envelope) => (!pattern || pattern.fits(envelope)) && received(envelope));
-      if (explained && pattern && ways.length === 0) {
-        const there = new Set(before.flatMap(({ target }) => this.views.nearest(pattern, self, target)));
-        if (there.size > 0) {
+      candidates = follow((envelope) => (!pattern || pattern.fits(envelope)) && received(envelope));
+      if (explained && pattern && candidates.length === 0) {
+        const closest = new Set(before.flatMap(({ target }) => this.views.nearest(pattern, self, target)));
+        if (closest.size > 0) {
           // Showing what the closest message would do is more useful than saying that the logged one is missing.
           refusals.length = 0;
-          nearest = { logged: pattern.text(), model: [...there].map((one) => this.views.show(one)) };
-          others = follow((envelope) => there.has(envelope));
+          nearest = { logged: pattern.text(), model: [...closest].map((one) => this.views.show(one)) };
+          others = follow((envelope) => closest.has(envelope));
         }
       }
-      if (ways.length === 0 && at + 1 < told.sequence.length) break;
+      if (candidates.length === 0 && at + 1 < parsed.sequence.length) break;
     }
     const show = (envelope: Envelope) => this.views.show(envelope);
     const compare = ({ steps, target }: Explanation): readonly Difference[] => [
       ...before,
-      ...comparison.told(told.set, state, target, "after"),
-      ...comparison.unchanged(told.unchanged, state, target),
-      ...compareSent(sent, steps, explained ? show : undefined, keeps, isForEver, told.further?.isCut),
+      ...comparison.compareLogged(parsed.set, state, target, "after"),
+      ...comparison.compareUnchanged(parsed.unchanged, state, target),
+      ...compareSent(sent, steps, explained ? show : undefined, isRetained, isPermanent, parsed.followUps?.isCut),
     ];
-    const agreeing = (some: readonly Explanation[]) =>
-      some.filter((way) => {
-        const differences = compare(way);
-        if (differences.length > 0) mismatches.push({ steps: way.steps, differences });
+    const filterMatching = (some: readonly Explanation[]) =>
+      some.filter((candidate) => {
+        const differences = compare(candidate);
+        if (differences.length > 0) mismatches.push({ steps: candidate.steps, differences });
         return differences.length === 0;
       });
     // If the network retains messages, a message that is delivered without effect is still available. So is a forged
     // one.
     const isKept =
-      (isLie || told.further?.isFree === true) &&
+      (isForgedMessage || parsed.followUps?.mayBeIgnored === true) &&
       pattern !== undefined &&
-      this.member(told.received?.to ?? "") === self &&
-      (isLie || keeps({ message: pattern.message, fits: (envelope) => pattern.fits(envelope) && received(envelope) }));
-    const explanations = told.further
-      ? followCode(
+      this.member(parsed.received?.to ?? "") === self &&
+      (isForgedMessage ||
+        isRetained({ message: pattern.message, fits: (envelope) => pattern.fits(envelope) && received(envelope) }));
+    const explanations = parsed.followUps
+      ? matchImplementationStep(
           this.machine,
           {
-            ...told.further,
-            isFree: isKept,
+            ...parsed.followUps,
+            mayBeIgnored: isKept,
             isIdle:
-              told.further.isIdle && (told.further.isFree ? isKept : this.member(told.received?.to ?? "") === self),
+              parsed.followUps.isIdle &&
+              (parsed.followUps.mayBeIgnored ? isKept : this.member(parsed.received?.to ?? "") === self),
           },
           {
             self,
             start: state,
-            opened: ways,
+            opened: candidates,
             received: pattern,
             sent,
-            isNews,
+            isNewMessage,
             refusals,
-            asked: told.asked,
-            parametersOf: (one) => parametersMeant(this.#values, one, told.args),
-            isCalm: (target) => comparison.unchanged(told.unchanged, state, target).length === 0,
+            asked: parsed.asked,
+            parametersOf: (one) => compatibleParameters(this.#values, one, parsed.args),
+            preservesUnmentioned: (target) => comparison.compareUnchanged(parsed.unchanged, state, target).length === 0,
           },
-          agreeing,
+          filterMatching,
         )
-      : agreeing(ways);
-    for (const way of others) {
-      const envelope = way.steps.find(({ label }) => label.envelope)?.label.envelope;
+      : filterMatching(candidates);
+    for (const candidate of others) {
+      const envelope = candidate.steps.find(({ label }) => label.envelope)?.label.envelope;
       if (!envelope || !nearest) continue;
       const model = this.views.show(envelope);
       const received: Difference =
@@ -257,30 +262,30 @@ export class Matcher {
               model: `${model} is in flight`,
             }
           : { name: "received", when: "after", logged: nearest.logged, model };
-      mismatches.push({ steps: way.steps, differences: [received, ...compare(way)] });
+      mismatches.push({ steps: candidate.steps, differences: [received, ...compare(candidate)] });
     }
     return { explanations, mismatches, refusals, ...(nearest && others.length === 0 ? { nearest } : {}) };
   }
 
   // ------------------------------------------------------------------------------------------------- parsing events
 
-  #read(item: Extract<Item, { readonly kind: "event" | "fault" }>): Told | { readonly problem: string } {
-    let told = this.#told.get(item);
-    if (!told) {
+  #read(item: Extract<Item, { readonly kind: "event" | "fault" }>): ParsedEvent | { readonly problem: string } {
+    let parsed = this.#parsed.get(item);
+    if (!parsed) {
       try {
-        told = item.kind === "event" ? this.#readEvent(item) : this.#readFault(item);
-        if (item.isCut && told.further)
-          told = { ...told, set: [], unchanged: [], further: { ...told.further, isCut: true } };
+        parsed = item.kind === "event" ? this.#readEvent(item) : this.#readFault(item);
+        if (item.isCut && parsed.followUps)
+          parsed = { ...parsed, set: [], unchanged: [], followUps: { ...parsed.followUps, isCut: true } };
       } catch (problem) {
-        if (!(problem instanceof Misread)) throw problem;
-        told = { problem: problem.message };
+        if (!(problem instanceof ConversionError)) throw problem;
+        parsed = { problem: problem.message };
       }
-      this.#told.set(item, told);
+      this.#parsed.set(item, parsed);
     }
-    return told;
+    return parsed;
   }
 
-  #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): Told {
+  #readEvent({ event }: Extract<Item, { readonly kind: "event" }>): ParsedEvent {
     const kind = this.#kindOf(event.node);
     const { logged } = this.#header;
     const names = this.#actionNames(event.action);
@@ -290,12 +295,12 @@ export class Matcher {
         const found = this.#model.actions.filter(
           (action) => action.name === name && (action.process === undefined || action.process === kind),
         );
-        if (found.length === 0) throw new Misread(`\`${name}\` is not an action of ${kind.name} in the model`);
+        if (found.length === 0) throw new ConversionError(`\`${name}\` is not an action of ${kind.name} in the model`);
         return found;
-      }) ?? (isStep && !event.msg?.received ? [] : [this.#anyStep(kind, event)]);
+      }) ?? (isStep && !event.msg?.received ? [] : [this.#candidateActions(kind, event)]);
     for (const name of isStep ? [] : Object.keys(event.args ?? {}))
-      if (sequence.length > 0 && !sequence.some((found) => found.some((action) => takes(action, name))))
-        throw new Misread(
+      if (sequence.length > 0 && !sequence.some((found) => found.some((action) => hasParameter(action, name))))
+        throw new ConversionError(
           `\`${name}\` is not a parameter of ${names ? `\`${names.join(", ")}\`` : `any action of ${kind.name}`}`,
         );
     const sent = event.msg?.sent ?? (logged.msg && (sequence.length > 0 || isStep) ? [] : undefined);
@@ -305,13 +310,13 @@ export class Matcher {
       ...(event.msg?.received ? { received: event.msg.received } : {}),
       ...(sent ? { sent } : {}),
       ...this.#variables(kind, event.set ?? {}, event.pre ?? {}, event.node),
-      ...(isStep ? { further: this.#further(kind, event.node, event), asked: this.#asked(kind, event) } : {}),
+      ...(isStep ? { followUps: this.#followUps(kind, event.node, event), asked: this.#asked(kind, event) } : {}),
     };
   }
 
-  #further(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): Further {
+  #followUps(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): FollowUps {
     const received = msg?.received && this.views.pattern(msg.received).message;
-    return furtherOf(this.#model, kind, { set, sent: msg?.sent, received, told: this.#logged.get(node) });
+    return followUpsOf(this.#model, kind, { set, sent: msg?.sent, received, loggedVariables: this.#logged.get(node) });
   }
 
   /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */
@@ -326,44 +331,45 @@ export class Matcher {
    * Returns the candidates for an unnamed event: the node's own actions that accept its arguments and its received
    * message.
    */
-  #anyStep(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
-    const own = this.#model.actions.filter((action) => action.process === kind && ownSteps.has(action.kind));
+  #candidateActions(kind: ProcessKind, { args = {}, msg }: EventLine): readonly Action[] {
+    const own = this.#model.actions.filter((action) => action.process === kind && nodeActionKinds.has(action.kind));
     const names = Object.keys(args);
     const received = msg?.received && this.views.pattern(msg.received).message;
     return own.filter(
       (action) =>
-        names.every((name) => takes(action, name)) &&
+        names.every((name) => hasParameter(action, name)) &&
         (received ? action.receives?.message === received : !(this.#header.logged.msg && action.receives)),
     );
   }
 
   /** Parses a node fault such as a crash or restart. Model actions are selected by kind, not by name. */
-  #readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): Told {
+  #readFault({ fault }: Extract<Item, { readonly kind: "fault" }>): ParsedEvent {
     const kind = this.#kindOf(fault.node);
     const actions = this.#model.actions.filter((action) => action.kind === fault.fault && action.process === kind);
     const restart = fault.fault === "restart" ? fault : undefined;
     const inPlace = !this.#model.actions.some((action) => action.kind === "crash" && action.process === kind);
-    const holdsUp = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
+    const isPauseOnly = (fault.fault === "pause" || fault.fault === "resume") && actions.length === 0;
     const { logged } = this.#header;
     // If the model has no crashes, a crash that changes nothing acts as a pause; the `restart` line gives the state
     // afterwards.
-    const isSpared = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);
+    const isUnmodelled = logged.steps === true && actions.length === 0 && (!restart || restart.set !== undefined);
     // If the model treats crash and recovery as one step, that step is taken at the restart.
-    const nothing =
-      holdsUp ||
-      isSpared ||
+    const isNoOp =
+      isPauseOnly ||
+      isUnmodelled ||
       (fault.fault === "crash" &&
         inPlace &&
         this.#model.actions.some((action) => action.kind === "restart" && action.process === kind));
-    if (!nothing && actions.length === 0) throw new Misread(`the model has no ${fault.fault} fault for ${kind.name}`);
+    if (!isNoOp && actions.length === 0)
+      throw new ConversionError(`the model has no ${fault.fault} fault for ${kind.name}`);
     const isStep = restart !== undefined && logged.steps === true;
     const sent = restart?.msg?.sent ?? (isStep && logged.msg ? [] : undefined);
     return {
-      sequence: nothing ? [] : [actions],
+      sequence: isNoOp ? [] : [actions],
       args: {},
       ...(sent ? { sent } : {}),
       ...this.#variables(kind, restart?.set ?? {}, {}),
-      ...(isStep ? { further: this.#further(kind, fault.node, restart) } : {}),
+      ...(isStep ? { followUps: this.#followUps(kind, fault.node, restart) } : {}),
     };
   }
 
@@ -371,22 +377,22 @@ export class Matcher {
    * Resolves logged variables. Pass `loggingNode` if that node logs every change, so that unmentioned variables must be
    * unchanged.
    */
-  #variables(kind: ProcessKind, set: Variables, pre: Variables, teller?: string) {
+  #variables(kind: ProcessKind, set: Variables, pre: Variables, loggingNode?: string) {
     const find = (values: Variables) =>
       Object.entries(values).flatMap(([logged, json]): readonly (readonly [Variable, Json])[] => {
         const name = this.#variableName(logged);
         if (name === undefined) return [];
         const variable = this.#model.variables.find((one) => one.name === name && one.process === kind);
-        if (!variable) throw new Misread(`\`${logged}\` is not a variable of ${kind.name} in the model`);
+        if (!variable) throw new ConversionError(`\`${logged}\` is not a variable of ${kind.name} in the model`);
         return [[variable, json]];
       });
-    const told = find(set);
-    const mentioned = new Set(told.map(([variable]) => variable));
-    const logged = teller === undefined ? undefined : this.#logged.get(teller);
+    const parsed = find(set);
+    const mentioned = new Set(parsed.map(([variable]) => variable));
+    const logged = loggingNode === undefined ? undefined : this.#logged.get(loggingNode);
     const unchanged = this.#model.variables.filter(
       (one) => one.process === kind && logged?.has(one.name) && !mentioned.has(one),
     );
-    return { set: told, pre: find(pre), unchanged };
+    return { set: parsed, pre: find(pre), unchanged };
   }
 
   #variableName(logged: string): string | undefined {
@@ -397,15 +403,15 @@ export class Matcher {
   #kindOf(node: string): ProcessKind {
     const member = this.member(node);
     const kind = this.#model.processes.find(({ members }) => members.includes(member));
-    if (!kind) throw new Misread(`the model has no process \`${member}\``);
+    if (!kind) throw new ConversionError(`the model has no process \`${member}\``);
     return kind;
   }
 
   /** Returns the action that an implementation step's input requested, if the model has it. */
-  #asked(kind: ProcessKind, { input, args = {} }: EventLine): AskedAction | undefined {
+  #asked(kind: ProcessKind, { input, args = {} }: EventLine): RequestedAction | undefined {
     const action = this.#model.actions.find(
       (one) => one.process === kind && one.kind === "action" && one.name === input,
     );
-    return action && { name: action.name, parameters: parametersMeant(this.#values, action, args) };
+    return action && { name: action.name, parameters: compatibleParameters(this.#values, action, args) };
   }
 }

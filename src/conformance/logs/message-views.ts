@@ -8,7 +8,7 @@ import { type Envelope, equal, List, type Machine, type State, type Value } from
 import type { Message } from "../../language/ir/index.ts";
 import { showJson } from "../input/index.ts";
 import type { Mapping } from "./model/mapping.ts";
-import { Misread } from "./model-value.ts";
+import { ConversionError } from "./model-value.ts";
 import type { ValueReader } from "./values.ts";
 
 /** A pattern built from a logged message. Omitted fields match any value. */
@@ -44,18 +44,18 @@ export class MessageViews {
   }
 
   /** Whether every field of the message is logged. */
-  isWhole(view: MessageView): boolean {
+  isComplete(view: MessageView): boolean {
     return this.#messageOf(view)?.fields.every(({ name }) => view.fields[name] !== undefined) ?? false;
   }
 
   pattern(view: MessageView): LoggedMessage {
     const message = this.#messageOf(view);
-    if (!message) throw new Misread(`\`${view.message}\` is not a message in the model`);
-    const strange = Object.keys(view.fields).find((told) => !message.fields.some(({ name }) => name === told));
-    if (strange !== undefined) throw new Misread(`\`${strange}\` is not a field of ${message.name}`);
+    if (!message) throw new ConversionError(`\`${view.message}\` is not a message in the model`);
+    const unknownField = Object.keys(view.fields).find((logged) => !message.fields.some(({ name }) => name === logged));
+    if (unknownField !== undefined) throw new ConversionError(`\`${unknownField}\` is not a field of ${message.name}`);
     const fields = message.fields.map(({ name, type }) => {
-      const told = view.fields[name];
-      return told === undefined ? undefined : this.#values.read(type, told);
+      const logged = view.fields[name];
+      return logged === undefined ? undefined : this.#values.read(type, logged);
     });
     const [from, to] = [this.#member(view.from), this.#member(view.to)];
     const differs = (envelope: Envelope) => (field: (typeof fields)[number], at: number) =>
@@ -75,12 +75,12 @@ export class MessageViews {
   /** Returns the in-flight messages of the same type, addressed to `to`, that differ least from the pattern. */
   nearest(pattern: LoggedMessage, to: string, state: State): readonly Envelope[] {
     const { message } = pattern;
-    const there = state
+    const candidates = state
       .envelopes(message.network)
       .map(({ envelope }) => envelope)
       .filter((envelope) => envelope.message === message && envelope.to === to);
-    const least = Math.min(...there.map(pattern.distance));
-    return there.filter((envelope) => pattern.distance(envelope) === least);
+    const least = Math.min(...candidates.map(pattern.distance));
+    return candidates.filter((envelope) => pattern.distance(envelope) === least);
   }
 
   /**
@@ -89,12 +89,12 @@ export class MessageViews {
    */
   envelope(view: MessageView): Envelope | undefined {
     const message = this.#messageOf(view);
-    if (!message || !this.isWhole(view)) return undefined;
+    if (!message || !this.isComplete(view)) return undefined;
     try {
       const fields = message.fields.map(({ name, type }) => this.#values.read(type, view.fields[name] ?? null));
       return { message, from: this.#member(view.from), to: this.#member(view.to), fields: List(fields) };
     } catch (problem) {
-      if (problem instanceof Misread) return undefined;
+      if (problem instanceof ConversionError) return undefined;
       throw problem;
     }
   }

@@ -19,28 +19,28 @@ import type { Matcher } from "./matcher.ts";
 type Sends = ImmutableMap<string, List<number>>;
 
 /** Whether the message's network is unordered: any message can be received, and receiving removes it. */
-export const unorderedNetwork = (model: Model, message: Message): boolean =>
+export const isUnordered = (model: Model, message: Message): boolean =>
   model.networks[message.network]?.discipline === "unordered";
 
 /** A string key that uniquely identifies an envelope's contents. */
-export const envelopeText = (machine: Machine, { message, from, to, fields }: Envelope): string =>
+export const envelopeKey = (machine: Machine, { message, from, to, fields }: Envelope): string =>
   `${message.name} ${from}>${to} ${machine.show(fields)}`;
 
 /**
  * Counts the occurrences of each message in a list of logged messages, ignoring those that do not convert to envelopes.
  */
-export function envelopeTexts(matcher: Matcher, views: readonly MessageView[]): ReadonlyMap<string, number> {
+export function countEnvelopes(matcher: Matcher, views: readonly MessageView[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const view of views) {
     const envelope = matcher.views.envelope(view);
     if (!envelope) continue;
-    const text = envelopeText(matcher.machine, envelope);
+    const text = envelopeKey(matcher.machine, envelope);
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return counts;
 }
 
-export class Messages {
+export class MessageTracker {
   readonly #machine: Machine;
   readonly #duplication: Action | undefined;
   /** The number of logged duplications of each message. */
@@ -55,8 +55,8 @@ export class Messages {
     this.#duplication = machine.model.actions.find(({ kind }) => kind === "duplication");
   }
 
-  #textOf(envelope: Envelope): string {
-    return envelopeText(this.#machine, envelope);
+  #keyOf(envelope: Envelope): string {
+    return envelopeKey(this.#machine, envelope);
   }
 
   get model(): Model {
@@ -71,7 +71,7 @@ export class Messages {
     const sender = nodeOf.get(envelope.from);
     if (sender === undefined) return true;
     const known = clock[sender] ?? 0;
-    return sends.get(this.#textOf(envelope), List<number>()).some((number) => number <= known);
+    return sends.get(this.#keyOf(envelope), List<number>()).some((number) => number <= known);
   }
 
   /**
@@ -80,18 +80,18 @@ export class Messages {
    */
   latest(envelope: Envelope, sends: Sends, known: number): number {
     return sends
-      .get(this.#textOf(envelope), List<number>())
+      .get(this.#keyOf(envelope), List<number>())
       .reduce((best, number) => (number <= known ? Math.max(best, number) : best), -1);
   }
 
   /** Whether the logged losses could account for every in-flight copy of the message. */
   probablyLost(envelope: Envelope, sends: Sends): boolean {
-    const text = this.#textOf(envelope);
+    const text = this.#keyOf(envelope);
     return sends.get(text, List<number>()).size <= (this.#losses.get(text) ?? 0);
   }
 
   earliest(envelope: Envelope, sends: Sends): number {
-    return sends.get(this.#textOf(envelope), List<number>()).first() ?? -1;
+    return sends.get(this.#keyOf(envelope), List<number>()).first() ?? -1;
   }
 
   /**
@@ -102,11 +102,10 @@ export class Messages {
     let [next, target] = [sends, state];
     const copied: Step[] = [];
     for (const { label, sent } of steps) {
-      if (label.envelope && unorderedNetwork(this.model, label.envelope.message))
-        next = this.#without(label.envelope, next);
+      if (label.envelope && isUnordered(this.model, label.envelope.message)) next = this.#without(label.envelope, next);
       for (const { envelope, dropped } of sent) {
         if (dropped) continue;
-        const text = this.#textOf(envelope);
+        const text = this.#keyOf(envelope);
         const first = !next.has(text);
         next = next.update(text, List<number>(), (numbers) => numbers.push(number));
         const copies = first ? (this.#copies.get(text) ?? 0) : 0;
@@ -126,7 +125,7 @@ export class Messages {
     if (!this.#duplication) return undefined;
     return this.#machine.take(state, {
       action: this.#duplication,
-      envelope: (envelope) => this.#textOf(envelope) === text,
+      envelope: (envelope) => this.#keyOf(envelope) === text,
     }).steps[0];
   }
 
@@ -135,6 +134,6 @@ export class Messages {
    * that duplicates are added only once.
    */
   #without(envelope: Envelope, sends: Sends): Sends {
-    return sends.update(this.#textOf(envelope), List<number>(), (numbers) => numbers.shift());
+    return sends.update(this.#keyOf(envelope), List<number>(), (numbers) => numbers.shift());
   }
 }

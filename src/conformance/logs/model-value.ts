@@ -21,11 +21,11 @@ import { cardinality, type SymmetricType, type Type } from "../../language/ir/in
 import { showJson } from "../input/index.ts";
 
 /** Thrown if a value does not fit its type. Callers catch it and add the value's location. */
-export class Misread extends Error {
+export class ConversionError extends Error {
   override readonly name = "ConversionError";
 }
 
-export interface Meanings {
+export interface NameResolver {
   /** Returns the process that a name refers to. */
   process(name: string): string;
   /** Returns the member of a symmetric type that a value refers to. */
@@ -34,62 +34,62 @@ export interface Meanings {
   readonly absentIsNone: boolean;
 }
 
-export function modelValue(type: Type, given: unknown, meanings: Meanings): Value {
+export function toModelValue(type: Type, given: unknown, resolver: NameResolver): Value {
   switch (type.kind) {
     case "bool":
-      return typeof given === "boolean" ? given : misread(given, "true or false");
+      return typeof given === "boolean" ? given : throwTypeMismatch(given, "true or false");
     case "int":
       // Adding 0 normalizes -0.
-      return Number.isSafeInteger(given) ? (given as number) + 0 : misread(given, "an integer");
+      return Number.isSafeInteger(given) ? (given as number) + 0 : throwTypeMismatch(given, "an integer");
     case "process": {
-      const name = typeof given === "string" ? meanings.process(given) : undefined;
+      const name = typeof given === "string" ? resolver.process(given) : undefined;
       if (name !== undefined && type.kinds.some(({ members }) => members.includes(name))) return name;
-      return misread(given, type.kinds.flatMap(({ members }) => members).join(", "));
+      return throwTypeMismatch(given, type.kinds.flatMap(({ members }) => members).join(", "));
     }
     case "symmetric":
-      return meanings.member(type, given);
+      return resolver.member(type, given);
     case "variant":
-      return readCase(type, given, meanings);
+      return readCase(type, given, resolver);
     case "option":
       if (given === undefined || given === null) return none;
       if (type.item.kind === "option" && isRecord(given) && Array.isArray(given.Some))
-        return some(modelValue(type.item, given.Some[0], meanings));
-      return some(modelValue(type.item, given, meanings));
+        return some(toModelValue(type.item, given.Some[0], resolver));
+      return some(toModelValue(type.item, given, resolver));
     case "record":
       return ImmutableMap(
-        readFields(type.fields, given, meanings).map((value, at) => [type.fields[at]?.name ?? "", value]),
+        readFields(type.fields, given, resolver).map((value, at) => [type.fields[at]?.name ?? "", value]),
       );
     case "tuple": {
       const items = itemsOf(given, `a list of length ${type.items.length}`);
-      if (items.length !== type.items.length) return misread(given, `a list of length ${type.items.length}`);
-      return List(type.items.map((item, at) => modelValue(item, items[at], meanings)));
+      if (items.length !== type.items.length) return throwTypeMismatch(given, `a list of length ${type.items.length}`);
+      return List(type.items.map((item, at) => toModelValue(item, items[at], resolver)));
     }
     case "seq":
-      return List(readItems(type.item, given, meanings));
+      return List(readItems(type.item, given, resolver));
     case "set":
-      return ImmutableSet(readItems(type.item, given, meanings));
+      return ImmutableSet(readItems(type.item, given, resolver));
     case "bag":
-      return bagValue(ImmutableMap(List(readItems(type.item, given, meanings)).countBy((item) => item)));
+      return bagValue(ImmutableMap(List(readItems(type.item, given, resolver)).countBy((item) => item)));
     case "map":
-      return mapValue(blankOf(type).concat(readEntries(type, given, meanings)));
+      return mapValue(defaultEntries(type).concat(readEntries(type, given, resolver)));
     case "never":
-      return misread(given, "nothing");
+      return throwTypeMismatch(given, "nothing");
     default:
       return unreachable(type);
   }
 }
 
-const blanks = new WeakMap<Type, ImmutableMap<Value, Value>>();
+const defaultEntriesCache = new WeakMap<Type, ImmutableMap<Value, Value>>();
 
 /**
  * Returns the default entries of a map. A map from numbers or names to options may omit keys whose value is `None`,
  * because an implementation does not know which keys the model's bounds allow.
  */
-export function blankOf(type: Extract<Type, { kind: "map" }>): ImmutableMap<Value, Value> {
+export function defaultEntries(type: Extract<Type, { kind: "map" }>): ImmutableMap<Value, Value> {
   const blank =
-    blanks.get(type) ??
+    defaultEntriesCache.get(type) ??
     ImmutableMap<Value, Value>(type.value.kind === "option" ? keysOf(type.key).map((key) => [key, none]) : []);
-  blanks.set(type, blank);
+  defaultEntriesCache.set(type, blank);
   return blank;
 }
 
@@ -103,68 +103,68 @@ function keysOf(type: Type): readonly Value[] {
 export function readFields(
   fields: readonly { readonly name: string; readonly type: Type }[],
   given: unknown,
-  meanings: Meanings,
+  resolver: NameResolver,
 ): readonly Value[] {
-  if (!isRecord(given)) return misread(given, "an object");
-  const strange = Object.keys(given).find((name) => !fields.some((field) => field.name === name));
-  if (strange !== undefined) throw new Misread(unknownField(strange, fields));
+  if (!isRecord(given)) return throwTypeMismatch(given, "an object");
+  const unknownName = Object.keys(given).find((name) => !fields.some((field) => field.name === name));
+  if (unknownName !== undefined) throw new ConversionError(unknownField(unknownName, fields));
   return fields.map(({ name, type }) => {
-    if (given[name] === undefined && !(type.kind === "option" && meanings.absentIsNone))
-      throw new Misread(`\`${name}\` is missing`);
-    return modelValue(type, given[name], meanings);
+    if (given[name] === undefined && !(type.kind === "option" && resolver.absentIsNone))
+      throw new ConversionError(`\`${name}\` is missing`);
+    return toModelValue(type, given[name], resolver);
   });
 }
 
-function unknownField(strange: string, fields: readonly { readonly name: string }[]): string {
+function unknownField(unknownName: string, fields: readonly { readonly name: string }[]): string {
   const names = fields.map(({ name }) => name);
-  const problem = `there is no field \`${strange}\``;
-  const meant = closest(strange, names);
-  if (meant !== undefined) return `${problem}: did you mean \`${meant}\`?`;
+  const problem = `there is no field \`${unknownName}\``;
+  const suggestion = closest(unknownName, names);
+  if (suggestion !== undefined) return `${problem}: did you mean \`${suggestion}\`?`;
   return names.length === 0 ? problem : `${problem}; the fields are ${names.map((name) => `\`${name}\``).join(", ")}`;
 }
 
-export const readItems = (item: Type, given: unknown, meanings: Meanings): readonly Value[] =>
-  itemsOf(given, "a list").map((part) => modelValue(item, part, meanings));
+export const readItems = (item: Type, given: unknown, resolver: NameResolver): readonly Value[] =>
+  itemsOf(given, "a list").map((part) => toModelValue(item, part, resolver));
 
 export function readEntries(
   type: Extract<Type, { kind: "map" }>,
   given: unknown,
-  meanings: Meanings,
+  resolver: NameResolver,
 ): readonly [Value, Value][] {
   return entriesOf(type.key, given).map(([key, item]) => [
-    modelValue(type.key, key, meanings),
-    modelValue(type.value, item, meanings),
+    toModelValue(type.key, key, resolver),
+    toModelValue(type.value, item, resolver),
   ]);
 }
 
-function readCase(type: Extract<Type, { kind: "variant" }>, given: unknown, meanings: Meanings): Value {
+function readCase(type: Extract<Type, { kind: "variant" }>, given: unknown, resolver: NameResolver): Value {
   const name = typeof given === "string" ? given : isRecord(given) ? Object.keys(given)[0] : undefined;
   const index = type.cases.findIndex((one) => one.name === name);
   const found = type.cases[index];
-  if (name === undefined || !found) return misread(given, type.cases.map((one) => one.name).join(", "));
+  if (name === undefined || !found) return throwTypeMismatch(given, type.cases.map((one) => one.name).join(", "));
   const passed = isRecord(given) ? given[name] : [];
   if (!Array.isArray(passed) || passed.length !== found.fields.length)
-    return misread(given, `${name} with ${found.fields.length} arguments`);
+    return throwTypeMismatch(given, `${name} with ${found.fields.length} arguments`);
   return variant(
     name,
     index,
-    found.fields.map((field, at) => modelValue(field.type, passed[at], meanings)),
+    found.fields.map((field, at) => toModelValue(field.type, passed[at], resolver)),
   );
 }
 
 function itemsOf(given: unknown, expected: string): readonly unknown[] {
   if (Array.isArray(given)) return given;
-  return isCollection(given) || given instanceof Set ? [...given.values()] : misread(given, expected);
+  return isCollection(given) || given instanceof Set ? [...given.values()] : throwTypeMismatch(given, expected);
 }
 
 function entriesOf(key: Type, given: unknown): readonly (readonly [unknown, unknown])[] {
   if (isCollection(given) || given instanceof Map) return [...given.entries()] as (readonly [unknown, unknown])[];
-  if (!isRecord(given)) return misread(given, "an object");
+  if (!isRecord(given)) return throwTypeMismatch(given, "an object");
   const pairs = given["#map"];
   if (pairs === undefined) return Object.entries(given).map(([name, item]) => [keyOf(key, name), item]);
-  if (!Array.isArray(pairs)) return misread(given, "a list of pairs");
+  if (!Array.isArray(pairs)) return throwTypeMismatch(given, "a list of pairs");
   return pairs.map((pair: unknown) => {
-    if (!Array.isArray(pair) || pair.length !== 2) return misread(pair, "[key, value]");
+    if (!Array.isArray(pair) || pair.length !== 2) return throwTypeMismatch(pair, "[key, value]");
     return [pair[0], pair[1]];
   });
 }
@@ -179,7 +179,9 @@ function keyOf(type: Type, key: string): unknown {
 const isRecord = (given: unknown): given is { readonly [name: string]: unknown } =>
   typeof given === "object" && given !== null && !Array.isArray(given) && !isCollection(given);
 
-export function misread(given: unknown, expected: string): never {
+export function throwTypeMismatch(given: unknown, expected: string): never {
   const text = given === undefined ? "nothing" : showJson(given);
-  throw new Misread(`found ${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`);
+  throw new ConversionError(
+    `found ${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`,
+  );
 }

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Advice } from "./advisor.ts";
 import type { LogSearch } from "./attempt.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { PathReport } from "./path-check.ts";
 import type { Rejection } from "./rejection.ts";
@@ -39,7 +39,7 @@ export interface Conformance {
    * The last committed search nodes, ending at the first violation if there is one: `movesToKeep` nodes plus their
    * predecessor.
    */
-  readonly recent: readonly LogPosition[];
+  readonly recent: readonly SearchNode[];
   /** The search that produced `result`. */
   readonly attempt: LogSearch;
   readonly stop?: Stop;

@@ -7,15 +7,15 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Action, Message } from "../../language/ir/index.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LogPosition } from "./log-position.ts";
-import { ownSteps } from "./matcher.ts";
+import type { SearchNode } from "./log-position.ts";
+import { nodeActionKinds } from "./matcher.ts";
 import { eachStatement } from "./model/reads.ts";
 
-export class Outlook {
+export class SendLookahead {
   /** For each node, in header order: the sequence number of the last event that may send each message type. */
   readonly #last: readonly ReadonlyMap<Message, number>[];
   /** True if unlogged steps (gaps, restarts) may send messages, in which case any message may still arrive. */
-  readonly #isVague: boolean;
+  readonly #hasUnloggedSends: boolean;
 
   /** `actionsOf` returns the model actions that an event with a given name may take. */
   constructor(
@@ -26,8 +26,8 @@ export class Outlook {
   ) {
     const known = nodes.map((node) => survey.nodes.get(node));
     const hasGaps = known.some((node) => !node || node.openGap || node.events.size < node.known.last);
-    const others = actions.some((action) => !ownSteps.has(action.kind) && messagesOf(action).size > 0);
-    this.#isVague = hasGaps || others;
+    const others = actions.some((action) => !nodeActionKinds.has(action.kind) && messagesOf(action).size > 0);
+    this.#hasUnloggedSends = hasGaps || others;
     this.#last = nodes.map((node, at) => {
       const last = new Map<Message, number>();
       for (const [name, number] of known[at]?.lastOf ?? [])
@@ -38,9 +38,9 @@ export class Outlook {
   }
 
   /** Whether another node may still send one of these message types. */
-  mayCome(messages: ReadonlySet<Message>, { reached }: LogPosition, node: number): boolean {
+  mayArrive(messages: ReadonlySet<Message>, { reached }: SearchNode, node: number): boolean {
     if (messages.size === 0) return false;
-    if (this.#isVague) return true;
+    if (this.#hasUnloggedSends) return true;
     return this.#last.some(
       (last, other) =>
         other !== node && [...messages].some((message) => (last.get(message) ?? 0) > (reached[other] ?? 0)),

@@ -19,16 +19,16 @@ import type { ConformanceRequest, Limits } from "./attempt.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
 import { limitedMachine } from "./limited-machine.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
 
 /** Why an invariant is not evaluated in later states. */
-interface Ending {
+interface InvariantEnd {
   /** `assumption ended`: the invariant only constrains faults, and the log has more faults than the model declares. */
   readonly kind: "violated" | "assumption ended" | "given up";
   /** The search node at which this happened, or undefined for the initial state. */
-  readonly place: LogPosition | undefined;
+  readonly place: SearchNode | undefined;
   /** For a violation, the model error raised by evaluating the invariant, if any. */
   readonly failure?: Failure;
   /** For `given up`, the work limit that was exceeded. */
@@ -41,7 +41,7 @@ export interface InvariantReport {
   readonly states: number;
   /** The total work spent on it, in evaluations. */
   readonly work: number;
-  readonly ending?: Ending;
+  readonly ending?: InvariantEnd;
 }
 
 export interface PathReport {
@@ -52,19 +52,19 @@ export interface PathReport {
   readonly gaps: number;
   readonly invariants: readonly InvariantReport[];
   /** The first violation. */
-  readonly broken?: Ending & { readonly property: Property };
+  readonly broken?: InvariantEnd & { readonly property: Property };
   /** An `assert` that failed during the replay, which ends there. */
-  readonly failed?: { readonly place: LogPosition; readonly failure: Failure };
+  readonly failed?: { readonly place: SearchNode; readonly failure: Failure };
   /** The total work spent on all properties, in evaluations. */
   readonly cost: number;
   /** How often each action was taken, by action id. Handlers of one message with different guards count separately. */
   readonly taken: ReadonlyMap<number, number>;
 }
 
-interface Watched {
+interface TrackedInvariant {
   readonly property: Property;
   states: number;
-  ending?: Ending;
+  ending?: InvariantEnd;
   /** The total work spent on it, in evaluations. */
   work: number;
   /** Whether it was evaluated in the current state. */
@@ -85,14 +85,14 @@ export class PathCheck {
   readonly #machine: Machine;
   readonly #evaluator: IncrementalEvaluator;
   readonly #budgets: FaultBudgets;
-  readonly #watched: readonly Watched[];
+  readonly #tracked: readonly TrackedInvariant[];
   readonly #taken = new Map<number, number>();
   readonly #limits: Limits;
   readonly #expected: number;
-  readonly #real: ReadonlySet<string>;
+  readonly #genuineErrors: ReadonlySet<string>;
   #state: State | undefined;
   /** The search node that led to `state`. */
-  #place: LogPosition | undefined;
+  #searchNode: SearchNode | undefined;
   #isComplete = false;
   #gaps = 0;
   #broken: PathReport["broken"];
@@ -103,17 +103,17 @@ export class PathCheck {
     fitted: FittedModel,
     { limits, checkpoint }: Pick<ConformanceRequest, "limits" | "checkpoint">,
     expected: number,
-    real: ReadonlySet<string>,
+    genuineErrors: ReadonlySet<string>,
   ) {
     const { whole } = fitted;
     this.#fitted = fitted;
     this.#limits = limits;
     this.#expected = Math.max(1, expected);
-    this.#real = real;
+    this.#genuineErrors = genuineErrors;
     this.#machine = limitedMachine(whole, checkpoint);
     this.#evaluator = new IncrementalEvaluator(whole, { checkpoint });
     this.#budgets = new FaultBudgets(whole, fitted.declaredFaults);
-    this.#watched = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
+    this.#tracked = whole.properties.map((property) => ({ property, states: 0, work: 0, isCurrent: false }));
   }
 
   get hasViolation(): boolean {
@@ -122,20 +122,20 @@ export class PathCheck {
 
   /** Starts the replay in the full-model state that corresponds to `lean`, the search's initial state. */
   start(lean: State): void {
-    const state = initialStatesInBounds(this.#machine, this.#real).find((state) => this.#same(lean, state));
+    const state = initialStatesInBounds(this.#machine, this.#genuineErrors).find((state) => this.#same(lean, state));
     if (state) this.#enter(state, undefined);
   }
 
-  follow(place: LogPosition): void {
-    if (place.via?.kind === "gap" && place.via.steps.length === 0) this.#gaps += 1;
-    for (const step of place.via?.steps ?? []) this.#take(step, place);
+  follow(searchNode: SearchNode): void {
+    if (searchNode.via?.kind === "gap" && searchNode.via.steps.length === 0) this.#gaps += 1;
+    for (const step of searchNode.via?.steps ?? []) this.#take(step, searchNode);
   }
 
   /** Ends the replay. The last state is checked even if the work budget is exhausted. */
   finish(): void {
     if (!this.#state) return;
     const maxWork = Math.max(this.#limits.work ?? 0, minWorkPerState);
-    for (const one of this.#watched) if (!one.ending && !one.isCurrent) this.#evaluateOrGiveUp(one, maxWork);
+    for (const one of this.#tracked) if (!one.ending && !one.isCurrent) this.#evaluateOrGiveUp(one, maxWork);
     this.#isComplete = true;
   }
 
@@ -150,7 +150,7 @@ export class PathCheck {
       states,
       isComplete,
       gaps,
-      invariants: this.#watched.map(({ property, states, work, ending }) => ({
+      invariants: this.#tracked.map(({ property, states, work, ending }) => ({
         property,
         states,
         work,
@@ -171,7 +171,7 @@ export class PathCheck {
     );
   }
 
-  #take(step: Step, place: LogPosition): void {
+  #take(step: Step, searchNode: SearchNode): void {
     const { action, self, parameters, picks, envelope } = step.label;
     this.#taken.set(action.id, (this.#taken.get(action.id) ?? 0) + 1);
     if (!this.#state) return;
@@ -186,25 +186,25 @@ export class PathCheck {
     const next = attempt.steps.find(({ label }) => samePicks(label.picks, picks));
     if (next) {
       this.#budgets.follow(next);
-      this.#enter(next.target, place);
+      this.#enter(next.target, searchNode);
       return;
     }
     const failure = attempt.refusals.find((refusal) => refusal.failure)?.failure;
     assert(failure, "the full model cannot replay a step of the model without ghosts");
-    if ((failure.rule === "range" || failure.rule === "capacity") && !this.#real.has(failure.message))
+    if ((failure.rule === "range" || failure.rule === "capacity") && !this.#genuineErrors.has(failure.message))
       throw new OutOfBounds(failure);
-    this.#failed = { place, failure };
+    this.#failed = { place: searchNode, failure };
     this.violatedIn ??= this.states + 1;
     this.#state = undefined;
   }
 
-  #enter(state: State, place: LogPosition | undefined): void {
+  #enter(state: State, searchNode: SearchNode | undefined): void {
     this.#state = state;
-    this.#place = place;
+    this.#searchNode = searchNode;
     this.states += 1;
     this.#evaluator.advance(state);
     const { work, workPerState } = this.#limits;
-    for (const one of this.#watched) {
+    for (const one of this.#tracked) {
       one.isCurrent = false;
       if (one.ending) continue;
       if (work === undefined) this.#evaluateOrGiveUp(one, workPerState);
@@ -217,33 +217,33 @@ export class PathCheck {
    * over the path, so an expensive one cannot starve the others. With an allowance of 0, it still counts as evaluated
    * if nothing that it reads has changed.
    */
-  #allowance(one: Watched, work: number): number {
-    const { length } = this.#watched;
+  #allowance(one: TrackedInvariant, work: number): number {
+    const { length } = this.#tracked;
     const share = (work * Math.min(1, (this.states + headStart) / this.#expected)) / length;
     return one.work < share ? Math.max(work, minWorkPerState) / length : 0;
   }
 
-  #evaluateOrGiveUp(one: Watched, maxWork: number): void {
+  #evaluateOrGiveUp(one: TrackedInvariant, maxWork: number): void {
     this.#evaluate(one, maxWork);
-    if (!one.isCurrent) one.ending = { kind: "given up", place: this.#place, maxWork };
+    if (!one.isCurrent) one.ending = { kind: "given up", place: this.#searchNode, maxWork };
   }
 
-  #evaluate(one: Watched, maxWork: number): void {
+  #evaluate(one: TrackedInvariant, maxWork: number): void {
     const { property } = one;
-    const place = this.#place;
+    const searchNode = this.#searchNode;
     const began = this.#evaluator.work;
     const result = maxWork > 0 ? this.#evaluator.evaluate(property, maxWork) : this.#evaluator.cached(property);
     one.work += this.#evaluator.work - began;
     if (!result) return;
-    if ("failure" in result) this.#violate(one, { kind: "violated", place, failure: result.failure });
+    if ("failure" in result) this.#violate(one, { kind: "violated", place: searchNode, failure: result.failure });
     else if (!result.value && this.#budgets.isExceeded && isAboutFaultsOnly(property))
-      one.ending = { kind: "assumption ended", place };
-    else if (!result.value) this.#violate(one, { kind: "violated", place });
+      one.ending = { kind: "assumption ended", place: searchNode };
+    else if (!result.value) this.#violate(one, { kind: "violated", place: searchNode });
     one.isCurrent = true;
     one.states += 1;
   }
 
-  #violate(one: Watched, ending: Ending): void {
+  #violate(one: TrackedInvariant, ending: InvariantEnd): void {
     one.ending = ending;
     this.#broken ??= { ...ending, property: one.property };
     this.violatedIn ??= this.states;

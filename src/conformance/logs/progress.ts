@@ -4,9 +4,9 @@
  */
 import type { Advisor } from "./advisor.ts";
 import type { LogSearch, PreparedSearch } from "./attempt.ts";
-import type { Damage } from "./log/damage.ts";
+import type { LogErrors } from "./log/damage.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { whyNotLocal } from "./model/locality.ts";
 import type { Conformance, ConformanceOutcome, ConformancePhase, Stop } from "./outcome.ts";
@@ -21,7 +21,7 @@ export interface Pass {
   readonly search: PreparedSearch;
   readonly path: PathCheck;
   readonly advisor: Advisor | undefined;
-  recent: readonly LogPosition[];
+  recent: readonly SearchNode[];
 }
 
 export interface FinishedPass {
@@ -30,7 +30,7 @@ export interface FinishedPass {
 }
 
 export class Progress {
-  readonly damage: Damage;
+  readonly damage: LogErrors;
   phase: ConformancePhase = "reading";
   survey: Survey | undefined;
   /** The pass that determines the verdict. */
@@ -41,7 +41,7 @@ export class Progress {
   /** The earlier pass that got furthest. */
   #earlier: Pass | undefined;
 
-  constructor(damage: Damage) {
+  constructor(damage: LogErrors) {
     this.damage = damage;
   }
 

@@ -10,13 +10,17 @@ import type { Action, Model } from "../../language/ir/index.ts";
 import { isSameEnvelope } from "./code-steps.ts";
 import type { Item } from "./log/items.ts";
 import type { MessageViews } from "./message-views.ts";
-import { looksFurther } from "./model/reads.ts";
+import { readsBeyondVariables } from "./model/reads.ts";
 
 /**
  * Returns the head of the queue if the item receives a message queued behind it, or `any` if the log does not determine
  * what the item receives.
  */
-export function inTheWayOf(item: Item | undefined, state: State, views: MessageViews): Envelope | "any" | undefined {
+export function blockingMessage(
+  item: Item | undefined,
+  state: State,
+  views: MessageViews,
+): Envelope | "any" | undefined {
   if (item?.kind === "gap") return "any";
   const received = item?.kind === "event" ? item.event.msg?.received : undefined;
   if (!received) return undefined;
@@ -30,7 +34,7 @@ export function inTheWayOf(item: Item | undefined, state: State, views: MessageV
 }
 
 /** Whether losses can be deferred: all networks are FIFO, and messages affect nothing but their own logged delivery. */
-export const canPutOffLosses = (
+export const canDeferLosses = (
   { networks, actions }: Model,
   { logged }: HeaderLine,
   silent: readonly Action[],
@@ -39,5 +43,6 @@ export const canPutOffLosses = (
   networks.every(({ discipline }) => discipline === "fifo") &&
   !silent.some(({ receives }) => receives) &&
   !actions.some(
-    (action) => action.urgent || looksFurther([action.conditions, action.guard, action.parameters, action.body]),
+    (action) =>
+      action.urgent || readsBeyondVariables([action.conditions, action.guard, action.parameters, action.body]),
   );

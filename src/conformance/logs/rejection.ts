@@ -7,7 +7,7 @@ import type { Span } from "../../base/source/index.ts";
 import type { Refusal } from "../../checker/interpreter/index.ts";
 import type { LogSearch } from "./attempt.ts";
 import type { Item } from "./log/items.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import type { Matches, Mismatch } from "./matcher.ts";
 import type { Moves } from "./moves.ts";
 
@@ -27,9 +27,9 @@ export interface BlockedEvent {
 
 export interface Prefix {
   /** The search node at which the search got stuck. */
-  readonly from: LogPosition;
+  readonly from: SearchNode;
   /** The first search nodes reached from there by advancing the other nodes. */
-  readonly onward: readonly LogPosition[];
+  readonly onward: readonly SearchNode[];
   /** The number of events matched. */
   readonly explained: number;
   /** For each node, the sequence number of its last matched event. */
@@ -46,15 +46,15 @@ export interface Rejection {
   readonly unfinished?: string;
 }
 
-const mostShown = 4;
-const mostOnward = 30;
+const maxShown = 4;
+const maxOnward = 30;
 
-export function rejection({ moves, local, result }: LogSearch): Rejection {
+export function explainRejection({ moves, local, result }: LogSearch): Rejection {
   const groups = new Map<string, Prefix[]>();
-  for (const place of result.stuck) {
-    const group = groups.get(place.positions.join()) ?? [];
-    group.push(prefix(moves, local, place));
-    groups.set(place.positions.join(), group);
+  for (const searchNode of result.stuck) {
+    const group = groups.get(searchNode.positions.join()) ?? [];
+    group.push(prefix(moves, local, searchNode));
+    groups.set(searchNode.positions.join(), group);
   }
   const prefixes = [...groups.values()].flatMap((group) => group.sort(byReason).slice(0, 1));
   return {
@@ -79,21 +79,21 @@ const distanceOf = ({ mismatches }: BlockedEvent): number =>
  * Extends a stuck search node by all events that can still be matched without the blocked ones, and explains those that
  * are blocked.
  */
-function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
-  const { header } = moves.around;
+function prefix(moves: Moves, local: boolean, stuck: SearchNode): Prefix {
+  const { header } = moves.context;
   const refused = new Set<number>();
-  let place = stuck;
-  const onward: LogPosition[] = [];
+  let searchNode = stuck;
+  const onward: SearchNode[] = [];
   if (local)
     for (let going = true; going; ) {
       going = false;
-      for (const node of moves.ready(place)) {
+      for (const node of moves.ready(searchNode)) {
         if (refused.has(node)) continue;
-        const [next] = moves.explain(place, node);
+        const [next] = moves.explain(searchNode, node);
         if (next) {
-          place = { ...next };
-          place.before = undefined;
-          if (onward.length < mostOnward) onward.push(place);
+          searchNode = { ...next };
+          searchNode.before = undefined;
+          if (onward.length < maxOnward) onward.push(searchNode);
           going = true;
           break;
         }
@@ -103,25 +103,25 @@ function prefix(moves: Moves, local: boolean, stuck: LogPosition): Prefix {
   const blocked: BlockedEvent[] = [];
   const held: { node: string; by: string }[] = [];
   for (const [node, name] of header.nodes.entries()) {
-    const item = moves.next(place, node);
+    const item = moves.next(searchNode, node);
     if (!item) continue;
-    const by = moves.holding(place, node, item);
+    const by = moves.blockingNode(searchNode, node, item);
     if (by !== undefined) held.push({ node: name, by });
-    else blocked.push(explainBlocked(moves, place, name, item));
+    else blocked.push(explainBlocked(moves, searchNode, name, item));
   }
-  const reached = header.nodes.map((node, at) => ({ node, event: place.reached[at] ?? 0 }));
+  const reached = header.nodes.map((node, at) => ({ node, event: searchNode.reached[at] ?? 0 }));
   // A message that is not yet in flight is a weaker explanation than an enabled step that differs.
   const weight = ({ mismatches, problem }: BlockedEvent) => (problem !== undefined || mismatches.length > 0 ? 0 : 1);
   const sorted = blocked.sort((one, other) => weight(one) - weight(other) || one.item.line - other.item.line);
-  return { from: stuck, onward, explained: place.explained, reached, blocked: sorted, held };
+  return { from: stuck, onward, explained: searchNode.explained, reached, blocked: sorted, held };
 }
 
-function explainBlocked(moves: Moves, place: LogPosition, node: string, item: Item): BlockedEvent {
+function explainBlocked(moves: Moves, searchNode: SearchNode, node: string, item: Item): BlockedEvent {
   if (item.kind === "gap")
     return { node, item, refusals: [], mismatches: [], problem: "no sequence of model steps can fill this gap" };
-  const { refusals, mismatches, problem, nearest: others } = moves.match(place, item, true);
+  const { refusals, mismatches, problem, nearest: others } = moves.match(searchNode, item, true);
   const name = item.kind === "event" ? item.event.action : item.fault.fault;
-  const { model } = moves.around.matcher.machine;
+  const { model } = moves.context.matcher.machine;
   const action =
     refusals[0]?.label.action ??
     mismatches[0]?.steps[0]?.label.action ??
@@ -132,18 +132,20 @@ function explainBlocked(moves: Moves, place: LogPosition, node: string, item: It
     ...(action ? { source: action.span } : {}),
     ...(problem === undefined ? {} : { problem }),
     ...(others ? { nearest: others } : {}),
-    ...worthShowing(refusals, mismatches),
+    ...selectReasons(refusals, mismatches),
   };
 }
 
 /** Removes duplicate reasons, and keeps only the first few reasons and the closest mismatches. */
-export function worthShowing(
+export function selectReasons(
   refusals: readonly Refusal[],
   mismatches: readonly Mismatch[],
 ): Pick<BlockedEvent, "refusals" | "mismatches"> {
-  const unlike = refusals.filter((one, at) => refusals.findIndex((other) => other.reason === one.reason) === at);
+  const distinctRefusals = refusals.filter(
+    (one, at) => refusals.findIndex((other) => other.reason === one.reason) === at,
+  );
   const texts = mismatches.map(({ differences }) => JSON.stringify(differences));
   const different = mismatches.filter((_, at) => texts.indexOf(texts[at] ?? "") === at);
   const nearest = different.sort((one, other) => one.differences.length - other.differences.length);
-  return { refusals: unlike.slice(0, mostShown), mismatches: nearest.slice(0, mostShown) };
+  return { refusals: distinctRefusals.slice(0, maxShown), mismatches: nearest.slice(0, maxShown) };
 }

@@ -5,12 +5,12 @@
 import { lower } from "../../language/ir/index.ts";
 import { readSettings } from "../../language/syntax/index.ts";
 import { type ConformanceRequest, type LogSearch, prepareSearch } from "./attempt.ts";
-import type { Overlooked } from "./comparison.ts";
+import type { IgnoredVariables } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
-import type { LogPosition } from "./log-position.ts";
+import type { SearchNode } from "./log-position.ts";
 import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
-import { NoStart, OutOfBounds } from "./model/out-of-bounds.ts";
+import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, eventName } from "./moves.ts";
 import type { Rejection } from "./rejection.ts";
 import { TooFewMembers } from "./values.ts";
@@ -25,8 +25,8 @@ export interface Remedy {
 }
 
 /** Logs with more events are not searched again from the start. */
-const mostEvents = 20_000;
-const mostPlaces = 50_000;
+const maxEvents = 20_000;
+const maxSearchNodes = 50_000;
 
 /** A log that was rejected, and why. */
 interface Rejected {
@@ -37,7 +37,7 @@ interface Rejected {
 }
 
 /** Appends each remedy to `found` immediately, so that it survives if the check is cancelled. */
-export function seekRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
+export function findRemedies(request: ConformanceRequest, rejected: Rejected, found: Remedy[]): void {
   const { attempt, survey } = rejected;
   const [prefix] = rejected.rejection.prefixes;
   const [blocked] = prefix?.blocked ?? [];
@@ -56,17 +56,17 @@ export function seekRemedies(request: ConformanceRequest, rejected: Rejected, fo
     const [nearest] = blocked.mismatches;
     const variables = (nearest?.differences ?? []).map((difference) => difference.name);
     if (variables.length > 0 && !variables.some((name) => messages.has(name))) {
-      const overlooked = new Map<string, Overlooked>([[name, { variables: new Set(variables) }]]);
+      const ignoredVariables = new Map<string, IgnoredVariables>([[name, { variables: new Set(variables) }]]);
       enter(
         `${list(variables)} in event ${i} of ${node} ${variables.length === 1 ? "is" : "are"} not compared`,
-        goOn(request, rejected, stuck, { overlooked }),
+        resumeSearch(request, rejected, stuck, { ignoredVariables }),
       );
     }
-    enter(`event ${i} of ${node} is ignored`, goOn(request, rejected, stuck, { ignored: new Set([name]) }));
+    enter(`event ${i} of ${node} is ignored`, resumeSearch(request, rejected, stuck, { ignored: new Set([name]) }));
   }
-  if (survey.events <= mostEvents)
+  if (survey.events <= maxEvents)
     for (const { words, settings, silent } of faultsThatMayHelp(blocked.item, attempt))
-      enter(words, startAgain(request, survey, settings, silent));
+      enter(words, restartSearch(request, survey, settings, silent));
 }
 
 /** The names of differences that concern messages rather than variables. */
@@ -76,17 +76,25 @@ const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
 /** Resumes the search from the stuck search node under extra assumptions. */
-function goOn(
+function resumeSearch(
   request: ConformanceRequest,
   { attempt, survey, fitted }: Rejected,
-  stuck: LogPosition,
+  stuck: SearchNode,
   assumptions: Assumptions,
 ): LogSearch | undefined {
-  const start: LogPosition = { ...stuck };
+  const start: SearchNode = { ...stuck };
   start.before = undefined;
-  const limited = { ...request, limits: { ...request.limits, places: mostPlaces } };
+  const limited = { ...request, limits: { ...request.limits, places: maxSearchNodes } };
   const from = { moves: attempt.moves, starts: [start], values: attempt.values };
-  return prepareSearch(limited, survey, fitted, attempt.moves.around.real, assumptions, undefined, from).run();
+  return prepareSearch(
+    limited,
+    survey,
+    fitted,
+    attempt.moves.context.genuineErrors,
+    assumptions,
+    undefined,
+    from,
+  ).run();
 }
 
 interface FaultAllowed {
@@ -96,7 +104,7 @@ interface FaultAllowed {
 }
 
 function faultsThatMayHelp(item: Item, { moves }: LogSearch): readonly FaultAllowed[] {
-  const { model } = moves.around.matcher.machine;
+  const { model } = moves.context.matcher.machine;
   const receives =
     item.kind === "event" && model.actions.some(({ name, receives }) => receives && name === item.event.action);
   const inOrder = model.networks.some(({ discipline }) => discipline === "fifo");
@@ -127,7 +135,7 @@ function faultsThatMayHelp(item: Item, { moves }: LogSearch): readonly FaultAllo
 }
 
 /** Searches again from the start of the log, in a model that allows one more fault. */
-function startAgain(
+function restartSearch(
   request: ConformanceRequest,
   survey: Survey,
   more: readonly string[],
@@ -137,7 +145,7 @@ function startAgain(
   if (!lower(request.program, request.unit, settings, { largeSets: true }).value) return undefined;
   const fitter = new ModelFitter(request.program, request.unit, settings, survey);
   fitter.startWith(request.mapping);
-  const limited = { ...request, limits: { ...request.limits, places: mostPlaces } };
+  const limited = { ...request, limits: { ...request.limits, places: maxSearchNodes } };
   for (let rounds = 0; rounds < 20; rounds++) {
     const { value: fitted } = fitter.build();
     if (!fitted) return undefined;
@@ -151,7 +159,7 @@ function startAgain(
           : problem instanceof OutOfBounds && fitter.grow(problem.limit)
       )
         continue;
-      if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoStart)
+      if (problem instanceof TooFewMembers || problem instanceof OutOfBounds || problem instanceof NoInitialState)
         return undefined;
       throw problem;
     }

@@ -14,7 +14,14 @@ import {
 } from "../../checker/interpreter/index.ts";
 import { cardinality, type SymmetricType, type Type } from "../../language/ir/index.ts";
 import { isObject } from "./log/parse-line.ts";
-import { type Meanings, Misread, misread, modelValue, readEntries, readItems } from "./model-value.ts";
+import {
+  ConversionError,
+  type NameResolver,
+  readEntries,
+  readItems,
+  throwTypeMismatch,
+  toModelValue,
+} from "./model-value.ts";
 
 /** Thrown if the log has more distinct values than the type has members, so the model must be enlarged. */
 export class TooFewMembers extends Error {
@@ -32,7 +39,7 @@ export class TooFewMembers extends Error {
 export class ValueReader {
   /** For each symmetric type, maps logged values to members. */
   readonly members = new Map<string, Map<string, string>>();
-  readonly #meanings: Meanings;
+  readonly #resolver: NameResolver;
 
   readonly #isByName: boolean;
 
@@ -42,7 +49,7 @@ export class ValueReader {
    */
   constructor(nodes: ReadonlyMap<string, string>, isByName = false) {
     this.#isByName = isByName;
-    this.#meanings = {
+    this.#resolver = {
       process: (name) => nodes.get(name) ?? name,
       member: (type, given) => this.#memberOf(type, given as Json),
       absentIsNone: false,
@@ -50,7 +57,7 @@ export class ValueReader {
   }
 
   read(type: Type, json: Json): Value {
-    return modelValue(type, json, this.#meanings);
+    return toModelValue(type, json, this.#resolver);
   }
 
   /** Reads a value that is logged either in full or as a delta from `before`. */
@@ -59,7 +66,7 @@ export class ValueReader {
     if (type.kind === "seq" && typeof json["#keep"] === "number") {
       const list = before as List<Value>;
       const keep = json["#keep"];
-      if (keep > list.size) throw new Misread(`cannot keep ${keep} items: the sequence has only ${list.size}`);
+      if (keep > list.size) throw new ConversionError(`cannot keep ${keep} items: the sequence has only ${list.size}`);
       return list.slice(0, keep).concat(this.#readList(type.item, json["#append"]));
     }
     if (type.kind === "set" && (json["#insert"] !== undefined || json["#remove"] !== undefined))
@@ -68,19 +75,19 @@ export class ValueReader {
         .subtract(this.#readList(type.item, json["#remove"]));
     if (type.kind === "map" && json["#put"] !== undefined) {
       const { entries } = before as { readonly entries: ImmutableMap<Value, Value> };
-      return mapValue(entries.concat(readEntries(type, { "#map": json["#put"] }, this.#meanings)));
+      return mapValue(entries.concat(readEntries(type, { "#map": json["#put"] }, this.#resolver)));
     }
     return this.read(type, json);
   }
 
   #readList(item: Type, json: Json | undefined): readonly Value[] {
-    return readItems(item, json ?? [], this.#meanings);
+    return readItems(item, json ?? [], this.#resolver);
   }
 
   #memberOf(type: SymmetricType, json: Json): string {
     if (type.ordered || this.#isByName) {
       if (typeof json === "string" && type.members.includes(json)) return json;
-      return misread(json, type.members.join(", "));
+      return throwTypeMismatch(json, type.members.join(", "));
     }
     let known = this.members.get(type.name);
     if (!known) {

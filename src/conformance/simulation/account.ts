@@ -1,8 +1,8 @@
 /** Formats the explanation of a violation in a simulated run: the last events on which it causally depends. */
-import { dataText, isRecord, type Outgoing, type TypedData } from "../protocol/runtime/index.ts";
-import type { Chronicle, Occurrence } from "./chronicle.ts";
-import type { BrokenRule } from "./referee.ts";
-import type { Scene, SimulatedRun } from "./run.ts";
+import { canonicalText, isRecord, type Outgoing, type TypedData } from "../protocol/runtime/index.ts";
+import type { EventLog, RunEvent } from "./chronicle.ts";
+import type { RuleViolation } from "./referee.ts";
+import type { SimulatedRun, SimulationConfig } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
 
 export interface RunRow {
@@ -14,8 +14,8 @@ export interface RunRow {
   readonly sent: readonly string[];
 }
 
-export interface RunAccount {
-  readonly violation: BrokenRule;
+export interface RunExplanation {
+  readonly violation: RuleViolation;
   readonly rows: readonly RunRow[];
   /** The number of events before the first row. */
   readonly earlier: number;
@@ -24,14 +24,18 @@ export interface RunAccount {
   /** For a linearizability violation, why the failing operation's result is impossible. */
   readonly reasons: readonly string[];
   /** The event log and config, for diagrams. It is a function so that it is omitted from JSON. */
-  readonly course: () => { readonly chronicle: Chronicle; readonly scene: Scene };
+  readonly details: () => { readonly eventLog: EventLog; readonly config: SimulationConfig };
 }
 
-const mostRows = 18;
-const longestValue = 60;
+const maxRows = 18;
+const maxValueLength = 60;
 
-export function accountOfRun({ violation, chronicle, history }: SimulatedRun, plan: RunPlan, scene: Scene): RunAccount {
-  const rows = chronicle.leadingTo(violation!.about, mostRows);
+export function explainRun(
+  { violation, eventLog, history }: SimulatedRun,
+  plan: RunPlan,
+  config: SimulationConfig,
+): RunExplanation {
+  const rows = eventLog.causalPast(violation!.about, maxRows);
   const anomaly = history?.result.partitions.find((partition) => partition.violation)?.violation;
   const failing = anomaly?.unplaced.find(({ operation }) => operation === anomaly.operation);
   return {
@@ -40,19 +44,19 @@ export function accountOfRun({ violation, chronicle, history }: SimulatedRun, pl
     earlier: (rows[0]?.number ?? 1) - 1,
     needed: neededFor(plan),
     reasons: failing?.reasons ?? [],
-    course: () => ({ chronicle, scene }),
+    details: () => ({ eventLog, config }),
   };
 }
 
 function neededFor({ faults, loss, duplication, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
   const names = { crash: ["crash", "crashes"], partition: ["partition", "partitions"], pause: ["pause", "pauses"] };
-  const befallen = Object.entries(names).flatMap(([kind, [one, several]]) => {
+  const faultCounts = Object.entries(names).flatMap(([kind, [one, several]]) => {
     const count = faults.filter((fault) => fault.kind === kind).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? one : several}`];
   });
   return [
     ...Object.keys(liars).map((name) => `Byzantine behaviour of ${name}`),
-    ...befallen,
+    ...faultCounts,
     ...(drift ? ["slow clocks"] : []),
     ...(loss > 0 ? ["lost messages"] : []),
     ...(duplication > 0 ? ["duplicated messages"] : []),
@@ -61,7 +65,7 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {},
   ];
 }
 
-export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunRow {
+export function runRow({ at, who, what, sent, isInterrupted }: RunEvent): RunRow {
   const row = { at, who, sent: arrowsOf(sent), changes: [] };
   if (what.kind === "fault")
     return { ...row, what: { crash: "crashes", pause: "pauses", resume: "resumes" }[what.fault] };
@@ -79,7 +83,7 @@ export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunR
   const { type, from } = input;
   const text = typedText(input);
   const isOwn = from === who;
-  const told =
+  const description =
     type === "start" && isOwn
       ? "starts"
       : type === "restart" && isOwn
@@ -95,7 +99,7 @@ export function runRow({ at, who, what, sent, isInterrupted }: Occurrence): RunR
     ...(type === "restart" && isOwn ? [`recovered state: ${short(before)}`] : []),
     ...changesOf(before, after),
   ];
-  return { ...row, what: isInterrupted ? `${told}, and crashes mid-step` : told, changes };
+  return { ...row, what: isInterrupted ? `${description}, and crashes mid-step` : description, changes };
 }
 
 /** Formats a message or input, such as `Vote { term: 1 }`. */
@@ -110,7 +114,7 @@ export const operationText = (call: unknown, result?: unknown): string =>
 export const memoryValues = (memory: unknown): readonly { readonly name: string; readonly value: string }[] =>
   Object.entries(isRecord(memory) ? memory : { memory }).map(([name, value]) => ({
     name,
-    value: short(value, 4 * longestValue),
+    value: short(value, 4 * maxValueLength),
   }));
 
 function callText(call: unknown): string {
@@ -142,7 +146,7 @@ function arrowsOf(sent: readonly Outgoing[]): readonly string[] {
 }
 
 /** Formats an implementation value, eliding the middle of long ones. */
-function short(data: unknown, longest = longestValue): string {
-  const text = dataText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
-  return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
+function short(data: unknown, maxLength = maxValueLength): string {
+  const text = canonicalText(data, "a value").replace(/"([\w.-]+)"/g, "$1");
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 16)}…${text.slice(-15)}`;
 }

@@ -9,16 +9,16 @@ import type { Protocol } from "../protocol/definition/index.ts";
 import { headerOf, type Models } from "./scene.ts";
 
 /** Returns the lines unchanged if the model cannot have that many clients; the header then lists only the nodes. */
-export function castClients(
+export function mapClientsToProcesses(
   lines: readonly string[],
   { model, sized, bounding }: Models,
   protocol: Protocol,
 ): readonly string[] {
-  const told = lines.map((line) => JSON.parse(line) as TraceLine);
-  const [header] = told;
+  const parsed = lines.map((line) => JSON.parse(line) as TraceLine);
+  const [header] = parsed;
   if (!header || !("trace" in header)) return lines;
   const kinds = new Map<string, string>();
-  for (const line of told)
+  for (const line of parsed)
     if ("i" in line && "action" in line && !header.nodes.includes(line.node) && !kinds.has(line.node))
       kinds.set(line.node, kindOf(line, model, header.nodes));
   const counts = new Map<string, number>();
@@ -34,7 +34,7 @@ export function castClients(
   }
   const whole = { ...header, ...headerOf(protocol, large, bounding) };
   const none = Object.fromEntries(whole.nodes.map((node) => [node, 0]));
-  const rest = told.slice(1).map((line) => {
+  const rest = parsed.slice(1).map((line) => {
     const renamed = rename(line as unknown as Json, names) as { readonly end?: object };
     return renamed.end ? { end: { ...none, ...renamed.end } } : renamed;
   });

@@ -5,7 +5,7 @@
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Outgoing, StepCall } from "../protocol/runtime/index.ts";
 
-export interface Occurrence {
+export interface RunEvent {
   readonly number: number;
   /** Virtual milliseconds. */
   readonly at: number;
@@ -28,10 +28,10 @@ export interface Occurrence {
 }
 
 /** The number of recent events that are always kept. Reports do not need older ones. */
-const mostKept = 4000;
+const maxKept = 4000;
 
 /** Whether the event is a timer or input step that had no effect. */
-const isIdle = ({ what, sent, isInterrupted }: Occurrence): boolean =>
+const isIdle = ({ what, sent, isInterrupted }: RunEvent): boolean =>
   what.kind === "step" &&
   !what.isMessage &&
   !isInterrupted &&
@@ -39,21 +39,21 @@ const isIdle = ({ what, sent, isInterrupted }: Occurrence): boolean =>
   what.call.before === what.call.after &&
   !["start", "restart"].includes(what.call.input.type);
 
-export class Chronicle {
+export class EventLog {
   /**
    * Partition changes, each with the number of the preceding event. An empty `side` means that the partition healed.
    */
-  readonly splits: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
-  readonly #kept: Occurrence[] = [];
+  readonly partitions: { readonly after: number; readonly at: number; readonly side: readonly string[] }[] = [];
+  readonly #kept: RunEvent[] = [];
   readonly #latest = new Map<string, number>();
   #count = 0;
 
   /** Appends an event. `cause` is the number of the event that sent the message or started the timer. */
-  tell(at: number, who: string, what: Occurrence["what"], cause?: number): Occurrence {
+  record(at: number, who: string, what: RunEvent["what"], cause?: number): RunEvent {
     const number = ++this.#count;
     const previous = this.#latest.get(who);
     // Initialize every field so that V8 uses a single object shape.
-    const occurrence: Occurrence = {
+    const event: RunEvent = {
       number,
       at,
       who,
@@ -65,34 +65,34 @@ export class Chronicle {
       isInterrupted: false,
     };
     this.#latest.set(who, number);
-    this.#kept.push(occurrence);
-    if (this.#kept.length > 2 * mostKept) this.#kept.splice(0, mostKept);
-    return occurrence;
+    this.#kept.push(event);
+    if (this.#kept.length > 2 * maxKept) this.#kept.splice(0, maxKept);
+    return event;
   }
 
   get last(): number {
     return this.#count;
   }
 
-  numbered = (number: number): Occurrence | undefined => this.#kept[number - (this.#kept[0]?.number ?? 1)];
+  eventAt = (number: number): RunEvent | undefined => this.#kept[number - (this.#kept[0]?.number ?? 1)];
 
   lose(message: Outgoing, cause: number): void {
-    const sender = this.numbered(cause);
+    const sender = this.eventAt(cause);
     if (sender) sender.lost = [...(sender.lost ?? []), message];
   }
 
   lastOf = (who: string): number | undefined => this.#latest.get(who);
 
   /** Returns up to `maxCount` of the latest events in the causal past of `ends`. */
-  leadingTo(ends: readonly number[], most: number): readonly Occurrence[] {
+  causalPast(ends: readonly number[], maxCount: number): readonly RunEvent[] {
     const first = this.#kept[0]?.number ?? 1;
     const wanted = new Set(ends);
-    const found: Occurrence[] = [];
-    for (let number = Math.max(0, ...ends); number >= first && found.length < most; number--) {
-      const occurrence = this.numbered(number);
-      if (!occurrence || !wanted.delete(number)) continue;
-      if (ends.includes(number) || !isIdle(occurrence)) found.unshift(occurrence);
-      for (const cause of [occurrence.previous, occurrence.cause]) if (cause) wanted.add(cause);
+    const found: RunEvent[] = [];
+    for (let number = Math.max(0, ...ends); number >= first && found.length < maxCount; number--) {
+      const event = this.eventAt(number);
+      if (!event || !wanted.delete(number)) continue;
+      if (ends.includes(number) || !isIdle(event)) found.unshift(event);
+      for (const cause of [event.previous, event.cause]) if (cause) wanted.add(cause);
     }
     return found;
   }

@@ -5,16 +5,16 @@
 
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
-import { type ClientMove, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./agenda.ts";
+import { type ClientAction, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
+import type { EventQueue } from "./agenda.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 
 interface Connection {
-  readonly eventQueue: Agenda;
+  readonly eventQueue: EventQueue;
   readonly nodes: { readonly [kind: string]: readonly string[] };
   /** The nodes that clients can send requests to. */
-  readonly everybody: readonly string[];
+  readonly recipients: readonly string[];
   ask(outgoing: Outgoing): void;
   record(line: OperationLine): void;
 }
@@ -29,7 +29,7 @@ export class Clients {
   #waits = 0;
   readonly #hasObject: boolean;
   /** Clients that have received a reply since their current operation began. */
-  readonly #hearing = new Set<WorkloadClient>();
+  readonly #hasReply = new Set<WorkloadClient>();
   /** Whether a client has sent a request and waited for its answer. With an object, every request needs one. */
   expectsAnswer = false;
   /**
@@ -50,7 +50,7 @@ export class Clients {
     this.#plan = plan;
     this.#hasObject = object !== undefined;
     let written = 0;
-    const { nodes, everybody } = connection;
+    const { nodes, recipients } = connection;
     this.#clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
       const own = random.fork();
       return new WorkloadClient({
@@ -59,7 +59,7 @@ export class Clients {
         object,
         operations: plan.operations,
         nodes,
-        everybody,
+        recipients,
         random: () => own.fraction(),
         fresh: () => ++written,
       });
@@ -67,20 +67,20 @@ export class Clients {
   }
 
   begin(): void {
-    for (const client of this.#clients) this.#think(client);
+    for (const client of this.#clients) this.#scheduleNextOperation(client);
   }
 
   /**
    * Delivers a message. Returns whether it was addressed to one of the clients, possibly under a name that it no longer
    * uses.
    */
-  hear(outgoing: Outgoing): boolean {
-    const client = this.#clients.find((one) => one.goesBy(outgoing.to));
-    const move = client?.hear(outgoing);
+  receive(outgoing: Outgoing): boolean {
+    const client = this.#clients.find((one) => one.hasName(outgoing.to));
+    const move = client?.receive(outgoing);
     if (client && move) {
-      this.#hearing.add(client);
+      this.#hasReply.add(client);
       this.isAnswered ||= !this.#hasObject;
-      this.#carryOut(client, move);
+      this.#execute(client, move);
     }
     return client !== undefined;
   }
@@ -90,25 +90,25 @@ export class Clients {
     return this.#clients.every((client) => !client.isBusy);
   }
 
-  #think(client: WorkloadClient): void {
+  #scheduleNextOperation(client: WorkloadClient): void {
     const { eventQueue } = this.#connection;
     eventQueue.after(this.#random.between(1, this.#plan.leisure), () => {
-      if (eventQueue.now <= this.#plan.calm && !client.isDone) this.#carryOut(client, client.begin());
+      if (eventQueue.now <= this.#plan.calm && !client.isDone) this.#execute(client, client.begin());
     });
   }
 
-  #carryOut(client: WorkloadClient, { told, ask, within }: ClientMove): void {
-    for (const line of told) this.#connection.record(line);
+  #execute(client: WorkloadClient, { historyLines, ask, within }: ClientAction): void {
+    for (const line of historyLines) this.#connection.record(line);
     if (ask) this.#connection.ask(ask);
     this.expectsAnswer ||= ask !== undefined && (this.#hasObject || within !== 0);
-    this.isAnswered ||= this.#hearing.has(client) && told.some(({ operation }) => operation === "ok");
-    if (within === undefined) this.#hearing.delete(client);
+    this.isAnswered ||= this.#hasReply.has(client) && historyLines.some(({ operation }) => operation === "ok");
+    if (within === undefined) this.#hasReply.delete(client);
     const wait = ++this.#waits;
     this.#waiting.set(client, wait);
-    if (within === undefined) this.#think(client);
+    if (within === undefined) this.#scheduleNextOperation(client);
     else
       this.#connection.eventQueue.after(within, () => {
-        if (this.#waiting.get(client) === wait) this.#carryOut(client, client.giveUp());
+        if (this.#waiting.get(client) === wait) this.#execute(client, client.timeOut());
       });
   }
 }

@@ -3,39 +3,39 @@
  * failed since the last poll. It is therefore accurate unless a partition misleads it, but may miss a node that
  * restarts quickly.
  */
-import type { Agenda } from "./agenda.ts";
-import type { Hazards } from "./hazards.ts";
+import type { EventQueue } from "./agenda.ts";
+import type { EnabledFaults } from "./hazards.ts";
 import type { Random } from "./random.ts";
 import type { SimulatedNetwork } from "./simulated-network.ts";
 import type { SimulatedNode } from "./simulated-node.ts";
 
-interface Surroundings {
-  readonly agenda: Agenda;
+interface DetectorContext {
+  readonly eventQueue: EventQueue;
   readonly random: Random;
   readonly network: SimulatedNetwork;
-  readonly hazards: Hazards;
+  readonly enabledFaults: EnabledFaults;
 }
 
-const betweenLooks = [1, 80] as const;
+const pollInterval = [1, 80] as const;
 
 export function detectFailures(
   nodes: readonly SimulatedNode[],
-  { agenda, random, network, hazards }: Surroundings,
+  { eventQueue, random, network, enabledFaults }: DetectorContext,
 ): void {
   for (const node of nodes) {
     const { detector } = node.plan.code;
     if (!detector) continue;
-    const look = () => {
+    const poll = () => {
       for (const { name, condition } of nodes) {
-        const isGone = condition === "down" || (hazards.partition && network.separates(node.name, name));
+        const isGone = condition === "down" || (enabledFaults.partition && network.separates(node.name, name));
         if (!isGone) node.reported.delete(name);
         else if (node.condition === "up" && !node.reported.has(name)) {
           node.reported.add(name);
           node.take({ ...detector(name), from: node.name });
         }
       }
-      agenda.after(random.between(...betweenLooks), look);
+      eventQueue.after(random.between(...pollInterval), poll);
     };
-    look();
+    poll();
   }
 }

@@ -4,16 +4,16 @@
  */
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./agenda.ts";
-import { judged } from "./referee.ts";
+import type { EventQueue } from "./agenda.ts";
+import { evaluateRule } from "./referee.ts";
 
 interface Connection {
-  readonly eventQueue: Agenda;
-  readonly everybody: readonly Self[];
+  readonly eventQueue: EventQueue;
+  readonly members: readonly Self[];
   ask(outgoing: Outgoing): void;
 }
 
-const betweenRequests = 60;
+const retryInterval = 60;
 
 export class GoalSeeker {
   readonly #goal: Protocol["goal"];
@@ -33,19 +33,23 @@ export class GoalSeeker {
     const request = this.#goal?.requests?.[this.#request];
     if (!request) return;
     const { to, once, ...input } = request;
-    const meant = this.#connection.everybody.filter(({ names }) => to === undefined || isCalled(names, to));
-    const node = meant[this.#asked++ % meant.length];
-    if (once && this.#asked >= meant.length) this.#goOn();
+    const targets = this.#connection.members.filter(({ names }) => to === undefined || matchesName(names, to));
+    const node = targets[this.#asked++ % targets.length];
+    if (once && this.#asked >= targets.length) this.#nextRequest();
     if (node) this.#connection.ask({ to: node.name, message: { ...(input as TypedData), from: "client" } });
-    this.#connection.eventQueue.after(betweenRequests * this.#scale, () => this.begin());
+    this.#connection.eventQueue.after(retryInterval * this.#scale, () => this.begin());
   }
 
   /** Receives any message that no other client claims, since a request may name its own sender. */
-  hear({ message }: Outgoing): void {
+  receive({ message }: Outgoing): void {
     const goal = this.#goal;
     const request = goal?.requests?.[this.#request];
-    if (request && !request.once && judged("goal", (answer) => goal?.isAnswer?.(answer, request) ?? true, message))
-      this.#goOn();
+    if (
+      request &&
+      !request.once &&
+      evaluateRule("goal", (answer) => goal?.isAnswer?.(answer, request) ?? true, message)
+    )
+      this.#nextRequest();
   }
 
   /** Called after every event, so the expensive check of the states comes last. */
@@ -58,15 +62,17 @@ export class GoalSeeker {
     const goal = this.#goal;
     const request = goal?.requests?.[this.#request];
     return (
-      goal && (judged("goal", (all) => goal.missing(all), states) ?? (request && `no node answered ${request.type}`))
+      goal &&
+      (evaluateRule("goal", (all) => goal.missing(all), states) ?? (request && `no node answered ${request.type}`))
     );
   }
 
-  #goOn(): void {
+  #nextRequest(): void {
     this.#request++;
     this.#asked = 0;
   }
 }
 
 /** Whether a node has this name or this process type. */
-const isCalled = (names: Self["names"], name: string): boolean => name in names || Object.values(names).includes(name);
+const matchesName = (names: Self["names"], name: string): boolean =>
+  name in names || Object.values(names).includes(name);

@@ -5,7 +5,7 @@
  */
 import type { Fault, Model } from "../../language/ir/index.ts";
 
-export interface Hazards {
+export interface EnabledFaults {
   /** The nodes that may crash. */
   readonly crash: ReadonlySet<string>;
   /** The maximum number of nodes that may be down at once. */
@@ -16,7 +16,7 @@ export interface Hazards {
   readonly duplication: boolean;
   /** Whether messages of this type may be lost, or duplicated. */
   loses(message: string): boolean;
-  doubles(message: string): boolean;
+  duplicates(message: string): boolean;
   /** Whether nodes may be paused. If the model counts ticks, it must declare this fault. */
   readonly pause: boolean;
   /** Whether a partition does more than delay messages: failure detectors report unreachable nodes as failed. */
@@ -27,7 +27,7 @@ export interface Hazards {
 
 const all = Number.POSITIVE_INFINITY;
 
-export function hazardsOf({ faults, actions, processes, networks, messages }: Model): Hazards {
+export function enabledFaultsOf({ faults, actions, processes, networks, messages }: Model): EnabledFaults {
   const declared = faults.filter(({ total, atOnce }) => total !== 0 && atOnce !== 0);
   const has = (kind: Fault["kind"]) => declared.some((fault) => fault.kind === kind);
   const membersOf = (kinds: readonly (typeof actions)[number]["kind"][]) =>
@@ -39,9 +39,9 @@ export function hazardsOf({ faults, actions, processes, networks, messages }: Mo
   const restart = membersOf(["restart"]);
   const crashes = declared.filter(({ kind }) => kind === "crash");
   // Without restarts, the total number of crashes also bounds the number of nodes that are down.
-  const most = crashes.map(({ atOnce, total }) => Math.min(atOnce ?? all, restart.size === 0 ? (total ?? all) : all));
+  const limits = crashes.map(({ atOnce, total }) => Math.min(atOnce ?? all, restart.size === 0 ? (total ?? all) : all));
   /** On a `set` network, any message may be lost or delivered again. */
-  const befalls = (kind: Fault["kind"]) => (name: string) => {
+  const appliesTo = (kind: Fault["kind"]) => (name: string) => {
     const message = messages.find((one) => one.name === name);
     if (message && networks[message.network]?.discipline === "set") return true;
     // Messages that the model does not have, such as replies to clients, get the faults that apply to all messages.
@@ -51,12 +51,12 @@ export function hazardsOf({ faults, actions, processes, networks, messages }: Mo
   };
   return {
     crash: membersOf(["crash", "restart"]),
-    atOnce: Math.min(all, ...most),
+    atOnce: Math.min(all, ...limits),
     restart,
     loss: has("loss") || networks.some(({ discipline }) => discipline === "set"),
     duplication: has("duplication") || networks.some(({ discipline }) => discipline === "set"),
-    loses: befalls("loss"),
-    doubles: befalls("duplication"),
+    loses: appliesTo("loss"),
+    duplicates: appliesTo("duplication"),
     pause: has("pause") || !actions.some(({ kind }) => kind === "tick"),
     partition: has("partition"),
     drift: processes

@@ -14,13 +14,13 @@ import {
 export interface TimedOperation {
   readonly line: OperationLine;
   readonly at: number;
-  readonly occurrence: number;
+  readonly eventNumber: number;
 }
 
 /** More than any run of the bundled protocols has needed. A stack or a list may need more. */
-const mostConfigurations = 200_000;
+const maxConfigurations = 200_000;
 
-export interface HistoryFault {
+export interface HistoryViolation {
   readonly why: string;
   readonly result: HistoryResult;
   /** The time of the completion that cannot be linearized. */
@@ -29,22 +29,22 @@ export interface HistoryFault {
   readonly about: readonly number[];
 }
 
-export function judgeOperations(
+export function checkOperations(
   specification: Specification,
   operations: readonly TimedOperation[],
-): HistoryFault | HistoryResult["verdict"] {
+): HistoryViolation | HistoryResult["verdict"] {
   const history = historyOfLines(operations.map(({ line }) => line));
   const object = specification.objectFor(history.operations);
   assert(typeof object !== "string", "a loaded object has a valid initial state");
-  const result = checkHistory(history.operations, { object, maxConfigurations: mostConfigurations });
-  const faultOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryFault => {
+  const result = checkHistory(history.operations, { object, maxConfigurations });
+  const violationOf = ({ firstLine, lastLine = firstLine }: Operation, why: string): HistoryViolation => {
     const [begin, end] = [operations[firstLine - 1]!, operations[lastLine - 1]!];
-    return { why, result, at: end.at, about: [begin.occurrence, end.occurrence] };
+    return { why, result, at: end.at, about: [begin.eventNumber, end.eventNumber] };
   };
-  const [misfit] = result.misfits;
-  if (misfit) return faultOf(misfit.operation, misfit.problem);
+  const [invalid] = result.misfits;
+  if (invalid) return violationOf(invalid.operation, invalid.problem);
   const anomaly = result.partitions.find(({ violation }) => violation)?.violation;
   if (!anomaly) return result.verdict;
   const { operation } = anomaly;
-  return faultOf(operation, `no order of the operations explains ${anomaly.text} by ${operation.client}`);
+  return violationOf(operation, `no order of the operations explains ${anomaly.text} by ${operation.client}`);
 }

@@ -6,7 +6,7 @@ import type { Action } from "../../language/ir/index.ts";
 import type { Random } from "./random.ts";
 
 /** The mean virtual milliseconds until each kind of step happens; undefined means never. */
-export interface Odds {
+export interface MeanDelays {
   readonly delivery: number;
   readonly action: number;
   readonly tick: number;
@@ -21,11 +21,11 @@ export interface Odds {
   readonly recovery: number;
 }
 
-export function drawOdds(random: Random): Odds {
-  const isCalm = random.chance(0.1);
+export function drawMeanDelays(random: Random): MeanDelays {
+  const isFaultFree = random.chance(0.1);
   const sometimes = (...means: readonly number[]) => {
     const mean = random.pick(means);
-    return random.chance(0.6) && !isCalm ? mean : undefined;
+    return random.chance(0.6) && !isFaultFree ? mean : undefined;
   };
   return {
     delivery: random.pick([5, 12, 60]),
@@ -42,8 +42,8 @@ export function drawOdds(random: Random): Odds {
 }
 
 /** The delays for the fault-free phase. */
-export const withoutFaults = (odds: Odds): Odds => ({
-  ...odds,
+export const withoutFaults = (delays: MeanDelays): MeanDelays => ({
+  ...delays,
   crash: undefined,
   interruption: undefined,
   loss: undefined,
@@ -52,22 +52,22 @@ export const withoutFaults = (odds: Odds): Odds => ({
   pause: undefined,
 });
 
-export function oddsOf(kind: Action["kind"], odds: Odds): number | undefined {
+export function meanDelayOf(kind: Action["kind"], delays: MeanDelays): number | undefined {
   switch (kind) {
     case "handler":
-      return odds.delivery;
+      return delays.delivery;
     case "action":
     case "step":
     case "round":
-      return odds.action;
+      return delays.action;
     case "tick":
     case "drift":
-      return odds.tick;
+      return delays.tick;
     case "restart":
     case "heal":
     case "resume":
-      return odds.recovery;
+      return delays.recovery;
     default:
-      return odds[kind];
+      return delays[kind];
   }
 }

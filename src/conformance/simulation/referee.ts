@@ -2,10 +2,10 @@
  * Checks every step of a run against the protocol's contract, timing rules and properties, and records the first
  * violation.
  */
-import type { Call, Me, Protocol } from "../protocol/definition/index.ts";
-import { Complaint, type Self, type StepCall } from "../protocol/runtime/index.ts";
+import type { Call, NodeContext, Protocol } from "../protocol/definition/index.ts";
+import { ImplementationError, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
-export interface BrokenRule {
+export interface RuleViolation {
   readonly kind: "contract" | "timing" | "property" | "goal" | "history" | "model" | "code";
   /** The rule's name in the protocol. */
   readonly rule: string;
@@ -21,23 +21,29 @@ type Rules<About> = readonly { readonly rule: string; readonly check: Check<Abou
 const listed = <About>(rules: { readonly [rule: string]: Check<About> | undefined } = {}): Rules<About> =>
   Object.entries(rules).flatMap(([rule, check]) => (check ? { rule, check } : []));
 
-export class Referee {
-  violation: BrokenRule | undefined;
+export class InvariantChecker {
+  violation: RuleViolation | undefined;
   /** The states of the nodes that are up. */
   readonly states = new Map<string, unknown>();
   readonly #contract: Rules<Call>;
   readonly #timing: Rules<Call>;
-  readonly #properties: Rules<Referee["states"]>;
+  readonly #properties: Rules<InvariantChecker["states"]>;
   readonly #now: () => number;
 
-  constructor({ contract, timing, properties }: Protocol, parameters: Me["parameters"], now: () => number) {
+  constructor({ contract, timing, properties }: Protocol, parameters: NodeContext["parameters"], now: () => number) {
     this.#contract = listed(contract);
-    this.#timing = listed(timing && judged("timing", timing, now));
-    this.#properties = listed(properties && judged("properties", properties, parameters));
+    this.#timing = listed(timing && evaluateRule("timing", timing, now));
+    this.#properties = listed(properties && evaluateRule("properties", properties, parameters));
     this.#now = now;
   }
 
-  broken(kind: BrokenRule["kind"], rule: string, why: string, about: readonly number[], at = this.#now()): void {
+  recordViolation(
+    kind: RuleViolation["kind"],
+    rule: string,
+    why: string,
+    about: readonly number[],
+    at = this.#now(),
+  ): void {
     this.violation ??= { kind, rule, why, at, about };
   }
 
@@ -45,40 +51,40 @@ export class Referee {
    * Checks the state that a node recovered from disk. The node counts as up only after its first step, `start` or
    * `restart`.
    */
-  recovered(me: Self, memory: unknown, occurrence: number): void {
-    this.#judge({ me, steps: [], after: memory }, occurrence);
+  recovered(me: Self, memory: unknown, eventNumber: number): void {
+    this.#checkCall({ me, steps: [], after: memory }, eventNumber);
   }
 
-  stepped(call: StepCall, occurrence: number): void {
-    this.#judge(call as Call, occurrence);
+  stepped(call: StepCall, eventNumber: number): void {
+    this.#checkCall(call as Call, eventNumber);
     const { me, after } = call;
     if (this.states.get(me.name) === after && this.states.has(me.name)) return;
     this.states.set(me.name, after);
-    this.#check("property", this.#properties, this.states, occurrence);
+    this.#check("property", this.#properties, this.states, eventNumber);
   }
 
   down(node: string): void {
     this.states.delete(node);
   }
 
-  #judge(call: Call, occurrence: number): void {
-    this.#check("contract", this.#contract, call, occurrence);
-    this.#check("timing", this.#timing, call, occurrence);
+  #checkCall(call: Call, eventNumber: number): void {
+    this.#check("contract", this.#contract, call, eventNumber);
+    this.#check("timing", this.#timing, call, eventNumber);
   }
 
-  #check<About>(kind: BrokenRule["kind"], rules: Rules<About>, about: About, occurrence: number): void {
+  #check<About>(kind: RuleViolation["kind"], rules: Rules<About>, about: About, eventNumber: number): void {
     for (const { rule, check } of rules) {
-      const why = judged(rule, check, about);
-      if (why !== undefined) this.broken(kind, rule, why, [occurrence]);
+      const why = evaluateRule(rule, check, about);
+      if (why !== undefined) this.recordViolation(kind, rule, why, [eventNumber]);
     }
   }
 }
 
-export function judged<About, Answer>(rule: string, check: (about: About) => Answer, about: About): Answer {
+export function evaluateRule<About, Answer>(rule: string, check: (about: About) => Answer, about: About): Answer {
   try {
     return check(about);
   } catch (problem) {
-    if (problem instanceof Complaint) throw problem;
-    throw new Complaint(`the protocol's rule \`${rule}\` threw ${String(problem)}`);
+    if (problem instanceof ImplementationError) throw problem;
+    throw new ImplementationError(`the protocol's rule \`${rule}\` threw ${String(problem)}`);
   }
 }

@@ -3,7 +3,7 @@
  * have only one kind, so that one fault cannot mask a bug that another would expose. A plan is plain data, so that a
  * failing run can be replayed and shrunk.
  */
-import type { Hazards } from "./hazards.ts";
+import type { EnabledFaults } from "./hazards.ts";
 import type { Random } from "./random.ts";
 
 /** A node fault, with its start and duration in virtual milliseconds. */
@@ -49,40 +49,46 @@ export interface RunPlan {
 }
 
 /** The possible lengths of the fault phase. Some runs are short and dense with faults. */
-const storms = [1500, 4000] as const;
-const latenesses = [400, 1500] as const;
-const mostOperations = 40;
-const lastsFor = { crash: [20, 900], partition: [100, 1200], pause: [50, 700] } as const;
+const faultPhaseLengths = [1500, 4000] as const;
+const lateLatencies = [400, 1500] as const;
+const maxOperations = 40;
+const faultDurations = { crash: [20, 900], partition: [100, 1200], pause: [50, 700] } as const;
 
 /** At a scale of 1, the time by which every fault has ended and every late message has arrived. */
-const longestTrouble = Math.max(...storms) + Math.max(...latenesses, ...Object.values(lastsFor).flat());
+const maxDisruptionTime =
+  Math.max(...faultPhaseLengths) + Math.max(...lateLatencies, ...Object.values(faultDurations).flat());
 
 /** The time scale for faults and clients: the protocol's scale, reduced if the protocol assumes a maximum delay. */
 export const paceOf = (scale: number, longestDelay = Infinity): number =>
-  Math.min(scale, longestDelay / longestTrouble);
+  Math.min(scale, longestDelay / maxDisruptionTime);
 
 /** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */
-export function drawPlan(random: Random, nodes: readonly string[], hazards: Hazards, scale: number): RunPlan {
-  const calm = random.pick(storms) * scale;
+export function drawPlan(
+  random: Random,
+  nodes: readonly string[],
+  enabledFaults: EnabledFaults,
+  scale: number,
+): RunPlan {
+  const calm = random.pick(faultPhaseLengths) * scale;
   const leisure = random.pick([20, 100, 400]) * scale;
-  const isCalm = random.chance(0.05);
+  const isFaultFree = random.chance(0.05);
   const sometimes = <Amount>(draw: () => Amount, none: Amount) => (random.chance(0.6) ? draw() : none);
-  const most = random.pick([3, 6, 20]);
+  const maxFaults = random.pick([3, 6, 20]);
   let last = 0;
   const drawFaults = (kind: PlannedFault["kind"], candidates: readonly string[]): readonly PlannedFault[] => {
-    const count = sometimes(() => random.between(1, most), 0);
-    if (isCalm || candidates.length === 0) return [];
+    const count = sometimes(() => random.between(1, maxFaults), 0);
+    if (isFaultFree || candidates.length === 0) return [];
     return Array.from({ length: count }, () => {
       // Often place faults close together, because bugs hide where two faults overlap.
       const at = random.chance(0.5) ? Math.min(calm, last + random.between(1, 200 * scale)) : random.between(1, calm);
       last = at;
-      const [from, to] = lastsFor[kind];
+      const [from, to] = faultDurations[kind];
       // Sometimes affect several nodes at once, as in a power failure or the loss of a network segment.
       const several = kind !== "pause" && random.chance(kind === "crash" ? 0.2 : 0.5) ? random.chance(0.5) : undefined;
       const some = several === undefined ? [] : candidates.filter(() => several || random.chance(0.5));
       const whom = some.length > 0 ? some : random.chance(0.5) ? "driver" : [random.pick(candidates)];
-      const isAmidst = kind === "crash" && some.length === 0 && hazards.loss && random.chance(0.6);
-      const amidst = isAmidst ? { amidst: random.between(0, 5) } : {};
+      const isMidStep = kind === "crash" && some.length === 0 && enabledFaults.loss && random.chance(0.6);
+      const amidst = isMidStep ? { amidst: random.between(0, 5) } : {};
       // After a short fault, the node returns before the others have noticed.
       const longest = random.chance(0.5) ? Math.min(to, 5 * from) : to;
       return { kind, at, lasts: random.between(from * scale, longest * scale), whom, ...amidst };
@@ -90,28 +96,28 @@ export function drawPlan(random: Random, nodes: readonly string[], hazards: Haza
   };
   const rate = (isPossible: boolean) => {
     const drawn = sometimes(() => random.between(1, 20) / 100, 0);
-    return isPossible && !isCalm ? drawn : 0;
+    return isPossible && !isFaultFree ? drawn : 0;
   };
   return {
     variant: 0,
     faults: [
       ...drawFaults(
         "crash",
-        [...hazards.crash].filter((name) => nodes.includes(name)),
+        [...enabledFaults.crash].filter((name) => nodes.includes(name)),
       ),
       ...drawFaults("partition", nodes.length > 1 ? nodes : []),
-      ...drawFaults("pause", hazards.pause ? nodes : []),
+      ...drawFaults("pause", enabledFaults.pause ? nodes : []),
     ],
-    loss: rate(hazards.loss),
-    duplication: rate(hazards.duplication),
-    reordering: random.chance(0.7) && !isCalm,
+    loss: rate(enabledFaults.loss),
+    duplication: rate(enabledFaults.duplication),
+    reordering: random.chance(0.7) && !isFaultFree,
     latency: random.pick([5, 12, 12, 60]),
     // Long enough for a reply from one election to arrive during the next.
-    lateness: isCalm ? 0 : random.pick(latenesses) * scale,
+    lateness: isFaultFree ? 0 : random.pick(lateLatencies) * scale,
     late: random.pick([0.05, 0.25]),
     clients: 3,
     // Enough to keep the clients busy throughout the fault phase.
-    operations: Math.min(mostOperations, Math.ceil(calm / (leisure / 2 + 30))),
+    operations: Math.min(maxOperations, Math.ceil(calm / (leisure / 2 + 30))),
     leisure,
     calm,
   };

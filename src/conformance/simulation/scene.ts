@@ -6,9 +6,9 @@ import type { Model, ProcessKind } from "../../language/ir/index.ts";
 import type { Specification } from "../histories/index.ts";
 import {
   actionInputs,
-  askersOf,
+  byzantineSetsOf,
   CodeNode,
-  conspiraciesOf,
+  clientTypesOf,
   hasSilentProgram,
   type Membership,
   ModelSide,
@@ -23,18 +23,18 @@ import {
 import { withoutBounds, withoutGhosts } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Code, TypedData } from "../protocol/runtime/index.ts";
-import { hazardsOf } from "./hazards.ts";
+import { enabledFaultsOf } from "./hazards.ts";
 import { createRandom } from "./random.ts";
-import { runOnce, type Scene } from "./run.ts";
+import { runOnce, type SimulationConfig } from "./run.ts";
 import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
-import { type Play, playOf } from "./walk.ts";
+import { createWalkSetup, type WalkSetup } from "./walk.ts";
 
 /**
  * The reference timer length (an election timeout) in milliseconds. A protocol with longer timers gets proportionally
  * more time for everything.
  */
-const usualWait = 300;
-const mostScale = 30;
+const referenceTimeout = 300;
+const maxScale = 30;
 const pilotSeed = 1;
 
 /** The model of a simulated protocol, and its resized variants. */
@@ -64,20 +64,20 @@ export const hasRules = ({ contract, goal, object, properties, timing }: Protoco
  * without a Byzantine implementation. Without a workload, it is also the case if some process has no implementation, or
  * if there are neither rules nor a trace, so that a run could reveal nothing.
  */
-export function isPlayed(protocol: Protocol, { model, isTraced }: Models): boolean {
+export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): boolean {
   const { workload, processes } = protocol;
-  const played = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  const implemented = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
   const isShared = model.variables.some(({ storage }) => storage === "shared");
   return (
     isShared ||
     (model.byzantine !== undefined && !protocol.liars) ||
-    (!workload && model.processes.some(({ name }) => !played.has(name))) ||
+    (!workload && model.processes.some(({ name }) => !implemented.has(name))) ||
     (!workload && !isTraced && !hasRules(protocol))
   );
 }
 
 /** Sets up runs in which the implementation executes alongside its model. */
-export function playWith(protocol: Protocol, { model, larger }: Models): Play {
+export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): WalkSetup {
   const values = new Values(protocol.values, protocol.messages);
   const nodes = nodesOf(model, protocol.processes).map(
     (one) => new CodeNode(protocol.processes[one.code]!, one, model, values),
@@ -89,10 +89,13 @@ export function playWith(protocol: Protocol, { model, larger }: Models): Play {
     huge ??= sideOf(hugeBounds);
     return huge;
   };
-  return playOf(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
+  return createWalkSetup(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
 }
 
-export function sceneOf(protocol: Protocol, { model, bounding, specification }: Models): Scene {
+export function createSimulationConfig(
+  protocol: Protocol,
+  { model, bounding, specification }: Models,
+): SimulationConfig {
   const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
     me,
     code: protocol.processes[code] as unknown as Code,
@@ -104,23 +107,23 @@ export function sceneOf(protocol: Protocol, { model, bounding, specification }: 
   );
   const header = headerOf(protocol, model, bounding);
   const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
-  const scene: Scene = {
+  const config: SimulationConfig = {
     protocol,
     specification,
     nodes,
-    hazards: hazardsOf(model),
-    conspiracies: model.byzantine && conspiraciesOf(model, protocol),
+    enabledFaults: enabledFaultsOf(model),
+    byzantineSets: model.byzantine && byzantineSetsOf(model, protocol),
     scale: 1,
     queues: new Map(queues),
     inputs: inputsOf(protocol, model),
     parameters: parametersOf(model),
     header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
     // Client messages are unordered and do not say which process of a node they are for.
-    tellsClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
+    tracesClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
   };
-  const run = runOnce(scene, { seed: pilotSeed, plan: drawnPlan(scene, pilotSeed) });
-  if (run.violation && hasSilentProgram(codeOf(protocol))) return { ...scene, silentPilot: { seed: pilotSeed, run } };
-  return { ...scene, scale: Math.min(mostScale, Math.max(1, run.longestWait / usualWait)) };
+  const run = runOnce(config, { seed: pilotSeed, plan: planForSeed(config, pilotSeed) });
+  if (run.violation && hasSilentProgram(codeOf(protocol))) return { ...config, silentPilot: { seed: pilotSeed, run } };
+  return { ...config, scale: Math.min(maxScale, Math.max(1, run.longestWait / referenceTimeout)) };
 }
 
 /** Returns all process implementations of a protocol, including the Byzantine ones. */
@@ -134,8 +137,8 @@ export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | 
  * implementation.
  */
 function clientsOf({ processes, workload }: Protocol, model: Model): readonly ProcessKind[] {
-  const played = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
-  return workload ? askersOf(model, ({ name }) => played.has(name)) : [];
+  const implemented = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  return workload ? clientTypesOf(model, ({ name }) => implemented.has(name)) : [];
 }
 
 /** Returns the header for the trace of a run. The variables of clients are not logged. */
@@ -151,21 +154,24 @@ export function headerOf(protocol: Protocol, model: Model, bounding: Models["bou
 }
 
 /** Returns the run plan for a seed. */
-export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Scene, seed: number): RunPlan {
+export function planForSeed(
+  { protocol, nodes, enabledFaults, scale, byzantineSets }: SimulationConfig,
+  seed: number,
+): RunPlan {
   const random = createRandom(seed);
   const names = nodes.map(({ me }) => me.name);
   const { longestDelay, clockDrift = 0 } = protocol;
-  const drawn = drawPlan(random.fork(), names, hazards, paceOf(scale, longestDelay));
+  const drawn = drawPlan(random.fork(), names, enabledFaults, paceOf(scale, longestDelay));
   const mayDrift = nodes.filter(
-    ({ me }) => clockDrift > 0 && processesOf(me).some((one) => hazards.drift.includes(one)),
+    ({ me }) => clockDrift > 0 && processesOf(me).some((one) => enabledFaults.drift.includes(one)),
   );
   // Often use the maximum drift, which is what a safety margin must tolerate.
   const slow = mayDrift
     .filter(() => random.chance(0.5))
     .map(({ me }) => [me.name, clockDrift * random.pick([1, random.fraction()])]);
   const plan = slow.length > 0 ? { ...drawn, drift: Object.fromEntries(slow) } : drawn;
-  if (!conspiracies) return plan;
-  const liars = random.pick(conspiracies).map((name) => [name, random.between(0, 2 ** 31 - 1)]);
+  if (!byzantineSets) return plan;
+  const liars = random.pick(byzantineSets).map((name) => [name, random.between(0, 2 ** 31 - 1)]);
   return { ...plan, liars: Object.fromEntries(liars) };
 }
 
@@ -173,7 +179,7 @@ export function drawnPlan({ protocol, nodes, hazards, scale, conspiracies }: Sce
  * Returns the inputs that a node may receive at any time: those that its implementation declares, or else the model's
  * actions.
  */
-function inputsOf(protocol: Protocol, model: Model): Scene["inputs"] {
+function inputsOf(protocol: Protocol, model: Model): SimulationConfig["inputs"] {
   const values = new Values(protocol.values, protocol.messages);
   const known = new Map<string, readonly TypedData[]>();
   const find = ({ code, me }: Membership): readonly TypedData[] => {

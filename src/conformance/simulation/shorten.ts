@@ -9,22 +9,25 @@ import type { RunPlan } from "./run-plan.ts";
 import type { WalkOutcome } from "./walk.ts";
 
 /** The maximum number of runs to try, and of steps across all of them. */
-const mostTries = 600;
-const mostSteps = 60_000;
+const maxTries = 600;
+const maxSteps = 60_000;
 /** A smaller plan changes all later random choices, so try several variants: one of them may still hit the same bug. */
 const variants = [0, 1, 2, 3];
 
-export interface Shortened {
+export interface FailingRun {
   readonly plan: RunPlan;
   readonly run: SimulatedRun;
 }
 
-export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausable<SimulatedRun>): Pausable<Shortened> {
+export function* shrinkRun(
+  first: FailingRun,
+  runWith: (plan: RunPlan) => Pausable<SimulatedRun>,
+): Pausable<FailingRun> {
   let best = first;
   let tries = 0;
   let steps = 0;
-  const isOver = () => tries >= mostTries || steps > mostSteps;
-  const isAlike = ({ violation }: SimulatedRun): boolean =>
+  const isOver = () => tries >= maxTries || steps > maxSteps;
+  const isSameViolation = ({ violation }: SimulatedRun): boolean =>
     violation?.kind === first.run.violation?.kind && violation?.rule === first.run.violation?.rule;
   function* attemptOne(changes: Partial<RunPlan>): Pausable<boolean> {
     if (isOver()) return false;
@@ -32,7 +35,7 @@ export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausabl
     const plan = { ...best.plan, ...changes };
     const run = yield* runWith(plan);
     steps += run.steps;
-    if (!isAlike(run)) return false;
+    if (!isSameViolation(run)) return false;
     best = { plan, run };
     return true;
   }
@@ -46,7 +49,7 @@ export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausabl
   for (let before = -1; before !== tries && !isOver(); ) {
     const size = sizeOf(best.plan);
     before = tries;
-    yield* leaveOut(
+    yield* removeChunks(
       () => best.plan.faults,
       (faults) => attempt({ faults }),
     );
@@ -61,20 +64,20 @@ export function* shortened(first: Shortened, runWith: (plan: RunPlan) => Pausabl
     for (const name of ["clients", "operations"] as const)
       for (let step = best.plan[name] >> 1; step > 0; step >>= 1)
         while (best.plan[name] > step && (yield* attempt({ [name]: best.plan[name] - step })));
-    while (best.plan.calm > 1 && (yield* attempt(sooner(best))));
+    while (best.plan.calm > 1 && (yield* attempt(halveTimes(best))));
     if (sizeOf(best.plan) === size) break;
   }
   return best;
 }
 
 /** Halves the times in a plan. Nothing after the violation mattered, and the violation may be reachable sooner. */
-function sooner({ plan, run: { violation } }: Shortened): Partial<RunPlan> {
+function halveTimes({ plan, run: { violation } }: FailingRun): Partial<RunPlan> {
   const calm = Math.min(plan.calm, violation?.at ?? plan.calm) / 2;
   return { calm, faults: plan.faults.map((fault) => ({ ...fault, at: fault.at / 2 })) };
 }
 
 /** Tries to remove ever smaller chunks of a list (Zeller and Hildebrandt's `ddmin`). */
-function* leaveOut<Item>(
+function* removeChunks<Item>(
   list: () => readonly Item[],
   attempt: (less: readonly Item[]) => Pausable<boolean>,
 ): Pausable<void> {
@@ -83,27 +86,28 @@ function* leaveOut<Item>(
 }
 
 /** The maximum number of steps to replay when shrinking a model-driven run. Each one computes all successors. */
-const mostRetraced = 6000;
+const maxReplayedSteps = 6000;
 
 /** Shrinks the path of a model-driven run, keeping the same kind of violation. */
-export function* shortenedWay(
+export function* shrinkPath(
   first: WalkOutcome,
-  retrace: (way: readonly string[]) => Pausable<WalkOutcome>,
+  replay: (path: readonly string[]) => Pausable<WalkOutcome>,
 ): Pausable<WalkOutcome> {
   let best = first;
-  let retraced = 0;
-  function* attempt(way: readonly string[]): Pausable<boolean> {
-    if (retraced > mostRetraced) return false;
-    const walk = yield* retrace(way);
-    retraced += walk.way.length + 1;
-    const isAlike = walk.violation?.kind === first.violation?.kind && walk.violation?.rule === first.violation?.rule;
-    if (!isAlike || walk.way.length >= best.way.length) return false;
+  let replayedSteps = 0;
+  function* attempt(path: readonly string[]): Pausable<boolean> {
+    if (replayedSteps > maxReplayedSteps) return false;
+    const walk = yield* replay(path);
+    replayedSteps += walk.path.length + 1;
+    const isSameViolation =
+      walk.violation?.kind === first.violation?.kind && walk.violation?.rule === first.violation?.rule;
+    if (!isSameViolation || walk.path.length >= best.path.length) return false;
     best = walk;
     return true;
   }
-  for (let before = Number.POSITIVE_INFINITY; best.way.length < before && retraced <= mostRetraced; ) {
-    before = best.way.length;
-    yield* leaveOut(() => best.way, attempt);
+  for (let before = Number.POSITIVE_INFINITY; best.path.length < before && replayedSteps <= maxReplayedSteps; ) {
+    before = best.path.length;
+    yield* removeChunks(() => best.path, attempt);
   }
   return best;
 }

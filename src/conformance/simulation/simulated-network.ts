@@ -4,9 +4,9 @@
  */
 import type { VectorClock } from "../../base/log/index.ts";
 import type { Outgoing } from "../protocol/runtime/index.ts";
-import type { Agenda } from "./agenda.ts";
-import type { Chronicle } from "./chronicle.ts";
-import type { Hazards } from "./hazards.ts";
+import type { EventQueue } from "./agenda.ts";
+import type { EventLog } from "./chronicle.ts";
+import type { EnabledFaults } from "./hazards.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 
@@ -19,53 +19,53 @@ export interface InFlight extends Outgoing {
 }
 
 /** The network's view of the rest of the simulation. */
-interface Surroundings {
-  readonly agenda: Agenda;
-  readonly chronicle: Chronicle;
+interface NetworkContext {
+  readonly eventQueue: EventQueue;
+  readonly eventLog: EventLog;
   readonly random: Random;
   readonly plan: RunPlan;
-  readonly hazards: Pick<Hazards, "loses" | "doubles">;
+  readonly enabledFaults: Pick<EnabledFaults, "loses" | "duplicates">;
   /** Whether faults may still happen. */
-  stormy(): boolean;
+  isFaultPhase(): boolean;
   condition(node: string): "up" | "down" | "paused";
   /** Returns the name of the FIFO queue for a message type that is never reordered, regardless of the plan. */
   queueOf(type: string): string | undefined;
   deliver(message: InFlight): void;
   lost(message: InFlight): void;
-  doubled(message: InFlight): void;
+  duplicated(message: InFlight): void;
 }
 
-const patience = [10, 40] as const;
+const retryDelay = [10, 40] as const;
 
 export class SimulatedNetwork {
   #side: ReadonlySet<string> = new Set();
   /** The in-flight messages of each order-preserving channel, oldest first. */
   readonly #queues = new Map<string, InFlight[]>();
-  readonly #around: Surroundings;
+  readonly #context: NetworkContext;
 
-  constructor(around: Surroundings) {
-    this.#around = around;
+  constructor(context: NetworkContext) {
+    this.#context = context;
   }
 
   send(message: InFlight): void {
-    const { random, plan, hazards } = this.#around;
+    const { random, plan, enabledFaults } = this.#context;
     const { type } = message.message;
-    const isStormy = this.#around.stormy();
-    if (isStormy && random.chance(plan.loss) && hazards.loses(type)) {
+    const isFaultPhase = this.#context.isFaultPhase();
+    if (isFaultPhase && random.chance(plan.loss) && enabledFaults.loses(type)) {
       this.#lose(message);
       return;
     }
-    this.#bring(message);
-    if (isStormy && random.chance(plan.duplication) && hazards.doubles(type)) {
-      this.#around.doubled(message);
-      this.#bring(message);
+    this.#scheduleArrival(message);
+    if (isFaultPhase && random.chance(plan.duplication) && enabledFaults.duplicates(type)) {
+      this.#context.duplicated(message);
+      this.#scheduleArrival(message);
     }
   }
 
   /** Partitions `side` from all other nodes. An empty list heals the partition. */
-  split(side: readonly string[]): void {
-    const { chronicle, agenda } = this.#around;
-    chronicle.splits.push({ after: chronicle.last, at: agenda.now, side });
+  partition(side: readonly string[]): void {
+    const { eventLog, eventQueue } = this.#context;
+    eventLog.partitions.push({ after: eventLog.last, at: eventQueue.now, side });
     this.#side = new Set(side);
   }
 
@@ -74,28 +74,28 @@ export class SimulatedNetwork {
   }
 
   #lose(message: InFlight): void {
-    this.#around.chronicle.lose(message, message.cause);
-    this.#around.lost(message);
+    this.#context.eventLog.lose(message, message.cause);
+    this.#context.lost(message);
   }
 
-  #bring(message: InFlight): void {
-    const { agenda, random, plan } = this.#around;
-    const isLate = this.#around.stormy() && plan.lateness > plan.latency && random.chance(plan.late);
+  #scheduleArrival(message: InFlight): void {
+    const { eventQueue, random, plan } = this.#context;
+    const isLate = this.#context.isFaultPhase() && plan.lateness > plan.latency && random.chance(plan.late);
     this.#queueOf(message)?.push(message);
-    agenda.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.#arrive(message));
+    eventQueue.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.#arrive(message));
   }
 
   #arrive(message: InFlight): void {
-    const { agenda, random, hazards } = this.#around;
+    const { eventQueue, random, enabledFaults } = this.#context;
     const { to } = message;
     const { from, type } = message.message;
-    const condition = this.#around.condition(to);
+    const condition = this.#context.condition(to);
     if (
       this.separates(from, to) ||
       condition === "paused" ||
-      (condition === "down" && !(hazards.loses(type) && random.chance(0.5)))
+      (condition === "down" && !(enabledFaults.loses(type) && random.chance(0.5)))
     ) {
-      agenda.after(random.between(...patience), () => this.#arrive(message));
+      eventQueue.after(random.between(...retryDelay), () => this.#arrive(message));
       return;
     }
     // On an ordered channel, each arrival delivers the oldest message.
@@ -103,12 +103,12 @@ export class SimulatedNetwork {
     const arrived = queue ? queue.shift() : message;
     if (!arrived) return;
     if (condition === "down") this.#lose(arrived);
-    else this.#around.deliver(arrived);
+    else this.#context.deliver(arrived);
   }
 
   #queueOf({ to, message: { from, type } }: InFlight): InFlight[] | undefined {
-    const own = this.#around.queueOf(type);
-    if (own === undefined && this.#around.plan.reordering) return undefined;
+    const own = this.#context.queueOf(type);
+    if (own === undefined && this.#context.plan.reordering) return undefined;
     const name = `${own ?? ""} ${from} ${to}`;
     let queue = this.#queues.get(name);
     if (!queue) {

@@ -3,16 +3,16 @@ import type { TraceLog } from "../../base/log/index.ts";
 import {
   type Code,
   type DiskData,
-  type Ground,
   LiveNode,
   type ModelNames,
+  type NodeBackend,
   type Outgoing,
   type Self,
   type Timer,
   type TraceNote,
   type TypedData,
 } from "../protocol/runtime/index.ts";
-import type { Occurrence } from "./chronicle.ts";
+import type { RunEvent } from "./chronicle.ts";
 import type { InFlight } from "./simulated-network.ts";
 
 export interface NodePlan {
@@ -24,25 +24,25 @@ export interface NodePlan {
 }
 
 /** The services that the simulation provides to a node. */
-export interface NodeWorld {
+export interface NodeEnvironment {
   readonly log: TraceLog | undefined;
   now(): number;
-  send(outgoing: Outgoing, occurrence: Occurrence): void;
+  send(outgoing: Outgoing, runEvent: RunEvent): void;
   /**
    * Calls `runOut` when the timer expires, and retries shortly afterwards as long as it returns true (the node cannot
    * handle it yet).
    */
   startTimer(node: string, after: unknown, runOut: () => boolean): void;
   /** Records the start of a step in the event log. */
-  happens(node: SimulatedNode, what: Occurrence["what"], cause?: number): Occurrence;
+  recordEvent(node: SimulatedNode, what: RunEvent["what"], cause?: number): RunEvent;
   /** Called after a step has taken effect. */
-  stepped(node: SimulatedNode, occurrence: Occurrence): void;
+  stepped(node: SimulatedNode, runEvent: RunEvent): void;
   /** Called if the node crashed in the middle of a step. */
   crashed(node: SimulatedNode): void;
   lost(message: InFlight): void;
 }
 
-export class SimulatedNode implements Ground {
+export class SimulatedNode implements NodeBackend {
   readonly plan: NodePlan;
   isPaused = false;
   /** If set, the node crashes during its next step, after this many effects. */
@@ -51,17 +51,17 @@ export class SimulatedNode implements Ground {
   readonly timed = new Set<string>();
   /** The nodes that the failure detector has reported to this node. */
   readonly reported = new Set<string>();
-  readonly #world: NodeWorld;
+  readonly #environment: NodeEnvironment;
   #live: LiveNode | undefined;
   #disk: DiskData = {};
   /** For each timer key, the id of its latest start. An expiry with another id is stale. */
   readonly #timers = new Map<string, number>();
   #started = 0;
-  #occurrence: Occurrence | undefined;
+  #runEvent: RunEvent | undefined;
 
-  constructor(plan: NodePlan, world: NodeWorld) {
+  constructor(plan: NodePlan, environment: NodeEnvironment) {
     this.plan = plan;
-    this.#world = world;
+    this.#environment = environment;
   }
 
   get name(): string {
@@ -75,37 +75,37 @@ export class SimulatedNode implements Ground {
   /** Starts or restarts the node. Returns the state recovered from its disk. */
   recover(): unknown {
     const { code, me, names, senders } = this.plan;
-    this.#live = new LiveNode(code, me, this, this.#world.log && names, senders);
+    this.#live = new LiveNode(code, me, this, this.#environment.log && names, senders);
     return this.#live.recover(this.#disk);
   }
 
   take(input: TypedData, flight?: InFlight, cause?: number): void {
     const { name } = this;
     const live = this.#live;
-    const world = this.#world;
+    const environment = this.#environment;
     if (!live) return;
-    const call = live.ask(input);
+    const call = live.computeStep(input);
     const isMessage = flight !== undefined;
-    const occurrence = world.happens(this, { kind: "step", call, isMessage }, flight?.cause ?? cause);
-    this.#occurrence = occurrence;
+    const runEvent = environment.recordEvent(this, { kind: "step", call, isMessage }, flight?.cause ?? cause);
+    this.#runEvent = runEvent;
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
-    if (flight?.clock) world.log?.events(name, [], flight.clock);
-    const { happened, unsent } = live.carryOut(call, isMessage);
-    if (flight && !happened) world.lost(flight);
-    for (const outgoing of unsent) world.lost({ ...outgoing, cause: occurrence.number });
-    if (happened) world.stepped(this, occurrence);
+    if (flight?.clock) environment.log?.events(name, [], flight.clock);
+    const { happened, unsent } = live.apply(call, isMessage);
+    if (flight && !happened) environment.lost(flight);
+    for (const outgoing of unsent) environment.lost({ ...outgoing, cause: runEvent.number });
+    if (happened) environment.stepped(this, runEvent);
     if (!this.#live) {
-      occurrence.isInterrupted = true;
+      runEvent.isInterrupted = true;
       // A restart is traced with the first step. If that step never took effect, the trace still shows the node as
       // down.
-      if (happened || isMessage || input.type !== "restart") this.befall("crash");
-      world.crashed(this);
+      if (happened || isMessage || input.type !== "restart") this.traceFault("crash");
+      environment.crashed(this);
     }
   }
 
   /** Writes the fault to the trace for each process that this node implements. */
-  befall(fault: "crash" | "pause" | "resume"): void {
-    for (const node of this.processes) this.#world.log?.fault({ fault, node });
+  traceFault(fault: "crash" | "pause" | "resume"): void {
+    for (const node of this.processes) this.#environment.log?.fault({ fault, node });
   }
 
   get processes(): readonly string[] {
@@ -133,7 +133,7 @@ export class SimulatedNode implements Ground {
   }
 
   note(note: TraceNote): void {
-    const { log, now } = this.#world;
+    const { log, now } = this.#environment;
     if ("fault" in note) {
       log?.fault(note);
       return;
@@ -145,9 +145,9 @@ export class SimulatedNode implements Ground {
   }
 
   send(outgoing: Outgoing): void {
-    const occurrence = this.#occurrence as Occurrence;
-    occurrence.sent.push(outgoing);
-    this.#world.send(outgoing, occurrence);
+    const runEvent = this.#runEvent as RunEvent;
+    runEvent.sent.push(outgoing);
+    this.#environment.send(outgoing, runEvent);
   }
 
   later({ key, input }: Timer, after: unknown): void {
@@ -156,10 +156,10 @@ export class SimulatedNode implements Ground {
       return;
     }
     const start = ++this.#started;
-    const cause = this.#occurrence?.number;
+    const cause = this.#runEvent?.number;
     this.#timers.set(key, start);
     this.timed.add(input.type);
-    this.#world.startTimer(this.name, after, () => {
+    this.#environment.startTimer(this.name, after, () => {
       if (this.#timers.get(key) !== start) return false;
       if (this.isPaused) return true;
       this.#timers.delete(key);

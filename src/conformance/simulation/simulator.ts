@@ -1,32 +1,32 @@
 /** Runs one seed of a protocol, either standalone or alongside its model, and shrinks the run if it violates a rule. */
 import {
   abandonPrograms,
-  accountOfParting,
-  briefAccountOfParting,
+  type DivergenceExplanation,
+  explainDivergence,
+  explainDivergenceBriefly,
   guardProtocol,
   hasSilentProgram,
-  type PartingAccount,
   type Pausable,
   parametersOf,
   runToEnd,
 } from "../lockstep/index.ts";
 import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
-import { accountOfRun, type RunAccount } from "./account.ts";
-import { castClients } from "./cast.ts";
-import { type BrokenRule, judged } from "./referee.ts";
-import { type Scene, type SimulatedRun, startRun } from "./run.ts";
-import { codeOf, drawnPlan, isPlayed, type Models, playWith, sceneOf } from "./scene.ts";
-import { type Shortened, shortened, shortenedWay } from "./shorten.ts";
-import { ModelWalk, type Play, type WalkOutcome } from "./walk.ts";
+import { explainRun, type RunExplanation } from "./account.ts";
+import { mapClientsToProcesses } from "./cast.ts";
+import { evaluateRule, type RuleViolation } from "./referee.ts";
+import { type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
+import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./scene.ts";
+import { type FailingRun, shrinkPath, shrinkRun } from "./shorten.ts";
+import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 
 /** A seed whose run violates a rule. */
 export interface SimulatedFailure {
   readonly seed: number;
-  readonly violation: BrokenRule;
+  readonly violation: RuleViolation;
   /** The explanation: `run` for a standalone run, `walk` for a model-driven one. */
-  readonly account:
-    | { readonly kind: "run"; readonly run: RunAccount }
-    | { readonly kind: "walk"; readonly walk: PartingAccount };
+  readonly explanation:
+    | { readonly kind: "run"; readonly run: RunExplanation }
+    | { readonly kind: "walk"; readonly walk: DivergenceExplanation };
 }
 
 /** The result of one seed. */
@@ -54,7 +54,7 @@ type TraceWriter = (line: string) => void;
 
 export interface Simulator {
   /** Whether the model drives the run, simulating some processes and checking the others. */
-  readonly isPlayed: boolean;
+  readonly isModelDriven: boolean;
   /** Features of the model or the definition that the runs do not cover. */
   readonly missing: readonly string[];
   readonly scope: SimulationScope;
@@ -72,8 +72,11 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const { protocol, warnings, hasFailedLate } = guardProtocol(definition);
   const { specification } = models;
   const parameters = parametersOf(models.model);
-  const isPromised = !protocol.linearizable || judged("linearizable", protocol.linearizable, parameters) !== false;
-  const runs = isPlayed(protocol, models) ? walking(playWith(protocol, models)) : running(protocol, models);
+  const isPromised =
+    !protocol.linearizable || evaluateRule("linearizable", protocol.linearizable, parameters) !== false;
+  const runs = isModelDriven(protocol, models)
+    ? modelDrivenRuns(setUpModelWalk(protocol, models))
+    : standaloneRuns(protocol, models);
   const scope = {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
@@ -89,58 +92,58 @@ export const endPrograms = (protocol: Protocol): void => abandonPrograms(codeOf(
 
 type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
 
-function running(protocol: Protocol, models: Models): Runs {
-  const scene = sceneOf(protocol, models);
+function standaloneRuns(protocol: Protocol, models: Models): Runs {
+  const config = createSimulationConfig(protocol, models);
   return {
-    isPlayed: false,
-    missing: scene.hazards.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
+    isModelDriven: false,
+    missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
     *start(seed, write) {
-      if (scene.silentPilot) return attemptOfRun(scene, scene.silentPilot.seed, scene.silentPilot.run);
+      if (config.silentPilot) return attemptOfRun(config, config.silentPilot.seed, config.silentPilot.run);
       const lines: string[] = [];
-      const plan = drawnPlan(scene, seed);
-      const run = yield* startRun(scene, { seed, plan, write: write && ((line) => lines.push(line)) });
-      const trace = scene.tellsClients && write ? castClients(lines, models, protocol) : lines;
+      const plan = planForSeed(config, seed);
+      const run = yield* startRun(config, { seed, plan, write: write && ((line) => lines.push(line)) });
+      const trace = config.tracesClients && write ? mapClientsToProcesses(lines, models, protocol) : lines;
       for (const line of trace) write?.(line);
-      return attemptOfRun(scene, seed, run);
+      return attemptOfRun(config, seed, run);
     },
   };
 }
 
-function attemptOfRun(scene: Scene, seed: number, run: SimulatedRun): Attempt {
-  const { chronicle: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
+function attemptOfRun(config: SimulationConfig, seed: number, run: SimulatedRun): Attempt {
+  const { eventLog: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
   if (!run.violation) return attempt;
-  const first = { plan: drawnPlan(scene, seed), run };
-  const failureOf = (found: Shortened): SimulatedFailure => {
-    const account = accountOfRun(found.run, found.plan, scene);
-    return { seed, violation: account.violation, account: { kind: "run", run: account } };
+  const first = { plan: planForSeed(config, seed), run };
+  const failureOf = (found: FailingRun): SimulatedFailure => {
+    const account = explainRun(found.run, found.plan, config);
+    return { seed, violation: account.violation, explanation: { kind: "run", run: account } };
   };
   function* shrink(): Pausable<SimulatedFailure> {
-    if (hasSilentProgram(codeOf(scene.protocol))) return failureOf(first);
-    return failureOf(yield* shortened(first, (plan) => startRun(scene, { seed, plan })));
+    if (hasSilentProgram(codeOf(config.protocol))) return failureOf(first);
+    return failureOf(yield* shrinkRun(first, (plan) => startRun(config, { seed, plan })));
   }
   return { ...attempt, failure: { original: () => failureOf(first), shrink } };
 }
 
-const walking = (play: Play): Runs => ({
-  isPlayed: true,
+const modelDrivenRuns = (play: WalkSetup): Runs => ({
+  isModelDriven: true,
   // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
   missing: play.protocol.goal ? ["goal"] : [],
   *start(seed) {
-    return attemptOfWalk(play, seed, yield* new ModelWalk(play).wander(seed));
+    return attemptOfWalk(play, seed, yield* new ModelWalk(play).walkRandomly(seed));
   },
 });
 
-function attemptOfWalk(play: Play, seed: number, first: WalkOutcome): Attempt {
+function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
   const { steps, isActive, violation } = first;
   const attempt = { steps, isActive, operations: 0 };
   if (!violation) return attempt;
-  const failureOf = (found: WalkOutcome, accountOf: typeof accountOfParting): SimulatedFailure => {
-    const walk = accountOf(found.parting!, play.sides.nodes, play.sides.model);
-    return { seed, violation: found.violation!, account: { kind: "walk", walk } };
+  const failureOf = (found: WalkOutcome, explain: typeof explainDivergence): SimulatedFailure => {
+    const walk = explain(found.divergence!, play.sides.nodes, play.sides.model);
+    return { seed, violation: found.violation!, explanation: { kind: "walk", walk } };
   };
   function* shrink(): Pausable<SimulatedFailure> {
-    if (hasSilentProgram(codeOf(play.protocol))) return failureOf(first, accountOfParting);
-    return failureOf(yield* shortenedWay(first, (way) => new ModelWalk(play).retrace(way, seed)), accountOfParting);
+    if (hasSilentProgram(codeOf(play.protocol))) return failureOf(first, explainDivergence);
+    return failureOf(yield* shrinkPath(first, (path) => new ModelWalk(play).replay(path, seed)), explainDivergence);
   }
-  return { ...attempt, violation, failure: { original: () => failureOf(first, briefAccountOfParting), shrink } };
+  return { ...attempt, violation, failure: { original: () => failureOf(first, explainDivergenceBriefly), shrink } };
 }

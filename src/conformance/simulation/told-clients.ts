@@ -4,7 +4,7 @@
 import type { TraceLog, VectorClock } from "../../base/log/index.ts";
 import { type Outgoing, viewOf } from "../protocol/runtime/index.ts";
 
-export class ToldClients {
+export class ClientTracer {
   /** The nodes and clients whose messages are traced. */
   readonly names: Set<string>;
   readonly #log: TraceLog;
@@ -18,7 +18,7 @@ export class ToldClients {
   }
 
   /** Traces a send. Returns the message's vector clock, or undefined if the model has no such message type. */
-  sends(outgoing: Outgoing, now: number): VectorClock | undefined {
+  traceSend(outgoing: Outgoing, now: number): VectorClock | undefined {
     const { from, type } = outgoing.message;
     if (!this.#messages.has(type)) return undefined;
     this.names.add(from);
@@ -26,13 +26,13 @@ export class ToldClients {
     return this.#log.clockOf(from);
   }
 
-  hears(outgoing: Outgoing, clock: VectorClock, now: number): void {
+  traceReceive(outgoing: Outgoing, clock: VectorClock, now: number): void {
     const { to } = outgoing;
-    const isTold = this.names.has(to) && this.#messages.has(outgoing.message.type);
-    if (isTold) this.#log.events(to, [{ action: null, msg: { received: viewOf(outgoing) } }], clock, [now, now]);
+    const isTraced = this.names.has(to) && this.#messages.has(outgoing.message.type);
+    if (isTraced) this.#log.events(to, [{ action: null, msg: { received: viewOf(outgoing) } }], clock, [now, now]);
   }
 
-  befall(fault: "loss" | "duplication", outgoing: Outgoing): void {
+  traceFault(fault: "loss" | "duplication", outgoing: Outgoing): void {
     const { from, type } = outgoing.message;
     if (this.#messages.has(type) && this.names.has(from) && this.names.has(outgoing.to))
       this.#log.fault({ fault, msg: viewOf(outgoing) });

@@ -4,27 +4,27 @@
  * bounds are larger than those of a search, and faults are rare.
  */
 
-import { messageText, shower } from "../../checker/counterexample/index.ts";
+import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import {
   Calls,
   type CodeNode,
+  type Divergence,
   isActiveStep,
-  type Parting,
   type Pausable,
+  type ProductState,
   parametersOf,
-  type Share,
+  type RoundPart,
   type Sides,
-  type StatePair,
   type Successor,
   Successors,
 } from "../lockstep/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
-import { Complaint, dataText, waitOf } from "../protocol/runtime/index.ts";
-import { drawOdds, type Odds, oddsOf, withoutFaults } from "./odds.ts";
+import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
+import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./odds.ts";
 import { createRandom, type Random } from "./random.ts";
-import { type BrokenRule, Referee } from "./referee.ts";
+import { InvariantChecker, type RuleViolation } from "./referee.ts";
 
-export interface Play {
+export interface WalkSetup {
   readonly protocol: Protocol;
   readonly sides: Omit<Sides, "calls">;
   readonly successors: Successors;
@@ -32,50 +32,50 @@ export interface Play {
   readonly first: ReturnType<Successors["first"]>;
 }
 
-export function playOf(protocol: Protocol, sides: Omit<Sides, "calls">): Play {
+export function createWalkSetup(protocol: Protocol, sides: Omit<Sides, "calls">): WalkSetup {
   const successors = new Successors({ ...sides, calls: new Calls(protocol.contract) });
   // Each walk creates its own rules. Create them once here so that a failure surfaces before the first walk.
-  new Referee(protocol, parametersOf(sides.model.machine.model), () => 0);
+  new InvariantChecker(protocol, parametersOf(sides.model.machine.model), () => 0);
   return { protocol, sides, successors, first: successors.first() };
 }
 
 export interface WalkOutcome {
-  readonly violation?: BrokenRule;
+  readonly violation?: RuleViolation;
   /** For a violation, the divergence that describes it. */
-  readonly parting?: Parting;
+  readonly divergence?: Divergence;
   /** The number of implementation steps. */
   readonly steps: number;
   /** Whether the code has done anything but start, restart and set timers. */
   readonly isActive: boolean;
   /** The steps taken, as labels from which the walk can be replayed. */
-  readonly way: readonly string[];
+  readonly path: readonly string[];
 }
 
 type Reached = Successor & { readonly kind: "pair" };
 /** Chooses the next step, or returns undefined to end the run. */
 type Choice = (candidates: readonly Reached[]) => Reached | undefined;
 
-const stormy = 3000;
-const mostTime = 10_000;
-const mostSteps = 400;
+const faultPhaseLength = 3000;
+const maxTime = 10_000;
+const maxSteps = 400;
 
 export class ModelWalk {
-  readonly #play: Play;
-  readonly #show: ReturnType<typeof shower>;
-  readonly #referee: Referee;
+  readonly #setup: WalkSetup;
+  readonly #show: ReturnType<typeof valueFormatter>;
+  readonly #checker: InvariantChecker;
   /** The expiry times of timers that the model does not have, by node and timer. */
   readonly #due = new Map<string, number>();
-  readonly #way: string[] = [];
+  readonly #path: string[] = [];
   #now = 0;
   #steps = 0;
   #isActive = false;
 
-  constructor(play: Play) {
-    const { protocol, sides } = play;
-    this.#play = play;
-    this.#show = shower(sides.model.machine);
+  constructor(setup: WalkSetup) {
+    const { protocol, sides } = setup;
+    this.#setup = setup;
+    this.#show = valueFormatter(sides.model.machine);
     // Omit the contract here: it is already checked on all possible steps, not only on those taken.
-    this.#referee = new Referee(
+    this.#checker = new InvariantChecker(
       { ...protocol, contract: {} },
       parametersOf(sides.model.machine.model),
       () => this.#now,
@@ -83,19 +83,21 @@ export class ModelWalk {
   }
 
   /** Takes a random walk. */
-  wander(seed: number): Pausable<WalkOutcome> {
+  walkRandomly(seed: number): Pausable<WalkOutcome> {
     const random = createRandom(seed);
-    const odds = drawOdds(random);
-    const calm = withoutFaults(odds);
-    return this.#go(random, (candidates) => this.#earliest(candidates, this.#now < stormy ? odds : calm, random));
+    const delays = drawMeanDelays(random);
+    const faultFreeDelays = withoutFaults(delays);
+    return this.#go(random, (candidates) =>
+      this.#earliest(candidates, this.#now < faultPhaseLength ? delays : faultFreeDelays, random),
+    );
   }
 
   /** Replays a path, skipping the steps that are no longer possible. */
-  retrace(way: readonly string[], seed: number): Pausable<WalkOutcome> {
+  replay(path: readonly string[], seed: number): Pausable<WalkOutcome> {
     let at = 0;
     return this.#go(createRandom(seed), (candidates) => {
-      while (at < way.length) {
-        const text = way[at++];
+      while (at < path.length) {
+        const text = path[at++];
         const found = candidates.find((one) => this.#textOf(one) === text);
         if (found) return found;
       }
@@ -104,49 +106,49 @@ export class ModelWalk {
   }
 
   *#go(random: Random, choose: Choice): Pausable<WalkOutcome> {
-    const { first, successors } = this.#play;
+    const { first, successors } = this.#setup;
     if ("pair" in first) return this.#ended(first);
     let pair = random.pick(first);
     try {
-      for (const [at, node] of this.#play.sides.nodes.entries())
-        this.#referee.recovered(node.me, pair.nodes[at]!.memory, 0);
-      while (this.#way.length < mostSteps && this.#now < mostTime) {
+      for (const [at, node] of this.#setup.sides.nodes.entries())
+        this.#checker.recovered(node.me, pair.nodes[at]!.memory, 0);
+      while (this.#path.length < maxSteps && this.#now < maxTime) {
         yield;
         const candidates: Reached[] = [];
         for (const successor of successors.of(pair)) {
-          if (successor.kind === "parting") return this.#ended(successor.parting);
+          if (successor.kind === "divergence") return this.#ended(successor.divergence);
           if (successor.kind === "pair") candidates.push(successor);
         }
         const next = choose(candidates);
         if (!next) break;
-        this.#way.push(this.#textOf(next));
-        this.#isActive ||= isActiveStep(next, this.#play.sides.nodes);
-        this.#judgeStep(pair, next, random);
-        const { violation } = this.#referee;
+        this.#path.push(this.#textOf(next));
+        this.#isActive ||= isActiveStep(next, this.#setup.sides.nodes);
+        this.#checkStep(pair, next, random);
+        const { violation } = this.#checker;
         if (violation) {
           const { rule, why } = violation;
-          return this.#ended({ pair, happening: next.happening, breach: { rule, why } });
+          return this.#ended({ pair, event: next.event, breach: { rule, why } });
         }
         pair = next.pair;
       }
     } catch (complaint) {
-      if (complaint instanceof Complaint) return this.#ended({ pair, complaint });
+      if (complaint instanceof ImplementationError) return this.#ended({ pair, complaint });
       throw complaint;
     }
-    return { steps: this.#steps, isActive: this.#isActive, way: this.#way };
+    return { steps: this.#steps, isActive: this.#isActive, path: this.#path };
   }
 
-  #ended(parting: Parting): WalkOutcome {
-    const { breach, complaint } = parting;
-    if (breach) this.#referee.broken("contract", breach.rule, breach.why, []);
-    else if (complaint) this.#referee.broken("code", complaint.message, complaint.details.join("\n"), []);
-    else this.#referee.broken("model", "model", "the code takes a step that the model does not allow", []);
+  #ended(divergence: Divergence): WalkOutcome {
+    const { breach, complaint } = divergence;
+    if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
+    else if (complaint) this.#checker.recordViolation("code", complaint.message, complaint.details.join("\n"), []);
+    else this.#checker.recordViolation("model", "model", "the code takes a step that the model does not allow", []);
     return {
-      violation: this.#referee.violation!,
-      parting,
+      violation: this.#checker.violation!,
+      divergence,
       steps: this.#steps,
       isActive: this.#isActive,
-      way: this.#way,
+      path: this.#path,
     };
   }
 
@@ -156,7 +158,7 @@ export class ModelWalk {
    * Draws a time for each step and returns the earliest. Steps that differ only in parameters share one draw, so they
    * are no more likely together than a single step.
    */
-  #earliest(candidates: readonly Reached[], odds: Odds, random: Random): Reached | undefined {
+  #earliest(candidates: readonly Reached[], delays: MeanDelays, random: Random): Reached | undefined {
     const groups = new Map<string, Reached[]>();
     for (const candidate of candidates) {
       const name = this.#groupOf(candidate);
@@ -167,7 +169,7 @@ export class ModelWalk {
     let best: { readonly at: number; readonly one: Reached } | undefined;
     for (const group of groups.values()) {
       const one = random.pick(group);
-      const mean = this.#meanOf(one, odds);
+      const mean = this.#meanOf(one, delays);
       if (mean === undefined) continue;
       const at = this.#dueOf(one) ?? this.#now - mean * Math.log(1 - random.fraction());
       if (!best || at < best.at) best = { at, one };
@@ -176,25 +178,25 @@ export class ModelWalk {
     return best?.one;
   }
 
-  #meanOf({ happening, ways }: Reached, odds: Odds): number | undefined {
-    if (happening.kind === "model") return oddsOf(ways[0]!.steps[0]!.label.action.kind, odds);
-    if (happening.kind === "crash") return odds.crash;
-    if (happening.kind === "round")
-      return happening.shares.some(({ failure }) => failure) ? odds.interruption : odds.delivery;
-    const { opening, deed, input, node } = happening;
-    if (deed?.interrupted) return odds.interruption;
-    if (opening === "restart") return odds.recovery;
-    return opening || input.from === node.name ? odds.delivery : odds.action;
+  #meanOf({ event, ways }: Reached, delays: MeanDelays): number | undefined {
+    if (event.kind === "model") return meanDelayOf(ways[0]!.steps[0]!.label.action.kind, delays);
+    if (event.kind === "crash") return delays.crash;
+    if (event.kind === "round")
+      return event.shares.some(({ failure }) => failure) ? delays.interruption : delays.delivery;
+    const { opening, effects, input, node } = event;
+    if (effects?.interrupted) return delays.interruption;
+    if (opening === "restart") return delays.recovery;
+    return opening || input.from === node.name ? delays.delivery : delays.action;
   }
 
-  #dueOf({ happening }: Reached): number | undefined {
-    if (happening.kind !== "code" || happening.opening) return undefined;
-    const { from, ...timer } = happening.input;
-    return from === happening.node.name ? this.#due.get(timerKey(happening.node, timer)) : undefined;
+  #dueOf({ event }: Reached): number | undefined {
+    if (event.kind !== "code" || event.opening) return undefined;
+    const { from, ...timer } = event.input;
+    return from === event.node.name ? this.#due.get(timerKey(event.node, timer)) : undefined;
   }
 
   #startTimers(node: CodeNode, call: Pick<Call, "steps">, random: Random): void {
-    const { protocol, sides } = this.#play;
+    const { protocol, sides } = this.#setup;
     for (const { after, ...timer } of effectsOf(call).timers) {
       const isOfModel = sides.model.machine.model.variables.some(
         ({ role, name }) => role === "timer" && name === timer.type,
@@ -207,50 +209,50 @@ export class ModelWalk {
 
   // ---------------------------------------------------------------------------------------------------------- steps
 
-  #judgeStep(pair: StatePair, { happening }: Reached, random: Random): void {
-    if (happening.kind === "crash") this.#goDown(happening.node);
-    if (happening.kind === "code") this.#judgeCall(pair, { ...happening, deed: happening.deed! }, random);
-    if (happening.kind === "round") for (const share of happening.shares) this.#judgeCall(pair, share, random);
+  #checkStep(pair: ProductState, { event }: Reached, random: Random): void {
+    if (event.kind === "crash") this.#goDown(event.node);
+    if (event.kind === "code") this.#checkCall(pair, { ...event, effects: event.effects! }, random);
+    if (event.kind === "round") for (const share of event.shares) this.#checkCall(pair, share, random);
   }
 
-  #judgeCall(pair: StatePair, { node, input, deed }: Share, random: Random): void {
+  #checkCall(pair: ProductState, { node, input, effects }: RoundPart, random: Random): void {
     this.#steps++;
-    const state = pair.nodes[this.#play.sides.nodes.indexOf(node)]!;
+    const state = pair.nodes[this.#setup.sides.nodes.indexOf(node)]!;
     const before = state.up ? state : node.recovered(state);
-    if (!state.up) this.#referee.recovered(node.me, before.memory, 0);
-    if (deed.interrupted) {
+    if (!state.up) this.#checker.recovered(node.me, before.memory, 0);
+    if (effects.interrupted) {
       this.#goDown(node);
       return;
     }
-    const { steps, after } = deed;
+    const { steps, after } = effects;
     const call = { me: node.me, before: before.memory, input, steps, after: after.memory };
-    this.#referee.stepped(call, 0);
+    this.#checker.stepped(call, 0);
     this.#startTimers(node, call, random);
   }
 
   #goDown(node: CodeNode): void {
-    this.#referee.down(node.name);
+    this.#checker.down(node.name);
     for (const key of this.#due.keys()) if (key.startsWith(`${node.name} `)) this.#due.delete(key);
   }
 
   /** A key that is equal for steps that are alternatives to each other. */
   #groupOf(candidate: Reached): string {
-    const { happening } = candidate;
-    if (happening.kind === "code" && !happening.opening && !happening.deed?.interrupted)
-      return `${happening.node.name} ${happening.input.type} ${happening.input.from}`;
+    const { event } = candidate;
+    if (event.kind === "code" && !event.opening && !event.effects?.interrupted)
+      return `${event.node.name} ${event.input.type} ${event.input.from}`;
     return this.#textOf(candidate);
   }
 
-  #textOf({ happening, ways }: Reached): string {
-    if (happening.kind === "crash") return `${happening.node.name} crashes`;
-    const shareText = ({ node, input, deed }: Pick<Share, "node" | "input"> & Partial<Share>) =>
-      `${node.name} ${dataText(input, "an input")} ${deed?.interrupted?.performed ?? ""}`;
-    if (happening.kind === "code") return shareText(happening);
-    if (happening.kind === "round") return happening.shares.map(shareText).join("\n");
+  #textOf({ event, ways }: Reached): string {
+    if (event.kind === "crash") return `${event.node.name} crashes`;
+    const shareText = ({ node, input, effects }: Pick<RoundPart, "node" | "input"> & Partial<RoundPart>) =>
+      `${node.name} ${canonicalText(input, "an input")} ${effects?.interrupted?.performed ?? ""}`;
+    if (event.kind === "code") return shareText(event);
+    if (event.kind === "round") return event.shares.map(shareText).join("\n");
     const { action, self, envelope, parameters } = ways[0]!.steps[0]!.label;
     const message = envelope && `${envelope.from} ${envelope.to} ${messageText(envelope, this.#show)}`;
     return [self, action.name, ...parameters.map(({ value, type }) => this.#show(value, type)), message].join(" ");
   }
 }
 
-const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${dataText(timer, "a timer")}`;
+const timerKey = (node: CodeNode, timer: object): string => `${node.name} ${canonicalText(timer, "a timer")}`;

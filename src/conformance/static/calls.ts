@@ -7,14 +7,14 @@ import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import { isNamed } from "./names.ts";
 
 /** A function, method or closure with a body. */
-export type Runnable = Node & { getBody(): Node | undefined };
+export type FunctionNode = Node & { getBody(): Node | undefined };
 
 export interface Callee {
   readonly name: string;
   /** Names for the receiver: its text (`turn`), the last segment of that text, and its class (`Turn`). */
   readonly receivers: readonly string[];
   readonly receiver?: Node;
-  readonly declaration?: Runnable;
+  readonly declaration?: FunctionNode;
 }
 
 export function calleeOf(call: CallExpression): Callee | undefined {
@@ -43,17 +43,17 @@ export function unwrap(node: Node): Node {
 }
 
 /** Resolves a name to a function, following imports and constants. */
-export function declarationOf(name: Node): Runnable | undefined {
+export function declarationOf(name: Node): FunctionNode | undefined {
   const symbol = name.getSymbol();
-  const meant = symbol?.isAlias() ? symbol.getAliasedSymbol() : symbol;
-  for (const declaration of meant?.getDeclarations() ?? []) {
-    const runnable = asRunnable(declaration);
-    if (runnable) return runnable;
+  const resolved = symbol?.isAlias() ? symbol.getAliasedSymbol() : symbol;
+  for (const declaration of resolved?.getDeclarations() ?? []) {
+    const fn = asFunctionNode(declaration);
+    if (fn) return fn;
   }
   return undefined;
 }
 
-function asRunnable(node: Node): Runnable | undefined {
+function asFunctionNode(node: Node): FunctionNode | undefined {
   if (Node.isFunctionDeclaration(node) || Node.isMethodDeclaration(node)) return isFunction(node) ? node : undefined;
   if (Node.isVariableDeclaration(node) || Node.isPropertyDeclaration(node) || Node.isPropertyAssignment(node)) {
     const value = node.getInitializer();
@@ -69,15 +69,14 @@ export const isClosure = (node: Node): boolean => Node.isArrowFunction(node) || 
  * Whether the node is a function with a body, including closures. Constructors are excluded, because their assignments
  * do not change existing state.
  */
-export const isFunction = (node: Node): node is Runnable =>
+export const isFunction = (node: Node): node is FunctionNode =>
   ((Node.isFunctionDeclaration(node) || Node.isMethodDeclaration(node)) && node.getBody() !== undefined) ||
   isClosure(node);
 
 /** Returns a function's name for reports. */
-export function nameOf(runnable: Node): string {
-  if (Node.isFunctionDeclaration(runnable) || Node.isMethodDeclaration(runnable))
-    return runnable.getName() ?? "a function";
-  const parent = runnable.getParent();
+export function nameOf(fn: Node): string {
+  if (Node.isFunctionDeclaration(fn) || Node.isMethodDeclaration(fn)) return fn.getName() ?? "a function";
+  const parent = fn.getParent();
   return Node.isVariableDeclaration(parent) || Node.isPropertyAssignment(parent) || Node.isPropertyDeclaration(parent)
     ? parent.getName()
     : "a function";
@@ -85,7 +84,7 @@ export function nameOf(runnable: Node): string {
 
 /** Matches calls against a list of names, excluding wrappers that only delegate. */
 export class CallMatcher {
-  readonly #passesOn = new Map<Node, boolean>();
+  readonly #wrapperCache = new Map<Node, boolean>();
   readonly #patterns: readonly string[];
 
   constructor(patterns: readonly string[]) {
@@ -93,21 +92,21 @@ export class CallMatcher {
   }
 
   /** Whether the callee matches and performs the operation itself. */
-  isDoneBy(callee: Callee): boolean {
+  matches(callee: Callee): boolean {
     if (!isNamed(this.#patterns, callee.name, callee.receivers)) return false;
-    return callee.declaration === undefined || !this.#isPassedOn(callee.declaration);
+    return callee.declaration === undefined || !this.#isWrapper(callee.declaration);
   }
 
   /** Whether the function's body calls another matching function. */
-  #isPassedOn(declaration: Runnable): boolean {
-    const known = this.#passesOn.get(declaration);
+  #isWrapper(declaration: FunctionNode): boolean {
+    const known = this.#wrapperCache.get(declaration);
     if (known !== undefined) return known;
-    this.#passesOn.set(declaration, false); // guards against recursion
+    this.#wrapperCache.set(declaration, false); // guards against recursion
     const found = declaration.getDescendantsOfKind(SyntaxKind.CallExpression).some((call) => {
       const callee = calleeOf(call);
       return callee !== undefined && isNamed(this.#patterns, callee.name, callee.receivers);
     });
-    this.#passesOn.set(declaration, found);
+    this.#wrapperCache.set(declaration, found);
     return found;
   }
 }

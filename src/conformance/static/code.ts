@@ -63,7 +63,7 @@ function inMemory(path: string): string {
 }
 
 /** Returns the syntax errors in the checked files. A file with syntax errors cannot be analysed. */
-export function syntaxMistakes(code: Codebase): readonly { readonly span: Span; readonly message: string }[] {
+export function syntaxErrors(code: Codebase): readonly { readonly span: Span; readonly message: string }[] {
   return code.project.getSourceFiles().flatMap((file) => {
     const known = code.sources.get(file.getFilePath());
     if (!known?.isChecked) return [];

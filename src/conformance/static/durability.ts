@@ -10,10 +10,10 @@
 import { type CallExpression, Node, SyntaxKind } from "ts-morph";
 import type { Diagnostic, Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
-import { calleeOf, declarationOf, isFunction, nameOf, type Runnable } from "./calls.ts";
+import { calleeOf, declarationOf, type FunctionNode, isFunction, nameOf } from "./calls.ts";
 import type { Codebase } from "./code.ts";
-import type { Vocabulary } from "./names.ts";
-import { type PathState, type PathStates, pathStatesOf, start, type Waypoint } from "./path-state.ts";
+import type { CodeNames } from "./names.ts";
+import { initialPathState, type PathState, type PathStates, pathStatesOf, type Waypoint } from "./path-state.ts";
 import { SideEffects } from "./side-effects.ts";
 import { StatementWalker } from "./walk-statements.ts";
 
@@ -31,15 +31,15 @@ export interface Durability {
 }
 
 /** The maximum number of path steps to show. */
-const mostSteps = 12;
+const maxSteps = 12;
 
-export function checkDurability(code: Codebase, model: Model, names: Vocabulary): Durability {
+export function checkDurability(code: Codebase, model: Model, names: CodeNames): Durability {
   const durable = durableNames(model, names);
   const effects = new SideEffects(names, durable, ownedNames(model, names));
   /** For each call site and each change, the first path on which that change is still unpersisted there. */
   const sent = new Map<Node, Causes>();
   const left = new Map<Node, Causes>();
-  const forgotten = new Set<Node>();
+  const unawaited = new Set<Node>();
   const excuses = new Map<Node, string>();
   const seen = { sends: new Set<Node>(), persists: new Set<Node>(), changed: new Set<string>() };
   const keep = (found: Map<Node, Causes>, at: Node, paths: PathStates) => {
@@ -53,7 +53,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
   const walker = new StatementWalker({
     effects,
     send: (call: CallExpression, paths: PathStates) => keep(sent, call, paths),
-    forgetToAwait: (call) => void forgotten.add(call),
+    reportUnawaited: (call) => void unawaited.add(call),
     isExcused(node) {
       if (node.getAncestors().some((one) => isFunction(one) && names.restore.includes(nameOf(one)))) return true;
       const reason = reasonAt(node);
@@ -72,20 +72,20 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
   const called = calledFunctions(code);
   for (const file of code.project.getSourceFiles()) if (code.isChecked(file)) count(file);
   // Analyse entry points first, because their paths give the most context.
-  const isEntry = (runnable: Runnable) => !called.has(runnable);
-  for (const runnable of [...functions.filter(isEntry), ...functions.filter((item) => !isEntry(item))]) {
-    const reached = walker.enter(runnable, pathStatesOf([start]));
-    if (isEntry(runnable)) keep(left, runnable, reached);
+  const isEntry = (fn: FunctionNode) => !called.has(fn);
+  for (const fn of [...functions.filter(isEntry), ...functions.filter((item) => !isEntry(item))]) {
+    const reached = walker.enter(fn, pathStatesOf([initialPathState]));
+    if (isEntry(fn)) keep(left, fn, reached);
   }
   /** A change that is reported at a send is not reported again at the function's end. */
-  const told = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
+  const reported = new Set([...sent.values()].flatMap((causes) => [...causes.keys()]));
   const changed = [...durable].filter(([name]) => seen.changed.has(name)).map(([, modelName]) => modelName);
   return {
     diagnostics: [
-      ...[...forgotten].filter(code.isChecked).map(forgottenDiagnostic),
+      ...[...unawaited].filter(code.isChecked).map(unawaitedDiagnostic),
       ...[...sent].flatMap(([at, causes]) => pathsOf(causes).map((path) => describe("sent-before-durable", path, at))),
       ...[...left].flatMap(([at, causes]) =>
-        pathsOf(new Map([...causes].filter(([cause]) => !told.has(cause)))).map((path) =>
+        pathsOf(new Map([...causes].filter(([cause]) => !reported.has(cause)))).map((path) =>
           describe("left-not-durable", path, at),
         ),
       ),
@@ -97,7 +97,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
     excuses: [...excuses].map(([node, reason]) => ({ span: code.spanOf(node), reason })),
   };
 
-  function forgottenDiagnostic(call: Node): Diagnostic {
+  function unawaitedDiagnostic(call: Node): Diagnostic {
     return {
       rule: "unawaited-persist",
       span: code.spanOf(call),
@@ -109,7 +109,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
   function describe(rule: Diagnostic["rule"], path: PathState, at: Node): Diagnostic {
     const changes = [...path.changed.values()].sort((one, other) => one.at - other.at);
     const [first] = changes;
-    const places = [...new Set(changes.map(({ node }) => node))].map((node) => {
+    const locations = [...new Set(changes.map(({ node }) => node))].map((node) => {
       const here = changes.filter((change) => change.node === node);
       return {
         node,
@@ -118,10 +118,10 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
       };
     });
     const waypoints = path.steps.flatMap((step, index): readonly Waypoint[] => [
-      ...places.filter((place) => place.at === index),
+      ...locations.filter((location) => location.at === index),
       ...(index >= (first?.at ?? 0) || step.text.startsWith("calls") ? [step] : []),
     ]);
-    waypoints.push(...places.filter((place) => place.at >= path.steps.length));
+    waypoints.push(...locations.filter((location) => location.at >= path.steps.length));
     const names = [...new Set(changes.map(({ name }) => shownName(name)))];
     const are = `${listed(names)} ${names.length > 1 ? "are" : "is"} durable`;
     return {
@@ -132,7 +132,7 @@ export function checkDurability(code: Codebase, model: Model, names: Vocabulary)
           ? `${messageName(at)} may be sent before ${are}`
           : `\`${nameOf(at)}\` may return before ${are}`,
       hint: "persist the change first, or annotate it with `// not durable: REASON` if that is unnecessary",
-      related: waypoints.slice(-mostSteps).map(({ node, text }) => ({ span: code.spanOf(node), message: text })),
+      related: waypoints.slice(-maxSteps).map(({ node, text }) => ({ span: code.spanOf(node), message: text })),
     };
   }
 
@@ -180,12 +180,12 @@ function pathsOf(causes: ReadonlyMap<string, PathState>): readonly PathState[] {
 }
 
 /** Maps the code's name for each durable variable to the model's name. */
-function durableNames(model: Model, names: Vocabulary): ReadonlyMap<string, string> {
+function durableNames(model: Model, names: CodeNames): ReadonlyMap<string, string> {
   const durable = model.variables.filter(({ storage, role }) => storage === "durable" && role === "field");
   return new Map(durable.map(({ name }) => [names.variables.get(name) ?? name, name]));
 }
 
-function ownedNames(model: Model, names: Vocabulary): ReadonlyMap<string, ReadonlySet<string>> {
+function ownedNames(model: Model, names: CodeNames): ReadonlyMap<string, ReadonlySet<string>> {
   const codeName = (name: string) => names.variables.get(name) ?? name;
   return new Map(
     model.processes.map((process) => {

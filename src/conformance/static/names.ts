@@ -2,7 +2,7 @@
  * The function names by which the analysis recognizes trace points, state updates, persistence and sends. A name is a
  * function or method (`persist`), or a method of a specific class or object (`log.persist`).
  */
-export interface Vocabulary {
+export interface CodeNames {
   readonly trace: readonly string[];
   /** Functions that update the state. The fields of their argument are the variables that change. */
   readonly update: readonly string[];
@@ -18,7 +18,7 @@ export interface Vocabulary {
   readonly untraced: readonly string[];
 }
 
-export const usualNames: Vocabulary = {
+export const defaultNames: CodeNames = {
   trace: ["trace"],
   update: ["update"],
   persist: ["persist"],

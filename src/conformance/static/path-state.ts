@@ -25,11 +25,11 @@ export interface PathState {
   /** The unpersisted changes, keyed by variable name and source location. */
   readonly changed: ReadonlyMap<string, Change>;
   /** Local variables that were set to `true` or `false`, keyed by the location of their declaration. */
-  readonly switches: ReadonlyMap<string, boolean>;
+  readonly flags: ReadonlyMap<string, boolean>;
   readonly steps: readonly Waypoint[];
 }
 
-export const start: PathState = { changed: new Map(), switches: new Map(), steps: [] };
+export const initialPathState: PathState = { changed: new Map(), flags: new Map(), steps: [] };
 
 /** A set of paths with distinct abstract states, keyed by `pathKey`. */
 export type PathStates = ReadonlyMap<string, PathState>;
@@ -38,8 +38,8 @@ export const noPaths: PathStates = new Map();
 
 export function pathKey(path: PathState): string {
   const changed = [...path.changed.keys()].sort();
-  const switches = [...path.switches].map(([name, value]) => `${name}=${value}`).sort();
-  return `${changed.join(" ")}|${switches.join(" ")}`;
+  const flags = [...path.flags].map(([name, value]) => `${name}=${value}`).sort();
+  return `${changed.join(" ")}|${flags.join(" ")}`;
 }
 
 export const pathStatesOf = (paths: Iterable<PathState>): PathStates => {
@@ -54,25 +54,25 @@ export const pathStatesOf = (paths: Iterable<PathState>): PathStates => {
 export const mergePaths = (...all: readonly PathStates[]): PathStates =>
   pathStatesOf(all.flatMap((paths) => [...paths.values()]));
 
-export const each = (paths: PathStates, change: (path: PathState) => PathState): PathStates =>
+export const mapPaths = (paths: PathStates, change: (path: PathState) => PathState): PathStates =>
   pathStatesOf([...paths.values()].map((path) => change(path)));
 
 /** The paths that leave a statement, by kind of exit. */
-export interface Ends {
+export interface Exits {
   readonly normal: PathStates;
   readonly returned: PathStates;
   readonly broken: PathStates;
   readonly continued: PathStates;
 }
 
-export const ends = (normal: PathStates, more: Partial<Ends> = {}): Ends => ({
+export const exits = (normal: PathStates, more: Partial<Exits> = {}): Exits => ({
   normal,
   returned: more.returned ?? noPaths,
   broken: more.broken ?? noPaths,
   continued: more.continued ?? noPaths,
 });
 
-export const mergeEnds = (...all: readonly Ends[]): Ends => ({
+export const mergeExits = (...all: readonly Exits[]): Exits => ({
   normal: mergePaths(...all.map((item) => item.normal)),
   returned: mergePaths(...all.map((item) => item.returned)),
   broken: mergePaths(...all.map((item) => item.broken)),
@@ -80,13 +80,13 @@ export const mergeEnds = (...all: readonly Ends[]): Ends => ({
 });
 
 /** The maximum number of changes tracked per variable. Older ones are dropped to bound the number of paths. */
-const mostOfOne = 4;
+const maxChangesPerVariable = 4;
 
 export function withChange(path: PathState, name: string, node: Node): PathState {
   const cause = `${name}@${node.getSourceFile().getFilePath()}:${node.getPos()}`;
   const others = [...path.changed].filter(([other]) => other !== cause);
   const same = others.filter(([, change]) => change.name === name).map(([other]) => other);
-  const forgotten = new Set(same.slice(0, Math.max(0, same.length + 1 - mostOfOne)));
+  const forgotten = new Set(same.slice(0, Math.max(0, same.length + 1 - maxChangesPerVariable)));
   const changed = new Map(others.filter(([other]) => !forgotten.has(other)));
   return { ...path, changed: changed.set(cause, { name, node, at: path.steps.length }) };
 }

@@ -10,7 +10,7 @@ import {
   VariableDeclarationKind,
 } from "ts-morph";
 import { type Callee, CallMatcher, unwrap } from "./calls.ts";
-import type { Vocabulary } from "./names.ts";
+import type { CodeNames } from "./names.ts";
 
 export class SideEffects {
   readonly #updating: CallMatcher;
@@ -22,7 +22,7 @@ export class SideEffects {
   readonly #owned: ReadonlyMap<string, ReadonlySet<string>>;
 
   constructor(
-    names: Vocabulary,
+    names: CodeNames,
     durable: ReadonlyMap<string, string>,
     owned: ReadonlyMap<string, ReadonlySet<string>> = new Map(),
   ) {
@@ -34,9 +34,9 @@ export class SideEffects {
   }
 
   kindOf(callee: Callee): "update" | "persist" | "send" | undefined {
-    if (this.#persisting.isDoneBy(callee)) return "persist";
-    if (this.#sending.isDoneBy(callee)) return "send";
-    return this.#updating.isDoneBy(callee) ? "update" : undefined;
+    if (this.#persisting.matches(callee)) return "persist";
+    if (this.#sending.matches(callee)) return "send";
+    return this.#updating.matches(callee) ? "update" : undefined;
   }
 
   /**
@@ -161,8 +161,8 @@ function isNew(access: PropertyAccessExpression): boolean {
   const block = statement?.getParent();
   const isFresh = value !== undefined && Node.isNewExpression(unwrap(value));
   // It must be in the same block, and thus not in a later loop or closure.
-  const isBeside = access.getFirstAncestor(Node.isStatement)?.getParent() === block;
-  if (!isFresh || !isBeside || statement?.getDeclarationKind() !== VariableDeclarationKind.Const) return false;
+  const isInSameBlock = access.getFirstAncestor(Node.isStatement)?.getParent() === block;
+  if (!isFresh || !isInSameBlock || statement?.getDeclarationKind() !== VariableDeclarationKind.Const) return false;
   const earlier = block?.getDescendantsOfKind(SyntaxKind.Identifier).filter((name) => {
     const isBetween = name.getPos() > declared.getEnd() && name.getPos() < access.getPos();
     return isBetween && name.getText() === object.getText();

@@ -7,9 +7,9 @@ import { closest, type Diagnostic, type Span } from "../../base/source/index.ts"
 import type { Action, Model } from "../../language/ir/index.ts";
 import { calleeOf, isFunction, nameOf, unwrap } from "./calls.ts";
 import type { Codebase } from "./code.ts";
-import { isNamed, type Vocabulary } from "./names.ts";
+import { type CodeNames, isNamed } from "./names.ts";
 
-interface CodePoint {
+interface TracePoint {
   /** `commit`, or `Coordinator.commit` if several processes have an action of that name. */
   readonly name: string;
   readonly span: Span;
@@ -18,19 +18,20 @@ interface CodePoint {
 }
 
 interface TracePoints {
-  readonly points: readonly CodePoint[];
+  readonly points: readonly TracePoint[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
 /** `known` holds the names of the model's actions. */
-export function findTracePoints(code: Codebase, names: Vocabulary, known: ReadonlySet<string>): TracePoints {
-  const points: CodePoint[] = [];
+export function findTracePoints(code: Codebase, names: CodeNames, known: ReadonlySet<string>): TracePoints {
+  const points: TracePoint[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const file of code.project.getSourceFiles()) {
     if (!code.isChecked(file)) continue;
     for (const call of file.getDescendantsOfKind(SyntaxKind.CallExpression)) {
       const callee = calleeOf(call);
-      if (!callee || !isNamed(names.trace, callee.name, callee.receivers) || standsInOne(call, names)) continue;
+      if (!callee || !isNamed(names.trace, callee.name, callee.receivers) || isInsideTraceFunction(call, names))
+        continue;
       const candidates = namesIn(call);
       const named =
         candidates.find(({ texts }) => texts.every((text) => known.has(text))) ??
@@ -52,7 +53,7 @@ export function findTracePoints(code: Codebase, names: Vocabulary, known: Readon
   return { points, diagnostics };
 }
 
-interface Named {
+interface NameCandidate {
   readonly texts: readonly string[];
   /** True for the first argument, which is assumed to be a name even if the model has no such action. */
   readonly isFirst: boolean;
@@ -64,9 +65,9 @@ interface Named {
  * Returns the candidates for the action's name in a call: string arguments, and the `action` field of object arguments.
  * Only a string in first position is assumed to be followed by the action's arguments.
  */
-function namesIn(call: CallExpression): readonly Named[] {
+function namesIn(call: CallExpression): readonly NameCandidate[] {
   const given = call.getArguments();
-  return given.flatMap((argument, at): readonly Named[] => {
+  return given.flatMap((argument, at): readonly NameCandidate[] => {
     const texts = literals(argument);
     if (texts) return [{ texts, isFirst: at === 0, args: at === 0 ? given[1] : "unknown" }];
     const object = unwrap(argument);
@@ -84,7 +85,7 @@ function namesIn(call: CallExpression): readonly Named[] {
 /**
  * Whether the call is inside a trace function. Such a function is a wrapper, and its callers are the real trace points.
  */
-function standsInOne(call: CallExpression, names: Vocabulary): boolean {
+function isInsideTraceFunction(call: CallExpression, names: CodeNames): boolean {
   return call
     .getAncestors()
     .some((node) => isFunction(node) && names.trace.some((pattern) => nameOf(node) === lastWord(pattern)));
@@ -123,7 +124,7 @@ function argumentNames(node: Node | undefined): readonly string[] | undefined {
 }
 
 /** Returns the actions that code implements. Steps of the environment are excluded. */
-export const codedActions = (model: Model): readonly Action[] =>
+export const implementedActions = (model: Model): readonly Action[] =>
   model.actions.filter(({ kind }) => kind === "action" || kind === "step" || kind === "handler" || kind === "round");
 
 const qualified = ({ process, name }: Action): string => (process ? `${process.name}.${name}` : name);
@@ -134,9 +135,9 @@ export const namesOf = (action: Action): readonly string[] => [action.name, qual
 export function compareActions(
   model: Model,
   { points, diagnostics }: TracePoints,
-  names: Vocabulary,
+  names: CodeNames,
 ): readonly Diagnostic[] {
-  const actions = codedActions(model);
+  const actions = implementedActions(model);
   const known = [...new Set(actions.flatMap(namesOf))];
   const found: Diagnostic[] = [...diagnostics];
   for (const untraced of names.untraced)
@@ -158,8 +159,8 @@ export function compareActions(
     });
   }
   for (const point of points) {
-    const meant = actions.filter((action) => action.name === point.name || qualified(action) === point.name);
-    if (meant.length === 0) {
+    const matching = actions.filter((action) => action.name === point.name || qualified(action) === point.name);
+    if (matching.length === 0) {
       found.push({
         rule: "unknown-trace-point",
         span: point.span,
@@ -168,7 +169,7 @@ export function compareActions(
       });
       continue;
     }
-    const parameters = meant.map((action) => action.parameters.map(({ local }) => local.name));
+    const parameters = matching.map((action) => action.parameters.map(({ local }) => local.name));
     const { args } = point;
     if (args === undefined || parameters.some((wanted) => sameNames(wanted, args))) continue;
     found.push({

@@ -4,9 +4,9 @@
  * passed to a persist call run after it.
  */
 import { type BinaryExpression, type CallExpression, Node, SyntaxKind } from "ts-morph";
-import { type Callee, calleeOf, declarationOf, isClosure, isFunction, type Runnable, unwrap } from "./calls.ts";
+import { type Callee, calleeOf, declarationOf, type FunctionNode, isClosure, isFunction, unwrap } from "./calls.ts";
 import {
-  each,
+  mapPaths,
   mergePaths,
   type PathState,
   type PathStates,
@@ -17,23 +17,23 @@ import {
 import type { SideEffects } from "./side-effects.ts";
 
 /** The services and callbacks that the expression walker needs. */
-export interface Surroundings {
+export interface WalkContext {
   readonly effects: SideEffects;
   /** Analyses the body of a called function. */
-  enter(runnable: Runnable, paths: PathStates, call?: CallExpression): PathStates;
+  enter(fn: FunctionNode, paths: PathStates, call?: CallExpression): PathStates;
   /** Called at each send. */
   send(call: CallExpression, paths: PathStates): void;
   /** Called at a persist call that is not awaited. */
-  forgetToAwait(call: CallExpression): void;
+  reportUnawaited(call: CallExpression): void;
   /** Whether this change is exempt from the durability check, for example by an annotation. */
   isExcused(node: Node): boolean;
 }
 
 export class ExpressionWalker {
-  readonly #around: Surroundings;
+  readonly #context: WalkContext;
 
-  constructor(around: Surroundings) {
-    this.#around = around;
+  constructor(context: WalkContext) {
+    this.#context = context;
   }
 
   walk(node: Node, paths: PathStates): PathStates {
@@ -51,33 +51,33 @@ export class ExpressionWalker {
       const operator = node.getOperatorToken();
       const changes = operator === SyntaxKind.PlusPlusToken || operator === SyntaxKind.MinusMinusToken;
       const after = this.walk(node.getOperand(), paths);
-      return changes ? this.#change(this.#around.effects.assigned(node.getOperand()), node, after) : after;
+      return changes ? this.#change(this.#context.effects.assigned(node.getOperand()), node, after) : after;
     }
     if (Node.isDeleteExpression(node))
       return this.#change(
-        this.#around.effects.assigned(node.getExpression()),
+        this.#context.effects.assigned(node.getExpression()),
         node,
         this.walk(node.getExpression(), paths),
       );
     const after = node.forEachChildAsArray().reduce((before, child) => this.walk(child, before), paths);
-    return this.#change(this.#around.effects.replacedBy(node), node, after);
+    return this.#change(this.#context.effects.replacedBy(node), node, after);
   }
 
   /** Returns the paths on which `condition` can have this value. */
   assume(condition: Node, holds: boolean, paths: PathStates): PathStates {
-    const unchanged = this.#around.effects.unchangedWhen(condition, holds);
-    const [name, value] = switchOf(condition, holds);
-    return each(
+    const unchanged = this.#context.effects.unchangedWhen(condition, holds);
+    const [name, value] = flagOf(condition, holds);
+    return mapPaths(
       mergePaths(
-        new Map([...paths].filter(([, path]) => name === undefined || (path.switches.get(name) ?? value) === value)),
+        new Map([...paths].filter(([, path]) => name === undefined || (path.flags.get(name) ?? value) === value)),
       ),
       (path) => withoutChanges(path, unchanged),
     );
   }
 
   #change(names: readonly string[], node: Node, paths: PathStates): PathStates {
-    if (names.length === 0 || this.#around.isExcused(node)) return paths;
-    return each(paths, (path) => names.reduce((before, name) => withChange(before, name, node), path));
+    if (names.length === 0 || this.#context.isExcused(node)) return paths;
+    return mapPaths(paths, (path) => names.reduce((before, name) => withChange(before, name, node), path));
   }
 
   #binary(node: BinaryExpression, paths: PathStates): PathStates {
@@ -98,13 +98,13 @@ export class ExpressionWalker {
         if (operator < SyntaxKind.FirstAssignment || operator > SyntaxKind.LastAssignment)
           return this.walk(right, this.walk(left, paths));
         const after = this.walk(right, Node.isIdentifier(left) ? paths : this.walk(left, paths));
-        return this.#change(this.#around.effects.assigned(left), node, setSwitch(left, right, operator, after));
+        return this.#change(this.#context.effects.assigned(left), node, setFlag(left, right, operator, after));
       }
     }
   }
 
   #call(call: CallExpression, paths: PathStates): PathStates {
-    const { effects } = this.#around;
+    const { effects } = this.#context;
     const callee = calleeOf(call);
     const kind = callee && effects.kindOf(callee);
     const target = unwrap(call.getExpression());
@@ -118,57 +118,57 @@ export class ExpressionWalker {
       const inner = kind === undefined ? [argument] : isObject(argument) ? argument.forEachChildAsArray() : [argument];
       for (const part of inner) after = this.walk(part, after);
     }
-    const closures = call.getArguments().flatMap((argument): readonly Runnable[] => {
+    const closures = call.getArguments().flatMap((argument): readonly FunctionNode[] => {
       const given = unwrap(argument);
-      const runnable = isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
-      return runnable ? [runnable] : [];
+      const fn = isFunction(given) ? given : Node.isIdentifier(given) ? declarationOf(given) : undefined;
+      return fn ? [fn] : [];
     });
     switch (kind) {
       case "send":
-        this.#around.send(call, after);
+        this.#context.send(call, after);
         return after;
       case "update":
         return this.#change(effects.updatedBy(call), call, after);
       case "persist": {
-        if (callee && isPromised(callee) && !isAwaited(call)) {
-          this.#around.forgetToAwait(call);
+        if (callee && returnsPromise(callee) && !isAwaited(call)) {
+          this.#context.reportUnawaited(call);
           return after;
         }
         const written = effects.persistedBy(call);
-        return this.#sometimes(
+        return this.#runCallbacks(
           closures,
-          each(after, (path) => withoutChanges(path, written)),
+          mapPaths(after, (path) => withoutChanges(path, written)),
         );
       }
       default:
     }
     const mutated = effects.mutatedBy(call);
-    if (mutated.length > 0) return this.#change(mutated, call, this.#sometimes(closures, after));
-    if (isClosure(target) && isFunction(target)) return this.#around.enter(target, after);
-    const given = this.#sometimes(closures, after);
+    if (mutated.length > 0) return this.#change(mutated, call, this.#runCallbacks(closures, after));
+    if (isClosure(target) && isFunction(target)) return this.#context.enter(target, after);
+    const given = this.#runCallbacks(closures, after);
     if (!callee?.declaration) return given;
-    if (!isPromised(callee) || isAwaited(call)) return this.#around.enter(callee.declaration, given, call);
+    if (!returnsPromise(callee) || isAwaited(call)) return this.#context.enter(callee.declaration, given, call);
     return this.#enterUnawaited(callee.declaration, given, call);
   }
 
   /** Analyses an async function that is not awaited. It persists only later, so earlier changes remain unpersisted. */
-  #enterUnawaited(runnable: Runnable, paths: PathStates, call: CallExpression): PathStates {
+  #enterUnawaited(fn: FunctionNode, paths: PathStates, call: CallExpression): PathStates {
     const results: PathState[] = [];
     for (const path of paths.values())
-      for (const end of this.#around.enter(runnable, pathStatesOf([path]), call).values()) {
+      for (const end of this.#context.enter(fn, pathStatesOf([path]), call).values()) {
         const open = [...path.changed].filter(([name]) => !end.changed.has(name));
-        if (open.length > 0) this.#around.forgetToAwait(call);
+        if (open.length > 0) this.#context.reportUnawaited(call);
         results.push({ ...end, changed: new Map([...end.changed, ...open]) });
       }
     return pathStatesOf(results);
   }
 
   /** Models callbacks that each run zero or more times, by iterating to a fixed point. */
-  #sometimes(closures: readonly Runnable[], paths: PathStates): PathStates {
+  #runCallbacks(closures: readonly FunctionNode[], paths: PathStates): PathStates {
     let [known, size] = [paths, -1];
     while (closures.length > 0 && known.size !== size) {
       size = known.size;
-      for (const closure of closures) known = mergePaths(known, this.#around.enter(closure, known));
+      for (const closure of closures) known = mergePaths(known, this.#context.enter(closure, known));
     }
     return known;
   }
@@ -177,7 +177,7 @@ export class ExpressionWalker {
 const isObject = (node: Node): boolean => Node.isObjectLiteralExpression(unwrap(node));
 
 /** Whether the callee is `async` or is declared to return a promise. */
-function isPromised({ declaration }: Callee): boolean {
+function returnsPromise({ declaration }: Callee): boolean {
   if (!declaration) return false;
   if ("isAsync" in declaration && typeof declaration.isAsync === "function" && declaration.isAsync()) return true;
   const type =
@@ -200,33 +200,33 @@ function isAwaited(call: Node): boolean {
 }
 
 /** Identifies a local variable by the location of its declaration. */
-function switchName(node: Node): string | undefined {
+function flagName(node: Node): string | undefined {
   if (!Node.isIdentifier(node)) return undefined;
   const declared = node.getSymbol()?.getDeclarations()[0];
   if (!declared || !Node.isVariableDeclaration(declared)) return undefined;
   return `${node.getText()}@${declared.getSourceFile().getFilePath()}:${declared.getPos()}`;
 }
 
-function switchOf(condition: Node, holds: boolean): readonly [string | undefined, boolean] {
+function flagOf(condition: Node, holds: boolean): readonly [string | undefined, boolean] {
   const node = unwrap(condition);
   if (Node.isPrefixUnaryExpression(node) && node.getOperatorToken() === SyntaxKind.ExclamationToken)
-    return switchOf(node.getOperand(), !holds);
-  return [switchName(node), holds];
+    return flagOf(node.getOperand(), !holds);
+  return [flagName(node), holds];
 }
 
 /**
  * Tracks boolean flags: after `changed = true` the condition `changed` holds, and after a non-literal assignment it is
  * unknown.
  */
-export function setSwitch(target: Node, value: Node | undefined, operator: SyntaxKind, paths: PathStates): PathStates {
-  const name = switchName(target);
+export function setFlag(target: Node, value: Node | undefined, operator: SyntaxKind, paths: PathStates): PathStates {
+  const name = flagName(target);
   if (name === undefined) return paths;
   const kind = operator === SyntaxKind.EqualsToken ? value?.getKind() : undefined;
-  return each(paths, (path) => {
-    const switches = new Map(path.switches);
+  return mapPaths(paths, (path) => {
+    const flags = new Map(path.flags);
     if (kind === SyntaxKind.TrueKeyword || kind === SyntaxKind.FalseKeyword)
-      switches.set(name, kind === SyntaxKind.TrueKeyword);
-    else switches.delete(name);
-    return { ...path, switches };
+      flags.set(name, kind === SyntaxKind.TrueKeyword);
+    else flags.delete(name);
+    return { ...path, flags };
   });
 }

@@ -4,12 +4,12 @@
  * recursive calls are not followed.
  */
 import { Node, type SwitchStatement, SyntaxKind, type TryStatement } from "ts-morph";
-import { nameOf, type Runnable } from "./calls.ts";
+import { type FunctionNode, nameOf } from "./calls.ts";
 import {
-  type Ends,
-  each,
-  ends,
-  mergeEnds,
+  type Exits,
+  exits,
+  mapPaths,
+  mergeExits,
   mergePaths,
   noPaths,
   type PathState,
@@ -19,51 +19,51 @@ import {
   type Waypoint,
   withStep,
 } from "./path-state.ts";
-import { ExpressionWalker, type Surroundings, setSwitch } from "./walk-expressions.ts";
+import { ExpressionWalker, setFlag, type WalkContext } from "./walk-expressions.ts";
 
 /** The maximum call depth. */
-const deepest = 16;
+const maxCallDepth = 16;
 
 export class StatementWalker {
   readonly #expressions: ExpressionWalker;
-  readonly #active: Runnable[] = [];
+  readonly #active: FunctionNode[] = [];
   /** Memoized results for each function and entry state. */
-  readonly #known = new Map<Runnable, Map<string, readonly PathState[]>>();
+  readonly #known = new Map<FunctionNode, Map<string, readonly PathState[]>>();
   /** The index in `active` of the outermost function inside which a recursive or too deep call was skipped. */
   #cutAt = Number.POSITIVE_INFINITY;
   /** For each enclosing `try`, all path states reached inside it. */
   readonly #tries: PathState[][] = [];
 
-  constructor(around: Omit<Surroundings, "enter">) {
-    const enter: Surroundings["enter"] = (runnable, paths, call) => this.enter(runnable, paths, call);
-    this.#expressions = new ExpressionWalker({ ...around, enter });
+  constructor(context: Omit<WalkContext, "enter">) {
+    const enter: WalkContext["enter"] = (fn, paths, call) => this.enter(fn, paths, call);
+    this.#expressions = new ExpressionWalker({ ...context, enter });
   }
 
   /** Returns the paths that leave a function, at its end or at a `return`. */
-  enter(runnable: Runnable, paths: PathStates, call?: Node): PathStates {
-    const recursive = this.#active.indexOf(runnable);
-    if (recursive >= 0 || this.#active.length >= deepest) {
+  enter(fn: FunctionNode, paths: PathStates, call?: Node): PathStates {
+    const recursive = this.#active.indexOf(fn);
+    if (recursive >= 0 || this.#active.length >= maxCallDepth) {
       this.#cutAt = Math.min(this.#cutAt, Math.max(0, recursive));
       return paths;
     }
-    return pathStatesOf([...paths.values()].flatMap((path) => this.#enterWith(runnable, path, call)));
+    return pathStatesOf([...paths.values()].flatMap((path) => this.#enterWith(fn, path, call)));
   }
 
-  #enterWith(runnable: Runnable, path: PathState, call: Node | undefined): readonly PathState[] {
-    const body = runnable.getBody();
+  #enterWith(fn: FunctionNode, path: PathState, call: Node | undefined): readonly PathState[] {
+    const body = fn.getBody();
     if (!body) return [path];
-    const called = call ? withStep(path, call, `calls ${nameOf(runnable)}`) : path;
-    const results = this.#known.get(runnable) ?? new Map<string, readonly PathState[]>();
-    this.#known.set(runnable, results);
+    const called = call ? withStep(path, call, `calls ${nameOf(fn)}`) : path;
+    const results = this.#known.get(fn) ?? new Map<string, readonly PathState[]>();
+    this.#known.set(fn, results);
     const key = pathKey(path);
     let result = results.get(key);
     if (!result) {
-      this.#active.push(runnable);
+      this.#active.push(fn);
       const from = pathStatesOf([called]);
-      const left = Node.isBlock(body) ? this.#statement(body, from) : ends(this.#expressions.walk(body, from));
+      const left = Node.isBlock(body) ? this.#statement(body, from) : exits(this.#expressions.walk(body, from));
       this.#active.pop();
       for (const collected of this.#tries) collected.push(...left.returned.values());
-      result = [...mergePaths(left.normal, left.returned).values()].map((end) => moved(end, called.steps.length, []));
+      result = [...mergePaths(left.normal, left.returned).values()].map((end) => rebased(end, called.steps.length, []));
       // Do not memoize a result that was truncated because of an enclosing call.
       if (this.#cutAt >= this.#active.length) {
         results.set(key, result);
@@ -72,46 +72,46 @@ export class StatementWalker {
     }
     return result.map((end) => {
       const changesMore = [...end.changed].some(([name, { node }]) => path.changed.get(name)?.node !== node);
-      const all = moved(end, 0, called.steps);
+      const all = rebased(end, 0, called.steps);
       // Omit a function that changed nothing from the reported path, and keep the original positions of earlier
       // changes.
       return changesMore ? all : { ...all, steps: path.steps, changed: kept(all.changed, path.changed) };
     });
   }
 
-  #statements(nodes: readonly Node[], paths: PathStates): Ends {
-    let all = ends(paths);
+  #statements(nodes: readonly Node[], paths: PathStates): Exits {
+    let all = exits(paths);
     for (const node of nodes) {
       const next = this.#statement(node, all.normal);
-      all = { ...mergeEnds({ ...all, normal: noPaths }, next), normal: next.normal };
+      all = { ...mergeExits({ ...all, normal: noPaths }, next), normal: next.normal };
     }
     return all;
   }
 
-  #statement(node: Node, paths: PathStates): Ends {
-    if (paths.size === 0) return ends(noPaths);
+  #statement(node: Node, paths: PathStates): Exits {
+    if (paths.size === 0) return exits(noPaths);
     const result = this.#follow(node, paths);
     for (const collected of this.#tries) collected.push(...paths.values(), ...result.normal.values());
     return result;
   }
 
-  #follow(node: Node, paths: PathStates): Ends {
+  #follow(node: Node, paths: PathStates): Exits {
     const expressions = this.#expressions;
     if (Node.isBlock(node) || Node.isModuleBlock(node)) return this.#statements(node.getStatements(), paths);
     if (Node.isIfStatement(node)) {
       const condition = node.getExpression();
       const tested = expressions.walk(condition, paths);
       const otherwise = node.getElseStatement();
-      const tell = (holds: boolean) =>
-        each(expressions.assume(condition, holds, tested), (path) =>
+      const branch = (holds: boolean) =>
+        mapPaths(expressions.assume(condition, holds, tested), (path) =>
           path.changed.size > 0
             ? withStep(path, condition, holds ? "this condition is true" : "this condition is false")
             : path,
         );
-      const no = tell(false);
-      return mergeEnds(
-        this.#statement(node.getThenStatement(), tell(true)),
-        otherwise ? this.#statement(otherwise, no) : ends(no),
+      const no = branch(false);
+      return mergeExits(
+        this.#statement(node.getThenStatement(), branch(true)),
+        otherwise ? this.#statement(otherwise, no) : exits(no),
       );
     }
     if (Node.isForStatement(node)) {
@@ -128,30 +128,30 @@ export class StatementWalker {
         condition: node.getExpression(),
       });
       return {
-        ...mergeEnds(once, again),
+        ...mergeExits(once, again),
         normal: mergePaths(again.normal, once.broken),
         broken: noPaths,
         continued: noPaths,
       };
     }
-    if (Node.isSwitchStatement(node)) return this.#switched(node, paths);
-    if (Node.isTryStatement(node)) return this.#tried(node, paths);
+    if (Node.isSwitchStatement(node)) return this.#switchStatement(node, paths);
+    if (Node.isTryStatement(node)) return this.#tryStatement(node, paths);
     if (Node.isReturnStatement(node)) {
       const value = node.getExpression();
-      return ends(noPaths, { returned: value ? expressions.walk(value, paths) : paths });
+      return exits(noPaths, { returned: value ? expressions.walk(value, paths) : paths });
     }
     if (Node.isThrowStatement(node)) {
       const thrown = expressions.walk(node.getExpression(), paths);
       for (const collected of this.#tries) collected.push(...thrown.values());
-      return ends(noPaths);
+      return exits(noPaths);
     }
-    if (Node.isBreakStatement(node)) return ends(noPaths, { broken: paths });
-    if (Node.isContinueStatement(node)) return ends(noPaths, { continued: paths });
+    if (Node.isBreakStatement(node)) return exits(noPaths, { broken: paths });
+    if (Node.isContinueStatement(node)) return exits(noPaths, { continued: paths });
     if (Node.isLabeledStatement(node)) {
       const inner = this.#statement(node.getStatement(), paths);
-      return ends(mergePaths(inner.normal, inner.broken), { returned: inner.returned });
+      return exits(mergePaths(inner.normal, inner.broken), { returned: inner.returned });
     }
-    return ends(this.#simple(node, paths));
+    return exits(this.#simple(node, paths));
   }
 
   /** Handles statements without control flow. Function and class declarations have no effect. */
@@ -163,14 +163,18 @@ export class StatementWalker {
     return declarations.reduce((before, declaration) => {
       const value = declaration.getInitializer();
       const after = value ? this.#expressions.walk(value, before) : before;
-      return setSwitch(declaration.getNameNode(), value, SyntaxKind.EqualsToken, after);
+      return setFlag(declaration.getNameNode(), value, SyntaxKind.EqualsToken, after);
     }, paths);
   }
 
-  #loop(body: Node, paths: PathStates, { condition, next }: { readonly condition?: Node; readonly next?: Node }): Ends {
+  #loop(
+    body: Node,
+    paths: PathStates,
+    { condition, next }: { readonly condition?: Node; readonly next?: Node },
+  ): Exits {
     const expressions = this.#expressions;
     let [known, size] = [paths, -1];
-    let all = ends(noPaths);
+    let all = exits(noPaths);
     while (known.size !== size) {
       size = known.size;
       const tested = condition ? expressions.walk(condition, known) : known;
@@ -179,40 +183,40 @@ export class StatementWalker {
       const round = mergePaths(inner.normal, inner.continued);
       known = mergePaths(known, next ? expressions.walk(next, round) : round);
       const left = condition ? expressions.assume(condition, false, tested) : tested;
-      all = ends(mergePaths(all.normal, left, inner.broken), { returned: mergePaths(all.returned, inner.returned) });
+      all = exits(mergePaths(all.normal, left, inner.broken), { returned: mergePaths(all.returned, inner.returned) });
     }
     return all;
   }
 
-  #switched(node: SwitchStatement, paths: PathStates): Ends {
+  #switchStatement(node: SwitchStatement, paths: PathStates): Exits {
     const tested = this.#expressions.walk(node.getExpression(), paths);
     let falling: PathStates = noPaths;
-    let all = ends(noPaths);
+    let all = exits(noPaths);
     const clauses = node.getClauses();
     for (const clause of clauses) {
       const value = Node.isCaseClause(clause) ? clause.getExpression() : undefined;
       const entered = mergePaths(falling, value ? this.#expressions.walk(value, tested) : tested);
       const inner = this.#statements(clause.getStatements(), entered);
       falling = inner.normal;
-      all = mergeEnds(all, { ...inner, normal: inner.broken, broken: noPaths });
+      all = mergeExits(all, { ...inner, normal: inner.broken, broken: noPaths });
     }
     const isTotal = clauses.some((clause) => Node.isDefaultClause(clause));
     return { ...all, normal: mergePaths(all.normal, falling, isTotal ? noPaths : tested) };
   }
 
-  #tried(node: TryStatement, paths: PathStates): Ends {
+  #tryStatement(node: TryStatement, paths: PathStates): Exits {
     const collected: PathState[] = [...paths.values()];
     this.#tries.push(collected);
     const body = this.#statement(node.getTryBlock(), paths);
     this.#tries.pop();
     const handler = node.getCatchClause()?.getBlock();
-    const caught = handler ? this.#statement(handler, pathStatesOf(collected)) : ends(noPaths);
-    const all = mergeEnds(body, caught);
+    const caught = handler ? this.#statement(handler, pathStatesOf(collected)) : exits(noPaths);
+    const all = mergeExits(body, caught);
     const last = node.getFinallyBlock();
     if (!last) return all;
     const after = (before: PathStates) => this.#statement(last, before);
     const normal = after(all.normal);
-    return mergeEnds(
+    return mergeExits(
       normal,
       { ...normal, normal: noPaths, returned: after(all.returned).normal },
       { ...normal, normal: noPaths, broken: after(all.broken).normal },
@@ -222,7 +226,7 @@ export class StatementWalker {
 }
 
 /** Returns the path with its first `later` steps replaced by `before`. */
-function moved(path: PathState, later: number, before: readonly Waypoint[]): PathState {
+function rebased(path: PathState, later: number, before: readonly Waypoint[]): PathState {
   const by = before.length - later;
   return {
     ...path,

@@ -14,21 +14,27 @@
  * - `analysis`: analyses of a finished model (order dependence, symmetry, observability)
  */
 
-export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type Pick } from "./analysis/coverage-marks.ts";
-export { exchanges, interchangeable } from "./analysis/exchanges.ts";
-export { Followed } from "./analysis/followed.ts";
+export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type PickStmt } from "./analysis/coverage-marks.ts";
+export { interchangeableMembers, symmetricSwaps } from "./analysis/exchanges.ts";
+export { TrackedMembers } from "./analysis/followed.ts";
 export { renamableParts } from "./analysis/renamable.ts";
-export { mostComparedRows, nameOfLoop, type OrderProof, proofOfLoop, proofOfRound } from "./analysis/row-order.ts";
+export {
+  describeLoop,
+  maxComparedIterations,
+  type OrderProof,
+  proofOfLoop,
+  proofOfRound,
+} from "./analysis/row-order.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
-export { isOfSystem } from "./environment/timelock.ts";
+export { isSystemAction } from "./environment/timelock.ts";
 export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
-export { isAboutHistory } from "./histories/unread.ts";
+export { propertyUsesHistory } from "./histories/unread.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { endsFault } from "./model/declarations.ts";
 export { canFail } from "./model/failing.ts";
-export { isHandshake, type Takers, takersOf } from "./model/handshakes.ts";
+export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
 export {
   inverseOf,
   isTestedByStructure,
@@ -42,13 +48,13 @@ export type * from "./model/model.ts";
 export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";
-export { cardinality, hasInterchangeable, mostTicks } from "./model/type-facts.ts";
+export { cardinality, hasInterchangeable, maxTicks } from "./model/type-facts.ts";
 export * from "./model/types.ts";
 export type { LoweringListener } from "./names/listener.ts";
-export { configurations, standardOf, violationsOf } from "./program/configurations.ts";
+export { configurations, defaultConfiguration, expectedViolations } from "./program/configurations.ts";
 export { euclidean } from "./program/constants.ts";
 export { link } from "./program/link.ts";
 export type { Configuration, Library, Program } from "./program/program.ts";
 export { settingName } from "./program/settings.ts";
-export type { Derivation, ModelPart, Passage } from "./program/variant-parts.ts";
+export type { DeclarationSlot, Derivation, ModelPart } from "./program/variant-parts.ts";
 export { citations } from "./properties/properties.ts";

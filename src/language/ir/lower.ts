@@ -8,20 +8,20 @@ import type { Setting, Unit } from "../syntax/tree.ts";
 import { codeActions, roundAction } from "./code/actions.ts";
 import { elaborateProcedure } from "./code/procedures.ts";
 import { checkBounded } from "./declarations/bounded.ts";
-import { type Declared, declare, type Given } from "./declarations/declare.ts";
+import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
 import { initializers } from "./declarations/initial-values.ts";
 import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
 import { environmentActions } from "./environment/fault-actions.ts";
-import { refuseNamesOfEnvironment } from "./environment/step-names.ts";
+import { checkEnvironmentStepNames } from "./environment/step-names.ts";
 import { elaborateDefine } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
 import { lowerExpression } from "./expressions/expressions.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
-import { unreadHistories } from "./histories/unread.ts";
+import { unusedHistories } from "./histories/unread.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
-import { checkOffers } from "./names/handshake-rules.ts";
+import { checkHandshakeSends } from "./names/handshake-rules.ts";
 import type { LoweringListener } from "./names/listener.ts";
 import { propertyScope } from "./names/scope.ts";
 import { checkFamilyNames } from "./program/configurations.ts";
@@ -33,14 +33,14 @@ import { removals } from "./program/variant-parts.ts";
 import { lowerClaims, lowerFairnessOf } from "./properties/claims.ts";
 import { type Claims, citations } from "./properties/properties.ts";
 import { lowerRun } from "./properties/scenarios.ts";
-import { Collection } from "./properties/temporal.ts";
+import { TemporalTranslator } from "./properties/temporal.ts";
 import { lowerQuery } from "./query.ts";
 
 interface Options {
   /** Allows sets of any size. For callers that never pack states, such as the interpreter. */
   readonly largeSets?: boolean;
   /** Set when lowering the abstract model of a refinement: the types that it takes from the refining model. */
-  readonly given?: Given;
+  readonly given?: TypeSubstitution;
   /**
    * Whether a property will be checked. In unchecked properties, `linearizable` may have no monitor and evaluate to
    * false.
@@ -52,7 +52,7 @@ interface Options {
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
 export function lower(program: Program, unit: Unit, settings: readonly Setting[], options: Options = {}): Phase<Model> {
   const whole = lowerUnit(program, unit, settings, options, []);
-  const unread = whole.value ? unreadHistories(whole.value, options.looksAt ?? (() => true)) : [];
+  const unread = whole.value ? unusedHistories(whole.value, options.looksAt ?? (() => true)) : [];
   return unread.length === 0 ? whole : lowerUnit(program, unit, settings, options, unread);
 }
 
@@ -65,8 +65,8 @@ function lowerUnit(
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener);
   for (const warning of program.deprecations) context.deprecate(warning);
-  const mayChange = adjustable(context, unit.declarations);
-  const chosen = applySettings(context, mayChange, settings);
+  const adjustableSettings = adjustable(context, unit.declarations);
+  const chosen = applySettings(context, adjustableSettings, settings);
   const declared = declare(context, unit, chosen, given);
   lowerStructured(context, declared.names, declared.structured);
   if (unit.kind === "model") {
@@ -83,7 +83,7 @@ function lowerUnit(
   const order = initializers(context, unit.kind === "theory", declared, hidden);
   const variables = [...declared.variables.map(({ variable }) => variable), ...hidden];
   const actions = lowerActions(context, unit, declared, environment, order);
-  const claims: Claims = { properties: [], temporal: new Collection(context), fairness: [] };
+  const claims: Claims = { properties: [], temporal: new TemporalTranslator(context), fairness: [] };
   const exceptions: Exception[] = [];
   // The abstract model of a refinement contributes only its steps and fairness, not its properties.
   if (given) claims.fairness.push(...lowerFairnessOf(context, unit, declared.names));
@@ -120,30 +120,30 @@ function lowerUnit(
     constraints,
     initially: conditions("initially"),
     exceptions,
-    removed: removals(variant?.passages ?? []),
+    removed: removals(variant?.slots ?? []),
     histories: [...declared.names.histories.values()].flatMap((entry) => entry?.history ?? []),
     runs: given ? [] : lowerRuns(context, program, unit, declared, settings),
     deprecations: context.deprecations,
     query: (node) => lowerQuery(context, declared.names, node),
   };
   elaborateUnused(context, declared);
-  if (!given) checkConfigurations(context, unit, claims, mayChange);
+  if (!given) checkConfigurations(context, unit, claims, adjustableSettings);
   context.runPostponed();
   return context.diagnostics.length > 0
-    ? { diagnostics: blameChanges(tellable(context, program), unit, variant, ofBase) }
+    ? { diagnostics: blameChanges(reportableErrors(context, program), unit, variant, ofBase) }
     : { value: model, diagnostics: [] };
 }
 
 /** Matches the rules that report something as missing. */
-const ofAbsence =
+const missingNameRules =
   /^(?:unknown-|missing-|unhandled-|abstract-type|not-callable|match-cases|network-carries|constant-expected)/;
 
 /** The diagnostics to report. Omits errors about missing names that may be declared in text that the parser skipped. */
-function tellable({ diagnostics }: Context, { unread }: Program): readonly Diagnostic[] {
-  if (unread.size === 0) return diagnostics;
+function reportableErrors({ diagnostics }: Context, { skippedNames }: Program): readonly Diagnostic[] {
+  if (skippedNames.size === 0) return diagnostics;
   return diagnostics.filter(({ rule, span, message }) => {
     const words = wordsOfText(`${message} ${span ? spanText(span) : ""}`);
-    return !ofAbsence.test(rule) || !words.some((word) => unread.has(word));
+    return !missingNameRules.test(rule) || !words.some((word) => skippedNames.has(word));
   });
 }
 
@@ -165,7 +165,7 @@ function lowerRuns(
     const before = context.diagnostics.length;
     const run = lowerRun(context, names, node);
     if (settings.length === 0 || context.diagnostics.length === before) return [run];
-    context.takeBack(before);
+    context.rollBack(before);
     const within = ({ span }: Diagnostic) => span && span.start >= node.span.start && span.end <= node.span.end;
     asWritten ??= lower(program, unit, []).diagnostics;
     context.diagnostics.push(...asWritten.filter(within));
@@ -207,9 +207,9 @@ function lowerActions(
     }),
   ];
   names.actions.push(...drafts.map((draft, id) => ({ ...draft, id })));
-  refuseNamesOfEnvironment(context, unit, names);
+  checkEnvironmentStepNames(context, unit, names);
   checkReceivers(context, names.actions, code.sent, names.networks);
-  checkOffers(context, names);
+  checkHandshakeSends(context, names);
   return names.actions;
 }
 
@@ -238,8 +238,8 @@ function checkReceivers(
 function networks({ names }: Declared, environment: Environment): Network[] {
   const duplication = environment.plans.find((plan) => plan.kind === "duplication");
   return names.networks.map((network) => {
-    const doubled = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
-    return { ...network, slack: doubled ? (duplication?.total ?? 0) : 0 };
+    const isDuplicated = !network.handshake && duplication?.messages.some((message) => message.network === network.id);
+    return { ...network, slack: isDuplicated ? (duplication?.total ?? 0) : 0 };
   });
 }
 
@@ -261,7 +261,7 @@ function elaborateUnused(context: Context, { names }: Declared): void {
   }
 }
 
-function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayChange: Adjustable): void {
+function checkConfigurations(context: Context, unit: Unit, claims: Claims, adjustableSettings: Adjustable): void {
   // `deadlock` may be listed among the properties of a check.
   const known = new Set([
     "deadlock",
@@ -282,7 +282,7 @@ function checkConfigurations(context: Context, unit: Unit, claims: Claims, mayCh
       const near = closest(name.text, known);
       context.report("unknown-name", name.span, `unknown property \`${name.text}\``, didYouMean(near, name.span));
     }
-    applySettings(context, mayChange, node.settings);
-    checkFamilyNames(context, unit, node, mayChange);
+    applySettings(context, adjustableSettings, node.settings);
+    checkFamilyNames(context, unit, node, adjustableSettings);
   }
 }

@@ -5,7 +5,7 @@
 import type { Phase } from "../../base/source/index.ts";
 import type { Expression } from "../syntax/tree.ts";
 import { expression } from "./expressions/expected.ts";
-import { asks } from "./histories/unread.ts";
+import { usesLinearizable } from "./histories/unread.ts";
 import type { Expr } from "./model/model.ts";
 import type { Context } from "./names/context.ts";
 import type { Names } from "./names/names.ts";
@@ -15,12 +15,12 @@ export function lowerQuery(context: Context, names: Names, node: Expression): Ph
   const value = expression(context, { ...propertyScope(names, "step"), literalMembers: true }, node);
   context.runPostponed();
   for (const entry of names.histories.values()) {
-    if (!entry || entry.monitor || !asks(value, entry.history)) continue;
+    if (!entry || entry.monitor || !usesLinearizable(value, entry.history)) continue;
     context.report("usage", node.span, `this check does not track whether \`${entry.history.name}\` is linearizable`, {
       hint: "also check a property that uses `linearizable` on this history",
     });
   }
   const diagnostics = [...context.diagnostics];
-  context.takeBack(0);
+  context.rollBack(0);
   return diagnostics.length > 0 ? { diagnostics } : { value, diagnostics };
 }

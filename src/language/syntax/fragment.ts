@@ -18,7 +18,7 @@ interface Fragment {
   readonly unit?: Unit;
 }
 
-interface Placed extends Lexeme {
+interface SpacedLexeme extends Lexeme {
   /** The text between the previous token and this one, kept so that bulleted lists stay aligned. */
   readonly gap: string;
 }
@@ -30,20 +30,20 @@ export function fragmentAt(text: string, lexemes: readonly Lexeme[], hole: Lexem
   const before = code.filter((one) => one.end <= start);
   const all = [...before, hole, ...code.filter((one) => one.start >= end)];
   const gapAt = (at: number) => text.slice(all[at - 1]?.end ?? 0, all[at]?.start);
-  const placed = (at: number): Placed => ({ ...all[at]!, gap: gapAt(at) });
+  const spaced = (at: number): SpacedLexeme => ({ ...all[at]!, gap: gapAt(at) });
   const declares = (at: number): boolean => {
     const next = all[at + 1];
     if (!next || !declarationWords.has(all[at]!.text) || !(at === 0 || gapAt(at).includes("\n"))) return false;
     return isToken(next, NameToken) || next.text === "when";
   };
 
-  let read = readLines(pathTo(before.length, all, declares).map(placed));
+  let read = readLines(pathTo(before.length, all, declares).map(spaced));
   const keywords = read.prefix.keywords();
   // Text after the cursor may also bind names: `{ p.… for p in Node }`.
   for (let at = before.length; at < all.length && !declares(at); at++) {
     // A parenthesis on the next line would turn the placeholder into a call.
     if (at === before.length + 1 && all[at]!.text === "(" && gapAt(at).includes("\n")) break;
-    const next = isTrailingComma(all, at) ? read : readOn(read, placed(at));
+    const next = isTrailingComma(all, at) ? read : advance(read, spaced(at));
     if (!next) break;
     read = next;
   }
@@ -78,7 +78,7 @@ function pathTo(cursor: number, all: readonly Lexeme[], declares: (at: number) =
   return path;
 }
 
-interface Read {
+interface PartialParse {
   readonly prefix: ViablePrefix;
   readonly written: string;
 }
@@ -87,25 +87,26 @@ interface Read {
  * Feeds the tokens to the parser line by line. If a line does not parse, drops the previous line as unfinished; if that
  * does not help, drops the offending tokens.
  */
-function readLines(lexemes: readonly Placed[]): Read {
-  const lines: Placed[][] = [[]];
+function readLines(lexemes: readonly SpacedLexeme[]): PartialParse {
+  const lines: SpacedLexeme[][] = [[]];
   for (const [at, lexeme] of lexemes.entries()) {
     if (lexeme.gap.includes("\n")) lines.push([]);
     if (!isTrailingComma(lexemes, at)) lines.at(-1)!.push(lexeme);
   }
-  let above: Read = { prefix: new ViablePrefix(), written: "" };
+  let above: PartialParse = { prefix: new ViablePrefix(), written: "" };
   let read = above;
   for (const line of lines) {
-    const whole = (from: Read) => line.reduce<Read | undefined>((sofar, one) => sofar && readOn(sofar, one), from);
+    const whole = (from: PartialParse) =>
+      line.reduce<PartialParse | undefined>((sofar, one) => sofar && advance(sofar, one), from);
     const next = whole(read);
     const instead = next ? undefined : whole(above);
     if (!instead) above = read;
-    read = next ?? instead ?? line.reduce((sofar, one) => readOn(sofar, one) ?? sofar, read);
+    read = next ?? instead ?? line.reduce((sofar, one) => advance(sofar, one) ?? sofar, read);
   }
   return read;
 }
 
-function readOn(from: Read, lexeme: Placed): Read | undefined {
+function advance(from: PartialParse, lexeme: SpacedLexeme): PartialParse | undefined {
   const { start, gap, text } = lexeme;
   const prefix = from.prefix.after(lexeme);
   return prefix && { prefix, written: from.written.padEnd(start - gap.length) + gap + text };

@@ -2,7 +2,7 @@
 
 export { fragmentAt } from "./fragment.ts";
 export { type Lexeme, lexemesOf } from "./lexemes.ts";
-export { operatorSpelt } from "./lexer/operators.ts";
+export { operatorForSpelling } from "./lexer/operators.ts";
 export { allKeywords } from "./lexer/tokens.ts";
 export { parse } from "./parse.ts";
 export { print } from "./print.ts";

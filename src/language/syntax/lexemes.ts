@@ -1,7 +1,7 @@
 /** Tokenizes text without error recovery, for syntax highlighting and for navigating incomplete code. */
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
-import { mistakenSigns } from "./lexer/mistakes.ts";
-import { Identifier, Integer, lexerOnce, OpenText, TextToken, typeSpelt } from "./lexer/tokens.ts";
+import { foreignSymbols } from "./lexer/mistakes.ts";
+import { getLexer, Identifier, Integer, TextToken, tokenTypeFor, UnterminatedText } from "./lexer/tokens.ts";
 
 export interface Lexeme {
   /** `keyword` means that the token is spelled like a keyword; most keywords are also valid names. */
@@ -12,7 +12,7 @@ export interface Lexeme {
 }
 
 export function lexemesOf(text: string): readonly Lexeme[] {
-  const { tokens, groups } = lexerOnce().tokenize(text);
+  const { tokens, groups } = getLexer().tokenize(text);
   const lexeme = ({ image, startOffset: start }: IToken, kind: Lexeme["kind"]) => ({
     kind,
     text: image,
@@ -24,15 +24,15 @@ export function lexemesOf(text: string): readonly Lexeme[] {
 }
 
 function shapeOf({ tokenType, image }: IToken): Lexeme["kind"] {
-  if (tokenType === Identifier) return typeSpelt(image) ? "keyword" : "name";
+  if (tokenType === Identifier) return tokenTypeFor(image) ? "keyword" : "name";
   if (tokenType === Integer) return "number";
-  return tokenType === TextToken || tokenType === OpenText ? "string" : "sign";
+  return tokenType === TextToken || tokenType === UnterminatedText ? "string" : "sign";
 }
 
 const shapes: Partial<Record<Lexeme["kind"], TokenType>> = { name: Identifier, number: Integer, string: TextToken };
 
 /** Whether the lexeme matches the token type `wanted`. */
 export function isToken({ kind, text }: Pick<Lexeme, "kind" | "text">, wanted: TokenType): boolean {
-  const type = shapes[kind] ?? typeSpelt(mistakenSigns.get(text)?.means ?? text);
+  const type = shapes[kind] ?? tokenTypeFor(foreignSymbols.get(text)?.means ?? text);
   return type !== undefined && tokenMatcher({ tokenTypeIdx: type.tokenTypeIdx } as IToken, wanted);
 }

@@ -4,20 +4,20 @@
  * diagnostic. For other input, errors are reported and the tree contains every declaration and statement that parsed.
  */
 import { type Diagnostic, type Phase, type Source, spanText } from "../../base/source/index.ts";
-import { explainException } from "./grammar/complaint.ts";
+import { toDiagnostic } from "./grammar/complaint.ts";
 import { NestingError } from "./grammar/cursor.ts";
 import { Grammar } from "./grammar/grammar.ts";
 import { modernize } from "./legacy/modernize.ts";
 import { hiddenCharacters } from "./lexer/hidden.ts";
-import { mistakenSigns } from "./lexer/mistakes.ts";
+import { foreignSymbols } from "./lexer/mistakes.ts";
 import { type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
 import type { File } from "./tree/index.ts";
 
 /** In UTF-16 code units. The largest real models are about a hundredth of this size. */
-const largestFile = 4 * 1024 * 1024;
+const maxFileSize = 4 * 1024 * 1024;
 /** Further errors are dropped, since most are consequences of the first ones. */
-const mostDiagnostics = 50;
+const maxDiagnostics = 50;
 
 /** Patterns that recognize files in other specification languages, each with the page of its migration guide. */
 const foreignFiles = [
@@ -33,16 +33,16 @@ const foreignFiles = [
 
 let built: Grammar | undefined;
 
-export function grammarOnce(): Grammar {
+export function getGrammar(): Grammar {
   built ??= new Grammar();
   return built;
 }
 
 /** The error for a source that is rejected before parsing: too large, binary, or in another language. */
-function refusal(source: Source): Diagnostic | undefined {
+function precheck(source: Source): Diagnostic | undefined {
   const { text } = source;
   const start = { source, start: 0, end: 0 };
-  if (text.length > largestFile) {
+  if (text.length > maxFileSize) {
     const found = `${(text.length / 1024 / 1024).toFixed(1)} million characters`;
     return { rule: "file-size", span: start, message: "the file is too large to be a specification", found };
   }
@@ -63,7 +63,7 @@ function refusal(source: Source): Diagnostic | undefined {
   return undefined;
 }
 
-function nothingIn(source: Source): Diagnostic {
+function emptyFileError(source: Source): Diagnostic {
   return {
     rule: "empty-file",
     span: { source, start: 0, end: 0 },
@@ -84,12 +84,12 @@ function tooDeep(error: unknown, source: Source): Diagnostic {
   throw error;
 }
 
-function byPlace(a: Diagnostic, b: Diagnostic): number {
+function byPosition(a: Diagnostic, b: Diagnostic): number {
   return (a.span?.start ?? 0) - (b.span?.start ?? 0);
 }
 
 /** Drops parser errors that are only a consequence of a bracket or symbol that the lexer repaired. */
-function lonelyErrors(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
+function withoutFollowOnErrors(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
   const reported = new Set(tokens.diagnostics.map(({ span }) => span?.start));
   return errors.filter(({ span }) => {
     const start = span?.start ?? 0;
@@ -98,9 +98,9 @@ function lonelyErrors(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic
 }
 
 /** Drops errors that directly follow a symbol the lexer discarded, so that `x' = 1` and `x++;` give one error each. */
-function withoutEchoes(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
+function withoutErrorsAfterDroppedSymbol(tokens: Tokens, errors: readonly Diagnostic[]): Diagnostic[] {
   const dropped = tokens.diagnostics.flatMap(({ rule, span }) =>
-    rule === "foreign-sign" && span && mistakenSigns.get(spanText(span))?.means === undefined ? [span.end] : [],
+    rule === "foreign-sign" && span && foreignSymbols.get(spanText(span))?.means === undefined ? [span.end] : [],
   );
   return errors.filter(
     ({ span }) =>
@@ -109,11 +109,11 @@ function withoutEchoes(tokens: Tokens, errors: readonly Diagnostic[]): Diagnosti
 }
 
 /** The errors for unmatched closing brackets, except those that an earlier error may have caused. */
-function lonelyExtras(tokens: Tokens, diagnostics: readonly Diagnostic[]): Diagnostic[] {
+function unmatchedClosers(tokens: Tokens, diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const explained = (since: number, until: number) =>
     diagnostics.some(({ span }) => span !== undefined && span.start >= since && span.start <= until);
-  return tokens.extras
-    .slice(0, mostDiagnostics)
+  return tokens.unmatchedClosers
+    .slice(0, maxDiagnostics)
     .filter(({ since, diagnostic }) => !explained(since, diagnostic.span?.start ?? 0))
     .map(({ diagnostic }) => diagnostic);
 }
@@ -123,42 +123,45 @@ function lonelyExtras(tokens: Tokens, diagnostics: readonly Diagnostic[]): Diagn
  * of the tree.
  */
 export function parse(source: Source): Phase<File> {
-  const refused = refusal(source);
-  if (refused) return { diagnostics: [refused] };
-  const hidden = hiddenCharacters(source, mostDiagnostics);
+  const rejection = precheck(source);
+  if (rejection) return { diagnostics: [rejection] };
+  const hidden = hiddenCharacters(source, maxDiagnostics);
   const tokens = tokenize(source);
   if (tokens.tooDeep) return { diagnostics: tokens.diagnostics.slice(-1) };
   const isHidden = ({ span }: Diagnostic) =>
     span !== undefined &&
     hidden.some((item) => item.span && item.span.start >= span.start && item.span.end <= span.end);
-  const strange = tokens.diagnostics.slice(0, mostDiagnostics);
-  const diagnostics = [...hidden, ...strange.filter((item) => item.rule !== "stray-character" || !isHidden(item))];
-  if (tokens.tokens.length === 0) return { diagnostics: diagnostics.length > 0 ? diagnostics : [nothingIn(source)] };
+  const lexerErrors = tokens.diagnostics.slice(0, maxDiagnostics);
+  const diagnostics = [...hidden, ...lexerErrors.filter((item) => item.rule !== "stray-character" || !isHidden(item))];
+  if (tokens.tokens.length === 0)
+    return { diagnostics: diagnostics.length > 0 ? diagnostics : [emptyFileError(source)] };
 
-  const grammar = grammarOnce();
+  const grammar = getGrammar();
   grammar.load(source, tokens);
   let file: Omit<File, "comments"> | undefined;
   try {
     file = grammar.file();
   } catch (error) {
-    return { diagnostics: [...diagnostics, tooDeep(error, source)].sort(byPlace) };
+    return { diagnostics: [...diagnostics, tooDeep(error, source)].sort(byPosition) };
   }
-  const errors = grammar.errors.map((error) => explainException(source, error));
-  const complaints = grammar.complaints.slice(0, mostDiagnostics);
-  diagnostics.push(...withoutEchoes(tokens, [...lonelyErrors(tokens, errors), ...complaints]));
-  diagnostics.push(...lonelyExtras(tokens, diagnostics));
+  const errors = grammar.errors.map((error) => toDiagnostic(source, error));
+  const ruleErrors = grammar.recoveredErrors.slice(0, maxDiagnostics);
+  diagnostics.push(
+    ...withoutErrorsAfterDroppedSymbol(tokens, [...withoutFollowOnErrors(tokens, errors), ...ruleErrors]),
+  );
+  diagnostics.push(...unmatchedClosers(tokens, diagnostics));
   const { units, deprecations, errors: unrewritable } = modernize(file?.units ?? [], grammar.legacyForms);
   diagnostics.push(...unrewritable);
-  diagnostics.sort(byPlace);
-  diagnostics.splice(mostDiagnostics);
+  diagnostics.sort(byPosition);
+  diagnostics.splice(maxDiagnostics);
   if (!file || file.units.length === 0) {
-    return { diagnostics: diagnostics.length > 0 ? diagnostics : [nothingIn(source)] };
+    return { diagnostics: diagnostics.length > 0 ? diagnostics : [emptyFileError(source)] };
   }
   // If bracket recovery had to guess, any name may have been parsed in the wrong scope.
-  const torn = diagnostics.some(({ rule }) => rule === "unbalanced");
+  const isUnbalanced = diagnostics.some(({ rule }) => rule === "unbalanced");
   const names = tokens.tokens.filter(({ image }) => /^[\p{L}_]/u.test(image));
   const guessed = () => names.map((token) => ({ text: token.image, span: tokenSpan(source, token) }));
-  const skippedNames = torn ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
+  const skippedNames = isUnbalanced ? guessed() : errors.length === 0 ? undefined : [...grammar.skipped];
   const optional = { ...(skippedNames && { skippedNames }), ...(deprecations.length > 0 && { deprecations }) };
   return { value: { ...file, units, comments: tokens.comments, ...optional }, diagnostics };
 }

@@ -40,7 +40,7 @@ class FilePrinter extends VariantPrinter {
 }
 
 /** Comment placement converges after one or two passes; this limit only guarantees termination. */
-const mostRounds = 8;
+const maxRounds = 8;
 
 function printOnce(file: File, options: PrintOptions): string {
   return `${render(new FilePrinter(options.spelling, new Comments(file)).file(file), lineWidth)}\n`;
@@ -53,7 +53,7 @@ function printOnce(file: File, options: PrintOptions): string {
 export function print(file: File, options: PrintOptions = {}): string {
   let text = printOnce(file, options);
   // A comment in an unsupported position moves to the end of its line, so format again until the output is stable.
-  for (let round = 1; file.comments.length > 0 && round < mostRounds; round++) {
+  for (let round = 1; file.comments.length > 0 && round < maxRounds; round++) {
     const { value, diagnostics } = parse({ path: file.span.source.path, text });
     if (!value || diagnostics.length > 0) break;
     const next = printOnce(value, options);

@@ -17,7 +17,7 @@ import {
 } from "chevrotain";
 import { isToken, type Lexeme } from "./lexemes.ts";
 import { allKeywords, Integer, NameToken, TextToken, Word } from "./lexer/tokens.ts";
-import { grammarOnce } from "./parse.ts";
+import { getGrammar } from "./parse.ts";
 
 type Sequence = readonly IProduction[];
 
@@ -44,13 +44,13 @@ function expand(production: IProduction): readonly Sequence[] {
   return ruleOf(production) === "assignment" ? [definition, [rule("name"), rule("callArguments")]] : [definition];
 }
 
-const rule = (name: string): IProduction => grammarOnce().getGAstProductions()[name]!;
+const rule = (name: string): IProduction => getGrammar().getGAstProductions()[name]!;
 const ruleOf = (production: IProduction) => (production instanceof NonTerminal ? production.nonTerminalName : "");
 
 /** Rules that appear to start with any expression, but whose gates reject keywords. */
 const gated = new Set(["assignment", "rangeType", "typeArgument"]);
 /** Open-ended constructs such as quantifiers have many parses. The first few accept everything that the others do. */
-const mostReadings = 12;
+const maxStacks = 12;
 
 /** A stack of productions that remain to be parsed. Stacks are interned, so equal stacks are the same object. */
 class Stack {
@@ -82,7 +82,7 @@ export class ViablePrefix {
 
   after(lexeme: Lexeme): ViablePrefix | undefined {
     const shifts = shiftsOf(this.#stacks).filter(({ token }) => isToken(lexeme, token));
-    const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, mostReadings);
+    const restsOf = (some: typeof shifts) => [...new Set(some.map(({ rest }) => rest))].slice(0, maxStacks);
     return shifts.length > 0
       ? new ViablePrefix(restsOf(shifts), restsOf(shifts.filter(({ token }) => !isAnyWord(token))))
       : undefined;
@@ -104,7 +104,7 @@ export class ViablePrefix {
   ending(): string {
     const endingOf = ({ top, rest }: Stack): readonly string[] =>
       top && rest ? [...shortest(top), ...endingOf(rest)] : [];
-    return leastOf(this.#stacks.map(endingOf)).join(" ");
+    return shortestOf(this.#stacks.map(endingOf)).join(" ");
   }
 }
 
@@ -125,7 +125,7 @@ function shiftsOf(stacks: readonly Stack[], without?: ReadonlySet<string>) {
   return found;
 }
 
-const leastOf = (lists: readonly (readonly string[])[]) => lists.reduce((a, b) => (b.length < a.length ? b : a));
+const shortestOf = (lists: readonly (readonly string[])[]) => lists.reduce((a, b) => (b.length < a.length ? b : a));
 
 const samples = new Map([
   [NameToken, "_"],
@@ -140,5 +140,7 @@ function shortest(production: IProduction): readonly string[] {
   if (production instanceof Terminal) return [samples.get(production.terminalType) ?? production.terminalType.name];
   if (recursive.has(ruleOf(production))) return ["_"];
   const alternatives = alternativesOf(production);
-  return alternatives.at(-1)?.length === 0 ? [] : leastOf(alternatives.map((sequence) => sequence.flatMap(shortest)));
+  return alternatives.at(-1)?.length === 0
+    ? []
+    : shortestOf(alternatives.map((sequence) => sequence.flatMap(shortest)));
 }

@@ -1,11 +1,11 @@
 /** Formats coverage as text and JSON: the totals, and each gap with its source line highlighted. */
 import { positionAt, type Source } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint, Gap } from "../../checker/counterexample/index.ts";
-import { excerpt, place } from "./text/diagnostics.ts";
+import { excerpt, formatLocation } from "./text/diagnostics.ts";
 import { count, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 
-const mostShown = 50;
+const maxShown = 50;
 
 interface LineCoverage {
   readonly source: Source;
@@ -31,17 +31,17 @@ export function lineCoverage(points: readonly CoveredPoint[]): readonly LineCove
   }));
 }
 
-interface Part {
+interface Ratio {
   readonly covered: number;
   readonly all: number;
 }
 
 interface CoverageTotals {
-  readonly lines: Part;
+  readonly lines: Ratio;
   /** Expressions and statements. */
-  readonly parts: Part;
+  readonly parts: Ratio;
   /** Boolean expressions. One is covered if it was true at least once. */
-  readonly conditions: Part;
+  readonly conditions: Ratio;
 }
 
 function coverageTotals({ points }: Coverage): CoverageTotals {
@@ -56,37 +56,37 @@ function coverageTotals({ points }: Coverage): CoverageTotals {
 }
 
 /** The wording of the coverage report without layout, shared by the terminal and the web UI. */
-export function coverageWords(coverage: Coverage) {
+export function coverageContent(coverage: Coverage) {
   const totals = coverageTotals(coverage);
-  const of = ({ covered, all }: Part): string => `${count(covered)} of ${count(all)}`;
+  const of = ({ covered, all }: Ratio): string => `${count(covered)} of ${count(all)}`;
   const { gaps, states, isPartial } = coverage;
   return {
     summary: `${of(totals.lines)} lines, ${of(totals.parts)} expressions and statements, ${of(totals.conditions)} conditions true`,
     caveat:
       isPartial && gaps.length > 0 && `only ${plural(states, "state")} explored: a complete search may cover more`,
-    gaps: gaps.map((gap) => ({ ...gap, message: remark(gap) })),
+    gaps: gaps.map((gap) => ({ ...gap, message: gapMessage(gap) })),
   };
 }
 
 /** Formats the coverage report for the terminal, without a trailing newline. */
 export function coverageText(coverage: Coverage, paint: Paint, width: number): string {
-  const { summary, caveat, gaps } = coverageWords(coverage);
+  const { summary, caveat, gaps } = coverageContent(coverage);
   const lines = [paint.strong(`coverage: ${summary}`)];
   if (caveat) lines.push(`  ${paint.warning(caveat)}`);
-  for (const gap of gaps.slice(0, mostShown)) {
-    lines.push("", `${paint.strong(place(gap.span))} ${paint.warning(gap.message)}${extent(gap)}`);
+  for (const gap of gaps.slice(0, maxShown)) {
+    lines.push("", `${paint.strong(formatLocation(gap.span))} ${paint.warning(gap.message)}${lineRangeSuffix(gap)}`);
     lines.push(...excerpt(gap.span, paint, width, paint.warning));
   }
-  if (gaps.length > mostShown) lines.push("", `… and ${count(gaps.length - mostShown)} more`);
+  if (gaps.length > maxShown) lines.push("", `… and ${count(gaps.length - maxShown)} more`);
   return lines.join("\n");
 }
 
-function remark({ kind, name }: Gap): string {
+function gapMessage({ kind, name }: Gap): string {
   if (name === undefined) return kind;
   return kind === "never true" ? `never true: ${name} is never taken` : `${name} is ${kind}`;
 }
 
-function extent({ span }: Gap): string {
+function lineRangeSuffix({ span }: Gap): string {
   const last = positionAt(span.source, span.end).line;
   return last > positionAt(span.source, span.start).line ? ` (to line ${last})` : "";
 }

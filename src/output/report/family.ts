@@ -7,7 +7,7 @@ import { type Diagnostic, positionAt } from "../../base/source/index.ts";
 import type { Expectation, Family, JobResult } from "../../checker/checker/index.ts";
 import { verdictKind } from "../../checker/counterexample/index.ts";
 import { type Checked, checkedWarning } from "./checks/checked.ts";
-import { type Footnote, footnoteLines, modelNotes, wantedNotes } from "./notes.ts";
+import { type Footnote, footnoteLines, modelNotes, selectedPropertiesNotes } from "./notes.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { displayWidth, pad, wrap } from "./text/width.ts";
@@ -19,7 +19,7 @@ import { boundTexts, limitTexts, missedText } from "./verdict/verdict-line.ts";
  * `lines`: the largest family that gets one line per member. `unexpected`: in larger families, how many members are
  * listed for each unexpected verdict.
  */
-const most = { lines: 12, unexpected: 5 };
+const listLimits = { lines: 12, unexpected: 5 };
 
 interface Row {
   readonly member: string;
@@ -47,7 +47,7 @@ export class FamilySummary {
   }
 
   get listsEach(): boolean {
-    return this.#family.members.length <= most.lines;
+    return this.#family.members.length <= listLimits.lines;
   }
 
   add(result: JobResult): void {
@@ -55,8 +55,8 @@ export class FamilySummary {
     const kind = verdictKind(verdict);
     const met = expectation?.met ?? (kind === "inconclusive" ? "unchecked" : kind === "holds");
     this.#rows.push({ member: job.member.join(", "), found: verdictText(verdict, expectation?.outcomes ?? []), met });
-    for (const figure of ["states", "cut", "collision"] as const)
-      this.#total[figure] += verdict.statistics[figure] ?? 0;
+    for (const statistic of ["states", "cut", "collision"] as const)
+      this.#total[statistic] += verdict.statistics[statistic] ?? 0;
     if (verdict.isRetraced) this.#total.retraced += 1;
     const bounds = boundTexts(job.model);
     const isShared = (one: Diagnostic) =>
@@ -101,40 +101,42 @@ export class FamilySummary {
   }
 
   text(paint: Paint, width: number): string {
-    const sign = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
+    const mark = (met: Row["met"]) => (met === true ? paint.good("✓") : met ? paint.warning("?") : paint.bad("✗"));
     const indented = (text: string, by: string) => wrap(text, width - by.length, "  ").map((line) => by + line);
-    const lines = [`${sign(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
+    const lines = [`${mark(this.#met)} ${wrap(this.#headline(), width - 2).join("\n  ")}`];
     if (this.listsEach) {
       const column = Math.max(...this.#rows.map(({ found }) => displayWidth(found)));
       for (const { member, found, met } of this.#rows)
         lines.push(
-          `  ${sign(met)} ${pad(found, column)}  ${wrap(member, Math.max(20, width - column - 6)).join(`\n${" ".repeat(column + 6)}`)}`,
+          `  ${mark(met)} ${pad(found, column)}  ${wrap(member, Math.max(20, width - column - 6)).join(`\n${" ".repeat(column + 6)}`)}`,
         );
     } else {
       for (const rows of this.#groups) {
         const [{ found, met }] = rows;
-        const named = rows.slice(0, met === true ? 1 : most.unexpected);
+        const named = rows.slice(0, met === true ? 1 : listLimits.unexpected);
         lines.push(
-          `  ${sign(met)} ${found}: ${plural(rows.length, "member")}${named.length < rows.length ? ", such as" : ""}`,
+          `  ${mark(met)} ${found}: ${plural(rows.length, "member")}${named.length < rows.length ? ", such as" : ""}`,
         );
         lines.push(...named.flatMap(({ member }) => indented(member, "      ")));
       }
     }
-    const { left, size, notes } = this.words();
-    if (left) lines.push(`  ${sign("unchecked")} ${left}`);
+    const { left, size, notes } = this.content();
+    if (left) lines.push(`  ${mark("unchecked")} ${left}`);
     lines.push(...indented(size, "  ").map((line) => paint.faint(line)), ...footnoteLines(notes, paint, width));
     return lines.join("\n");
   }
 
   /** The wording of the summary without layout, shared by the terminal and the web UI. */
-  words() {
+  content() {
     const { states, cut, seconds, retraced } = this.#total;
     const cuts = cut > 0 ? ` (within bounds: ${plural(cut, "step")} cut)` : "";
-    const isSure = this.#rows.every(({ found }) => found.startsWith("violates"));
-    const spared = retraced > 0 ? ` · ${count(retraced)} refuted by another member's counterexample` : "";
-    const size = `${plural(states, "state")} in total${cuts}${spared} · ${duration(seconds)}${isSure ? "" : missedText(this.#total)}`;
+    const allViolated = this.#rows.every(({ found }) => found.startsWith("violates"));
+    const retracedNote = retraced > 0 ? ` · ${count(retraced)} refuted by another member's counterexample` : "";
+    const size = `${plural(states, "state")} in total${cuts}${retracedNote} · ${duration(seconds)}${allViolated ? "" : missedText(this.#total)}`;
     const job = this.#first?.job;
-    const notes: readonly Footnote[] = job ? [...(isSure ? [] : wantedNotes(job)), ...modelNotes(job.model)] : [];
+    const notes: readonly Footnote[] = job
+      ? [...(allViolated ? [] : selectedPropertiesNotes(job)), ...modelNotes(job.model)]
+      : [];
     const left = this.#left > 0 ? this.#leftText : undefined;
     return { family: this.#family, met: this.#met, headline: this.#headline(), rows: this.#rows, left, size, notes };
   }

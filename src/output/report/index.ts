@@ -16,16 +16,16 @@ export {
   checkItems,
   conclusionOf,
   isProblem,
-  openCheckLines,
+  undecidedCheckLines,
   verdictMark,
   verdictTone,
 } from "./checks/conclusion.ts";
-export { codeOfLimit, type ExitCode, exitCodes, worst } from "./checks/exit-codes.ts";
-export { coverageJson, coverageText, coverageWords } from "./coverage.ts";
+export { type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "./checks/exit-codes.ts";
+export { coverageContent, coverageJson, coverageText } from "./coverage.ts";
 export { FamilySummary } from "./family.ts";
 export { junitText } from "./junit.ts";
 export { lcovText } from "./lcov.ts";
-export { type Footnote, footnoteLines, footnotesOf, type NoteRequest } from "./notes.ts";
+export { type Footnote, footnoteLines, footnotesOf, type NoteOptions } from "./notes.ts";
 export { profileJson, profileText, qualifiedName } from "./profile.ts";
 export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
@@ -38,7 +38,7 @@ export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, want
 export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
-export { card } from "./verdict/card.ts";
+export { formatCounterexample } from "./verdict/card.ts";
 export {
   type CheckListOptions,
   checkOfScenario,
@@ -51,10 +51,10 @@ export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
 export { extentText, type Remark, remarksOf } from "./verdict/remarks.ts";
 export {
-  figures,
+  boundsText,
   limitTexts,
+  statisticsText,
   verdictLine,
   verdictParts,
-  within,
 } from "./verdict/verdict-line.ts";
-export { verdictWords } from "./verdict/verdict-words.ts";
+export { verdictTerms } from "./verdict/verdict-words.ts";

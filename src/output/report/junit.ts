@@ -13,12 +13,12 @@ export function junitText(checks: readonly Checked[]): string {
     const key = JSON.stringify([check.suite, check.file]);
     suites.set(key, [...(suites.get(key) ?? []), check]);
   }
-  const lines = [`<?xml version="1.0" encoding="UTF-8"?>`, `<testsuites name="lockstep" ${figures(checks)}>`];
+  const lines = [`<?xml version="1.0" encoding="UTF-8"?>`, `<testsuites name="lockstep" ${countAttributes(checks)}>`];
   for (const members of suites.values()) {
     const [first] = members;
     if (!first) continue;
     lines.push(
-      `  <testsuite name="${escapeXml(first.suite)}" ${figures(members)}>`,
+      `  <testsuite name="${escapeXml(first.suite)}" ${countAttributes(members)}>`,
       ...members.flatMap(testCase),
       "  </testsuite>",
     );
@@ -33,7 +33,7 @@ function outcomeOf(check: Checked): Outcome {
   return check.verdict === "holds" ? "passed" : "skipped";
 }
 
-function figures(checks: readonly Checked[]): string {
+function countAttributes(checks: readonly Checked[]): string {
   const count = (outcome: Outcome) => checks.filter((check) => outcomeOf(check) === outcome).length;
   const time = checks.reduce((sum, { seconds = 0 }) => sum + seconds, 0);
   return `tests="${checks.length}" failures="${count("failure")}" errors="${count("error")}" skipped="${count("skipped")}" time="${time.toFixed(3)}"`;

@@ -12,8 +12,13 @@ export function lcovText(name: string, coverage: Coverage): string {
   const test = name.replace(/\W+/g, "_").replace(/_$/, "");
   return lineCoverage(coverage.points)
     .map(({ source, lines }) => {
-      const own = coverage.points.filter(({ span }) => span.source === source);
-      const records = [`TN:${test}`, `SF:${printable(source.path)}`, ...functionRecords(own), ...branchRecords(own)];
+      const filePoints = coverage.points.filter(({ span }) => span.source === source);
+      const records = [
+        `TN:${test}`,
+        `SF:${printable(source.path)}`,
+        ...functionRecords(filePoints),
+        ...branchRecords(filePoints),
+      ];
       for (const [line, count] of lines) records.push(`DA:${line},${count}`);
       records.push(`LF:${lines.size}`, `LH:${[...lines.values()].filter((count) => count > 0).length}`);
       return `${[...records, "end_of_record"].join("\n")}\n`;
@@ -44,8 +49,8 @@ function branchRecords(points: readonly CoveredPoint[]): readonly string[] {
   const conditions = points.filter(({ truths }) => truths !== undefined);
   for (const [block, point] of conditions.entries()) {
     const { count, truths = 0 } = point;
-    for (const [way, times] of [truths, count - truths].entries()) {
-      records.push(`BRDA:${lineOf(point)},${block},${way},${count === 0 ? "-" : times}`);
+    for (const [branch, times] of [truths, count - truths].entries()) {
+      records.push(`BRDA:${lineOf(point)},${block},${branch},${count === 0 ? "-" : times}`);
       if (times > 0) hit += 1;
     }
   }

@@ -17,7 +17,7 @@ export interface Footnote {
 }
 
 /** The options of the run that decide which notes are worth printing. */
-export interface NoteRequest {
+export interface NoteOptions {
   readonly only?: readonly string[];
   readonly symmetry?: string;
 }
@@ -28,7 +28,7 @@ const warning = (text: string): Footnote => ({ text, style: "warning" });
 export const footnoteLines = (notes: readonly Footnote[], paint: Paint, width: number): readonly string[] =>
   notes.flatMap(({ text, style }) => wrap(text, width - 4, "  ").map((line) => `  ${paint[style](line)}`));
 
-export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteRequest): readonly Footnote[] {
+export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteOptions): readonly Footnote[] {
   const { job, verdict, simulation, expectation } = result;
   // If the expected violation was found, there is no need to mention that the other properties were skipped.
   const isAskedFor = verdict.findings.length > 0 && only.length === 0 && !job.configuration.checks;
@@ -36,19 +36,19 @@ export function footnotesOf(result: JobResult, { only = [], symmetry }: NoteRequ
   const refused = symmetry === "auto" ? (verdict.symmetry?.refused ?? []) : [];
   return [
     ...(simulation ? simulationTexts(job.model, simulation).map(faint) : []),
-    ...(isAskedFor ? [] : wantedNotes(job)),
-    ...openNotes(verdict),
+    ...(isAskedFor ? [] : selectedPropertiesNotes(job)),
+    ...undecidedNotes(verdict),
     ...memoryNotes(verdict),
     ...refused.map(({ type, reason }) =>
       faint(`symmetry not used${type === undefined ? "" : ` for ${type}`}: ${reason}`),
     ),
     ...modelNotes(job.model),
-    ...(expectation || job.wanted ? [] : nothingStated(job.model, verdict)),
+    ...(expectation || job.wanted ? [] : noPropertiesNotes(job.model, verdict)),
     ...scenarioNotes(result),
   ];
 }
 
-export const wantedNotes = ({ wanted }: Job): readonly Footnote[] =>
+export const selectedPropertiesNotes = ({ wanted }: Job): readonly Footnote[] =>
   wanted
     ? [faint(`checked only: ${wanted.join(", ")}${wanted.includes("deadlock") ? "" : " (no deadlock check)"}`)]
     : [];
@@ -57,7 +57,7 @@ export const wantedNotes = ({ wanted }: Job): readonly Footnote[] =>
  * Lists the properties that are undecided because they depend on steps cut by bounds, or because their formula is too
  * large.
  */
-function openNotes({ limit, properties }: Verdict): readonly Footnote[] {
+function undecidedNotes({ limit, properties }: Verdict): readonly Footnote[] {
   const open = properties.filter(({ verdict }) => verdict === "unknown");
   if ((limit !== "bounds" && limit !== "formula") || open.length === 0) return [];
   return [warning(`undecided: ${open.map(({ name }) => name).join(", ")}`)];
@@ -84,7 +84,7 @@ export function modelNotes(model: Model): readonly Footnote[] {
 }
 
 /** Explains what "holds" means for a model that declares no properties. */
-function nothingStated(model: Model, verdict: Verdict): readonly Footnote[] {
+function noPropertiesNotes(model: Model, verdict: Verdict): readonly Footnote[] {
   const stated = [model.properties, model.behaviours.properties, model.runs, model.exceptions];
   if (verdictKind(verdict) !== "holds" || stated.some((items) => items.length > 0)) return [];
   return [faint("the model declares no properties: only deadlocks, model errors and assertions were checked")];
@@ -94,6 +94,6 @@ function scenarioNotes({ job, runs }: JobResult): readonly Footnote[] {
   const failed = runs.filter(({ failure }) => failure).length;
   if (failed > 0) return [{ text: `${failed} of ${plural(runs.length, "scenario")} failed`, style: "bad" }];
   if (runs.length > 0) return [faint(`${plural(runs.length, "scenario")} passed`)];
-  if (job.runsLeftOut === 0) return [];
-  return [faint(`${plural(job.runsLeftOut, "scenario")} skipped: scenarios run only with the file's default settings`)];
+  if (job.skippedRuns === 0) return [];
+  return [faint(`${plural(job.skippedRuns, "scenario")} skipped: scenarios run only with the file's default settings`)];
 }

@@ -7,7 +7,7 @@
 import { positionAt } from "../../base/source/index.ts";
 import type { PartProfile, Profile } from "../../checker/explore/index.ts";
 import type { Action, Model, Network, Variable } from "../../language/ir/index.ts";
-import { type FigureRow, figureTable } from "./text/columns.ts";
+import { type StatisticsRow, statisticsTable } from "./text/columns.ts";
 import { count, plural } from "./text/numbers.ts";
 import type { Paint } from "./text/paint.ts";
 import { limitTexts } from "./verdict/verdict-line.ts";
@@ -24,29 +24,29 @@ const variableName = ({ process, name }: Variable): string => (process ? `${proc
 const networkName = ({ id }: Network, model: Model): string =>
   model.networks.length > 1 ? `network ${id + 1}` : "network";
 
-function timeOf({ actions, properties, storing }: Profile): number {
+function totalSeconds({ actions, properties, storing }: Profile): number {
   return [...actions, ...properties].reduce((sum, { seconds }) => sum + seconds, storing);
 }
 
 /** Formats the profile for the terminal, without a trailing newline. */
 export function profileText(model: Model, profile: Profile, paint: Paint, width: number): string {
-  const time = timeOf(profile);
+  const time = totalSeconds(profile);
   const share = (seconds: number): string => (time === 0 ? "–" : `${((100 * seconds) / time).toFixed(1)}%`);
   const lines = [paint.strong(`profile of ${plural(profile.states, "state")}, one worker`)];
   if (profile.limit)
     lines.push(`  ${paint.warning(`the profile covers only part of the state space: ${limitTexts[profile.limit]}`)}`);
-  const head = (...cells: string[]): FigureRow => ({ cells, paint: paint.faint });
-  const section = (rows: readonly FigureRow[]): void => {
-    if (rows.length > 1) lines.push("", ...figureTable(rows, width, "  "));
+  const head = (...cells: string[]): StatisticsRow => ({ cells, paint: paint.faint });
+  const section = (rows: readonly StatisticsRow[]): void => {
+    if (rows.length > 1) lines.push("", ...statisticsTable(rows, width, "  "));
   };
   section([
     head("action", "enabled in", "fired", "new states", "time"),
-    ...profile.actions.flatMap((found, at): FigureRow[] => {
+    ...profile.actions.flatMap((found, at): StatisticsRow[] => {
       const action = model.actions[at];
       if (!action) return [];
-      const figures = [count(found.enabled), count(found.fired), count(found.fresh), share(found.seconds)];
+      const statistics = [count(found.enabled), count(found.fired), count(found.fresh), share(found.seconds)];
       return [
-        { cells: [qualifiedName(action, model), ...figures], paint: found.fired === 0 ? paint.warning : undefined },
+        { cells: [qualifiedName(action, model), ...statistics], paint: found.fired === 0 ? paint.warning : undefined },
       ];
     }),
     { cells: ["(storing states)", "", "", "", share(profile.storing)], paint: paint.faint },
@@ -59,14 +59,14 @@ export function profileText(model: Model, profile: Profile, paint: Paint, width:
   ]);
   section([
     head("property", "evaluated", "time"),
-    ...profile.properties.map(({ position, evaluations, seconds }): FigureRow => {
+    ...profile.properties.map(({ position, evaluations, seconds }): StatisticsRow => {
       return { cells: [model.properties[position]?.name ?? "", count(evaluations), share(seconds)] };
     }),
   ]);
   return lines.join("\n");
 }
 
-function partRow(name: string, part: PartProfile | undefined, paint: Paint): readonly FigureRow[] {
+function partRow(name: string, part: PartProfile | undefined, paint: Paint): readonly StatisticsRow[] {
   if (!part || (part.bits === 0 && part.distinct === 1)) return [];
   const bits = part.members > 1 ? `${part.members}×${count(part.bits / part.members)}` : count(part.bits);
   const distinct = part.distinct === undefined ? "too many to count" : count(part.distinct);
@@ -75,7 +75,7 @@ function partRow(name: string, part: PartProfile | undefined, paint: Paint): rea
 
 /** Builds the `profile` field of a JSON result. */
 export function profileJson(model: Model, profile: Profile): Readonly<Record<string, unknown>> {
-  const time = timeOf(profile);
+  const time = totalSeconds(profile);
   const share = (seconds: number): number | null => (time === 0 ? null : Number((seconds / time).toFixed(4)));
   const part = ({ bits, members, distinct }: PartProfile) => ({ bits, members, distinct: distinct ?? null });
   return {

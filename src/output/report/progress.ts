@@ -2,7 +2,7 @@
  * Displays the progress of a search. On a terminal, a single line is redrawn in place. In a pipe, a plain line is
  * written occasionally, so that a log shows activity without being flooded.
  */
-import type { ProgressDisplay, ProgressFigures } from "../../checker/checker/index.ts";
+import type { ProgressDisplay, ProgressStatistics } from "../../checker/checker/index.ts";
 import { printable } from "./text/foreign.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Output } from "./text/output.ts";
@@ -36,11 +36,11 @@ export function createProgressLine(output: Output, title: string, now: () => num
   };
 }
 
-function progressText(figures: ProgressFigures | string, seconds: number): string {
-  if (typeof figures === "string") return figures;
-  if ("walks" in figures)
-    return `${plural(figures.walks, "walk")}, ${plural(figures.steps, "step")}, ${count(figures.states)} distinct states`;
-  const rate = seconds > 0 ? Math.round(figures.states / seconds) : 0;
+function progressText(statistics: ProgressStatistics | string, seconds: number): string {
+  if (typeof statistics === "string") return statistics;
+  if ("walks" in statistics)
+    return `${plural(statistics.walks, "walk")}, ${plural(statistics.steps, "step")}, ${count(statistics.states)} distinct states`;
+  const rate = seconds > 0 ? Math.round(statistics.states / seconds) : 0;
   // The most important numbers come first, because a narrow terminal truncates the line.
-  return `${plural(figures.states, "state")}, ${count(rate)}/s, depth ${figures.depth}, ${count(figures.queue)} in the queue, ${plural(figures.transitions, "transition")}`;
+  return `${plural(statistics.states, "state")}, ${count(rate)}/s, depth ${statistics.depth}, ${count(statistics.queue)} in the queue, ${plural(statistics.transitions, "transition")}`;
 }

@@ -4,7 +4,7 @@
  * execution notifications, because some hosts reject a result that has no location.
  */
 import { commandLinePath, positionAt } from "../../base/source/index.ts";
-import { type Checked, type CheckRule, describedRule, fileOf, type Location } from "./checks/checked.ts";
+import { type Checked, type CheckRule, describeRule, fileOf, type Location } from "./checks/checked.ts";
 import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
 import { jsonText } from "./text/foreign.ts";
@@ -31,10 +31,10 @@ const withoutVerdict: readonly ExitCode[] = [
 
 export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
   const warnings = new Set(run.warnings);
-  const told = [...checks, ...warnings].filter(isProblem);
+  const problems = [...checks, ...warnings].filter(isProblem);
   const levelOf = (check: Checked) => (check.verdict === "undecided" || warnings.has(check) ? "warning" : "error");
-  const located = told.filter(hasLocation);
-  const ids = [...new Set(told.map(ruleOf))].sort();
+  const located = problems.filter(hasLocation);
+  const ids = [...new Set(problems.map(ruleOf))].sort();
   const document = {
     $schema: "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
     version: "2.1.0",
@@ -47,7 +47,7 @@ export function sarifText({ checks, exit }: Conclusion, run: SarifRun): string {
           {
             executionSuccessful: !withoutVerdict.includes(exit),
             exitCode: exit,
-            toolExecutionNotifications: told
+            toolExecutionNotifications: problems
               .filter((check) => !hasLocation(check))
               .map((check) => ({
                 level: levelOf(check),
@@ -80,7 +80,7 @@ const hasLocation = ({ file }: Checked): boolean => file !== "" && file !== comm
 
 /** GitHub requires all three texts, and shows `help` beside each alert. */
 function descriptor(id: CheckRule): object {
-  const { title, explanation } = describedRule(id);
+  const { title, explanation } = describeRule(id);
   const [firstParagraph = title] = explanation.split("\n\n");
   return {
     id,

@@ -7,10 +7,10 @@ import {
   citationText,
   claimText,
   exampleLines,
-  signOf,
+  groupText,
+  markOf,
   type TracedAxiom,
   type TracedTheory,
-  toldOf,
 } from "./traceability.ts";
 
 /** Returns a table with one row per theory, followed by one row for each of its axioms. */
@@ -23,7 +23,12 @@ export function traceabilityMarkdown(theories: readonly TracedTheory[]): string 
       "",
       cell(exampleLines(theory)),
     ],
-    ...theory.axioms.map((axiom) => ["", cell(placesText(theory, axiom)), cell([axiom.name]), cell(modelsText(axiom))]),
+    ...theory.axioms.map((axiom) => [
+      "",
+      cell(ownCitations(theory, axiom)),
+      cell([axiom.name]),
+      cell(modelsText(axiom)),
+    ]),
   ]);
   const header = ["theory", "source", "axiom", "models and verdicts"];
   return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
@@ -37,10 +42,10 @@ export function traceabilityHtml(theories: readonly TracedTheory[]): string {
       const models = byVerdict(axiom.claims)
         .map(
           ({ models, claim }) =>
-            `<span class="${claim.verdict.kind}"><b>${escapeMarkup(models.join(", "))}</b> ${escapeMarkup(toldOfSeveral(models, claim))}</span>`,
+            `<span class="${claim.verdict.kind}"><b>${escapeMarkup(models.join(", "))}</b> ${escapeMarkup(groupVerdictText(models, claim))}</span>`,
         )
         .join("");
-      return `<tr>${cell(placesText(theory, axiom))}<td>${escapeMarkup(axiom.name)}<small>${axiom.form}</small></td><td>${models || '<span class="unclaimed">no model yet</span>'}</td></tr>`;
+      return `<tr>${cell(ownCitations(theory, axiom))}<td>${escapeMarkup(axiom.name)}<small>${axiom.form}</small></td><td>${models || '<span class="unclaimed">no model yet</span>'}</td></tr>`;
     }),
   ]);
   return `<!doctype html>
@@ -91,7 +96,7 @@ ${rows.join("\n")}
 `;
 }
 
-const toldOfSeveral = (models: readonly string[], claim: Claim): string =>
+const groupVerdictText = (models: readonly string[], claim: Claim): string =>
   models.length > 1 && claim.verdict.kind === "holds" ? "hold" : claimText(claim);
 
 /** Builds the `theories` field of the JSON document. */
@@ -120,10 +125,12 @@ export function traceabilityJson(theories: readonly TracedTheory[]): readonly ob
 }
 
 /** Returns the citations of an axiom that its theory does not already have. */
-const placesText = (theory: TracedTheory, axiom: TracedAxiom): readonly string[] =>
+const ownCitations = (theory: TracedTheory, axiom: TracedAxiom): readonly string[] =>
   axiom.cites.filter((item) => !theory.cites.some((other) => same(item, other))).map(citationText);
 
 const same = (one: Citation, other: Citation): boolean => citationText(one) === citationText(other);
 
 const modelsText = ({ claims }: TracedAxiom): readonly string[] =>
-  claims.length === 0 ? ["no model yet"] : byVerdict(claims).map((group) => `${signOf(group.claim)} ${toldOf(group)}`);
+  claims.length === 0
+    ? ["no model yet"]
+    : byVerdict(claims).map((group) => `${markOf(group.claim)} ${groupText(group)}`);

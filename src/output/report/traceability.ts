@@ -63,7 +63,7 @@ export const citationText = ({ texts }: Citation): string => texts.join(" · ");
  * Formats a group, for example `Paxos, Raft`, `PaxosProposeValue: violated in 7 steps, as expected` or `Raft excepted:
  * elections may fail forever`.
  */
-export function toldOf({ models, claim }: ClaimGroup): string {
+export function groupText({ models, claim }: ClaimGroup): string {
   const names = models.join(", ");
   if (claim.verdict.kind === "holds") return names;
   return claim.verdict.kind === "excepted" || claim.verdict.kind === "trivial"
@@ -123,13 +123,13 @@ function theoryText(theory: TracedTheory, paint: Paint, width: number): string {
   );
   const column = Math.max(...theory.axioms.map(({ name }) => displayWidth(name)));
   for (const axiom of theory.axioms) {
-    const told = byVerdict(axiom.claims);
+    const groups = byVerdict(axiom.claims);
     const indent = " ".repeat(column + 6);
-    if (told.length === 0) lines.push(`  ${pad(axiom.name, column)}  ${paint.faint("– no model yet")}`);
-    for (const [at, group] of told.entries()) {
-      const sign = signOf(group.claim);
-      const [first = "", ...rest] = wrap(toldOf(group), Math.max(20, width - column - 6));
-      lines.push(`  ${pad(at === 0 ? axiom.name : "", column)}  ${colourOf(group.claim, paint)(sign)} ${first}`);
+    if (groups.length === 0) lines.push(`  ${pad(axiom.name, column)}  ${paint.faint("– no model yet")}`);
+    for (const [at, group] of groups.entries()) {
+      const mark = markOf(group.claim);
+      const [first = "", ...rest] = wrap(groupText(group), Math.max(20, width - column - 6));
+      lines.push(`  ${pad(at === 0 ? axiom.name : "", column)}  ${colourOf(group.claim, paint)(mark)} ${first}`);
       lines.push(...rest.map((line) => indent + line));
     }
   }
@@ -137,7 +137,7 @@ function theoryText(theory: TracedTheory, paint: Paint, width: number): string {
 }
 
 /** Returns the symbol for a verdict, so that colour is never the only indication. */
-export function signOf({ verdict }: Claim): string {
+export function markOf({ verdict }: Claim): string {
   switch (verdict.kind) {
     case "holds":
       return "✓";

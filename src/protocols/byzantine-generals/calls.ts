@@ -2,7 +2,7 @@
  * The tree of recursive calls of OM(m) (§3). Each lieutenant fills the tree with the values it receives and reduces it
  * to one order.
  */
-import type { Me } from "lockstep";
+import type { NodeContext } from "lockstep";
 import type { General } from "./model.ts";
 
 export type Order = "Attack" | "Retreat";
@@ -13,16 +13,16 @@ export type Call = readonly Name[];
 export type Values = { readonly [call: string]: Order };
 
 export const keyOf = (call: Call): string => call.reduce((key, name) => `${key} via ${name}`, "order");
-export const isInnermost = (call: Call, { parameters }: Me<General>): boolean => call.length === parameters.M;
-export const commanderOf = (call: Call, { nodes }: Me<General>): Name => call.at(-1) ?? nodes.General[0]!;
-export const isCommander = (me: Me<General>): boolean => me.name === commanderOf([], me);
+export const isInnermost = (call: Call, { parameters }: NodeContext<General>): boolean => call.length === parameters.M;
+export const commanderOf = (call: Call, { nodes }: NodeContext<General>): Name => call.at(-1) ?? nodes.General[0]!;
+export const isCommander = (me: NodeContext<General>): boolean => me.name === commanderOf([], me);
 
 /** The lieutenants of a call, excluding this node. */
-export const othersIn = (call: Call, me: Me<General>): readonly Name[] =>
+export const othersIn = (call: Call, me: NodeContext<General>): readonly Name[] =>
   me.peers.filter((name) => name !== commanderOf([], me) && !call.includes(name));
 
 /** The calls in which this node is a lieutenant: OM(m) and every nested call that another general commands. */
-export function callsOf(me: Me<General>): readonly Call[] {
+export function callsOf(me: NodeContext<General>): readonly Call[] {
   const calls: Call[] = [[]];
   for (const call of calls)
     if (!isInnermost(call, me)) for (const other of othersIn(call, me)) calls.push([...call, other]);
@@ -30,7 +30,7 @@ export function callsOf(me: Me<General>): readonly Call[] {
 }
 
 /** Whether `call` is one of `callsOf(me)`. A traitor can send an arbitrary call. */
-export const takesPart = (call: Call, me: Me<General>): boolean =>
+export const takesPart = (call: Call, me: NodeContext<General>): boolean =>
   call.length <= me.parameters.M && call.every((name, at) => othersIn(call.slice(0, at), me).includes(name));
 
 /**
@@ -38,7 +38,7 @@ export const takesPart = (call: Call, me: Me<General>): boolean =>
  * OM(m), step (3), it is the majority of that value and the values obtained from the other lieutenants through OM(m −
  * 1).
  */
-export function resultOf(call: Call, values: Values, me: Me<General>): Order {
+export function resultOf(call: Call, values: Values, me: NodeContext<General>): Order {
   const own = values[keyOf(call)]!;
   if (isInnermost(call, me)) return own;
   return majority([own, ...othersIn(call, me).map((other) => resultOf([...call, other], values, me))]);

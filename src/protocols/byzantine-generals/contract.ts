@@ -7,56 +7,56 @@ import { callsOf, commanderOf, isCommander, isInnermost, keyOf, othersIn } from 
 import type { State } from "./general.ts";
 
 const isWaiting = ({ round, decision }: State): boolean => round > 0 && decision === null;
-const lacking = ({ me, after }: Call) =>
+const missingCalls = ({ me, after }: Call) =>
   isWaiting(after) ? callsOf(me).filter((call) => !after.values[keyOf(call)]) : [];
 const sentIn = (call: Call, type: string) => effectsOf(call).sent.filter((message) => message.type === type);
 /** Whether the general has just started waiting, or has resumed waiting after a restart. */
-const setsOut = ({ input, before, after }: Call): boolean =>
+const startsWaiting = ({ input, before, after }: Call): boolean =>
   input !== undefined && isWaiting(after) && (before.round === 0 || input.type === "restart");
 
-function unlike(found: readonly string[], owed: readonly string[]): string | undefined {
-  if (found.length + owed.length === 0) return undefined;
-  const [is, should] = [found, owed].map((list) => list.toSorted().join("; ") || "nothing");
+function describeMismatch(found: readonly string[], expected: readonly string[]): string | undefined {
+  if (found.length + expected.length === 0) return undefined;
+  const [is, should] = [found, expected].map((list) => list.toSorted().join("; ") || "nothing");
   return is === should ? undefined : `expected ${should}, got ${is}`;
 }
 
 export const contract: Protocol["contract"] = {
   "rounds advance only on begin and endRound": ({ input, before, after }) => {
     if (!input) return undefined;
-    const goesOn = input.type === "begin" ? before.round === 0 : input.type === "endRound" && isWaiting(before);
-    return unlike([`round ${after.round}`], [`round ${before.round + Number(goesOn)}`]);
+    const advances = input.type === "begin" ? before.round === 0 : input.type === "endRound" && isWaiting(before);
+    return describeMismatch([`round ${after.round}`], [`round ${before.round + Number(advances)}`]);
   },
 
   "an awaited value is accepted": (call) => {
     const { input, me } = call;
     if (input?.type !== "Oral" || input.from !== commanderOf(input.call, me) || call.after.values[keyOf(input.call)])
       return undefined;
-    return lacking(call).map(keyOf).includes(keyOf(input.call)) ? "the value is still missing" : undefined;
+    return missingCalls(call).map(keyOf).includes(keyOf(input.call)) ? "the value is still missing" : undefined;
   },
 
   // The model does not record messages sent to traitors, but a loyal general cannot know which generals are traitors.
   "a new value is relayed to all other lieutenants": (call) => {
     const { me, input, steps, before, after } = call;
     if (steps.length === 0 || (input?.type !== "Oral" && input?.type !== "endRound")) return undefined;
-    const news = callsOf(me).filter(
+    const newCalls = callsOf(me).filter(
       (one) => !isInnermost(one, me) && before.values[keyOf(one)] !== after.values[keyOf(one)],
     );
-    return unlike(
+    return describeMismatch(
       sentIn(call, "Oral").map(({ to }) => to),
-      news.flatMap((one) => othersIn(one, me)),
+      newCalls.flatMap((one) => othersIn(one, me)),
     );
   },
 
   "a lieutenant decides once it has all values": (call) =>
-    call.steps.length > 0 && isWaiting(call.after) && lacking(call).length === 0
+    call.steps.length > 0 && isWaiting(call.after) && missingCalls(call).length === 0
       ? "the lieutenant is still waiting"
       : undefined,
 
   "A1: missing values are requested": (call) => {
-    const debtors = call.input?.type === "remind" ? lacking(call).map((one) => commanderOf(one, call.me)) : [];
-    return unlike(
+    const senders = call.input?.type === "remind" ? missingCalls(call).map((one) => commanderOf(one, call.me)) : [];
+    return describeMismatch(
       sentIn(call, "Listening").map(({ to }) => to),
-      setsOut(call) ? call.me.peers : [...new Set(debtors)],
+      startsWaiting(call) ? call.me.peers : [...new Set(senders)],
     );
   },
 
@@ -64,29 +64,29 @@ export const contract: Protocol["contract"] = {
     const { input, me, after } = call;
     if (input?.type !== "Listening") return undefined;
     const asker = { ...me, name: input.from, peers: [me.name, ...me.peers.filter((name) => name !== input.from)] };
-    const owed = (isCommander(asker) ? [] : callsOf(asker))
+    const expected = (isCommander(asker) ? [] : callsOf(asker))
       .filter((one) => commanderOf(one, me) === me.name)
       .filter((one) => (isCommander(me) ? after.decision : after.values[keyOf(one.slice(0, -1))]));
-    const told = sentIn(call, "Oral").map(({ to, call: one }) => `${keyOf(one)} to ${to}`);
-    return unlike(
-      told,
-      owed.map((one) => `${keyOf(one)} to ${input.from}`),
+    const sent = sentIn(call, "Oral").map(({ to, call: one }) => `${keyOf(one)} to ${to}`);
+    return describeMismatch(
+      sent,
+      expected.map((one) => `${keyOf(one)} to ${input.from}`),
     );
   },
 
   "A3: timers run while waiting, and other inputs do not reset them": (call) => {
-    const owed = Object.entries({ endRound: "round", remind: "remind" }).filter(
-      ([type]) => setsOut(call) || (isWaiting(call.after) && call.input?.type === type),
+    const expected = Object.entries({ endRound: "round", remind: "remind" }).filter(
+      ([type]) => startsWaiting(call) || (isWaiting(call.after) && call.input?.type === type),
     );
     const started = effectsOf(call).timers.map(({ type, after }) => `${type} after ${after}`);
-    return unlike(
+    return describeMismatch(
       started,
-      owed.map((timer) => timer.join(" after ")),
+      expected.map((timer) => timer.join(" after ")),
     );
   },
 
   "the decision is reported to a client on request": (call) =>
-    unlike(
+    describeMismatch(
       sentIn(call, "report").map(({ to, decision }) => `${decision} to ${to}`),
       call.input?.type === "question" ? [`${call.after.decision} to ${call.input.from}`] : [],
     ),

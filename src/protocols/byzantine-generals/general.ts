@@ -3,7 +3,7 @@
  * relays each value on receipt and decides as soon as it has every value. It waits for the end of a round only when a
  * traitor stays silent.
  */
-import { type Me, type Process, type Rules, rules, type Turn } from "lockstep";
+import { type NodeContext, type Process, type Rules, rules, type Turn } from "lockstep";
 import {
   type Call,
   callsOf,
@@ -110,7 +110,7 @@ function hear(turn: Turning, calls: readonly Call[], order: Order): void {
   for (const call of calls) passOn(turn, call, turn.me.peers);
 }
 
-function passOn({ state, me, send }: Turning, call: Call, listeners: Me<General>["peers"]): void {
+function passOn({ state, me, send }: Turning, call: Call, listeners: NodeContext<General>["peers"]): void {
   const order = state.values[keyOf(call)];
   if (!order || isInnermost(call, me)) return;
   for (const to of othersIn(call, me))
@@ -118,7 +118,7 @@ function passOn({ state, me, send }: Turning, call: Call, listeners: Me<General>
 }
 
 /** Sends `listeners` every value that this general has for them so far. */
-function tell(turn: Turning, listeners: Me<General>["peers"]): void {
+function tell(turn: Turning, listeners: NodeContext<General>["peers"]): void {
   const { state, me, send } = turn;
   if (!isCommander(me)) for (const call of callsOf(me)) passOn(turn, call, listeners);
   else if (state.decision) send({ type: "Oral", to: listeners, call: [], order: state.decision });
@@ -129,7 +129,7 @@ function listen(turn: Turning): void {
   turn.later({ type: "endRound", after: "round" });
 }
 
-function ask({ send, later }: Turning, to: Me<General>["peers"]): void {
+function ask({ send, later }: Turning, to: NodeContext<General>["peers"]): void {
   send({ type: "Listening", to });
   later({ type: "remind", after: "remind" });
 }

@@ -2,7 +2,7 @@
  * Planted bugs for OM(m), organized by the steps and assumptions of §3. A `link` points to a real implementation that
  * had the bug: a small OM(m) implementation for the last three, and other Byzantine protocols for the rest.
  */
-export const mistakes = {
+export const plantedBugs = {
   "the commander does not send its own order": {
     rule: "§3, OM(m), step (1)",
     edits: [["general.ts", "call: [], order: state.decision", 'call: [], order: "Attack"']],

@@ -1,5 +1,5 @@
 // The names of the model OralMessages (models/oral-messages.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface General {
   readonly name: `g${number}`;
@@ -24,11 +24,11 @@ export interface General {
   readonly sends:
     | {
         readonly type: "Oral";
-        readonly to: Some<General["name"]>;
+        readonly to: OneOrMany<General["name"]>;
         readonly call: readonly General["name"][];
         readonly order: "Retreat" | "Attack";
       }
-    | { readonly type: "Listening"; readonly to: Some<General["name"]> };
+    | { readonly type: "Listening"; readonly to: OneOrMany<General["name"]> };
   readonly actions: "begin" | "on Oral" | "endRound" | "decide";
   readonly nodes: { readonly General: readonly General["name"][] };
 }

@@ -10,7 +10,7 @@ const isEnd = ({ me, after }: Call, end: 0 | -1): boolean =>
   after.phase === "Serving" && after.chain.at(end) === me.name;
 
 /** The clients that must get a reply or a redirect. The content of replies is checked through the client history. */
-function answersDue(call: Call): readonly string[] {
+function expectedReplies(call: Call): readonly string[] {
   const { before, input, after } = call;
   const redirect = (client: string, end: number) => [
     `${client}: redirect to ${after.phase === "Serving" ? after.chain.at(end) : null}`,
@@ -34,8 +34,10 @@ export const contract = {
     );
     if (effectsOf(call).sent.some(({ type, sequence }) => type === "reply" && !sequence))
       return `${call.me.name} sends a reply without a sequence number`;
-    const due = answersDue(call);
-    return `${answers}` === `${due}` ? undefined : `${call.me.name} replies to [${answers}], expected [${due}]`;
+    const expected = expectedReplies(call);
+    return `${answers}` === `${expected}`
+      ? undefined
+      : `${call.me.name} replies to [${answers}], expected [${expected}]`;
   },
 
   "state is persisted before messages are sent": ({ me, steps }: Call) =>
@@ -65,10 +67,10 @@ export const contract = {
   "an acknowledgement is sent upstream when it is new or was lost": (call: Call) => {
     const { me, before, input, after } = call;
     if (!input || after.phase !== "Serving" || isEnd(call, 0) || after.acked === 0) return undefined;
-    const isNews = ["acked", "epoch", "phase"].some((field) => after[field] !== before[field]);
+    const isNew = ["acked", "epoch", "phase"].some((field) => after[field] !== before[field]);
     const wasLost = input.type === "Forward" && input.epoch === after.epoch && input.number <= after.acked;
     const count = sends(call, "Ack");
-    return count === Number(isNews || wasLost) ? undefined : `${me.name} sends ${count} acknowledgements`;
+    return count === Number(isNew || wasLost) ? undefined : `${me.name} sends ${count} acknowledgements`;
   },
 
   "only changed state is written to disk": (call: Call) =>

@@ -1,5 +1,5 @@
 /** Chain replication (van Renesse and Schneider, OSDI 2004): a linearizable key–value store on fail-stop servers. */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { master } from "./master.ts";
 import { ChainReplication } from "./model.ts";
@@ -13,7 +13,7 @@ const updateOf = (n: number): Update => ({ client: `c${n}`, sequence: 1, key: `k
 const requestOf = (n: number) => ({ type: "update", update: updateOf(n) });
 
 /** Lock-step inputs. Any request can reach any server, any number of times. */
-const inputs = ({ name, parameters }: Me) => [
+const inputs = ({ name, parameters }: NodeContext) => [
   ...Array.from({ length: parameters.Updates }, (_, at) => ({ ...requestOf(at + 1), from: "client" })),
   { type: "query", from: "client", sequence: 1, key: "k1" },
   { type: "repeat", from: name },

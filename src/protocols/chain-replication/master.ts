@@ -2,14 +2,14 @@
  * The master (§3.1). It removes failed servers from the chain, adds new ones, and sends each server the current
  * configuration.
  */
-import { type Me, type Process, rules, type Turn } from "lockstep";
+import { type NodeContext, type Process, rules, type Turn } from "lockstep";
 import type { Master, Server } from "./model.ts";
 
 interface Own {
   readonly inputs: { readonly type: "announce" };
 }
 
-export const foundersOf = ({ nodes, parameters }: Me): readonly Server["name"][] =>
+export const foundersOf = ({ nodes, parameters }: NodeContext): readonly Server["name"][] =>
   nodes.Server.slice(0, parameters.Founders);
 
 export const master: Process<Master, Own> = {

@@ -1,6 +1,6 @@
 /** Planted bugs for chain replication. Section numbers refer to van Renesse and Schneider. */
 
-export const mistakes = {
+export const plantedBugs = {
   "the head answers queries": {
     rule: "§3: query processing",
     edits: [["server.ts", "chain.at(-1)!, from", "chain[0]!, from"]],

@@ -1,5 +1,5 @@
 // The names of the model ChainReplication (models/chain-replication.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Master {
   readonly name: "master";
@@ -16,7 +16,7 @@ export interface Master {
     | { readonly type: "notice"; readonly from: string; readonly server: Server["name"] };
   readonly sends: {
     readonly type: "Configure";
-    readonly to: Some<Server["name"]>;
+    readonly to: OneOrMany<Server["name"]>;
     readonly epoch: number;
     readonly chain: readonly Server["name"][];
     readonly extending: boolean;
@@ -60,20 +60,20 @@ export interface Server<Update = unknown> {
   readonly sends:
     | {
         readonly type: "Forward";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly number: number;
         readonly update: Update;
       }
-    | { readonly type: "Ack"; readonly to: Some<Server["name"]>; readonly epoch: number; readonly number: number }
+    | { readonly type: "Ack"; readonly to: OneOrMany<Server["name"]>; readonly epoch: number; readonly number: number }
     | {
         readonly type: "Copy";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly hist: readonly Update[];
       }
-    | { readonly type: "Join"; readonly to: Some<Master["name"]>; readonly incarnation: number }
-    | { readonly type: "Copied"; readonly to: Some<Master["name"]>; readonly epoch: number };
+    | { readonly type: "Join"; readonly to: OneOrMany<Master["name"]>; readonly incarnation: number }
+    | { readonly type: "Copied"; readonly to: OneOrMany<Master["name"]>; readonly epoch: number };
   readonly actions: "update" | "on Forward" | "on Ack" | "query" | "on Configure" | "on Copy" | "join";
   readonly nodes: { readonly Master: readonly [Master["name"]]; readonly Server: readonly Server["name"][] };
 }

@@ -5,20 +5,21 @@ import type { State } from "./server.ts";
 type States = ReadonlyMap<string, State & Master["state"]>;
 
 /** Builds an invariant over each pair of consecutive servers that are up and known to have the full history. */
-const ofNeighbours = (holds: (earlier: State, later: State) => boolean, otherwise: string) => (states: States) => {
-  const { chain = [], extending } = states.get("master") ?? {};
-  const names = (extending ? chain.slice(0, -1) : chain).filter((name) => states.has(name));
-  const wrong = names.slice(1).find((name, at) => !holds(states.get(names[at]!)!, states.get(name)!));
-  return wrong && `${wrong} ${otherwise}`;
-};
+const neighbourInvariant =
+  (holds: (earlier: State, later: State) => boolean, otherwise: string) => (states: States) => {
+    const { chain = [], extending } = states.get("master") ?? {};
+    const names = (extending ? chain.slice(0, -1) : chain).filter((name) => states.has(name));
+    const wrong = names.slice(1).find((name, at) => !holds(states.get(names[at]!)!, states.get(name)!));
+    return wrong && `${wrong} ${otherwise}`;
+  };
 
 export const properties = () => ({
-  UpdatePropagation: ofNeighbours(
+  UpdatePropagation: neighbourInvariant(
     ({ hist }, later) =>
       later.hist.every(({ client, sequence }, at) => hist[at]?.client === client && hist[at].sequence === sequence),
     "has an update that its predecessor does not have",
   ),
-  InprocessRequests: ofNeighbours(
+  InprocessRequests: neighbourInvariant(
     ({ acked }, { hist }) => acked <= hist.length,
     "is missing an update that will never be resent",
   ),

@@ -2,7 +2,7 @@
 import type { Client } from "lockstep";
 import type { Answer } from "./server.ts";
 
-const mostTries = 200;
+const maxTries = 200;
 
 export function* workload({ kind, ...fields }: { readonly kind: string }, client: Client) {
   const { name, operation: sequence, nodes, random } = client;
@@ -11,7 +11,7 @@ export function* workload({ kind, ...fields }: { readonly kind: string }, client
       ? { type: "query", sequence, ...fields }
       : { type: "update", update: { client: name, sequence, ...fields } };
   let hint: string | null = null;
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     const to: string = hint ?? nodes.Server![Math.floor(random() * nodes.Server!.length)]!;
     let answer: Answer | undefined = yield { to, request, within: 300 };
     hint = answer?.type === "redirect" ? answer.server : null;

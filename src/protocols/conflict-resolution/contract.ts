@@ -20,8 +20,8 @@ export const contract = {
     const { me, input, after } = call;
     if (input?.type !== "read" && input?.type !== "write") return undefined;
     const held = { type: "holds", values: after.versions.map(({ value }) => value), clock: after.clock };
-    const due = { ...(isBehind(call) ? { type: "behind" } : held), to: input.from, sequence: input.sequence };
-    if (!isSame(effectsOf(call).sent, [due])) return `${me.name} does not reply with ${JSON.stringify(due)}`;
+    const expected = { ...(isBehind(call) ? { type: "behind" } : held), to: input.from, sequence: input.sequence };
+    if (!isSame(effectsOf(call).sent, [expected])) return `${me.name} does not reply with ${JSON.stringify(expected)}`;
     return call.steps.at(-1)!.send ? undefined : `${me.name} replies before it persists its state`;
   },
 
@@ -46,9 +46,11 @@ export const contract = {
     const isSending = input?.type === "send";
     if (isSending && after.time > 0 && sent.length !== 1) return `${me.name} does not send its state exactly once`;
     const atOnce = isUpdate(call) || input?.type === "start" || input?.type === "restart" ? me.peers : [];
-    const due = isSending ? [`send ${input.peer} gossip`] : atOnce.map((peer) => `send ${peer} 0`);
+    const expected = isSending ? [`send ${input.peer} gossip`] : atOnce.map((peer) => `send ${peer} 0`);
     const started = timers.map(({ type, peer, after }) => `${type} ${peer} ${after}`);
-    return `${started}` === `${due}` ? undefined : `${me.name} starts the timers [${started}], expected [${due}]`;
+    return `${started}` === `${expected}`
+      ? undefined
+      : `${me.name} starts the timers [${started}], expected [${expected}]`;
   },
 
   "only changed state is written to disk": (call: ReplicaCall) =>

@@ -3,7 +3,7 @@
  * register that accepts writes at any replica. The model parameter `policy` selects how conflicting writes are
  * resolved.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { ConflictResolution } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -17,7 +17,7 @@ const versions = (payload: Payload) => payload.versions.map(({ value: _, ...vers
  * Lock-step inputs: two writes, which may be delayed or duplicated, and a read by a client that has used another
  * replica.
  */
-const inputs = ({ name, peers }: Me) => [
+const inputs = ({ name, peers }: NodeContext) => [
   ...[1, 2].map((sequence) => ({
     type: "write",
     from: "client",

@@ -3,7 +3,7 @@
  * implementation that had the bug.
  */
 
-export const mistakes = {
+export const plantedBugs = {
   "an update does not increment the replica's own vector entry": {
     rule: "§2.3: updates only increase the state",
     edits: [["replica.ts", "state.clock[me.name]! + 1", "state.clock[me.name]!"]],

@@ -1,5 +1,5 @@
 // The names of the model ConflictResolution (models/conflict-resolution.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Replica {
   readonly name: `n${number}`;
@@ -29,7 +29,7 @@ export interface Replica {
     | { readonly type: "send"; readonly from: string; readonly peer: Replica["name"] };
   readonly sends: {
     readonly type: "State";
-    readonly to: Some<Replica["name"]>;
+    readonly to: OneOrMany<Replica["name"]>;
     readonly versions: readonly {
       readonly writer: Replica["name"];
       readonly time: number;

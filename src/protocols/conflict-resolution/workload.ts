@@ -7,13 +7,13 @@ import type { Answer } from "./replica.ts";
 import { covers, type VersionVector } from "./version-vector.ts";
 
 const operations = 10;
-const mostTries = 200;
+const maxTries = 200;
 
 export function* workload(_operation: unknown, { name, nodes, random }: Client) {
   const anyReplica = () => nodes.Replica![Math.floor(random() * nodes.Replica!.length)]!;
   let seen: VersionVector = {};
   let sequence = 1;
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     const to = anyReplica();
     const wish = sequence % 2 === 1 ? { type: "write", value: `${name}/${sequence}` } : { type: "read" };
     const answer: Answer | undefined = yield { to, request: { ...wish, sequence, seen }, within: 200 };

@@ -9,9 +9,9 @@ export const contract = {
     const reached = sent.filter(({ type }) => type === "Heartbeat").map(({ to }) => to);
     if (`${reached}` !== `${input?.type === "beat" ? me.peers : []}`)
       return `${me.name} sends heartbeats to [${reached}]`;
-    const due = ["start", "restart", "beat"].includes(input?.type) ? "beat period" : "";
+    const expected = ["start", "restart", "beat"].includes(input?.type) ? "beat period" : "";
     const started = timers.map(({ type, after }) => `${type} ${after}`);
-    return `${started}` === due ? undefined : `${me.name} starts the timers [${started}], expected [${due}]`;
+    return `${started}` === expected ? undefined : `${me.name} starts the timers [${started}], expected [${expected}]`;
   },
 
   "a watcher is notified once when its list of suspects is out of date": (call: Call) => {
@@ -19,16 +19,16 @@ export const contract = {
     if (!input) return undefined;
     const suspects = suspectsOf(after);
     const hasChanged = `${suspects}` !== `${suspectsOf(before)}`;
-    const told: string[] = hasChanged ? [...before.watchers] : [];
+    const notified: string[] = hasChanged ? [...before.watchers] : [];
     const waiting: string[] = hasChanged ? [] : [...before.watchers];
-    if (input.type === "watch") (`${input.known}` === `${suspects}` ? waiting : told).push(input.from);
+    if (input.type === "watch") (`${input.known}` === `${suspects}` ? waiting : notified).push(input.from);
     if (`${after.watchers}` !== `${[...new Set(waiting)]}`)
       return `${me.name} has the wrong watchers: [${after.watchers}]`;
     const [leader] = me.nodes.Node.filter((name: string) => !suspects.includes(name));
-    const due = told.map((to) => `view ${to}: ${leader} without [${suspects}]`);
+    const expected = notified.map((to) => `view ${to}: ${leader} without [${suspects}]`);
     const given = effectsOf(call)
       .sent.filter(({ type }) => type !== "Heartbeat")
       .map((view) => `${view.type} ${view.to}: ${view.leader} without [${view.suspects}]`);
-    return `${given}` === `${due}` ? undefined : `${me.name} sends (${given}), expected (${due})`;
+    return `${given}` === `${expected}` ? undefined : `${me.name} sends (${given}), expected (${expected})`;
   },
 };

@@ -2,25 +2,25 @@
  * A heartbeat failure detector with adaptive timeouts (Chandra and Toueg, "Unreliable Failure Detectors for Reliable
  * Distributed Systems", JACM 1996, §9.1), extended to nodes that can restart.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { FailureDetector } from "./model.ts";
 import { monitor, type Peer, type State, suspectsOf } from "./monitor.ts";
 import { missing, period, timing } from "./properties.ts";
 import { workload } from "./workload.ts";
 
-const ofEach = (show: (peer: Peer) => number) => (state: State) =>
+const perPeer = (show: (peer: Peer) => number) => (state: State) =>
   Object.fromEntries(Object.entries(state.peers).map(([name, peer]) => [name, show(peer)]));
 
 const shows = {
   suspects: suspectsOf,
-  timeout: ofEach(({ timeout }) => timeout),
-  silence: ofEach(({ timeout, credit }) => timeout - (credit ?? 0)),
-  epochs: ofEach(({ epoch }) => epoch),
+  timeout: perPeer(({ timeout }) => timeout),
+  silence: perPeer(({ timeout, credit }) => timeout - (credit ?? 0)),
+  epochs: perPeer(({ epoch }) => epoch),
 };
 
 /** Lock-step inputs. One client waits for the first node to trust its peers again. */
-const inputs = ({ name, peers, nodes }: Me) => [
+const inputs = ({ name, peers, nodes }: NodeContext) => [
   { type: "beat", from: name },
   { type: "watch", from: "client", ...(name === nodes.Node[0] && { known: peers }) },
 ];

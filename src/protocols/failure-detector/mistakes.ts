@@ -1,6 +1,6 @@
 /** Planted bugs for the heartbeat failure detector. Task numbers refer to figure 10 of Chandra and Toueg. */
 
-export const mistakes = {
+export const plantedBugs = {
   "a suspicion expires without a heartbeat": {
     rule: "task 2, strong completeness: only a heartbeat clears a suspicion",
     edits: [["monitor.ts", "peer.credit - 1 : null", "peer.credit - 1 : peer.credit === 0 ? null : peer.timeout"]],

@@ -1,5 +1,5 @@
 // The names of the model FailureDetector (models/failure-detector.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Node {
   readonly name: `n${number}`;
@@ -14,7 +14,7 @@ export interface Node {
   readonly inputs:
     | { readonly type: "Heartbeat"; readonly from: Node["name"]; readonly epoch: number }
     | { readonly type: "beat"; readonly from: string };
-  readonly sends: { readonly type: "Heartbeat"; readonly to: Some<Node["name"]>; readonly epoch: number };
+  readonly sends: { readonly type: "Heartbeat"; readonly to: OneOrMany<Node["name"]>; readonly epoch: number };
   readonly actions: "beat" | "on Heartbeat";
   readonly nodes: { readonly Node: readonly Node["name"][] };
 }

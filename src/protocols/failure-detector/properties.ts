@@ -19,7 +19,7 @@ export function timing(now: () => number) {
    * For each node and peer: the last accepted heartbeat, the periods elapsed since then, and the number of false
    * suspicions.
    */
-  const links = new Map<string, { epoch: number; at: number; beats: number; mistakes: number }>();
+  const links = new Map<string, { epoch: number; at: number; beats: number; falseSuspicions: number }>();
   return {
     "a peer is suspected after its timeout, which grows with each false suspicion": ({
       me,
@@ -30,14 +30,14 @@ export function timing(now: () => number) {
       const { Timeout, Longest } = me.parameters;
       for (const peer of me.peers) {
         const key = `${me.name} ${peer}`;
-        if (!input) links.set(key, { epoch: 0, at: now(), beats: 0, mistakes: 0 });
+        if (!input) links.set(key, { epoch: 0, at: now(), beats: 0, falseSuspicions: 0 });
         const link = links.get(key)!;
         if (input?.type === "beat") link.beats++;
         if (input?.from === peer && input.epoch >= link.epoch) {
-          if (input.epoch === link.epoch && suspectsOf(before).includes(peer)) link.mistakes++;
+          if (input.epoch === link.epoch && suspectsOf(before).includes(peer)) link.falseSuspicions++;
           Object.assign(link, { epoch: input.epoch, at: now(), beats: 0 });
         }
-        const timeout = Math.min(Timeout + link.mistakes, Longest);
+        const timeout = Math.min(Timeout + link.falseSuspicions, Longest);
         const isSuspected = suspectsOf(after).includes(peer);
         if (isSuspected ? now() - link.at < timeout * period : link.beats > timeout)
           return `${me.name} ${isSuspected ? "suspects" : "trusts"} ${peer} after ${now() - link.at} ms of silence`;

@@ -4,7 +4,7 @@ import type { View } from "./monitor.ts";
 
 type Suspects = View["suspects"];
 
-const mostRounds = 30;
+const maxRounds = 30;
 
 function* watch(to: string, known?: Suspects): Generator<Ask, Suspects | undefined, View & { readonly from: string }> {
   const request = { type: "watch", ...(known && { known }) };
@@ -16,7 +16,7 @@ function* watch(to: string, known?: Suspects): Generator<Ask, Suspects | undefin
 export function* workload(_operation: unknown, { nodes }: Client) {
   // All clients start at the same node, so that it has several watchers at once.
   yield* watch(nodes.Node![0]!, []);
-  for (let round = 0; round < mostRounds; round++) {
+  for (let round = 0; round < maxRounds; round++) {
     const views = new Map<string, Suspects | undefined>();
     for (const name of nodes.Node!) views.set(name, yield* watch(name));
     const silent = nodes.Node!.filter((name) => !views.get(name));

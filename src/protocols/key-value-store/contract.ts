@@ -13,19 +13,19 @@ function replyTo({ me, before, input: { type, from, number, key, value, replica 
 function timersOf({ me, before, input, after }: Call): readonly string[] {
   if (input.type === "gossip") return [`${input.peer} gossip`];
   if (input.type.endsWith("start")) return me.peers.map((peer) => `${peer} 0`);
-  const hasNews = input.type === "Update" ? before.clock !== after.clock : !isSame(before.known, after.known);
-  return hasNews ? me.nodes.Session.flatMap((name: string) => (after.waiting[name] ? `${name} 0` : [])) : [];
+  const hasChanged = input.type === "Update" ? before.clock !== after.clock : !isSame(before.known, after.known);
+  return hasChanged ? me.nodes.Session.flatMap((name: string) => (after.waiting[name] ? `${name} 0` : [])) : [];
 }
 
 export const contract = {
   "an operation is either started once or answered immediately": (call: Call) => {
     const { me, input, after } = call;
     if (input?.type !== "get" && input?.type !== "put") return undefined;
-    const due = replyTo(call);
-    if (!due) return after.request ? undefined : `${me.name} does not start the operation`;
-    return isSame(effectsOf(call).sent, [{ ...due, to: input.from }])
+    const expected = replyTo(call);
+    if (!expected) return after.request ? undefined : `${me.name} does not start the operation`;
+    return isSame(effectsOf(call).sent, [{ ...expected, to: input.from }])
       ? undefined
-      : `${me.name} does not reply with ${due.type}`;
+      : `${me.name} does not reply with ${expected.type}`;
   },
 
   "a result is persisted before it is sent": (call: Call) => {
@@ -33,8 +33,8 @@ export const contract = {
     if (!before?.request || after.request) return undefined;
     const { from: to, number } = before.caller;
     const last = { number, result: before.request.value !== null || (input.write?.value ?? null) };
-    const due = [{ ...before.clients, [to]: last }, [{ type: "done", to, ...last }]];
-    return isSame([steps[0]!.store?.clients, effectsOf(call).sent], due)
+    const expected = [{ ...before.clients, [to]: last }, [{ type: "done", to, ...last }]];
+    return isSame([steps[0]!.store?.clients, effectsOf(call).sent], expected)
       ? undefined
       : `${me.name} does not persist and send the result for ${to}`;
   },
@@ -54,7 +54,12 @@ export const contract = {
     const { sent, timers } = effectsOf(call);
     if (call.input.type === "gossip" && sent.length !== 1)
       return `${call.me.name} does not send exactly one gossip message`;
-    const [started, due] = [timers.map(({ peer, session, after }) => `${peer ?? session} ${after}`), timersOf(call)];
-    return `${started}` === `${due}` ? undefined : `${call.me.name} starts the timers [${started}], expected [${due}]`;
+    const [started, expected] = [
+      timers.map(({ peer, session, after }) => `${peer ?? session} ${after}`),
+      timersOf(call),
+    ];
+    return `${started}` === `${expected}`
+      ? undefined
+      : `${call.me.name} starts the timers [${started}], expected [${expected}]`;
   },
 };

@@ -2,7 +2,7 @@
  * A key–value store with strong, causal or eventual consistency (the model parameter `level`) and the session
  * guarantees of Terry et al. ("Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994).
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { KeyValueStore } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -10,7 +10,7 @@ import { type State as Replica, replica } from "./replica.ts";
 import { type State as Session, session } from "./session.ts";
 import { workload } from "./workload.ts";
 
-const replicaInputs = ({ name: from, peers, nodes }: Me) => [
+const replicaInputs = ({ name: from, peers, nodes }: NodeContext) => [
   ...peers.map((peer) => ({ type: "gossip", from, peer })),
   ...nodes.Session.map((session: string) => ({ type: "serve", from, session })),
 ];
@@ -21,7 +21,7 @@ const get = (replica: string) => ({ type: "get", replica });
 /**
  * Lock-step operations. A single session moves between replicas. With several sessions, one writes and the others read.
  */
-function operationsOf({ name, peers, nodes }: Me) {
+function operationsOf({ name, peers, nodes }: NodeContext) {
   if (peers.length > 0) return [name === "s1" ? put("r1") : get("r1")];
   const other = nodes.Replica.at(-1);
   const malformed = [{ type: "put", replica: "r1" }, get("nobody"), { ...get("r1"), key: undefined }];
@@ -29,7 +29,7 @@ function operationsOf({ name, peers, nodes }: Me) {
 }
 
 /** Each request may be delayed, duplicated or lost. */
-const sessionInputs = (me: Me) => [
+const sessionInputs = (me: NodeContext) => [
   ...operationsOf(me).map((operation, at) => ({ key: "k1", ...operation, from: "client", number: at + 1 })),
   { type: "timeout", from: me.name },
 ];

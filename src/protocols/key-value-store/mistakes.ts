@@ -1,6 +1,6 @@
 /** Planted bugs for the replicated key–value store. Section numbers refer to Terry et al. */
 
-export const mistakes = {
+export const plantedBugs = {
   "a session does not record its own writes": {
     rule: "§3.1: read your writes",
     edits: [["session.ts", "numberOf(write!)", "0"]],

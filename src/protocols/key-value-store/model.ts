@@ -1,5 +1,5 @@
 // The names of the model KeyValueStore (models/key-value-store.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Replica<Key = unknown, Value = unknown> {
   readonly name: `r${number}`;
@@ -56,7 +56,7 @@ export interface Replica<Key = unknown, Value = unknown> {
   readonly sends:
     | {
         readonly type: "Answer";
-        readonly to: Some<Session["name"]>;
+        readonly to: OneOrMany<Session["name"]>;
         readonly id: { readonly session: Session["name"]; readonly sequence: number };
         readonly write?: {
           readonly id: { readonly session: Session["name"]; readonly sequence: number };
@@ -70,7 +70,7 @@ export interface Replica<Key = unknown, Value = unknown> {
       }
     | {
         readonly type: "Update";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly write: {
           readonly id: { readonly session: Session["name"]; readonly sequence: number };
           readonly key: Key;
@@ -82,7 +82,7 @@ export interface Replica<Key = unknown, Value = unknown> {
       }
     | {
         readonly type: "Have";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly clock: { readonly [key in Replica["name"]]?: number };
       };
   readonly actions: "on Ask" | "accept" | "answer" | "on Update" | "gossip" | "on Have";
@@ -130,7 +130,7 @@ export interface Session<Key = unknown, Value = unknown> {
     | { readonly type: "retry"; readonly from: string; readonly replica: Replica["name"] };
   readonly sends: {
     readonly type: "Ask";
-    readonly to: Some<Replica["name"]>;
+    readonly to: OneOrMany<Replica["name"]>;
     readonly request: {
       readonly id: { readonly session: Session["name"]; readonly sequence: number };
       readonly key: Key;

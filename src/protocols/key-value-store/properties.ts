@@ -2,14 +2,14 @@
  * Checks the guarantees of the weaker consistency levels independently of the protocol's version vectors. In simulation
  * every written value is unique, so a value identifies its write.
  */
-import type { Me } from "lockstep";
+import type { NodeContext } from "lockstep";
 import { compare, type Write } from "./database.ts";
 import type { State as Replica } from "./replica.ts";
 import type { State as Session } from "./session.ts";
 
 type States = ReadonlyMap<string, Replica | Session>;
 
-export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
+export function properties({ level, RYW, MR, WFR, MW }: NodeContext["parameters"]) {
   const writes = new Map<unknown, Write>();
   /** For each write, the writes that must precede it. */
   const causes = new Map<unknown, readonly unknown[]>();
@@ -20,7 +20,7 @@ export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
   const isAfter = (one: unknown, other: unknown) =>
     !writes.has(one) || !writes.has(other) || compare(writes.get(one)!, writes.get(other)!) >= 0;
 
-  function ofReplica(name: string, state: Replica, before?: Replica): string | undefined {
+  function checkReplica(name: string, state: Replica, before?: Replica): string | undefined {
     if (state.writes === before?.writes) return undefined;
     const here = applied.get(name) ?? new Set();
     const all = Object.values(state.writes).flat();
@@ -35,7 +35,7 @@ export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
     return all.length === here.size ? undefined : `${name} has lost or duplicated a write`;
   }
 
-  function ofSession(name: string, { request, clients }: Session, before?: Session): string | undefined {
+  function checkSession(name: string, { request, clients }: Session, before?: Session): string | undefined {
     const past = pasts.get(name) ?? { get: [], put: [] };
     pasts.set(name, past);
     if (request && !causes.has(request.value)) causes.set(request.value, [...past.put]);
@@ -56,7 +56,9 @@ export function properties({ level, RYW, MR, WFR, MW }: Me["parameters"]) {
         if (state === before) continue;
         last.set(name, state);
         const why =
-          "writes" in state ? ofReplica(name, state, before as Replica) : ofSession(name, state, before as Session);
+          "writes" in state
+            ? checkReplica(name, state, before as Replica)
+            : checkSession(name, state, before as Session);
         if (why) return why;
       }
       return undefined;

@@ -2,7 +2,7 @@
 import type { Workload } from "lockstep";
 import type { Reply } from "./session.ts";
 
-const mostTries = 60;
+const maxTries = 60;
 
 export const workload: Workload = function* ({ kind, ...fields }, { name, operation: number, nodes, random }) {
   if (kind !== "get" && kind !== "put") return undefined;
@@ -13,7 +13,7 @@ export const workload: Workload = function* ({ kind, ...fields }, { name, operat
     replica: nodes.Replica![Math.floor(random() * nodes.Replica!.length)],
     ...fields,
   };
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     let reply: Reply | undefined = yield { to, request, within: 400 };
     for (; reply; reply = yield { within: 200 })
       if (reply.type === "done" && reply.number === number) return reply.result;

@@ -6,8 +6,8 @@ import { type Call, effectsOf } from "lockstep";
 import { intervalOf, leaseOf } from "./terms.ts";
 
 const text = JSON.stringify;
-const differs = ({ me }: Call, does: string, given: readonly string[], due: readonly string[]) =>
-  `${given}` === `${due}` ? undefined : `${me.name} ${does} [${given}], expected [${due}]`;
+const describeMismatch = ({ me }: Call, verb: string, actual: readonly string[], expected: readonly string[]) =>
+  `${actual}` === `${expected}` ? undefined : `${me.name} ${verb} [${actual}], expected [${expected}]`;
 const of = (kind: string, rule: (call: Call) => string | undefined) => (call: Call) =>
   call.input && kind in call.me.names ? rule(call) : undefined;
 
@@ -17,7 +17,7 @@ const isEnd = (call: Call) => isRelease(call) || ["first", "second"].includes(ca
 const isAsking = ({ before, input }: Call) => input.type === (before.owner ? "ask" : "acquire");
 
 /** The reply or notification that the application must receive. */
-function newsOf(call: Call): readonly string[] {
+function expectedNotifications(call: Call): readonly string[] {
   const { before, input, after } = call;
   const { type, from } = input;
   if (type === "access") return hasToken(call) ? [] : [`lost ${from} ${input.token}`];
@@ -31,29 +31,32 @@ export const contract = {
   "a client serves one application until it releases the lock or the lease expires": of("Client", (call) => {
     const { before, input, after } = call;
     const owner = isEnd(call) ? null : (before.owner ?? (input.type === "acquire" ? input.from : null));
-    return differs(call, "serves", [after.owner], [owner]);
+    return describeMismatch(call, "serves", [after.owner], [owner]);
   }),
 
   "a client forwards its application's requests and reports the lock status": of("Client", (call) => {
     const { before, input } = call;
     const held = before.lease?.token;
-    const due = [
+    const expected = [
       ...(isAsking(call) ? [held ? `Renew service ${held}` : "Acquire service"] : []),
       ...(isRelease(call) && held ? [`Release service ${held}`] : []),
       ...(input.type === "access" && hasToken(call) ? [`Access storage ${held}`] : []),
-      ...newsOf(call),
+      ...expectedNotifications(call),
     ];
     const sent = effectsOf(call).sent.map(({ type, to, token = "" }) => `${type} ${to} ${token}`.trim());
-    return differs(call, "sends", sent, due);
+    return describeMismatch(call, "sends", sent, expected);
   }),
 
   "a client renews in time, and starts an idle timer for its application": of("Client", (call) => {
     const { me, input, after } = call;
     const isHeard = input.type === "acquire" ? after.owner === input.from : input.type === "access" && hasToken(call);
-    const due = [...(isAsking(call) ? [`ask ${intervalOf(me)}`] : []), ...(isHeard ? [`idle ${leaseOf(me)}`] : [])];
+    const expected = [
+      ...(isAsking(call) ? [`ask ${intervalOf(me)}`] : []),
+      ...(isHeard ? [`idle ${leaseOf(me)}`] : []),
+    ];
     const own = effectsOf(call).timers.filter(({ type }) => type === "ask" || type === "idle");
     const started = own.map(({ type, after }) => `${type} ${after}`);
-    return differs(call, "starts the timers", started, due);
+    return describeMismatch(call, "starts the timers", started, expected);
   }),
 
   "only the timer of the current lease or request fires": of("Client", ({ me, before, input: { type } }) =>
@@ -68,14 +71,14 @@ export const contract = {
     const { application, token, sequence, value } = input;
     const isFenced = me.parameters.Fencing && token < before.highest;
     const isExecuted = !isFenced && value !== null && !(sequence <= before.sessions[application]);
-    const due = isExecuted ? { value, sessions: { ...before.sessions, [application]: sequence } } : before;
+    const expected = isExecuted ? { value, sessions: { ...before.sessions, [application]: sequence } } : before;
     const { sent, written } = effectsOf(call);
     for (const kept of [after, { ...before, ...written[0] }])
-      if (text([kept.value, kept.sessions]) !== text([due.value, due.sessions]))
+      if (text([kept.value, kept.sessions]) !== text([expected.value, expected.sessions]))
         return `storage ${isExecuted ? "does not persist the write" : "executes a stale or duplicate write"}`;
     const answers = sent.map((one) => `${one.type} ${one.to} ${one.token}`);
     const answer = isFenced ? "lost" : value === null ? "read" : "written";
-    return differs(call, "replies with", answers, [`${answer} ${application} ${token}`]);
+    return describeMismatch(call, "replies with", answers, [`${answer} ${application} ${token}`]);
   }),
 
   "only changed state is written to disk": (call: Call) =>

@@ -2,7 +2,7 @@
  * A lock with leases (Gray and Cheriton, SOSP 1989) and fencing tokens (the sequencers of Burrows, "The Chubby lock service",
  * OSDI 2006): the service, its clients, and the storage that the lock protects.
  */
-import type { Call, Me, Protocol } from "lockstep";
+import type { Call, NodeContext, Protocol } from "lockstep";
 import { client, type State } from "./client.ts";
 import { contract } from "./contract.ts";
 import { LeaseLock } from "./model.ts";
@@ -17,7 +17,7 @@ const shows = {
 };
 
 /** Lock-step inputs. The first lock holder writes and the second reads. */
-const inputs = ({ name }: Me) => [
+const inputs = ({ name }: NodeContext) => [
   { type: "acquire", from: "client" },
   { type: "access", from: "client", token: 1, sequence: 1, value: 7 },
   { type: "access", from: "client", token: 2, sequence: 2 },

@@ -1,6 +1,6 @@
 /** Planted bugs for leases. Section numbers refer to Gray and Cheriton unless noted. */
 
-export const mistakes = {
+export const plantedBugs = {
   "the term starts when the grant arrives": {
     rule: "§3.1: the message delay is subtracted from the term",
     edits: [

@@ -1,5 +1,5 @@
 // The names of the model LeaseLock (models/lease-lock.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Service {
   readonly name: "service";
@@ -15,7 +15,7 @@ export interface Service {
     | { readonly type: "expire" | "lease"; readonly from: string };
   readonly sends: {
     readonly type: "Grant";
-    readonly to: Some<Client["name"]>;
+    readonly to: OneOrMany<Client["name"]>;
     readonly request: number;
     readonly token: number;
   };
@@ -40,10 +40,15 @@ export interface Client {
     | { readonly type: "Grant"; readonly from: Service["name"]; readonly request: number; readonly token: number }
     | { readonly type: "ask" | "access" | "lapse" | "release" | "first" | "second"; readonly from: string };
   readonly sends:
-    | { readonly type: "Acquire"; readonly to: Some<Service["name"]>; readonly request: number }
-    | { readonly type: "Renew"; readonly to: Some<Service["name"]>; readonly request: number; readonly token: number }
-    | { readonly type: "Release"; readonly to: Some<Service["name"]>; readonly token: number }
-    | { readonly type: "Access"; readonly to: Some<Storage["name"]>; readonly token: number };
+    | { readonly type: "Acquire"; readonly to: OneOrMany<Service["name"]>; readonly request: number }
+    | {
+        readonly type: "Renew";
+        readonly to: OneOrMany<Service["name"]>;
+        readonly request: number;
+        readonly token: number;
+      }
+    | { readonly type: "Release"; readonly to: OneOrMany<Service["name"]>; readonly token: number }
+    | { readonly type: "Access"; readonly to: OneOrMany<Storage["name"]>; readonly token: number };
   readonly actions: "ask" | "on Grant" | "access" | "lapse" | "release";
   readonly nodes: {
     readonly Service: readonly [Service["name"]];

@@ -14,21 +14,21 @@ interface Message {
 
 type Asking<Result> = Generator<Ask, Result | undefined, (Message & { readonly from: string }) | undefined>;
 
-const mostTries = 200;
+const maxTries = 200;
 const within = 500;
 /** Occasionally the work takes longer than a lease term. */
 const longWork = 1500;
 
 export function* workload({ kind, value }: { kind: string; value: number }, client: Client): Asking<unknown> {
   const { operation: sequence, nodes, random } = client;
-  const anybody = () => nodes.Client![Math.floor(random() * nodes.Client!.length)]!;
-  let to = anybody();
-  for (let tries = 0; tries < mostTries; tries++) {
+  const randomClient = () => nodes.Client![Math.floor(random() * nodes.Client!.length)]!;
+  let to = randomClient();
+  for (let tries = 0; tries < maxTries; tries++) {
     let answer = yield { to, request: { type: "acquire" }, within };
     const isWaiting = answer?.type === "waiting";
     while (answer && (answer.type !== "acquired" || answer.from !== to)) answer = yield { within };
     if (!answer) {
-      if (!isWaiting) to = anybody();
+      if (!isWaiting) to = randomClient();
       continue;
     }
     const request = { type: "access", token: answer.token, sequence };

@@ -20,9 +20,11 @@ export const contract = {
   "a step sends exactly the expected messages and starts exactly the expected timers": (call: NodeCall) => {
     if (!call.before) return undefined;
     const { sent, timers } = effectsOf(call);
-    const done = [...sent.map(({ type }) => type), ...timers.map(({ after }) => `${after} timer`)].join(", ");
-    const due = dues(call, call.before).join(", ");
-    return done === due ? undefined : `${call.me.name}: expected ${due || "nothing"}, got ${done || "nothing"}`;
+    const actual = [...sent.map(({ type }) => type), ...timers.map(({ after }) => `${after} timer`)].join(", ");
+    const expected = expectedEffects(call, call.before).join(", ");
+    return actual === expected
+      ? undefined
+      : `${call.me.name}: expected ${expected || "nothing"}, got ${actual || "nothing"}`;
   },
 
   "phase 1: a non-leader picks the next number that can win, and leads once a majority has promised": (
@@ -97,7 +99,7 @@ export const contract = {
 };
 
 /** The expected message types and timers. The model checks the content of the messages. */
-function dues(call: NodeCall, before: State): readonly string[] {
+function expectedEffects(call: NodeCall, before: State): readonly string[] {
   const { me, input, after } = call;
   const { Server, Acceptor } = me.nodes;
   const waiting = me.names.Server ? ["election timer"] : [];

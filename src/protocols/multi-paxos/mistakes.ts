@@ -2,7 +2,7 @@
  * Planted bugs for Multi-Paxos, organized by the rules of the paper. A `link` points to a real implementation that had
  * the bug.
  */
-export const mistakes = {
+export const plantedBugs = {
   "a server does not persist its proposal number": {
     rule: "§2.5",
     edits: [["proposer.ts", "turn.store({ round });", ""]],

@@ -1,5 +1,5 @@
 // The names of the model MultiPaxosService (models/multi-paxos-service.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Server<Command = unknown> {
   readonly name: `p${number}`;
@@ -48,19 +48,29 @@ export interface Server<Command = unknown> {
     | { readonly type: "propose"; readonly from: string; readonly command: Command }
     | { readonly type: "heartbeat" | "lead"; readonly from: string };
   readonly sends:
-    | { readonly type: "Prepare"; readonly to: Some<Acceptor["name"]>; readonly number: number; readonly first: number }
+    | {
+        readonly type: "Prepare";
+        readonly to: OneOrMany<Acceptor["name"]>;
+        readonly number: number;
+        readonly first: number;
+      }
     | {
         readonly type: "Accept";
-        readonly to: Some<Acceptor["name"]>;
+        readonly to: OneOrMany<Acceptor["name"]>;
         readonly number: number;
         readonly slot: number;
         readonly value: "NoOp" | { readonly Do: readonly [Command] };
       }
-    | { readonly type: "Heartbeat"; readonly to: Some<Server["name"]>; readonly number: number; readonly known: number }
-    | { readonly type: "Learn"; readonly to: Some<Server["name"]>; readonly first: number }
+    | {
+        readonly type: "Heartbeat";
+        readonly to: OneOrMany<Server["name"]>;
+        readonly number: number;
+        readonly known: number;
+      }
+    | { readonly type: "Learn"; readonly to: OneOrMany<Server["name"]>; readonly first: number }
     | {
         readonly type: "Chosen";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly slot: number;
         readonly value: "NoOp" | { readonly Do: readonly [Command] };
       };
@@ -101,7 +111,7 @@ export interface Acceptor<Command = unknown> {
   readonly sends:
     | {
         readonly type: "Promise";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly number: number;
         readonly accepted: {
           readonly [key in number]?: {
@@ -112,7 +122,7 @@ export interface Acceptor<Command = unknown> {
       }
     | {
         readonly type: "Accepted";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly number: number;
         readonly slot: number;
         readonly value: "NoOp" | { readonly Do: readonly [Command] };

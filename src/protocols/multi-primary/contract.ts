@@ -26,7 +26,7 @@ function resultOf(asked: Request, { log }: State): unknown {
   return asked.kind === "get" ? current : asked.kind === "put" || asked.expected === current;
 }
 
-function requestsDue({ me, before, input, after }: PrimaryCall): readonly Request[] {
+function requestsToAnswer({ me, before, input, after }: PrimaryCall): readonly Request[] {
   if (input?.type === "request") return [{ ...input, client: input.from }];
   if (input?.type !== "News") return [];
   const settled = writesOf(after.log).filter(
@@ -47,7 +47,7 @@ export const contract = {
 
   "a client gets the result implied by the log, and gets it again once it is stable": (call: PrimaryCall) => {
     const { me, after, steps } = call;
-    const due = requestsDue(call).flatMap((request) => {
+    const expected = requestsToAnswer(call).flatMap((request) => {
       const write = find(after, request);
       const type = write && isStable(write, after) ? "stable" : "tentative";
       return type === "tentative" && me.parameters.Waits
@@ -55,26 +55,28 @@ export const contract = {
         : [`${idOf(request)} ${type} ${resultOf(request, after)}`];
     });
     const answers = effectsOf(call).sent.filter(({ to }) => !me.peers.includes(to));
-    const told = answers.map(({ to, sequence, type, result }) => `${to} ${sequence} ${type} ${result}`);
-    if (`${told}` !== `${due}`) return `${me.name} replies with [${told}], expected [${due}]`;
+    const actual = answers.map(({ to, sequence, type, result }) => `${to} ${sequence} ${type} ${result}`);
+    if (`${actual}` !== `${expected}`) return `${me.name} replies with [${actual}], expected [${expected}]`;
     return steps.length > 1 ? `${me.name} replies before it persists its state` : undefined;
   },
 
   "state is written to disk exactly when it changes": (call: PrimaryCall) => {
     const { me, before, input, after } = call;
     if (!before) return undefined;
-    const isNews =
+    const hasChanged =
       input.type === "request"
-        ? (input.kind !== "get" || me.parameters.Waits) && !find(before, requestsDue(call)[0]!)
+        ? (input.kind !== "get" || me.parameters.Waits) && !find(before, requestsToAnswer(call)[0]!)
         : me.peers.some((peer) => after.vector[peer] !== before.vector[peer]);
     const { length } = effectsOf(call).written;
-    return length === Number(isNews) ? undefined : `${me.name} writes to disk ${length} times`;
+    return length === Number(hasChanged) ? undefined : `${me.name} writes to disk ${length} times`;
   },
 
   "every peer is polled periodically": (call: PrimaryCall) => {
     const { me, input } = call;
-    const due = input?.type === "pull" ? [input.peer] : ["start", "restart"].includes(input?.type) ? me.peers : [];
+    const expected = input?.type === "pull" ? [input.peer] : ["start", "restart"].includes(input?.type) ? me.peers : [];
     const next = effectsOf(call).timers.map(({ peer }) => peer);
-    return `${next}` === `${due}` ? undefined : `${me.name} schedules pulls from [${next}], expected [${due}]`;
+    return `${next}` === `${expected}`
+      ? undefined
+      : `${me.name} schedules pulls from [${next}], expected [${expected}]`;
   },
 };

@@ -3,7 +3,7 @@
  * accepts writes at any primary. The model parameter `Waits` selects whether clients get tentative results or wait for
  * stable ones.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { MultiPrimary } from "./model.ts";
 import { type News, primary, type State } from "./primary.ts";
@@ -16,7 +16,7 @@ const stamps = (writes: readonly Write[]) => writes.map(({ time, origin }) => ({
 /**
  * Lock-step inputs. A client at each primary tries to book the same seat, and one more client moves between primaries.
  */
-const inputs = ({ name, peers, parameters }: Me) => [
+const inputs = ({ name, peers, parameters }: NodeContext) => [
   ...[`near ${name}`, "roamer"]
     .slice(0, parameters.Writes)
     .map((from) => ({ type: "request", from, sequence: 1, kind: "cas", key: "seat", expected: null, value: from })),

@@ -1,6 +1,6 @@
 /** Planted bugs for multi-primary replication. Section numbers refer to Terry et al. unless noted. */
 
-export const mistakes = {
+export const plantedBugs = {
   "a write is considered stable as soon as one clock has passed it": {
     rule: "§6: stability",
     edits: [["write-log.ts", "Math.min", "Math.max"]],

@@ -1,5 +1,5 @@
 // The names of the model MultiPrimary (models/multi-primary.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Primary {
   readonly name: `p${number}`;
@@ -25,12 +25,12 @@ export interface Primary {
   readonly sends:
     | {
         readonly type: "Pull";
-        readonly to: Some<Primary["name"]>;
+        readonly to: OneOrMany<Primary["name"]>;
         readonly vector: { readonly [key in Primary["name"]]?: number };
       }
     | {
         readonly type: "News";
-        readonly to: Some<Primary["name"]>;
+        readonly to: OneOrMany<Primary["name"]>;
         readonly writes: readonly { readonly time: number; readonly origin: Primary["name"] }[];
         readonly vector: { readonly [key in Primary["name"]]?: number };
       };

@@ -49,9 +49,9 @@ export const contract = {
     const session = before.sessions[input.from];
     const isRepeated = isSame(sends(call, "done"), [{ type: "done", ...session, to: input.from }]);
     if (session && input.sequence <= session.sequence && !isRepeated) return "does not repeat its earlier reply";
-    const due = new Set([...before.queue.map(({ client }) => client), ...(isAnswered ? [] : [input.from])]);
-    if (`${after.queue.map(({ client }) => client)}` !== `${[...due]}`)
-      return `does not have the expected queue [${[...due]}]`;
+    const expected = new Set([...before.queue.map(({ client }) => client), ...(isAnswered ? [] : [input.from])]);
+    if (`${after.queue.map(({ client }) => client)}` !== `${[...expected]}`)
+      return `does not have the expected queue [${[...expected]}]`;
     return (
       after.attempt > before.attempt !== (before.queue.length === 0 && !isAnswered) &&
       "starts a transaction at the wrong time"
@@ -100,8 +100,8 @@ export const contract = {
       input.type === "Validate"
         ? name === input.from && input.attempt > before.validated[name]
         : name in after.active && (input.type === "restart" || input.coordinator === name);
-    const due = call.me.nodes.Coordinator.filter(isDue);
-    if (`${votes.map(({ to }) => to)}` !== `${due}`) return `should send votes to exactly [${due}]`;
+    const expected = call.me.nodes.Coordinator.filter(isDue);
+    if (`${votes.map(({ to }) => to)}` !== `${expected}`) return `should send votes to exactly [${expected}]`;
     const isTimed = (to: string) => timers.some(({ coordinator, after }) => coordinator === to && after === "resend");
     return votes.some(({ valid, to }) => valid && !isTimed(to)) && "will never ask for the decision";
   }),

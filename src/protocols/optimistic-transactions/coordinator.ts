@@ -3,7 +3,7 @@
  * and retries each until it commits. Validation is the prepare phase of a two-phase commit with presumed abort, so only
  * commits are recorded.
  */
-import { type Process, rules, type Some, type Turn } from "lockstep";
+import { type OneOrMany, type Process, rules, type Turn } from "lockstep";
 import type { Names, ToCoordinator, ToStore } from "./messages.ts";
 import type { Coordinator } from "./model.ts";
 import { homeOf, type Pages, versionsOf } from "./pages.ts";
@@ -47,7 +47,7 @@ interface Own {
     | ToCoordinator
     | (Transaction & { readonly type: "transact"; readonly sequence: number })
     | { readonly type: "begin" | "resend" | "abort" };
-  readonly sends: (ToStore | (Session & { readonly type: "done" })) & { readonly to: Some<string> };
+  readonly sends: (ToStore | (Session & { readonly type: "done" })) & { readonly to: OneOrMany<string> };
 }
 
 type Turning = Turn<Names<Coordinator>, Own>;

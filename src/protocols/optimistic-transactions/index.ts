@@ -2,7 +2,7 @@
  * Optimistic transactions (Kung and Robinson, "On Optimistic Methods for Concurrency Control", TODS 1981) on keys that
  * are sharded across several stores. The model tracks page versions, but not page contents.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { type CoordinatorState, coordinator } from "./coordinator.ts";
 import { goal } from "./goal.ts";
@@ -28,7 +28,7 @@ const optimisticTransactions: Protocol = {
   processes: {
     Coordinator: {
       ...coordinator,
-      inputs: ({ name, nodes: { Coordinator } }: Me) => [
+      inputs: ({ name, nodes: { Coordinator } }: NodeContext) => [
         ...transactions.filter((_, at) => Coordinator[at % Coordinator.length] === name),
         ...["begin", "resend", "abort"].map((type) => ({ type, from: name })),
       ],
@@ -39,7 +39,7 @@ const optimisticTransactions: Protocol = {
     },
     Store: {
       ...store,
-      inputs: ({ name, nodes }: Me) =>
+      inputs: ({ name, nodes }: NodeContext) =>
         nodes.Coordinator.map((coordinator: string) => ({ type: "inquiry", from: name, coordinator })),
       shows: {
         pages: ({ pages }: StoreState) => versionsOf(pages),

@@ -3,7 +3,7 @@
  * implementation that had the bug.
  */
 
-export const mistakes = {
+export const plantedBugs = {
   "pages are written before the decision": {
     rule: "§2: writes go to local copies until the write phase",
     edits: [

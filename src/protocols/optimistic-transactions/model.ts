@@ -1,5 +1,5 @@
 // The names of the model ShardedTransactions (models/sharded-transactions.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Coordinator<Page = unknown> {
   readonly name: `c${number}`;
@@ -27,10 +27,10 @@ export interface Coordinator<Page = unknown> {
     | { readonly type: "begin" | "end" | "commit" | "abort"; readonly from: string }
     | { readonly type: "read"; readonly from: string; readonly page: Page };
   readonly sends:
-    | { readonly type: "Read"; readonly to: Some<Store["name"]>; readonly attempt: number; readonly page: Page }
+    | { readonly type: "Read"; readonly to: OneOrMany<Store["name"]>; readonly attempt: number; readonly page: Page }
     | {
         readonly type: "Validate";
-        readonly to: Some<Store["name"]>;
+        readonly to: OneOrMany<Store["name"]>;
         readonly attempt: number;
         readonly copies:
           | { readonly [name: string]: number | null }
@@ -39,7 +39,7 @@ export interface Coordinator<Page = unknown> {
       }
     | {
         readonly type: "Decision";
-        readonly to: Some<Store["name"]>;
+        readonly to: OneOrMany<Store["name"]>;
         readonly attempt: number;
         readonly commit: boolean;
       };
@@ -82,14 +82,14 @@ export interface Store<Page = unknown> {
   readonly sends:
     | {
         readonly type: "Copy";
-        readonly to: Some<Coordinator["name"]>;
+        readonly to: OneOrMany<Coordinator["name"]>;
         readonly attempt: number;
         readonly page: Page;
         readonly version: number;
       }
     | {
         readonly type: "Vote";
-        readonly to: Some<Coordinator["name"]>;
+        readonly to: OneOrMany<Coordinator["name"]>;
         readonly attempt: number;
         readonly valid: boolean;
       };

@@ -2,7 +2,7 @@
  * Maps keys to pages by hash, and pages to stores round-robin. Pages are the paper's objects (§2). A page has a version
  * regardless of which keys it contains, so reads of absent keys are validated too.
  */
-import type { Me } from "lockstep";
+import type { NodeContext } from "lockstep";
 
 export interface Page {
   /** The number of times that the page has been written. */
@@ -15,12 +15,12 @@ export type Pages = { readonly [page: string]: Page };
 
 export const blank: Page = { version: 0, entries: [] };
 
-export function pageOf(key: string, { parameters }: Me): string {
+export function pageOf(key: string, { parameters }: NodeContext): string {
   const hash = [...key].reduce((sum, letter) => (31 * sum + letter.codePointAt(0)!) >>> 0, 0);
   return `p${(hash % parameters.Pages) + 1}`;
 }
 
-export const homeOf = (page: string, { nodes: { Store } }: Me): string =>
+export const homeOf = (page: string, { nodes: { Store } }: NodeContext): string =>
   Store[(Number(page.slice(1)) - 1) % Store.length];
 
 export const versionsOf = (pages: Pages): { readonly [page: string]: number } =>

@@ -1,6 +1,6 @@
 /** A client's transaction, and its execution on copies of the pages (§2: all writes go to local copies). */
 
-import type { Me } from "lockstep";
+import type { NodeContext } from "lockstep";
 import { isSame } from "lockstep";
 import { type Pages, pageOf } from "./pages.ts";
 
@@ -24,10 +24,10 @@ export interface Result {
 }
 
 /** The pages that a transaction reads. Pages are written whole, so this includes the pages that it writes. */
-export const readSetOf = ({ get = [], expect, put, add }: Transaction, me: Me): readonly string[] =>
+export const readSetOf = ({ get = [], expect, put, add }: Transaction, me: NodeContext): readonly string[] =>
   [...get, ...Object.keys({ ...expect, ...put, ...add }).sort()].map((key) => pageOf(key, me));
 
-export function execute(transaction: Transaction, copies: Pages, me: Me): { result: Result; writes: Pages } {
+export function execute(transaction: Transaction, copies: Pages, me: NodeContext): { result: Result; writes: Pages } {
   const { get = [], expect = {}, put, add = {} } = transaction;
   const read = (key: string) => new Map(copies[pageOf(key, me)]!.entries).get(key) ?? null;
   const met = Object.entries(expect).every(([key, value]) => isSame(read(key), value));

@@ -4,7 +4,7 @@
  */
 import { isSame, type Workload } from "lockstep";
 
-const mostTries = 30;
+const maxTries = 30;
 
 export const workload: Workload = function* ({ kind, key, expected, value }, { operation: sequence, nodes, random }) {
   const keys = [key, `${key}+`];
@@ -13,7 +13,7 @@ export const workload: Workload = function* ({ kind, key, expected, value }, { o
     kind === "get" ? { get: keys } : { put: both(value), expect: kind === "cas" ? both(expected) : {} };
   // Retry at the same coordinator, because only it knows whether the transaction committed.
   const to = nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     let answer = yield { to, request: { type: "transact", sequence, ...transaction }, within: 500 };
     while (answer && answer.sequence !== sequence) answer = yield { within: 500 };
     if (!answer) continue;

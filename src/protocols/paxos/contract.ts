@@ -64,15 +64,15 @@ export const contract = {
   },
 
   "phases 1 and 2: each expected message is sent exactly once, and no others are sent": (call: NodeCall) => {
-    const { type, to } = messageDue(call);
+    const { type, to } = expectedMessage(call);
     const { sent } = effectsOf(call);
     const missed = to.filter((one) => !sent.some((message) => message.type === type && message.to === one));
     if (missed.length > 0) return `${call.me.name} does not send the expected ${type} to ${missed[0]}`;
-    const needless = sent.find(
+    const unexpected = sent.find(
       (message, at) =>
         message.type !== type || !to.includes(message.to) || sent.findIndex((other) => other.to === message.to) < at,
     );
-    return needless && `${call.me.name} sends an unexpected ${needless.type} to ${needless.to}`;
+    return unexpected && `${call.me.name} sends an unexpected ${unexpected.type} to ${unexpected.to}`;
   },
 
   "§2.5: only changed state is written to disk, in a single write": (call: NodeCall) => {
@@ -85,7 +85,7 @@ export const contract = {
 };
 
 /** The message type that a step must send, and its recipients. */
-function messageDue({ me, before, input, after }: NodeCall): {
+function expectedMessage({ me, before, input, after }: NodeCall): {
   readonly type?: string;
   readonly to: readonly string[];
 } {

@@ -30,23 +30,23 @@ const workload: Workload = function* (_operation, { nodes: { Learner = [] }, ran
  */
 const properties = () => {
   /** All acceptors. */
-  const everybody = new Set<string>();
+  const allAcceptors = new Set<string>();
   /** For each proposal, the acceptors that have ever accepted it. */
   const votes = new Map<string, Set<string>>();
   const chosen = new Set<string>();
   return {
     Safety(states: States) {
       for (const [name, { accepted }] of states) {
-        if (accepted !== undefined) everybody.add(name);
+        if (accepted !== undefined) allAcceptors.add(name);
         if (!accepted) continue;
         const proposal = `${accepted.number} ${accepted.value}`;
         const acceptors = (votes.get(proposal) ?? new Set<string>()).add(name);
         votes.set(proposal, acceptors);
-        if (2 * acceptors.size > everybody.size) chosen.add(accepted.value);
+        if (2 * acceptors.size > allAcceptors.size) chosen.add(accepted.value);
       }
       if (chosen.size > 1) return `${[...chosen].join(" and ")} are chosen`;
-      const [hasty] = [...states].find(([, { decided }]) => decided && !chosen.has(decided)) ?? [];
-      return hasty && `${hasty} has learned a value that was not chosen`;
+      const [violator] = [...states].find(([, { decided }]) => decided && !chosen.has(decided)) ?? [];
+      return violator && `${violator} has learned a value that was not chosen`;
     },
   };
 };

@@ -2,7 +2,7 @@
  * Planted bugs for Paxos, organized by the rules of the paper. A `link` points to a real implementation that had the
  * bug.
  */
-export const mistakes = {
+export const plantedBugs = {
   "a single promise counts as a quorum": {
     rule: "phase 2 (a)",
     edits: [["node.ts", "if (!isMajority(promises, turn)) return;", ""]],

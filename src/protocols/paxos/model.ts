@@ -1,5 +1,5 @@
 // The names of the model Paxos (models/paxos.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Proposer<Value = unknown> {
   readonly name: `p${number}`;
@@ -19,8 +19,13 @@ export interface Proposer<Value = unknown> {
       }
     | { readonly type: "prepare" | "accept"; readonly from: string };
   readonly sends:
-    | { readonly type: "Prepare"; readonly to: Some<Acceptor["name"]>; readonly number: number }
-    | { readonly type: "Accept"; readonly to: Some<Acceptor["name"]>; readonly number: number; readonly value: Value };
+    | { readonly type: "Prepare"; readonly to: OneOrMany<Acceptor["name"]>; readonly number: number }
+    | {
+        readonly type: "Accept";
+        readonly to: OneOrMany<Acceptor["name"]>;
+        readonly number: number;
+        readonly value: Value;
+      };
   readonly actions: "prepare" | "on Promise" | "accept";
   readonly nodes: {
     readonly Proposer: readonly Proposer["name"][];
@@ -42,11 +47,16 @@ export interface Acceptor<Value = unknown> {
   readonly sends:
     | {
         readonly type: "Promise";
-        readonly to: Some<Proposer["name"]>;
+        readonly to: OneOrMany<Proposer["name"]>;
         readonly number: number;
         readonly accepted?: { readonly number: number; readonly value: Value } | null;
       }
-    | { readonly type: "Accepted"; readonly to: Some<Learner["name"]>; readonly number: number; readonly value: Value };
+    | {
+        readonly type: "Accepted";
+        readonly to: OneOrMany<Learner["name"]>;
+        readonly number: number;
+        readonly value: Value;
+      };
   readonly actions: "on Prepare" | "on Accept";
   readonly nodes: {
     readonly Proposer: readonly Proposer["name"][];

@@ -11,12 +11,12 @@ import { statementOf } from "./view-change.ts";
 
 type Ordered = typeof nullRequest | { readonly Do: readonly [Request] };
 
-const shown = (request: Request): Ordered => (request === nullRequest ? request : { Do: [request] });
-const meant = (request: Ordered): Request => (request === nullRequest ? request : request.Do[0]);
-const shownCertificate = ({ view, request }: Certificate) => ({ view, request: shown(request) });
-const shownPhase = (fields: Certificate & { sequence: number }) => ({
+const toModel = (request: Request): Ordered => (request === nullRequest ? request : { Do: [request] });
+const fromModel = (request: Ordered): Request => (request === nullRequest ? request : request.Do[0]);
+const certificateToModel = ({ view, request }: Certificate) => ({ view, request: toModel(request) });
+const phaseToModel = (fields: Certificate & { sequence: number }) => ({
   sequence: fields.sequence,
-  ...shownCertificate(fields),
+  ...certificateToModel(fields),
 });
 
 /** Maps the items, dropping null entries. */
@@ -25,21 +25,21 @@ const mapped = <From, To>(items: Numbered<From | null>, map: (item: From, sequen
 
 export const shows = {
   stable: ({ checkpoint }: State) => checkpoint.sequence,
-  preprepared: ({ preprepared }: State) => mapped(preprepared, shown),
-  prepared: ({ prepared }: State) => mapped(prepared, shownCertificate),
-  committed: ({ committed }: State) => mapped(committed, shown),
+  preprepared: ({ preprepared }: State) => mapped(preprepared, toModel),
+  prepared: ({ prepared }: State) => mapped(prepared, certificateToModel),
+  committed: ({ committed }: State) => mapped(committed, toModel),
 };
 
 export const messages: Protocol["messages"] = {
   RequestMessage: ({ request }) => ({ request }),
-  PrePrepare: shownPhase,
-  Prepare: shownPhase,
-  Commit: shownPhase,
+  PrePrepare: phaseToModel,
+  Prepare: phaseToModel,
+  Commit: phaseToModel,
   Reply: ({ request, result }) => ({ request, result }),
   Checkpoint: ({ sequence }) => ({ sequence }),
   StateTransfer: ({ sequence }) => ({ sequence }),
-  ViewChange: ({ view, stable, prepared }) => ({ view, stable, prepared: mapped(prepared, shownCertificate) }),
-  NewView: ({ view, ordered }) => ({ view, ordered: mapped(ordered, shown) }),
+  ViewChange: ({ view, stable, prepared }) => ({ view, stable, prepared: mapped(prepared, certificateToModel) }),
+  NewView: ({ view, ordered }) => ({ view, ordered: mapped(ordered, toModel) }),
 };
 
 /**
@@ -63,7 +63,7 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
   };
   switch (type) {
     case "PrePrepare": {
-      const request = meant(fields.request);
+      const request = fromModel(fields.request);
       const genuine = overheard("RequestMessage").find((one) => one.request === request);
       return { ...fields, request, signature: genuine?.signature ?? sign(me.name, [request]) };
     }
@@ -79,10 +79,10 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
     case "ViewChange":
       return signed(
         fields.stable,
-        mapped(fields.prepared, ({ view, request }: ReturnType<typeof shownCertificate>, at) => ({
+        mapped(fields.prepared, ({ view, request }: ReturnType<typeof certificateToModel>, at) => ({
           view,
-          request: meant(request),
-          proof: proofOf(backupsOf(view, me), ["Prepare", at, view, meant(request)]),
+          request: fromModel(request),
+          proof: proofOf(backupsOf(view, me), ["Prepare", at, view, fromModel(request)]),
         })),
       );
     case "NewView": {
@@ -91,10 +91,10 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
         name,
         genuine.findLast(({ from }) => from === name) ?? signed(0, {}),
       ]);
-      return { view, ordered: mapped(fields.ordered, meant), changes: Object.fromEntries(changes) };
+      return { view, ordered: mapped(fields.ordered, fromModel), changes: Object.fromEntries(changes) };
     }
     default: {
-      const request = meant(fields.request);
+      const request = fromModel(fields.request);
       return { ...fields, request, signature: sign(me.name, [type, sequence, view, request]) };
     }
   }

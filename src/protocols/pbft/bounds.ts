@@ -20,13 +20,19 @@ const progressOf = ({ view, active, checkpoint, preprepared, outbox, executed }:
   executed;
 
 /** The number of logged messages that have had no effect yet. */
-function heardBy({ votes: { Prepare, Commit, Checkpoint }, changes, pending, attempts, outbox }: State): number {
+function pendingMessageCount({
+  votes: { Prepare, Commit, Checkpoint },
+  changes,
+  pending,
+  attempts,
+  outbox,
+}: State): number {
   const isAsked = pending.length > attempts + outbox.filter(({ type }) => type === "PrePrepare").length;
   return sizeOfAll(Prepare) + sizeOfAll(Commit) + sizeOfAll(Checkpoint) + (sizeOf(changes) % 2) + +isAsked;
 }
 
 /** Whether the replica's quorums consist of the lowest-numbered correct replicas. */
-function heedsTheFirst(
+function usesFirstQuorum(
   { view, prepared, changes, attempts, outbox }: State,
   own: string,
   correct: readonly string[],
@@ -36,8 +42,8 @@ function heedsTheFirst(
     if (!signers.slice(0, 2).every((name) => proof.some((one) => one.startsWith(name)))) return false;
   }
   // A backup needs the view changes of other replicas only in order to join them.
-  const heeded = outbox.find((one) => one.type === "NewView")?.changes ?? changes;
-  return Object.keys(heeded).every((name) => correct.includes(name) && (attempts === 0 || own === `r${view}`));
+  const counted = outbox.find((one) => one.type === "NewView")?.changes ?? changes;
+  return Object.keys(counted).every((name) => correct.includes(name) && (attempts === 0 || own === `r${view}`));
 }
 
 type Within = NonNullable<Protocol["within"]>;
@@ -65,9 +71,9 @@ export const within: Within = (states, parameters) => {
   for (const [at, replica] of replicas.entries()) {
     // No replica gets ahead of a lower-numbered one, and after a view change no replica is two phases behind.
     if (progress[at]! > progress[at - 1]! || (replica.view > 0 && progress[0]! - progress[at]! > 1)) return "edge";
-    const heard = heardBy(replica);
+    const heard = pendingMessageCount(replica);
     if (heard > 0 && at !== next && (at > 0 || MaxView + Requests > 1)) return "edge";
     waiting += heard;
   }
-  return (waiting <= 1 && names.every((name) => heedsTheFirst(states.get(name), name, names))) || "edge";
+  return (waiting <= 1 && names.every((name) => usesFirstQuorum(states.get(name), name, names))) || "edge";
 };

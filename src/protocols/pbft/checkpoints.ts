@@ -3,7 +3,7 @@ import type { Rules } from "lockstep";
 import { above, certified, logVote, multicast, quorumOf } from "./log.ts";
 import { apply, outcomeSince, type Service } from "./service.ts";
 import { sign, verified } from "./signatures.ts";
-import type { Disk, Duty, Replica, StableCheckpoint, Turning } from "./types.ts";
+import type { Disk, InternalAction, Replica, StableCheckpoint, Turning } from "./types.ts";
 
 export const checkpoints: Rules<Replica> = {
   Checkpoint: (turn, { type, from, sequence, signature }) => logVote(turn, type, sequence, from, signature),
@@ -32,7 +32,7 @@ export function takeCheckpoint(turn: Turning): void {
   multicast(turn, { type: "Checkpoint", sequence, signature });
 }
 
-export const stabilize: Duty = (turn) => {
+export const stabilize: InternalAction = (turn) => {
   const { state, me } = turn;
   const snapshotAt = (sequence: number) =>
     JSON.stringify(sequence === state.executed ? state.service : serviceAt(sequence, state));

@@ -13,14 +13,14 @@ interface ReplicaCall extends Call {
 }
 
 /** Builds a postcondition for replica steps. `message` describes a violation. */
-const owed = (complaint: string, isKept: (call: ReplicaCall) => boolean) => (call: Call) =>
-  !call.input || !call.me.names.Replica || isKept(call as ReplicaCall) ? undefined : `${call.me.name} ${complaint}`;
+const replicaRule = (message: string, holds: (call: ReplicaCall) => boolean) => (call: Call) =>
+  !call.input || !call.me.names.Replica || holds(call as ReplicaCall) ? undefined : `${call.me.name} ${message}`;
 
 /**
  * Like `replicaRule`, but only for steps that change the state. Most steps handle retransmissions and change nothing.
  */
-function owedByChanges(...rule: Parameters<typeof owed>) {
-  const check = owed(...rule);
+function stateChangeRule(...rule: Parameters<typeof replicaRule>) {
+  const check = replicaRule(...rule);
   return (call: Call) => (call.before === call.after ? undefined : check(call));
 }
 
@@ -38,22 +38,22 @@ export const contract = {
   "§2: messages that may be lost are retransmitted": (call: Call) => {
     const { me, input, before } = call;
     if (!["start", "restart", "resend"].includes(input?.type)) return undefined;
-    const due = before.open
+    const expected = before.open
       ? Object.keys(before.open).length
       : before.outbox.length + Math.sign(before.checkpoint.sequence);
-    const isKept = starts(call, "resend") && call.steps.flatMap(({ send = [] }) => send).length >= due;
-    return isKept ? undefined : `${me.name} stops retransmitting`;
+    const holds = starts(call, "resend") && call.steps.flatMap(({ send = [] }) => send).length >= expected;
+    return holds ? undefined : `${me.name} stops retransmitting`;
   },
 
   "§4.1: the client sends requests and replies immediately": (call: Call) => {
     const { me, before, after } = call;
     if (!before?.open || call.input.type === "resend" || before === after) return undefined;
     const change = Math.abs(Object.keys(after.open).length - Object.keys(before.open).length);
-    const isKept =
+    const holds =
       change === 0
         ? call.input.type === "Reply" && after.believed === before.believed
         : change === 1 && effectsOf(call).sent.some(({ request, timestamp }) => request ?? timestamp !== undefined);
-    return isKept ? undefined : `${me.name} does not act on a request`;
+    return holds ? undefined : `${me.name} does not act on a request`;
   },
 
   "§4.1: the client tracks every request that it sends": (call: Call) =>
@@ -62,7 +62,7 @@ export const contract = {
       ? `${call.me.name} will ignore the replies`
       : undefined,
 
-  "§4.2: logging a vote does not displace other votes": owedByChanges(
+  "§4.2: logging a vote does not displace other votes": stateChangeRule(
     "loses votes",
     ({ input: { type }, before, after, steps }) => {
       // Votes are dropped only when they complete a quorum, and that step writes to disk.
@@ -71,7 +71,7 @@ export const contract = {
     },
   ),
 
-  "§4.2: relevant messages are logged": owed("ignores a message", (call) => {
+  "§4.2: relevant messages are logged": replicaRule("ignores a message", (call) => {
     const { input, before, after, steps } = call;
     const { type, from, view = after.view, sequence, request, signature } = input;
     if (type === "RequestMessage")
@@ -89,7 +89,7 @@ export const contract = {
     return isDone || type === "StateTransfer" || after.votes[type as "Commit"][sequence]?.[from] === signature;
   }),
 
-  "§4.2, §4.4: a replica proceeds as soon as it can": owed("does not take an enabled step", (call) => {
+  "§4.2, §4.4: a replica proceeds as soon as it can": replicaRule("does not take an enabled step", (call) => {
     const { me, input, before, after } = call;
     const { view, preprepared, committed, votes, outbox, checkpoint, executed } = after;
     if ((before === after && input.type !== "proceed") || starts(call, "proceed")) return true;
@@ -117,7 +117,7 @@ export const contract = {
     );
   }),
 
-  "§4.3: exactly the obsolete messages are discarded": owedByChanges("has an incorrect log", (call) => {
+  "§4.3: exactly the obsolete messages are discarded": stateChangeRule("has an incorrect log", (call) => {
     const { before, after } = call;
     const isOld = (one: object) =>
       ("sequence" in one && Number(one.sequence) <= after.checkpoint.sequence) ||
@@ -136,7 +136,7 @@ export const contract = {
     );
   }),
 
-  "§4.2, §4.4: votes that can no longer count are not kept": owedByChanges(
+  "§4.2, §4.4: votes that can no longer count are not kept": stateChangeRule(
     "keeps an obsolete vote",
     ({ input, before, after }) => {
       if (["Prepare", "Commit"].includes(input.type) && input.view !== before.view) return false;
@@ -154,21 +154,21 @@ export const contract = {
     },
   ),
 
-  "§4.4: a new view starts at min-s": owedByChanges("may reassign a sequence number", ({ after }) =>
+  "§4.4: a new view starts at min-s": stateChangeRule("may reassign a sequence number", ({ after }) =>
     after.outbox.every(
       (one) =>
         one.type !== "NewView" || Object.values(one.changes).every(({ stable }) => stable <= after.checkpoint.sequence),
     ),
   ),
 
-  "sent messages are persisted": owed("persists too much or too little", ({ before, after, steps }) => {
+  "sent messages are persisted": replicaRule("persists too much or too little", ({ before, after, steps }) => {
     const written = steps[0]?.store;
     if (written && Object.keys(written).length === 0) return false;
     const { outbox = before.outbox, votes, view } = written ?? {};
     return outbox.length === after.outbox.length && !votes && view !== before.view;
   }),
 
-  "§4.5.2: the view-change timer runs while a replica is waiting": owed(
+  "§4.5.2: the view-change timer runs while a replica is waiting": replicaRule(
     "suspects the primary too early or too late",
     (call) => {
       const { input, before, after } = call;

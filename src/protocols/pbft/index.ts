@@ -7,7 +7,7 @@ import { forgery, messages, shows } from "./abstraction.ts";
 import { within } from "./bounds.ts";
 import { type Client, client } from "./client.ts";
 import { contract } from "./contract.ts";
-import { liar } from "./liar.ts";
+import { byzantineReplica } from "./liar.ts";
 import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { type Invocation, requestOf } from "./service.ts";
@@ -52,7 +52,7 @@ const pbft: Protocol = {
       ],
     },
   },
-  liars: { Replica: liar },
+  liars: { Replica: byzantineReplica },
   values: { Request: (n) => requestOf(invocation(n)) },
   messages,
   forgery,

@@ -3,14 +3,14 @@
  * replica's messages, using every signature available to it. The seed determines which messages it falsifies and
  * whether it equivocates.
  */
-import type { Process, Some, Step } from "lockstep";
+import type { OneOrMany, Process, Step } from "lockstep";
 import { replica } from "./replica.ts";
 import { nullRequest, requestOf } from "./service.ts";
 import { digestOf, type Statement, sign } from "./signatures.ts";
 import type { Message, Replica, Reply, SignedRequest, State } from "./types.ts";
 import { statementOf } from "./view-change.ts";
 
-interface Liar {
+interface ByzantineState {
   readonly core: State;
   readonly seed?: number;
   /** The last two requests from the client. */
@@ -19,10 +19,10 @@ interface Liar {
 
 const invented = requestOf({ client: "nobody", timestamp: 1, operation: { kind: "put", key: "x", value: -1 } });
 
-const listOf = <Item>(some: Some<Item>): readonly Item[] => (Array.isArray(some) ? some : [some as Item]);
+const listOf = <Item>(some: OneOrMany<Item>): readonly Item[] => (Array.isArray(some) ? some : [some as Item]);
 
 /** The falsified variants of a correct message, as fields to override. */
-function liesAbout(truth: Message | Reply, { requests }: Liar, name: string): readonly object[] {
+function falsifications(truth: Message | Reply, { requests }: ByzantineState, name: string): readonly object[] {
   const proofOf = (statement: Statement) => Array(3).fill(sign(name, statement));
   switch (truth.type) {
     case "PrePrepare":
@@ -58,10 +58,10 @@ function liesAbout(truth: Message | Reply, { requests }: Liar, name: string): re
   }
 }
 
-export const liar: Process = {
-  recover: (disk): Liar => ({ core: replica.recover(disk), requests: [] }),
+export const byzantineReplica: Process = {
+  recover: (disk): ByzantineState => ({ core: replica.recover(disk), requests: [] }),
 
-  step(before: Liar, input, me) {
+  step(before: ByzantineState, input, me) {
     const step: Step<Replica> | undefined = replica.step(before.core, input, me);
     const { type, request, signature, seed = before.seed } = input;
     const requests =
@@ -80,7 +80,7 @@ export const liar: Process = {
         const chance = draw(truth.type, seed % 2 ? to : "all", core.view, sequence);
         if (chance % 4 >= quarters) send.push({ ...truth, to });
         else {
-          lies ??= liesAbout(truth, state, me.name);
+          lies ??= falsifications(truth, state, me.name);
           const lie = lies[(chance >>> 2) % (lies.length + 1)];
           if (lie) send.push({ ...truth, ...lie, to });
         }

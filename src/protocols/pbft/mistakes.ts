@@ -3,7 +3,7 @@
  * bug.
  */
 
-export const mistakes = {
+export const plantedBugs = {
   "the client accepts the first reply": {
     rule: "§4.1",
     edits: [["client.ts", "<= turn.me.parameters.F", "< turn.me.parameters.F"]],

@@ -17,7 +17,7 @@ import {
 } from "./log.ts";
 import { apply, type Outcome, outcomeSince, type Request } from "./service.ts";
 import { isSigned, sign } from "./signatures.ts";
-import type { Duty, Replica, SignedRequest, Turning } from "./types.ts";
+import type { InternalAction, Replica, SignedRequest, Turning } from "./types.ts";
 
 export const ordering: Rules<Replica> = {
   /** §4.1: for a request that was already executed, only the reply is resent. */
@@ -53,7 +53,7 @@ export const ordering: Rules<Replica> = {
 };
 
 /** The primary assigns the next sequence number to the oldest request that has none. */
-export const prePrepare: Duty = (turn) => {
+export const prePrepare: InternalAction = (turn) => {
   const { view, active, pending, preprepared, checkpoint } = turn.state;
   if (!active || !isPrimary(turn)) return undefined;
   const next = pending.find(({ request }) => !Object.values(preprepared).includes(request));
@@ -66,7 +66,7 @@ export const prePrepare: Duty = (turn) => {
 };
 
 /** prepared(m, v, n, i): the log has the pre-prepare and matching prepares from 2f backups. */
-export const prepare: Duty = (turn) => {
+export const prepare: InternalAction = (turn) => {
   const { view, preprepared, prepared } = turn.state;
   const found = certified(
     turn,
@@ -85,7 +85,7 @@ export const prepare: Duty = (turn) => {
 };
 
 /** committed-local(m, v, n, i): the request is prepared, and the log has 2f + 1 matching commits. */
-export const commit: Duty = (turn) => {
+export const commit: InternalAction = (turn) => {
   const { view, preprepared, committed } = turn.state;
   const found = certified(turn, "Commit", quorumOf(turn.me), (n) => isPrepared(turn, n) && [view, preprepared[n]!]);
   if (!found) return undefined;
@@ -96,7 +96,7 @@ export const commit: Duty = (turn) => {
 };
 
 /** Requests can commit in any order, but are executed in sequence-number order. */
-export const execute: Duty = (turn) => {
+export const execute: InternalAction = (turn) => {
   const { state } = turn;
   const executed = state.executed + 1;
   const request = state.committed[executed];

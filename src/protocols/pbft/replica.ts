@@ -20,15 +20,15 @@ const blank: Disk = {
 };
 const durable = Object.keys(blank) as (keyof Disk)[];
 
-const duties = [prepare, commit, execute, stabilize, follow, startView, prePrepare];
+const internalActions = [prepare, commit, execute, stabilize, follow, startView, prePrepare];
 /**
  * One message can enable many actions. The model matches at most three actions per step, and handling the message is
  * one of them.
  */
-const dutiesAtOnce = 2;
+const maxActionsPerStep = 2;
 
-function proceed(turn: Turning, left = dutiesAtOnce): void {
-  const due = duties.reduce<(() => void) | undefined>((found, duty) => found ?? duty(turn), undefined);
+function proceed(turn: Turning, left = maxActionsPerStep): void {
+  const due = internalActions.reduce<(() => void) | undefined>((found, duty) => found ?? duty(turn), undefined);
   if (!due) return;
   if (left === 0) turn.later({ type: "proceed", after: 0 });
   else {

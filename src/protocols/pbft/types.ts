@@ -96,4 +96,4 @@ export type Turning = Turn<Replica>;
  * An action that a replica takes as soon as its log enables it. Returns a function that performs it, or undefined if it
  * is not enabled.
  */
-export type Duty = (turn: Turning) => (() => void) | undefined;
+export type InternalAction = (turn: Turning) => (() => void) | undefined;

@@ -7,7 +7,7 @@ import { above, backupsOf, isPrimary, multicast, numbersOf, primaryOf, quorumOf 
 import { vote } from "./ordering.ts";
 import { nullRequest, type Request } from "./service.ts";
 import { isSigned, type Statement, sign, verified } from "./signatures.ts";
-import type { Duty, Named, Numbered, Replica, Turning, ViewChange } from "./types.ts";
+import type { InternalAction, Named, Numbered, Replica, Turning, ViewChange } from "./types.ts";
 
 export const viewChange: Rules<Replica> = {
   /** §4.5.2: each view that makes no progress doubles the timeout of the next. */
@@ -57,10 +57,10 @@ export function awaited({ state, me }: Pick<Turning, "state" | "me">): string | 
  * §4.5.2: if f + 1 replicas have moved to later views, at least one of them is correct, so this replica follows, one
  * view at a time.
  */
-export const follow: Duty = (turn) =>
+export const follow: InternalAction = (turn) =>
   viewsWanted(turn.state.changes, turn.state.view + 1) > turn.me.parameters.F ? () => leaveView(turn) : undefined;
 
-export const startView: Duty = (turn) => {
+export const startView: InternalAction = (turn) => {
   const { state, me } = turn;
   if (state.active || !isPrimary(turn)) return undefined;
   const own = state.outbox.find((message) => message.type === "ViewChange")!;

@@ -2,7 +2,7 @@
  * The PN-counter (Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of Convergent and Commutative
  * Replicated Data Types", INRIA RR-7506, 2011): a counter that can be incremented and decremented at any replica.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { PnCounter } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -10,7 +10,7 @@ import { replica } from "./replica.ts";
 import { workload } from "./workload.ts";
 
 /** Lock-step inputs: two updates, which may be delayed or duplicated, and a read. */
-const inputs = ({ name, peers }: Me) => [
+const inputs = ({ name, peers }: NodeContext) => [
   { type: "increment", from: "client", sequence: 1, amount: 1 },
   { type: "decrement", from: "client", sequence: 2, amount: 1 },
   { type: "read", from: "client", sequence: 3 },

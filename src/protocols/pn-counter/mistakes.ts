@@ -1,6 +1,6 @@
 /** Planted bugs for the PN-counter. Section numbers refer to Shapiro et al. */
 
-export const mistakes = {
+export const plantedBugs = {
   "merge adds the entries instead of taking their maximum": {
     rule: "§2.3.1: merge is idempotent",
     edits: [["counter.ts", "Math.max(count, theirs[name]!)", "count + theirs[name]!"]],

@@ -1,5 +1,5 @@
 // The names of the model PnCounter (models/pn-counter.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Replica {
   readonly name: `n${number}`;
@@ -22,11 +22,11 @@ export interface Replica {
   readonly sends:
     | {
         readonly type: "State";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly P: { readonly [key in Replica["name"]]?: number };
         readonly N: { readonly [key in Replica["name"]]?: number };
       }
-    | { readonly type: "Ack"; readonly to: Some<Replica["name"]>; readonly version: number };
+    | { readonly type: "Ack"; readonly to: OneOrMany<Replica["name"]>; readonly version: number };
   readonly actions: "increment" | "decrement" | "send" | "on State" | "on Ack";
   readonly nodes: { readonly Replica: readonly Replica["name"][] };
 }

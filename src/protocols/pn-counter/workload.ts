@@ -3,7 +3,7 @@ import type { Client } from "lockstep";
 import type { Answer } from "./replica.ts";
 
 const operations = 6;
-const mostTries = 100;
+const maxTries = 100;
 const signs = { increment: 1, decrement: -1, read: 0 };
 
 export function* workload(_operation: unknown, { nodes, random }: Client) {
@@ -16,7 +16,7 @@ export function* workload(_operation: unknown, { nodes, random }: Client) {
     const to = any(nodes.Replica!);
     let answer: Answer | undefined;
     for (let tries = 0; answer?.sequence !== sequence; tries++) {
-      if (tries === mostTries) return undefined;
+      if (tries === maxTries) return undefined;
       answer = yield { to, request, within: 200 };
     }
     if (answer.type === "counted") sum += sign * request.amount;

@@ -11,7 +11,7 @@ interface ReplicaCall extends Call {
 }
 
 /** Builds a postcondition for replica steps. `rule` returns a description of the violation, or false. */
-const ofReplicas = (rule: (call: ReplicaCall) => string | false) => (call: Call) => {
+const replicaRule = (rule: (call: ReplicaCall) => string | false) => (call: Call) => {
   const wrong = call.input && call.me.name !== "manager" && rule(call as ReplicaCall);
   return wrong ? `${call.me.name} ${wrong}` : undefined;
 };
@@ -29,7 +29,7 @@ function partners(call: ReplicaCall): readonly string[] {
 /**
  * The clients that must get a response or a redirect. The content of responses is checked through the client history.
  */
-function answersDue(call: ReplicaCall): readonly string[] {
+function expectedReplies(call: ReplicaCall): readonly string[] {
   const { before, input, after } = call;
   if (input.type === "request") {
     const { client, sequence } = input.request;
@@ -40,21 +40,21 @@ function answersDue(call: ReplicaCall): readonly string[] {
 }
 
 export const contract = {
-  "the primary responds to committed requests, and other replicas redirect": ofReplicas((call) => {
+  "the primary responds to committed requests, and other replicas redirect": replicaRule((call) => {
     const answers = sent(call, "response", "redirect").map(({ to, primary }) =>
       primary ? `${to}: redirect to ${primary}` : to,
     );
-    const due = answersDue(call);
-    return `${answers}` !== `${due}` && `replies to [${answers}], expected [${due}]`;
+    const expected = expectedReplies(call);
+    return `${answers}` !== `${expected}` && `replies to [${answers}], expected [${expected}]`;
   }),
 
-  "the primary accepts a request while others are in progress": ofReplicas((call) => {
+  "the primary accepts a request while others are in progress": replicaRule((call) => {
     if (call.input.type !== "request" || !leads(call)) return false;
     const { client, sequence } = call.input.request;
     return !call.after.prepared.some((one) => one.client === client && one.sequence >= sequence) && "drops a request";
   }),
 
-  "changes are persisted once, before any message is sent": ofReplicas((call) => {
+  "changes are persisted once, before any message is sent": replicaRule((call) => {
     if (call.steps.length > 1) return "sends before it persists its state";
     return (
       effectsOf(call).written.some(({ committed }) => committed === call.before.committed) &&
@@ -62,18 +62,18 @@ export const contract = {
     );
   }),
 
-  "an acknowledgement triggers a Commit only if it advances the commit point": ofReplicas((call) => {
+  "an acknowledgement triggers a Commit only if it advances the commit point": replicaRule((call) => {
     const isIdle = call.input.type === "Prepared" && call.after.committed === call.before.committed;
     return isIdle && sent(call, "Commit").length > 0 && "resends an unchanged commit point";
   }),
 
-  "the primary and the backups monitor each other": ofReplicas((call) => {
+  "the primary and the backups monitor each other": replicaRule((call) => {
     const { before, input, after } = call;
-    const isAnew = begins(call) || after.config.version > before.config.version;
-    const due = partners(call).filter(
-      (name) => isAnew || (name === input.from && input.version === after.config.version),
+    const isReset = begins(call) || after.config.version > before.config.version;
+    const expected = partners(call).filter(
+      (name) => isReset || (name === input.from && input.version === after.config.version),
     );
-    const unwatched = due.filter((name) => !effectsOf(call).timers.some(({ peer }) => peer === name));
+    const unwatched = expected.filter((name) => !effectsOf(call).timers.some(({ peer }) => peer === name));
     if (unwatched.length > 0) return `does not restart the failure timer for ${unwatched}`;
     return (
       input.type === "suspect" &&
@@ -83,7 +83,7 @@ export const contract = {
     );
   }),
 
-  "a beacon resends unacknowledged messages and schedules the next beacon": ofReplicas((call) => {
+  "a beacon resends unacknowledged messages and schedules the next beacon": replicaRule((call) => {
     if (call.input.type !== "beacon" && !begins(call)) return false;
     const { proposal, acked } = call.after;
     if (sent(call, "Commit", "Prepared", "Fetch").length === 0) return "sends no beacon";

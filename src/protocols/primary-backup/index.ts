@@ -1,5 +1,5 @@
 /** Primary–backup replication with failover (Lin, Yang, Zhang and Zhou, "PacificA", 2008): a linearizable key–value store. */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { manager } from "./manager.ts";
 import { PrimaryBackup } from "./model.ts";
@@ -20,7 +20,7 @@ const requestOf = (n: number): Request => ({
 const inputOf = (n: number) => ({ type: "request", request: requestOf(n) });
 
 /** Lock-step inputs. Any request can reach any replica, any number of times. */
-const inputs = ({ name, peers, parameters }: Me) => [
+const inputs = ({ name, peers, parameters }: NodeContext) => [
   ...Array.from({ length: parameters.Requests }, (_, at) => ({ ...inputOf(at + 1), from: "client" })),
   ...peers.map((peer) => ({ type: "suspect", from: name, peer })),
   { type: "beacon", from: name },

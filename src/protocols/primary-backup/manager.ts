@@ -2,7 +2,7 @@
  * The configuration manager (§2.2). It arbitrates between proposed configurations, and is not involved in data
  * replication or failure detection.
  */
-import { type Me, type Process, rules, type Turn } from "lockstep";
+import { type NodeContext, type Process, rules, type Turn } from "lockstep";
 import type { Manager } from "./model.ts";
 
 export type Configuration = Manager["state"]["config"];
@@ -11,7 +11,7 @@ interface Own {
   readonly inputs: { readonly type: "announce" };
 }
 
-export function firstConfiguration({ nodes, parameters }: Me): Configuration {
+export function firstConfiguration({ nodes, parameters }: NodeContext): Configuration {
   const [primary, ...backups] = nodes.Replica.slice(0, parameters.Founders);
   return { version: 0, primary, backups };
 }

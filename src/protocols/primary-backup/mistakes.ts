@@ -1,6 +1,6 @@
 /** Planted bugs for primary–backup replication. Section numbers refer to Lin et al. */
 
-export const mistakes = {
+export const plantedBugs = {
   "the primary commits without waiting for its backups": {
     rule: "§2.1: commit invariant",
     edits: [["replica.ts", "[...config.backups, ...(proposal", "[...(proposal"]],

@@ -1,5 +1,5 @@
 // The names of the model PrimaryBackup (models/primary-backup.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Manager {
   readonly name: "manager";
@@ -22,7 +22,7 @@ export interface Manager {
   };
   readonly sends: {
     readonly type: "Install";
-    readonly to: Some<Replica["name"]>;
+    readonly to: OneOrMany<Replica["name"]>;
     readonly config: {
       readonly version: number;
       readonly primary: Replica["name"];
@@ -91,26 +91,26 @@ export interface Replica<Request = unknown> {
   readonly sends:
     | {
         readonly type: "Prepare";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly version: number;
         readonly serial: number;
         readonly request: Request;
       }
     | {
         readonly type: "Prepared" | "Commit" | "Fetch";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly version: number;
         readonly serial: number;
       }
     | {
         readonly type: "Reconcile";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly version: number;
         readonly requests: readonly Request[];
       }
     | {
         readonly type: "Propose";
-        readonly to: Some<Manager["name"]>;
+        readonly to: OneOrMany<Manager["name"]>;
         readonly config: {
           readonly version: number;
           readonly primary: Replica["name"];

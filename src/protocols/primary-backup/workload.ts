@@ -2,12 +2,12 @@
 import type { Client } from "lockstep";
 import type { Answer } from "./replica.ts";
 
-const mostTries = 200;
+const maxTries = 200;
 
 export function* workload(operation: object, { name, operation: sequence, nodes, random }: Client) {
   const request = { type: "request", request: { client: name, sequence, ...operation } };
   let primary: string | undefined;
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     const to: string = primary ?? nodes.Replica![Math.floor(random() * nodes.Replica!.length)]!;
     let answer: Answer | undefined = yield { to, request, within: 300 };
     primary = answer?.type === "redirect" ? answer.primary : undefined;

@@ -9,9 +9,12 @@ export const contract = {
     if (input?.type !== "read" && input?.type !== "write") return undefined;
     const { from: to, sequence } = input;
     const last = before.sessions[to];
-    const due = sequence <= last?.sequence ? { type: "done", ...last } : before.operation && { type: "busy", sequence };
-    if (!due) return isSame(after.operation, input) ? undefined : `${me.name} does not start the operation`;
-    return isSame(effectsOf(call).sent, [{ ...due, to }]) ? undefined : `${me.name} does not reply with ${due.type}`;
+    const expected =
+      sequence <= last?.sequence ? { type: "done", ...last } : before.operation && { type: "busy", sequence };
+    if (!expected) return isSame(after.operation, input) ? undefined : `${me.name} does not start the operation`;
+    return isSame(effectsOf(call).sent, [{ ...expected, to }])
+      ? undefined
+      : `${me.name} does not reply with ${expected.type}`;
   },
 
   "a result is persisted before it is sent": (call: Call) => {
@@ -21,8 +24,8 @@ export const contract = {
     const last = after.sessions[to];
     const isStored = isSame(steps.at(-1)!.store?.sessions, { ...before.sessions, [to]: last });
     const result = type === "write" || last?.result;
-    const isTold = steps.at(-1)!.send && isSame(answersOf(call), [{ type: "done", to, sequence, result }]);
-    return isStored && isTold ? undefined : `${me.name} does not persist and send the result for ${to}`;
+    const isSent = steps.at(-1)!.send && isSame(answersOf(call), [{ type: "done", to, sequence, result }]);
+    return isStored && isSent ? undefined : `${me.name} does not persist and send the result for ${to}`;
   },
 
   "requests are resent until a quorum has replied": (call: Call) => {

@@ -2,7 +2,7 @@
  * Quorum replication (Gifford, SOSP 1979; Attiya, Bar-Noy and Dolev, JACM 1995): a leaderless register. The model
  * parameters `reads` and `writes` set the quorum sizes.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { coordinator, currentOf, newestOf, type State } from "./coordinator.ts";
 import { QuorumReplication } from "./model.ts";
@@ -21,7 +21,7 @@ const shows = {
 };
 
 /** Lock-step inputs: a client writes, and then reads or writes. Each request may be delayed, duplicated or lost. */
-const inputs = ({ name }: Me) => [
+const inputs = ({ name }: NodeContext) => [
   { type: "write", from: "client", sequence: 1, value: "v1" },
   { type: "write", from: "client", sequence: 2, value: "v1" },
   { type: "read", from: "client", sequence: 2 },

@@ -1,6 +1,6 @@
 /** Planted bugs for quorum replication. ABD stands for Attiya, Bar-Noy and Dolev. */
 
-export const mistakes = {
+export const plantedBugs = {
   "a copy is acknowledged but not persisted": {
     rule: "Gifford: representatives are on stable storage",
     edits: [["replica.ts", "turn.store({ copy });", ""]],

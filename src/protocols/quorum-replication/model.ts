@@ -1,5 +1,5 @@
 // The names of the model QuorumReplication (models/quorum-replication.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Replica<Value = unknown> {
   readonly name: `r${number}`;
@@ -28,7 +28,7 @@ export interface Replica<Value = unknown> {
   readonly sends:
     | {
         readonly type: "Holds";
-        readonly to: Some<Coordinator["name"]>;
+        readonly to: OneOrMany<Coordinator["name"]>;
         readonly round: number;
         readonly copy: {
           readonly version: number;
@@ -37,7 +37,7 @@ export interface Replica<Value = unknown> {
           readonly value: Value | null;
         };
       }
-    | { readonly type: "Stored"; readonly to: Some<Coordinator["name"]>; readonly round: number };
+    | { readonly type: "Stored"; readonly to: OneOrMany<Coordinator["name"]>; readonly round: number };
   readonly actions: "on Query" | "on Store";
   readonly nodes: {
     readonly Replica: readonly Replica["name"][];
@@ -83,10 +83,10 @@ export interface Coordinator<Value = unknown> {
     | { readonly type: "read" | "answer" | "retry"; readonly from: string }
     | { readonly type: "write"; readonly from: string; readonly value: Value };
   readonly sends:
-    | { readonly type: "Query"; readonly to: Some<Replica["name"]>; readonly round: number }
+    | { readonly type: "Query"; readonly to: OneOrMany<Replica["name"]>; readonly round: number }
     | {
         readonly type: "Store";
-        readonly to: Some<Replica["name"]>;
+        readonly to: OneOrMany<Replica["name"]>;
         readonly round: number;
         readonly copy: {
           readonly version: number;

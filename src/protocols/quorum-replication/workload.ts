@@ -5,18 +5,18 @@
 import type { Workload } from "lockstep";
 import type { Answer } from "./coordinator.ts";
 
-const mostTries = 60;
+const maxTries = 60;
 
 export const workload: Workload = function* ({ kind, ...fields }, { operation: sequence, nodes, random }) {
   // Compare-and-set requires consensus, which cannot be built from reads and writes (Herlihy, TOPLAS 1991).
   if (kind === "cas") return undefined;
-  const anybody = () => nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
-  let to = anybody();
-  for (let tries = 0; tries < mostTries; tries++) {
+  const randomCoordinator = () => nodes.Coordinator![Math.floor(random() * nodes.Coordinator!.length)]!;
+  let to = randomCoordinator();
+  for (let tries = 0; tries < maxTries; tries++) {
     let answer: Answer | undefined = yield { to, request: { type: kind, sequence, ...fields }, within: 300 };
     while (answer && (answer.type === "busy" || answer.sequence !== sequence)) answer = yield { within: 150 };
     if (answer) return answer.result;
-    if (kind === "read") to = anybody();
+    if (kind === "read") to = randomCoordinator();
   }
   return undefined;
 };

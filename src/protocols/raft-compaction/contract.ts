@@ -1,37 +1,37 @@
 /** Postconditions for a server with snapshots, in addition to those of plain Raft, and a cluster-wide invariant. */
 
 import { isSame } from "lockstep";
-import type { Dues, ServerCall } from "../raft/dues.ts";
+import type { Obligations, ServerCall } from "../raft/dues.ts";
 import { discarded } from "../raft/log.ts";
-import { changes } from "../raft/properties.ts";
+import { onStateChange } from "../raft/properties.ts";
 import type { Store } from "../raft/store.ts";
 import type { ServerInput } from "../raft/types.ts";
 import type { Compaction } from "./snapshots.ts";
 
 type Call = ServerCall<ServerInput<Compaction>>;
 
-export const withSnapshotDues = (raft: Dues): Dues => ({
+export const withSnapshotObligations = (raft: Obligations): Obligations => ({
   messages(call: Call) {
     const { input, after } = call;
     if (input?.type === "InstallSnapshot") return [{ type: "InstallSnapshotResponse", to: input.from }];
     const lags = input?.type === "appendEntries" && after.nextIndex[input.follower]! <= discarded(after);
     return raft
       .messages(call)
-      .map((due) => (lags ? { ...due, type: "InstallSnapshot", snapshot: after.snapshot } : due));
+      .map((expected) => (lags ? { ...expected, type: "InstallSnapshot", snapshot: after.snapshot } : expected));
   },
   timers(call: Call) {
     const { before, input, after } = call;
-    const due = [...raft.timers(call)];
+    const expected = [...raft.timers(call)];
     if (input?.type === "InstallSnapshotResponse" && before!.role === "Leader" && input.term === before!.currentTerm)
       if (input.matchIndex > before!.matchIndex[input.from]!)
-        due.push({ type: "appendEntries", follower: input.from, after: 0 });
+        expected.push({ type: "appendEntries", follower: input.from, after: 0 });
     if (input?.type === "InstallSnapshot" && input.term === after.currentTerm)
-      due.push({ type: "timeout", after: "election" });
-    if (input?.type !== "apply") return due;
+      expected.push({ type: "timeout", after: "election" });
+    if (input?.type !== "apply") return expected;
     const { values = {}, sessions = {} } = after.snapshot ?? {};
-    const isLong =
+    const needsSnapshot =
       after.lastApplied > discarded(after) + 2 * (Object.keys(values).length + Object.keys(sessions).length);
-    return isLong ? [...due, { type: "takeSnapshot", after: 0 }] : due;
+    return needsSnapshot ? [...expected, { type: "takeSnapshot", after: 0 }] : expected;
   },
 });
 
@@ -52,7 +52,7 @@ export const properties = () => {
      * Servers that have applied the same number of entries have the same values and sessions, whether they applied them
      * individually or installed a snapshot.
      */
-    StoresAgree: changes((name, { store, lastApplied }, before) => {
+    StoresAgree: onStateChange((name, { store, lastApplied }, before) => {
       if (store === before?.store) return undefined;
       const other = stores.get(lastApplied) ?? store;
       stores.set(lastApplied, other);

@@ -4,17 +4,17 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
-import { dues as raftDues } from "../raft/dues.ts";
+import { obligations as raftDues } from "../raft/dues.ts";
 import raft from "../raft/index.ts";
 import { usualInputs, within } from "../raft/inputs.ts";
-import { core, serverOf } from "../raft/server.ts";
+import { baseServer, serverOf } from "../raft/server.ts";
 import { timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
-import { contract, properties, withSnapshotDues } from "./contract.ts";
+import { contract, properties, withSnapshotObligations } from "./contract.ts";
 import { messages, shows } from "./shown.ts";
 import { withSnapshots } from "./snapshots.ts";
 
-const dues = withSnapshotDues(raftDues);
+const obligations = withSnapshotObligations(raftDues);
 const inputs = (me: ServerMe) => [...usualInputs(me), { type: "takeSnapshot", from: "client" }];
 
 const raftCompaction: Protocol = {
@@ -23,11 +23,11 @@ const raftCompaction: Protocol = {
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
   runs: { "restart.total": 1 },
-  processes: { Server: { ...serverOf(withSnapshots(core)), shows, inputs } },
+  processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
   messages,
   within,
-  contract: { ...contractOf(dues), ...contract },
-  timing: timingOf(dues),
+  contract: { ...contractOf(obligations), ...contract },
+  timing: timingOf(obligations),
   properties: (parameters) => ({ ...raft.properties!(parameters), ...properties() }),
 };
 export default raftCompaction;

@@ -2,7 +2,7 @@
  * Planted bugs for Raft snapshots, organized by the sections of Ongaro's thesis. A `link` points to a real
  * implementation that had the bug.
  */
-export const mistakes = {
+export const plantedBugs = {
   "a snapshot omits the client sessions": {
     rule: "§6.3",
     edits: [["snapshots.ts", "Object.fromEntries(store.sessions)", "{}"]],

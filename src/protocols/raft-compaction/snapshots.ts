@@ -6,7 +6,7 @@ import { persistentMap } from "lockstep";
 import { configurationAt, discarded, entriesAfter, entriesUpTo, hasEntry, termAt } from "../raft/log.ts";
 import { leads } from "../raft/replication.ts";
 import { follows } from "../raft/state.ts";
-import type { Core, Rules, ServerName, ServerState, Snapshot } from "../raft/types.ts";
+import type { Rules, ServerName, ServerParts, ServerState, Snapshot } from "../raft/types.ts";
 
 type Message =
   | { readonly type: "InstallSnapshot"; readonly term: number; readonly snapshot: Snapshot }
@@ -23,7 +23,7 @@ export interface Compaction {
  */
 const expansionFactor = 2;
 
-export const withSnapshots = (raft: Core): Core => ({
+export const withSnapshots = (raft: ServerParts): ServerParts => ({
   /** A restarted server resumes from its snapshot. */
   recover(disk, me) {
     const { snapshot } = disk;
@@ -33,7 +33,7 @@ export const withSnapshots = (raft: Core): Core => ({
   rules: { ...raft.rules, ...compaction(raft.rules) },
 });
 
-const compaction = (raft: Core["rules"]): Rules<Compaction> => ({
+const compaction = (raft: ServerParts["rules"]): Rules<Compaction> => ({
   apply(turn, input) {
     raft.apply!(turn, input);
     const { state } = turn;

@@ -10,7 +10,7 @@ import { workload as operate } from "../raft/workload.ts";
 /** A client requests a membership change once in this many operations. */
 const period = 5;
 /** The smallest cluster that tolerates one failure. */
-const fewestMembers = 3;
+const minMembers = 3;
 
 /**
  * Sends the request to each server once, without waiting for the change, so that it overlaps with commands and other
@@ -20,7 +20,7 @@ export function* workload(operation: Operation, client: Client) {
   if (client.operation % period === 0) {
     const servers = client.nodes.Server!;
     const members = [...servers];
-    while (members.length > fewestMembers && client.random() < 0.8)
+    while (members.length > minMembers && client.random() < 0.8)
       members.splice(Math.floor(client.random() * members.length), 1);
     for (const to of servers) yield { to, request: { type: "reconfigure", members }, within: 30 };
   }

@@ -2,7 +2,7 @@
  * Postconditions for a server under membership changes, in addition to those of plain Raft. The model checks which
  * changes are safe.
  */
-import { belongs, type Dues, type ServerCall } from "../raft/dues.ts";
+import { isInConfiguration, type Obligations, type ServerCall } from "../raft/dues.ts";
 import { discarded, lastIndexOf, termAt } from "../raft/log.ts";
 import type { ServerInput, ServerState } from "../raft/types.ts";
 import type { Status } from "./changes.ts";
@@ -17,11 +17,11 @@ const hearsLeader = ({ input, after }: Call): boolean =>
   (input?.type === "AppendEntries" || input?.type === "InstallSnapshot") && input.term === after.currentTerm;
 
 /** Whether the server must ignore the input (§4.2.2, §4.2.3). */
-const isDisregarded = ({ me, before, input }: Call): boolean =>
-  (input?.type === "timeout" && !belongs(me.name, before!) && !isChanging(before!)) ||
+const isIgnored = ({ me, before, input }: Call): boolean =>
+  (input?.type === "timeout" && !isInConfiguration(me.name, before!) && !isChanging(before!)) ||
   (input?.type === "RequestVote" && (before!.role === "Leader" || before!.hearsLeader === true));
 
-function statusDue({ me, before }: Call, members: readonly string[]): Status {
+function expectedStatus({ me, before }: Call, members: readonly string[]): Status {
   const unnamed = new Set<string>(me.nodes.Server);
   if (members.length === 0 || !members.every((member) => unnamed.delete(member))) return "invalid";
   if (before!.role !== "Leader") return "notLeader";
@@ -29,14 +29,14 @@ function statusDue({ me, before }: Call, members: readonly string[]): Status {
   return isSame && !isChanging(before!) ? "done" : "changing";
 }
 
-export const withMembershipDues = (raft: Dues): Dues => ({
+export const withMembershipObligations = (raft: Obligations): Obligations => ({
   messages(call: Call) {
     const { input } = call;
-    if (input?.type !== "reconfigure") return isDisregarded(call) ? [] : raft.messages(call);
-    return [{ type: "membership", to: input.from, status: statusDue(call, input.members) }];
+    if (input?.type !== "reconfigure") return isIgnored(call) ? [] : raft.messages(call);
+    return [{ type: "membership", to: input.from, status: expectedStatus(call, input.members) }];
   },
   timers(call: Call) {
-    if (isDisregarded(call)) return [];
+    if (isIgnored(call)) return [];
     return hearsLeader(call) ? [...raft.timers(call), { type: "silence", after: "silence" }] : raft.timers(call);
   },
 });
@@ -46,8 +46,8 @@ export const contract = {
     if (before?.log === after.log && before.snapshot === after.snapshot && before.configuration === after.configuration)
       return undefined;
     const latest = after.log.findLast((entry) => entry.configuration) ?? after.snapshot;
-    const due = latest?.configuration ?? [me.nodes.Server.slice(0, me.parameters.Founders)];
-    const [wanted, found] = [due, after.configuration].map((sets) => sets?.join(" and "));
+    const expected = latest?.configuration ?? [me.nodes.Server.slice(0, me.parameters.Founders)];
+    const [wanted, found] = [expected, after.configuration].map((sets) => sets?.join(" and "));
     return found === wanted ? undefined : `${me.name} uses the configuration ${found} instead of ${wanted}`;
   },
 
@@ -55,13 +55,14 @@ export const contract = {
     call: Call,
   ) => {
     const { me, before, input, after } = call;
-    if (input?.type !== "reconfigure" || !before || statusDue(call, input.members) !== "changing") return undefined;
+    if (input?.type !== "reconfigure" || !before || expectedStatus(call, input.members) !== "changing")
+      return undefined;
     const isOwn = (index: number) => termAt(before, index) === before.currentTerm;
     const waits = isChanging(before) || (me.parameters.method !== "JointConsensus" && !isOwn(before.commitIndex));
-    const due = !waits ? "a configuration" : isOwn(lastIndexOf(before)) ? "nothing" : "a blank entry";
+    const expected = !waits ? "a configuration" : isOwn(lastIndexOf(before)) ? "nothing" : "a blank entry";
     const entry = after.log[before.log.length];
     const found = !entry ? "nothing" : entry.configuration ? "a configuration" : "a blank entry";
-    return found === due ? undefined : `${me.name} appends ${found} instead of ${due}`;
+    return found === expected ? undefined : `${me.name} appends ${found} instead of ${expected}`;
   },
 
   "§4.3: a leader leaves the joint configuration once it is committed": ({ me, after }: Call) =>
@@ -71,9 +72,9 @@ export const contract = {
 
   "§4.2.3: a server considers its leader alive until the minimum election timeout has passed": (call: Call) => {
     const { me, before, input, after } = call;
-    const due = hearsLeader(call) || (input?.type !== "silence" && before?.hearsLeader === true);
-    return after.hearsLeader === due
+    const expected = hearsLeader(call) || (input?.type !== "silence" && before?.hearsLeader === true);
+    return after.hearsLeader === expected
       ? undefined
-      : `${me.name} wrongly believes that it has ${due ? "no" : "a"} current leader`;
+      : `${me.name} wrongly believes that it has ${expected ? "no" : "a"} current leader`;
   },
 };

@@ -4,18 +4,18 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
-import { dues as raftDues } from "../raft/dues.ts";
+import { obligations as raftDues } from "../raft/dues.ts";
 import raft from "../raft/index.ts";
 import { usualInputs, within } from "../raft/inputs.ts";
-import { core, serverOf } from "../raft/server.ts";
+import { baseServer, serverOf } from "../raft/server.ts";
 import { waits as raftWaits, timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
 import { goal, workload } from "./clients.ts";
-import { contract, withMembershipDues } from "./contract.ts";
+import { contract, withMembershipObligations } from "./contract.ts";
 import { withMembership } from "./server.ts";
 import { messages, shows } from "./shown.ts";
 
-const dues = withMembershipDues(raftDues);
+const obligations = withMembershipObligations(raftDues);
 /** §4.2.3: the minimum election timeout. */
 const [silence] = raftWaits.election;
 const waits = { ...raftWaits, silence: [silence, silence] } as const;
@@ -23,8 +23,10 @@ const waits = { ...raftWaits, silence: [silence, silence] } as const;
 /** The requested memberships are: all servers, each server alone, all but each server, and two invalid lists. */
 function inputs(me: ServerMe) {
   const all = me.nodes.Server;
-  const wishes = [all, ...all.flatMap((one, at) => [[one], all.toSpliced(at, 1)]), [], [me.name, "nobody"]];
-  const distinct = new Map(wishes.map((members) => [`${members}`, { type: "reconfigure", from: "client", members }]));
+  const memberships = [all, ...all.flatMap((one, at) => [[one], all.toSpliced(at, 1)]), [], [me.name, "nobody"]];
+  const distinct = new Map(
+    memberships.map((members) => [`${members}`, { type: "reconfigure", from: "client", members }]),
+  );
   return [...usualInputs(me), ...distinct.values()];
 }
 
@@ -33,14 +35,14 @@ const raftMembership: Protocol = {
   model: "models/raft-membership.spec",
   set: { Heartbeats: true, Loyal: true, Servers: 2, Founders: 2, MaxElections: 1 },
   runs: { Servers: 4, Founders: 3, "restart.total": 1, "duplication.total": 1 },
-  processes: { Server: { ...serverOf(withMembership(core)), shows, inputs } },
+  processes: { Server: { ...serverOf(withMembership(baseServer)), shows, inputs } },
   messages,
   within,
-  contract: { ...contractOf(dues), ...contract },
+  contract: { ...contractOf(obligations), ...contract },
   goal,
   workload,
   waits,
-  timing: timingOf(dues, waits),
+  timing: timingOf(obligations, waits),
   properties(parameters) {
     // This property counts a majority of all servers, which is meaningless when the membership changes.
     const { CommittedEntriesStay: _, ...figure3 } = raft.properties!(parameters);

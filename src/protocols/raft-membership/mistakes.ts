@@ -2,7 +2,7 @@
  * Planted bugs for Raft membership changes, organized by the sections of Ongaro's thesis. A `link` points to a real
  * implementation that had the bug.
  */
-export const mistakes = {
+export const plantedBugs = {
   "a leader changes the membership before committing an entry of its term (Axon Server)": {
     rule: "raft-dev, 2015",
     link: "https://github.com/AxonIQ/axon-server-se/pull/120",

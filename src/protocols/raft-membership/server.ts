@@ -2,7 +2,7 @@
 import { becomeLeader } from "../raft/election.ts";
 import { configurationAt, lastIndexOf } from "../raft/log.ts";
 import { isMajority } from "../raft/state.ts";
-import type { Configuration, Core, Rules, ServerMe, ServerState, Turn } from "../raft/types.ts";
+import type { Configuration, Rules, ServerMe, ServerParts, ServerState, Turn } from "../raft/types.ts";
 import { completeChange, isOutside, reconfigure, type Status } from "./changes.ts";
 
 export interface Membership {
@@ -17,8 +17,8 @@ export interface Membership {
 const latestConfiguration = (state: ServerState, { nodes, parameters }: ServerMe): Configuration =>
   configurationAt(state, lastIndexOf(state)) ?? [nodes.Server.slice(0, parameters.Founders)];
 
-export function withMembership(raft: Core): Core {
-  const rules: Core["rules"] = { ...raft.rules, ...membership(raft.rules) };
+export function withMembership(raft: ServerParts): ServerParts {
+  const rules: ServerParts["rules"] = { ...raft.rules, ...membership(raft.rules) };
   const completed = (type: string) => (turn: Turn<Membership>, input: { readonly term?: number }) => {
     rules[type]!(turn, input);
     const { role, currentTerm } = turn.state;
@@ -39,7 +39,7 @@ function hearLeader({ state, me, update, later }: Turn<Membership>): void {
   later({ type: "silence", after: "silence" });
 }
 
-const membership = (raft: Core["rules"]): Rules<Membership> => ({
+const membership = (raft: ServerParts["rules"]): Rules<Membership> => ({
   reconfigure(turn, { from, members }) {
     turn.send({ type: "membership", to: from, status: reconfigure(turn, members) });
   },

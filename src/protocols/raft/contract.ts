@@ -3,17 +3,19 @@
  * which timers it starts. The model defines which steps are allowed; these rules catch omitted and unnecessary effects.
  */
 import { effectsOf, isSame } from "lockstep";
-import type { Dues, ServerCall } from "./dues.ts";
+import type { Obligations, ServerCall } from "./dues.ts";
 import { discarded, entriesUpTo } from "./log.ts";
 import { isSameEntry, isSameLog, keeps } from "./properties.ts";
 import { isReplayed, resultOf } from "./replay.ts";
 import type { PersistentState } from "./types.ts";
 
-export const contractOf = (dues: Dues): { readonly [rule: string]: (call: ServerCall) => string | undefined } => ({
+export const contractOf = (
+  obligations: Obligations,
+): { readonly [rule: string]: (call: ServerCall) => string | undefined } => ({
   "§5.2: a server starts an election when its election timeout elapses": (call) => {
     const { me, before, input, after } = call;
     // A server that has left the cluster (§6) has no election timer.
-    const hasWaited = input?.type === "timeout" && before?.role !== "Leader" && dues.timers(call).length > 0;
+    const hasWaited = input?.type === "timeout" && before?.role !== "Leader" && obligations.timers(call).length > 0;
     return hasWaited && after.currentTerm !== before!.currentTerm + 1
       ? `${me.name} timed out but does not start an election`
       : undefined;
@@ -77,44 +79,44 @@ export const contractOf = (dues: Dues): { readonly [rule: string]: (call: Server
     if (!isChanged || another) return `${me.name} rewrites unchanged state`;
     const kept = write.store?.log?.length;
     if (kept === undefined) return undefined;
-    const isNeedless =
+    const isUnnecessary =
       kept < before.log.length
         ? isSameEntry(before.log[kept], after.log[kept])
         : discarded(before) === discarded(after);
-    return isNeedless ? `${me.name} rewrites unchanged log entries` : undefined;
+    return isUnnecessary ? `${me.name} rewrites unchanged log entries` : undefined;
   },
 
   "§5.1 to §5.3, §8: every expected request and reply is sent": (call) => {
     const { sent } = effectsOf(call);
-    const missing = dues.messages(call).find((due) => !sent.some((message) => has(message, due)));
+    const missing = obligations.messages(call).find((expected) => !sent.some((message) => has(message, expected)));
     return missing && `${call.me.name} does not send the expected ${missing.type} to ${missing.to}`;
   },
 
   "no unexpected or duplicate messages are sent": (call) => {
-    const due = dues.messages(call);
-    const needless = effectsOf(call).sent.find((message) => {
-      const at = due.findIndex((one) => has(message, one));
-      return at < 0 || due.splice(at, 1).length === 0;
+    const expected = obligations.messages(call);
+    const unexpected = effectsOf(call).sent.find((message) => {
+      const at = expected.findIndex((one) => has(message, one));
+      return at < 0 || expected.splice(at, 1).length === 0;
     });
-    return needless && `${call.me.name} sends an unexpected ${needless.type} to ${needless.to}`;
+    return unexpected && `${call.me.name} sends an unexpected ${unexpected.type} to ${unexpected.to}`;
   },
 
   "§5.2, §5.3: the expected election, replication and retry timers are started": (call) => {
     const { timers } = effectsOf(call);
-    const missing = dues.timers(call).find((due) => !timers.some((timer) => has(timer, due)));
+    const missing = obligations.timers(call).find((expected) => !timers.some((timer) => has(timer, expected)));
     return missing && `${call.me.name} does not start the timer ${textOf(missing)}`;
   },
 
   "no other timer is started": (call) => {
-    const due = dues.timers(call);
-    const needless = effectsOf(call).timers.find((timer) => !due.some((one) => has(timer, one)));
-    return needless && `${call.me.name} starts the timer ${textOf(needless)} unnecessarily`;
+    const expected = obligations.timers(call);
+    const unexpected = effectsOf(call).timers.find((timer) => !expected.some((one) => has(timer, one)));
+    return unexpected && `${call.me.name} starts the timer ${textOf(unexpected)} unnecessarily`;
   },
 });
 
 /** Whether `found` has every field of `expected` with the same value. It may have additional fields. */
-function has(found: object, due: object): boolean {
-  for (const name in due) if (!isSame(found[name as keyof object], due[name as keyof object])) return false;
+function has(found: object, expected: object): boolean {
+  for (const name in expected) if (!isSame(found[name as keyof object], expected[name as keyof object])) return false;
   return true;
 }
 

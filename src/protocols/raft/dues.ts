@@ -14,7 +14,7 @@ export interface ServerCall<I = ServerInput> {
   readonly after: ServerState;
 }
 
-interface MessageDue {
+interface ExpectedMessage {
   readonly type: string;
   readonly to: string;
   /** For a reply to a client: the sequence number of the command. */
@@ -22,32 +22,32 @@ interface MessageDue {
   readonly result?: Result;
 }
 
-interface TimerDue {
+interface ExpectedTimer {
   readonly type: string;
   readonly follower?: string;
   readonly after: 0 | "election" | "retry" | "silence";
 }
 
-export interface Dues {
-  messages(call: Call): MessageDue[];
-  timers(call: Call): readonly TimerDue[];
+export interface Obligations {
+  messages(call: Call): ExpectedMessage[];
+  timers(call: Call): readonly ExpectedTimer[];
 }
 
-export const dues: Dues = { messages: messagesDue, timers: onceForEachCall(timersDue) };
+export const obligations: Obligations = { messages: expectedMessages, timers: onceForEachCall(expectedTimers) };
 
 /** Caches the result for the latest call, because several rules ask for it in a row. */
-function onceForEachCall(find: Dues["timers"]): Dues["timers"] {
-  let last: { readonly call: Call; readonly due: readonly TimerDue[] } | undefined;
+function onceForEachCall(find: Obligations["timers"]): Obligations["timers"] {
+  let last: { readonly call: Call; readonly expected: readonly ExpectedTimer[] } | undefined;
   return (call) => {
-    if (last?.call !== call) last = { call, due: find(call) };
-    return last.due;
+    if (last?.call !== call) last = { call, expected: find(call) };
+    return last.expected;
   };
 }
 
-export const belongs = (server: string, { configuration }: ServerState): boolean =>
+export const isInConfiguration = (server: string, { configuration }: ServerState): boolean =>
   configuration?.some((members) => members.some((member) => member === server)) ?? true;
 
-function messagesDue({ me, before, input, after }: ServerCall): MessageDue[] {
+function expectedMessages({ me, before, input, after }: ServerCall): ExpectedMessage[] {
   if (!before || !input) return [];
   const done = ({ client: to, sequence }: Command, result: Result) => ({ type: "done", to, sequence, result });
   switch (input.type) {
@@ -58,14 +58,16 @@ function messagesDue({ me, before, input, after }: ServerCall): MessageDue[] {
     /** §5.2: a candidate requests votes from the members that have not granted one. */
     case "requestVote": {
       const { peer: to } = input;
-      return before.role === "Candidate" && !before.votesGranted.includes(to) && belongs(to, before)
+      return before.role === "Candidate" && !before.votesGranted.includes(to) && isInConfiguration(to, before)
         ? [{ type: "RequestVote", to }]
         : [];
     }
     /** §5.2, §5.3: a leader sends AppendEntries to each member, as a heartbeat and to replicate missing entries. */
     case "appendEntries": {
       const { follower: to } = input;
-      return before.role === "Leader" && to !== me.name && belongs(to, before) ? [{ type: "AppendEntries", to }] : [];
+      return before.role === "Leader" && to !== me.name && isInConfiguration(to, before)
+        ? [{ type: "AppendEntries", to }]
+        : [];
     }
     /**
      * §8: a server that has already executed the command replies with its result. Otherwise a non-leader replies
@@ -89,16 +91,17 @@ function messagesDue({ me, before, input, after }: ServerCall): MessageDue[] {
   }
 }
 
-function timersDue(call: ServerCall): readonly TimerDue[] {
+function expectedTimers(call: ServerCall): readonly ExpectedTimer[] {
   const { me, before, input, after } = call;
   if (!before || !input) return [];
   const { sent } = effectsOf(call);
-  const due: TimerDue[] = [];
-  const toAll = (wait: TimerDue["after"], only?: string) => {
-    const others = only ? [only] : me.peers.filter((peer) => belongs(peer, after));
-    if (after.role === "Candidate") due.push(...others.map((peer) => ({ type: "requestVote", peer, after: wait })));
+  const expected: ExpectedTimer[] = [];
+  const toAll = (wait: ExpectedTimer["after"], only?: string) => {
+    const others = only ? [only] : me.peers.filter((peer) => isInConfiguration(peer, after));
+    if (after.role === "Candidate")
+      expected.push(...others.map((peer) => ({ type: "requestVote", peer, after: wait })));
     if (after.role === "Leader")
-      due.push(...others.map((follower) => ({ type: "appendEntries", follower, after: wait })));
+      expected.push(...others.map((follower) => ({ type: "appendEntries", follower, after: wait })));
   };
 
   // Figure 2, followers: the election timer restarts when a server starts, hears from the leader, grants a vote or
@@ -106,7 +109,7 @@ function timersDue(call: ServerCall): readonly TimerDue[] {
   const hearsLeader = input.type === "AppendEntries" && input.term === after.currentTerm;
   const votes = sent.some(({ voteGranted }) => voteGranted);
   if (["start", "restart", "timeout"].includes(input.type) || hearsLeader || votes)
-    due.push({ type: "timeout", after: "election" });
+    expected.push({ type: "timeout", after: "election" });
 
   // §5.2, §5.3: a new candidate, a new leader, and a leader with a new entry all send immediately.
   const isNew = after.role !== before.role || after.currentTerm !== before.currentTerm;
@@ -116,10 +119,10 @@ function timersDue(call: ServerCall): readonly TimerDue[] {
     if (after.role === "Leader") toAll(0, input.from);
   // §5.1, §5.3: messages may be lost, so they are retransmitted after a timeout.
   if (input.type === "requestVote" || input.type === "appendEntries")
-    for (const { to } of messagesDue(call)) toAll("retry", to);
+    for (const { to } of expectedMessages(call)) toAll("retry", to);
 
   // Figure 2, all servers: committed entries are applied.
-  const isToApply = input.type === "apply" || after.commitIndex > before.commitIndex;
-  if (isToApply && after.lastApplied < after.commitIndex) due.push({ type: "apply", after: 0 });
-  return due;
+  const mustApply = input.type === "apply" || after.commitIndex > before.commitIndex;
+  if (mustApply && after.lastApplied < after.commitIndex) expected.push({ type: "apply", after: 0 });
+  return expected;
 }

@@ -1,7 +1,7 @@
 /** §5.2 and §5.4.1: leader election. */
 
 import { lastIndexOf, termAt } from "./log.ts";
-import { tellFollowers } from "./replication.ts";
+import { replicateNow } from "./replication.ts";
 import { forAll, isMajority, isMember, observeTerm, otherMembers } from "./state.ts";
 import type { Rules, Turn } from "./types.ts";
 
@@ -62,5 +62,5 @@ export function becomeLeader(turn: Turn): void {
     nextIndex: forAll(servers, lastIndexOf(turn.state) + 1),
     matchIndex: forAll(servers, 0),
   });
-  tellFollowers(turn);
+  replicateNow(turn);
 }

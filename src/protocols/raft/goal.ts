@@ -2,7 +2,7 @@
  * The goal once faults have stopped: there is one leader, and all members have the same log, fully committed and
  * applied.
  */
-import { belongs } from "./dues.ts";
+import { isInConfiguration } from "./dues.ts";
 import { lastIndexOf, termAt } from "./log.ts";
 import { isPrefix } from "./properties.ts";
 import type { Command, Operation } from "./store.ts";
@@ -39,16 +39,16 @@ export function missing(states: ReadonlyMap<string, ServerState>): string | unde
     return leader
       ? `${leaders.map(([name]) => name).join(" and ")} are leaders at the same time`
       : "there is no leader";
-  const [leading, led] = leader;
-  const last = lastIndexOf(led);
+  const [leaderName, leaderState] = leader;
+  const last = lastIndexOf(leaderState);
   // §5.4.2: entries of earlier terms are not committed until the next command is.
-  const due = termAt(led, last) === led.currentTerm ? last : led.commitIndex;
+  const expectedIndex = termAt(leaderState, last) === leaderState.currentTerm ? last : leaderState.commitIndex;
   for (const [name, state] of states) {
-    if (!belongs(name, led)) continue;
-    if (lastIndexOf(state) !== last || !isPrefix(led, state))
-      return `the log of ${name} differs from that of ${leading}, the leader`;
-    if (state.commitIndex < due) return `${name} has committed ${state.commitIndex} of ${last} entries`;
-    if (state.lastApplied < due) return `${name} has applied ${state.lastApplied} of ${last} entries`;
+    if (!isInConfiguration(name, leaderState)) continue;
+    if (lastIndexOf(state) !== last || !isPrefix(leaderState, state))
+      return `the log of ${name} differs from that of ${leaderName}, the leader`;
+    if (state.commitIndex < expectedIndex) return `${name} has committed ${state.commitIndex} of ${last} entries`;
+    if (state.lastApplied < expectedIndex) return `${name} has applied ${state.lastApplied} of ${last} entries`;
   }
   return undefined;
 }

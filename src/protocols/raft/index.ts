@@ -4,7 +4,7 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "./contract.ts";
-import { dues } from "./dues.ts";
+import { obligations } from "./dues.ts";
 import { isAnswer, missing, requests } from "./goal.ts";
 import { command } from "./inputs.ts";
 import { Raft } from "./model.ts";
@@ -20,12 +20,12 @@ const raft: Protocol = {
   runs: { Servers: 3, "duplication.total": 1 },
   processes: { Server: server },
   values: { Value: command },
-  contract: contractOf(dues),
+  contract: contractOf(obligations),
   goal: { requests, isAnswer, missing },
   workload,
   object: "kv",
   waits,
-  timing: timingOf(dues),
+  timing: timingOf(obligations),
   properties,
 };
 export default raft;

@@ -4,7 +4,7 @@
  */
 import { advanceCommitIndex } from "./commitment.ts";
 import { becomeLeader } from "./election.ts";
-import { core, serverOf } from "./server.ts";
+import { baseServer, serverOf } from "./server.ts";
 import type { Rules } from "./types.ts";
 
 /** The record of one step: the first `keep` entries of the log are kept, and `entries` are appended. */
@@ -55,11 +55,11 @@ function convertValues(data: object): object {
 /** A single server is its own majority. It gets no responses, so it counts its own vote and log immediately. */
 const alone: Rules = {
   timeout(turn, input) {
-    core.rules.timeout!(turn, input);
+    baseServer.rules.timeout!(turn, input);
     if (turn.state.role === "Candidate") becomeLeader(turn);
   },
   clientRequest(turn, input) {
-    core.rules.clientRequest!(turn, input);
+    baseServer.rules.clientRequest!(turn, input);
     if (turn.state.role === "Leader") advanceCommitIndex(turn);
   },
 };
@@ -71,6 +71,6 @@ export default {
   removedTimers: ["now"],
   singleNode: {
     assumption: "assume Servers > 1",
-    processes: { Server: serverOf({ ...core, rules: { ...core.rules, ...alone } }) },
+    processes: { Server: serverOf({ ...baseServer, rules: { ...baseServer.rules, ...alone } }) },
   },
 };

@@ -9,29 +9,30 @@ import { server } from "./server.ts";
 import type { Input, ServerInput, ServerMe, ServerProcess, ServerState, ServerStep } from "./types.ts";
 
 type Steps = readonly ServerStep[];
-type Right<T> = (state: ServerState, input: Input<T>, me?: ServerMe) => Steps;
+type CorrectStep<T> = (state: ServerState, input: Input<T>, me?: ServerMe) => Steps;
 
 /** Returns the correct server with its handling of one input type replaced. */
-const wrong = <T extends ServerInput["type"]>(
+const withBug = <T extends ServerInput["type"]>(
   type: T,
-  step: (right: Right<T>, state: ServerState, input: Input<T>, me: ServerMe) => Steps,
+  step: (correct: CorrectStep<T>, state: ServerState, input: Input<T>, me: ServerMe) => Steps,
 ): ServerProcess => ({
   ...server,
   step(state, input, me) {
     if (input.type !== type) return server.step(state, input, me);
-    const right: Right<T> = (...given) => [server.step(given[0], given[1] as ServerInput, given[2] ?? me) ?? []].flat();
-    return step(right, state, input as Input<T>, me);
+    const correct: CorrectStep<T> = (...given) =>
+      [server.step(given[0], given[1] as ServerInput, given[2] ?? me) ?? []].flat();
+    return step(correct, state, input as Input<T>, me);
   },
 });
 
-const but = (steps: Steps, changes: ServerStep): Steps => steps.map((step) => ({ ...step, ...changes }));
+const overriding = (steps: Steps, changes: ServerStep): Steps => steps.map((step) => ({ ...step, ...changes }));
 
-export const mistakes = {
+export const plantedBugs = {
   "a vote is granted without being stored": {
     rule: "figure 2, persistent state",
     processes: {
-      Server: wrong("RequestVote", (right, state, input) =>
-        but(right(state, input), { store: { currentTerm: input.term } }),
+      Server: withBug("RequestVote", (correct, state, input) =>
+        overriding(correct(state, input), { store: { currentTerm: input.term } }),
       ),
     },
     shows: "s2.votedFor on disk None Some(s1)",
@@ -39,13 +40,17 @@ export const mistakes = {
   },
   "a candidate does not store its new term": {
     rule: "figure 2, persistent state",
-    processes: { Server: wrong("timeout", (right, state, input) => but(right(state, input), { store: undefined })) },
+    processes: {
+      Server: withBug("timeout", (correct, state, input) => overriding(correct(state, input), { store: undefined })),
+    },
     shows: "s1.votedFor on disk None Some(s1)",
     by: "both",
   },
   "a server votes twice in a term": {
     rule: "figure 2, RequestVote 2",
-    processes: { Server: wrong("RequestVote", (right, state, input) => right({ ...state, votedFor: null }, input)) },
+    processes: {
+      Server: withBug("RequestVote", (correct, state, input) => correct({ ...state, votedFor: null }, input)),
+    },
     shows: "RequestVoteResponse[1, True] s2→s1 RequestVoteResponse[1, False]",
     search: 1,
     by: "both",
@@ -53,8 +58,8 @@ export const mistakes = {
   "votes from an older term are counted": {
     rule: "§5.1",
     processes: {
-      Server: wrong("RequestVoteResponse", (right, state, input) =>
-        right(state, { ...input, term: state.currentTerm }),
+      Server: withBug("RequestVoteResponse", (correct, state, input) =>
+        correct(state, { ...input, term: state.currentTerm }),
       ),
     },
     shows: "s1.role Leader Candidate",
@@ -63,7 +68,9 @@ export const mistakes = {
   "a refused vote is counted as granted": {
     rule: "§5.2",
     processes: {
-      Server: wrong("RequestVoteResponse", (right, state, input) => right(state, { ...input, voteGranted: true })),
+      Server: withBug("RequestVoteResponse", (correct, state, input) =>
+        correct(state, { ...input, voteGranted: true }),
+      ),
     },
     shows: "s1.role Leader Candidate",
     by: "both",
@@ -72,8 +79,8 @@ export const mistakes = {
   "a vote is granted without checking that the log is up to date": {
     rule: "§5.4.1",
     processes: {
-      Server: wrong("RequestVote", (right, state, input) =>
-        right(state, { ...input, lastLogTerm: Number.POSITIVE_INFINITY }),
+      Server: withBug("RequestVote", (correct, state, input) =>
+        correct(state, { ...input, lastLogTerm: Number.POSITIVE_INFINITY }),
       ),
     },
     shows: "s1.votedFor Some(s2) None",
@@ -84,8 +91,8 @@ export const mistakes = {
   "an entry of an older term is committed by counting replicas": {
     rule: "§5.4.2",
     processes: {
-      Server: wrong("AppendEntriesResponse", (right, state, input) =>
-        right(state, input).map((step) =>
+      Server: withBug("AppendEntriesResponse", (correct, state, input) =>
+        correct(state, input).map((step) =>
           step.state && input.success ? { ...step, state: { ...step.state, commitIndex: input.matchIndex } } : step,
         ),
       ),
@@ -97,8 +104,8 @@ export const mistakes = {
   "entries are accepted without checking the previous entry's term": {
     rule: "figure 2, AppendEntries 2",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) =>
-        right(state, { ...input, prevLogTerm: termAt(state, input.prevLogIndex) }),
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        correct(state, { ...input, prevLogTerm: termAt(state, input.prevLogIndex) }),
       ),
     },
     shows: "the log of s2 differs from that of s1",
@@ -109,8 +116,8 @@ export const mistakes = {
   "a conflicting entry is kept": {
     rule: "figure 2, AppendEntries 3",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) =>
-        right(state, {
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        correct(state, {
           ...input,
           entries: input.entries.map((entry, at) => state.log[input.prevLogIndex + at] ?? entry),
         }),
@@ -124,8 +131,8 @@ export const mistakes = {
   "matching entries are replaced too, along with all that follow": {
     rule: "figure 2, AppendEntries 4",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) =>
-        right({ ...state, log: state.log.slice(0, input.prevLogIndex) }, input).map((step) =>
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        correct({ ...state, log: state.log.slice(0, input.prevLogIndex) }, input).map((step) =>
           step.append && input.prevLogIndex < state.log.length
             ? { ...step, store: { ...step.store, log: state.log.slice(0, input.prevLogIndex) } }
             : step,
@@ -139,7 +146,9 @@ export const mistakes = {
   "entries are acknowledged without being stored": {
     rule: "figure 2, persistent state",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) => but(right(state, input), { append: undefined })),
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        overriding(correct(state, input), { append: undefined }),
+      ),
     },
     shows: "s2.log on disk [] [{term: 1, value: v1}]",
     by: "both",
@@ -147,7 +156,9 @@ export const mistakes = {
   "a server follows the leader of an older term": {
     rule: "figure 2, AppendEntries 1",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) => right(state, { ...input, term: state.currentTerm })),
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        correct(state, { ...input, term: state.currentTerm }),
+      ),
     },
     shows: "s2.role Follower Candidate",
     by: "both",
@@ -156,8 +167,8 @@ export const mistakes = {
   "the leader does not decrement nextIndex after a rejection": {
     rule: "§5.3",
     processes: {
-      Server: wrong("AppendEntriesResponse", (right, state, input) =>
-        right(state, input).map((step) =>
+      Server: withBug("AppendEntriesResponse", (correct, state, input) =>
+        correct(state, input).map((step) =>
           step.state?.role === "Leader" && !input.success
             ? { ...step, state: { ...step.state, nextIndex: state.nextIndex } }
             : step,
@@ -218,8 +229,8 @@ export const mistakes = {
   "a retried command is executed again": {
     rule: "§8",
     processes: {
-      Server: wrong("apply", (right, state, input) =>
-        right({ ...state, store: { ...state.store, sessions: persistentMap() } }, input),
+      Server: withBug("apply", (correct, state, input) =>
+        correct({ ...state, store: { ...state.store, sessions: persistentMap() } }, input),
       ),
     },
     shows: "the store of s1 does not match a replay of 2 entries",
@@ -229,10 +240,10 @@ export const mistakes = {
   "a client is answered before its entry is committed": {
     rule: "§5.3",
     processes: {
-      Server: wrong("clientRequest", (right, state, { ...input }) => {
+      Server: withBug("clientRequest", (correct, state, { ...input }) => {
         const { client: to, sequence } = input.value;
         const done = { type: "done", to, sequence, result: { kind: "written" } } as const;
-        return state.role === "Leader" ? but(right(state, input), { send: done }) : right(state, input);
+        return state.role === "Leader" ? overriding(correct(state, input), { send: done }) : correct(state, input);
       }),
     },
     shows: "s1 sends an unexpected done to c1",
@@ -241,8 +252,8 @@ export const mistakes = {
   "followers also reply to clients": {
     rule: "figure 2, leaders",
     processes: {
-      Server: wrong("apply", (right, state, input) =>
-        right({ ...state, role: "Leader" }, input).map((step) =>
+      Server: withBug("apply", (correct, state, input) =>
+        correct({ ...state, role: "Leader" }, input).map((step) =>
           step.state ? { ...step, state: { ...step.state, role: state.role } } : step,
         ),
       ),
@@ -253,15 +264,17 @@ export const mistakes = {
   "a non-leader does not reply `notLeader`": {
     rule: "§8",
     processes: {
-      Server: wrong("clientRequest", (right, state, input) => (state.role === "Leader" ? right(state, input) : [])),
+      Server: withBug("clientRequest", (correct, state, input) =>
+        state.role === "Leader" ? correct(state, input) : [],
+      ),
     },
     shows: "s1 does not send the expected notLeader to c1",
     by: "both",
   },
   "unchanged state is written again": {
     processes: {
-      Server: wrong("requestVote", (right, state, input) =>
-        but(right(state, input), { store: { currentTerm: state.currentTerm } }),
+      Server: withBug("requestVote", (correct, state, input) =>
+        overriding(correct(state, input), { store: { currentTerm: state.currentTerm } }),
       ),
     },
     shows: "s1 rewrites unchanged state",
@@ -270,7 +283,9 @@ export const mistakes = {
   "a new leader sends no heartbeat until a retry": {
     rule: "§5.2",
     processes: {
-      Server: wrong("RequestVoteResponse", (right, state, input) => but(right(state, input), { later: undefined })),
+      Server: withBug("RequestVoteResponse", (correct, state, input) =>
+        overriding(correct(state, input), { later: undefined }),
+      ),
     },
     shows: "s1 does not start the timer `appendEntries s2` (now)",
     by: "both",
@@ -278,8 +293,8 @@ export const mistakes = {
   "a leader waits for the retry timer after a rejection": {
     rule: "§5.3",
     processes: {
-      Server: wrong("AppendEntriesResponse", (right, state, input) =>
-        right(state, input).map((step) =>
+      Server: withBug("AppendEntriesResponse", (correct, state, input) =>
+        correct(state, input).map((step) =>
           step.later && !input.success
             ? { ...step, later: { type: "appendEntries", follower: input.from, after: "retry" } }
             : step,
@@ -291,8 +306,8 @@ export const mistakes = {
   },
   "a leader sends another message after every successful response": {
     processes: {
-      Server: wrong("AppendEntriesResponse", (right, state, input) => [
-        ...right(state, input),
+      Server: withBug("AppendEntriesResponse", (correct, state, input) => [
+        ...correct(state, input),
         ...(input.success ? [{ later: { type: "appendEntries", follower: input.from, after: 0 } } as const] : []),
       ]),
     },
@@ -302,7 +317,9 @@ export const mistakes = {
   "lost messages are not retransmitted": {
     rule: "§5.5",
     processes: {
-      Server: wrong("appendEntries", (right, state, input) => but(right(state, input), { later: undefined })),
+      Server: withBug("appendEntries", (correct, state, input) =>
+        overriding(correct(state, input), { later: undefined }),
+      ),
     },
     shows: "s1 does not start the timer `appendEntries s2` (retry)",
     by: "both",
@@ -310,8 +327,8 @@ export const mistakes = {
   "a failed election is never retried": {
     rule: "figure 2, candidates",
     processes: {
-      Server: wrong("timeout", (right, state, input, { peers }) =>
-        but(right(state, input), { later: peers.map((peer) => ({ type: "requestVote", peer, after: 0 })) }),
+      Server: withBug("timeout", (correct, state, input, { peers }) =>
+        overriding(correct(state, input), { later: peers.map((peer) => ({ type: "requestVote", peer, after: 0 })) }),
       ),
     },
     shows: "s1 does not start the timer `timeout` (election)",
@@ -320,7 +337,7 @@ export const mistakes = {
   },
   "a new server never starts its election timer": {
     rule: "figure 2, followers",
-    processes: { Server: wrong("start", () => []) },
+    processes: { Server: withBug("start", () => []) },
     shows: "s1 does not start the timer `timeout` (election)",
     lacks: "there is no leader",
     by: "both",
@@ -328,8 +345,8 @@ export const mistakes = {
   "a follower does not apply committed entries": {
     rule: "figure 2, all servers",
     processes: {
-      Server: wrong("AppendEntries", (right, state, input) =>
-        right(state, input).map((step) =>
+      Server: withBug("AppendEntries", (correct, state, input) =>
+        correct(state, input).map((step) =>
           step.later ? { ...step, later: { type: "timeout", after: "election" } } : step,
         ),
       ),

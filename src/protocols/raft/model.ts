@@ -1,5 +1,5 @@
 // The names of the model Raft (models/raft.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Server<Value = unknown> {
   readonly name: `s${number}`;
@@ -52,20 +52,20 @@ export interface Server<Value = unknown> {
   readonly sends:
     | {
         readonly type: "RequestVote";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly term: number;
         readonly lastLogIndex: number;
         readonly lastLogTerm: number;
       }
     | {
         readonly type: "RequestVoteResponse";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly term: number;
         readonly voteGranted: boolean;
       }
     | {
         readonly type: "AppendEntries";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly term: number;
         readonly prevLogIndex: number;
         readonly prevLogTerm: number;
@@ -74,7 +74,7 @@ export interface Server<Value = unknown> {
       }
     | {
         readonly type: "AppendEntriesResponse";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly term: number;
         readonly success: boolean;
         readonly matchIndex: number;

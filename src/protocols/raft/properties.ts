@@ -45,7 +45,7 @@ export const properties = () => {
 
   return {
     /** §5.2: each server votes for at most one candidate per term, even across crashes. */
-    OneVoteATerm: changes((name, { currentTerm, votedFor }, before) => {
+    OneVoteATerm: onStateChange((name, { currentTerm, votedFor }, before) => {
       if (currentTerm === before?.currentTerm && votedFor === before.votedFor) return undefined;
       const vote = votes.get(`${name} ${currentTerm}`) ?? votedFor;
       if (vote !== null) votes.set(`${name} ${currentTerm}`, vote);
@@ -56,7 +56,7 @@ export const properties = () => {
 
     /** §5.2: at most one leader can be elected in a term. */
     ElectionSafety: (states: States) =>
-      first(states, (name, { role, currentTerm }) => {
+      firstError(states, (name, { role, currentTerm }) => {
         if (role !== "Leader") return undefined;
         const leader = leaders.get(currentTerm) ?? name;
         leaders.set(currentTerm, leader);
@@ -64,16 +64,16 @@ export const properties = () => {
       }),
 
     /** §5.3: a leader never overwrites or deletes entries in its log. */
-    LeaderAppendOnly: changes((name, after, before) =>
+    LeaderAppendOnly: onStateChange((name, after, before) =>
       before?.role !== "Leader" || after.role !== "Leader" || isPrefix(before, after)
         ? undefined
         : `${name} changes its log as leader of term ${after.currentTerm}`,
     ),
 
     /** §5.3: if two logs have an entry with the same index and term, they are identical up to that entry. */
-    LogMatching: changes((name, own, before, states) => {
+    LogMatching: onStateChange((name, own, before, states) => {
       if (own.log === before?.log) return undefined;
-      return first(states, (other, others) => {
+      return firstError(states, (other, others) => {
         let common = lastIndexOf(own);
         while (common > discarded(own) && entryAt(own, common)!.term !== entryAt(others, common)?.term) common--;
         return isPrefix(own, others, common)
@@ -83,7 +83,7 @@ export const properties = () => {
     }),
 
     /** §5.4.3: no two servers apply different entries at the same index. */
-    StateMachineSafety: changes((name, state, before) => {
+    StateMachineSafety: onStateChange((name, state, before) => {
       const { commitIndex, currentTerm } = state;
       for (let at = Math.max(before?.commitIndex ?? 0, discarded(state)); at < commitIndex; at++) {
         const entry = entryAt(state, at + 1);
@@ -97,7 +97,7 @@ export const properties = () => {
 
     /** §5.4: an entry committed in one term is in the log of every leader of a later term. */
     LeaderCompleteness: (states: States) =>
-      first(states, (name, state) => {
+      firstError(states, (name, state) => {
         const { role, currentTerm } = state;
         if (role !== "Leader") return undefined;
         const seen = complete.get(name);
@@ -127,7 +127,10 @@ export const properties = () => {
 };
 
 /** Runs a check on each server, and returns the first error message. */
-function first(states: States, check: (name: string, state: ServerState) => string | undefined): string | undefined {
+function firstError(
+  states: States,
+  check: (name: string, state: ServerState) => string | undefined,
+): string | undefined {
   for (const [name, state] of states) {
     const why = check(name, state);
     if (why !== undefined) return why;
@@ -136,12 +139,12 @@ function first(states: States, check: (name: string, state: ServerState) => stri
 }
 
 /** Turns a per-server check into a property that runs it on each server whose state has changed. */
-export function changes(
+export function onStateChange(
   check: (name: string, after: ServerState, before: ServerState | undefined, states: States) => string | undefined,
 ) {
   const known = new Map<string, ServerState>();
   return (states: States) =>
-    first(states, (name, after) => {
+    firstError(states, (name, after) => {
       const before = known.get(name);
       if (before === after) return undefined;
       known.set(name, after);

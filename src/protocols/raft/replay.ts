@@ -30,12 +30,12 @@ const replayedBy = (state: ServerState): Replayed => known.get(state.store) ?? f
 /** Whether a server's store equals the replay of its applied entries, starting from its snapshot if it has one. */
 export function isReplayed(state: ServerState, before?: ServerState): boolean {
   const { store, snapshot, lastApplied } = state;
-  const goesOn = before && before.snapshot === snapshot && before.lastApplied <= lastApplied;
-  if (goesOn && before.store === store && before.lastApplied === lastApplied) return true;
-  const expected = goesOn
+  const isContinuation = before && before.snapshot === snapshot && before.lastApplied <= lastApplied;
+  if (isContinuation && before.store === store && before.lastApplied === lastApplied) return true;
+  const expected = isContinuation
     ? replay(entriesUpTo(state, lastApplied).slice(before.lastApplied - discarded(state)), replayedBy(before))
     : fromTheStart(state);
-  const isRight =
+  const matches =
     store.values.size === expected.values.size &&
     store.sessions.size === expected.last.size &&
     [...expected.values].every(([key, value]) => store.values.get(key) === value) &&
@@ -43,8 +43,8 @@ export function isReplayed(state: ServerState, before?: ServerState): boolean {
       const session = store.sessions.get(client);
       return session?.sequence === sequence && isSame(session.result, result);
     });
-  if (isRight) known.set(store, expected);
-  return isRight;
+  if (matches) known.set(store, expected);
+  return matches;
 }
 
 /** Returns the result of a command, if it is the last one of its client. */

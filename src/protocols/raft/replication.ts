@@ -76,7 +76,7 @@ export function appendToLog(turn: Turn, content: Omit<Entry, "term">): void {
   const entry = { term: turn.state.currentTerm, ...content };
   turn.update({ log: [...turn.state.log, entry] });
   turn.append({ log: [entry] });
-  tellFollowers(turn);
+  replicateNow(turn);
 }
 
 /**
@@ -94,6 +94,6 @@ function storeEntries(turn: Turn, { prevLogIndex, entries }: Input<"AppendEntrie
 }
 
 /** Schedules an immediate AppendEntries to each follower. It is called on becoming leader and for each new entry. */
-export function tellFollowers(turn: Turn): void {
+export function replicateNow(turn: Turn): void {
   for (const follower of otherMembers(turn)) turn.later({ type: "appendEntries", follower, after: 0 });
 }

@@ -5,15 +5,15 @@ import { election } from "./election.ts";
 import { replication } from "./replication.ts";
 import { followerState } from "./state.ts";
 import { emptyStore } from "./store.ts";
-import type { Core, Rules, ServerProcess } from "./types.ts";
+import type { Rules, ServerParts, ServerProcess } from "./types.ts";
 
 /** A server that starts or restarts sets its election timer. */
-const beginning: Rules = {
+const startup: Rules = {
   start: (turn) => turn.later({ type: "timeout", after: "election" }),
   restart: (turn) => turn.later({ type: "timeout", after: "election" }),
 };
 
-export const core: Core = {
+export const baseServer: ServerParts = {
   recover: ({ currentTerm = 0, votedFor = null, log = [] }, { nodes }) => ({
     currentTerm,
     votedFor,
@@ -23,9 +23,12 @@ export const core: Core = {
     store: emptyStore,
     ...followerState(nodes.Server),
   }),
-  rules: { ...beginning, ...election, ...replication, ...commitment },
+  rules: { ...startup, ...election, ...replication, ...commitment },
 };
 
-export const serverOf = (core: Core): ServerProcess => ({ recover: core.recover, step: rules(core.rules) });
+export const serverOf = (baseServer: ServerParts): ServerProcess => ({
+  recover: baseServer.recover,
+  step: rules(baseServer.rules),
+});
 
-export const server = serverOf(core);
+export const server = serverOf(baseServer);

@@ -3,7 +3,7 @@
  * leader, and messages are not retransmitted too often. The contract requires that timers are started when needed.
  */
 import type { Protocol } from "lockstep";
-import type { Dues, ServerCall } from "./dues.ts";
+import type { Obligations, ServerCall } from "./dues.ts";
 
 /** Ranges in milliseconds. */
 export const waits = {
@@ -17,7 +17,7 @@ export const waits = {
 } as const;
 
 export const timingOf =
-  (dues: Dues, times: NonNullable<Protocol["waits"]> = waits) =>
+  (dues: Obligations, times: NonNullable<Protocol["waits"]> = waits) =>
   (now: () => number) => {
     /** The earliest time at which each timer may fire, by server. */
     const timers: { [server: string]: { type: string; about?: string; earliest: number }[] } = {};

@@ -65,32 +65,32 @@ interface Kind extends Omit<Server, "inputs" | "sends"> {
 }
 
 /** The additional inputs and messages of an extended server. */
-interface More {
+interface Extension {
   readonly inputs: { readonly type: string };
   readonly sends: { readonly type: string; readonly to: string };
 }
 
-interface Own<M extends More> {
+interface Own<M extends Extension> {
   readonly state: ServerState;
   readonly disk: PersistentState;
   readonly inputs: M["inputs"];
   readonly sends: Answer | M["sends"];
 }
 
-export type ServerProcess<M extends More = never> = lockstep.Process<Kind, Own<M>>;
-export type Rules<M extends More = never> = lockstep.Rules<Kind, Own<M>>;
-export type Turn<M extends More = never> = lockstep.Turn<Kind, Own<M>>;
+export type ServerProcess<M extends Extension = never> = lockstep.Process<Kind, Own<M>>;
+export type Rules<M extends Extension = never> = lockstep.Rules<Kind, Own<M>>;
+export type Turn<M extends Extension = never> = lockstep.Turn<Kind, Own<M>>;
 export type ServerStep = lockstep.Step<Kind, Own<never>>;
-export type ServerInput<M extends More = never> = Parameters<ServerProcess<M>["step"]>[1];
-export type ServerMe = lockstep.Me<Kind>;
+export type ServerInput<M extends Extension = never> = Parameters<ServerProcess<M>["step"]>[1];
+export type ServerMe = lockstep.NodeContext<Kind>;
 /** The input with this type. */
 export type Input<T> = Extract<ServerInput, { readonly type: T }>;
 
 /** Untyped, because each extension has its own inputs and messages. */
-type Anything = lockstep.Call["input"];
+type AnyInput = lockstep.Call["input"];
 
 /** The parts of a server, for extensions to build on. */
-export interface Core {
+export interface ServerParts {
   readonly recover: ServerProcess["recover"];
-  readonly rules: { readonly [type: string]: ((turn: Anything, input: Anything) => void) | undefined };
+  readonly rules: { readonly [type: string]: ((turn: AnyInput, input: AnyInput) => void) | undefined };
 }

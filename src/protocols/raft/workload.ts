@@ -8,14 +8,14 @@ import type { Command, Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 
 /** How long to keep trying, in milliseconds. */
-const patience = 10_000;
+const totalTimeout = 10_000;
 
 export function* workload(operation: Operation, { name, operation: sequence, nodes, random }: Client) {
   const servers = nodes.Server!;
   const value: Command = { client: name, sequence, operation };
   const between = (from: number, to: number) => from + Math.floor(random() * (to - from));
   let next = between(0, servers.length);
-  for (let waited = 0; waited < patience; ) {
+  for (let waited = 0; waited < totalTimeout; ) {
     const to = servers[next++ % servers.length]!;
     let within = between(300, 700);
     let answer: Answer | undefined = yield { to, request: { type: "clientRequest", value }, within };

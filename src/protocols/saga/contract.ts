@@ -45,12 +45,12 @@ export const contract = {
     const { me, input, before, after } = call;
     if (!input || !after.status || input.type === "status") return undefined;
     const { sent, timers } = effectsOf(call);
-    const isToAsk = isWaiting(call) && (hasChanged(call) || input.type === "retry");
-    if (sent.length !== Number(isToAsk)) return `${me.name} sends ${sent.length} requests`;
+    const mustSendRequest = isWaiting(call) && (hasChanged(call) || input.type === "retry");
+    if (sent.length !== Number(mustSendRequest)) return `${me.name} sends ${sent.length} requests`;
     const isFirst = isWaiting(call) && (before.begun === 0 || input.type === "restart");
-    const due = isFirst ? "retry,deadline" : isToAsk ? "retry" : "";
+    const expected = isFirst ? "retry,deadline" : mustSendRequest ? "retry" : "";
     const started = timers.map(({ type, after }) => (type === after ? type : `${type} after ${after}`)).join();
-    return started === due ? undefined : `${me.name} starts the timers [${started}] instead of [${due}]`;
+    return started === expected ? undefined : `${me.name} starts the timers [${started}] instead of [${expected}]`;
   },
 
   "a service sells all of its seats, each at most once": ({ me, input, before, after }: Call) => {

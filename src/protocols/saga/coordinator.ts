@@ -3,7 +3,7 @@
  * cancels or the deadline passes, it runs the compensations Cj … C1. The next action is derived from the log, so lost
  * messages and crashes are handled in the same way.
  */
-import type { Me, Process, Step } from "lockstep";
+import type { NodeContext, Process, Step } from "lockstep";
 import { type Entry, type Progress, replay } from "./log.ts";
 import type { Coordinator } from "./model.ts";
 
@@ -62,7 +62,7 @@ export const coordinator: Process<Coordinator, Own> = {
 };
 
 /** Logs the given events together with the entries that follow from them, and then sends the next request. */
-function carryOut(before: Progress, happened: readonly Entry[], me: Me<Coordinator>): Step<Coordinator, Own> {
+function carryOut(before: Progress, happened: readonly Entry[], me: NodeContext<Coordinator>): Step<Coordinator, Own> {
   const log = [...happened, ...sequel(replay(happened, before), me.nodes.Service.length)];
   const state = replay(log, before);
   return { state, append: { log }, ...request(state, me) };
@@ -77,7 +77,7 @@ function sequel({ status, begun }: Progress, steps: number): readonly Entry[] {
 const isPending = ({ status, begun }: Progress): boolean => begun > 0 && status !== "Committed";
 
 /** Requests Ti while the saga is running, and Ci while it is compensating. */
-function request(state: Progress, { nodes }: Me<Coordinator>): Step<Coordinator, Own> | undefined {
+function request(state: Progress, { nodes }: NodeContext<Coordinator>): Step<Coordinator, Own> | undefined {
   if (!isPending(state)) return undefined;
   const type = state.status === "Running" ? "Execute" : "Compensate";
   return { send: { type, to: nodes.Service[state.begun - 1]! }, later: retry };

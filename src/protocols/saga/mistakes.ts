@@ -2,7 +2,7 @@
  * Planted bugs for sagas, organized by the sections of the paper. A `link` points to a real implementation that had the
  * bug.
  */
-export const mistakes = {
+export const plantedBugs = {
   "a saga ends before its last transaction": {
     rule: "§1",
     edits: [["coordinator.ts", "begun === steps ?", "begun === steps - 1 ?"]],

@@ -1,5 +1,5 @@
 // The names of the model Saga (models/saga.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Coordinator {
   readonly name: `saga${number}`;
@@ -15,7 +15,7 @@ export interface Coordinator {
         readonly type: "beginTransaction" | "retry" | "endSaga" | "abortSaga" | "compensate" | "endCompensation";
         readonly from: string;
       };
-  readonly sends: { readonly type: "Execute" | "Compensate"; readonly to: Some<Service["name"]> };
+  readonly sends: { readonly type: "Execute" | "Compensate"; readonly to: OneOrMany<Service["name"]> };
   readonly actions:
     | "beginTransaction"
     | "retry"
@@ -40,7 +40,7 @@ export interface Service {
   };
   readonly disk: Pick<Service["state"], "outcome" | "free">;
   readonly inputs: { readonly type: "Execute" | "Compensate"; readonly from: Coordinator["name"] };
-  readonly sends: { readonly type: "Executed" | "Refuse" | "Undone"; readonly to: Some<Coordinator["name"]> };
+  readonly sends: { readonly type: "Executed" | "Refuse" | "Undone"; readonly to: OneOrMany<Coordinator["name"]> };
   readonly actions: "on Execute" | "on Compensate";
   readonly nodes: {
     readonly Coordinator: readonly Coordinator["name"][];

@@ -7,7 +7,7 @@ import type { Workload } from "lockstep";
 
 const within = 100;
 /** The number of status queries after which the client gives up. */
-const mostTries = 200;
+const maxTries = 200;
 
 export const workload: Workload = function* (_trip, { nodes: { Coordinator: sagas = [], Service = [] }, random }) {
   const first = Math.floor(random() * sagas.length);
@@ -15,7 +15,7 @@ export const workload: Workload = function* (_trip, { nodes: { Coordinator: saga
   const ends = new Map<string, string>();
   for (const saga of [...sagas.slice(first), ...sagas.slice(0, first)]) {
     for (let tries = 0; !ends.has(saga); tries++) {
-      if (tries === mostTries) return undefined;
+      if (tries === maxTries) return undefined;
       yield { to: saga, request: { type: random() < 0.05 ? "abortSaga" : "beginSaga" }, within: within / 2 };
       const answer = yield { to: saga, request: { type: "status" }, within };
       if (["Committed", "Aborted"].includes(answer?.status)) ends.set(answer.from, answer.status);

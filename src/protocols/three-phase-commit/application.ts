@@ -6,7 +6,7 @@ import type { Ask, Workload } from "lockstep";
 import { type Balances, isDecided, type Phase } from "./state.ts";
 
 export type Request =
-  | { readonly type: "write"; readonly account: string; readonly balance: number }
+  | { readonly type: "write"; readonly explanation: string; readonly balance: number }
   | { readonly type: "outcome" };
 
 export type Answer = { readonly to: string } & (
@@ -15,12 +15,12 @@ export type Answer = { readonly to: string } & (
 );
 
 /** The maximum number of times that it asks each site for the outcome. */
-const mostTries = 300;
+const maxTries = 300;
 
 export const workload: Workload = function* (_transaction, { name: account, nodes: { Site: sites = [] }, random }) {
   const [coordinator, ...others] = sites;
   const balance = random() < 0.05 ? -1 : Math.floor(random() * 10);
-  const write = { type: "write", account, balance };
+  const write = { type: "write", explanation: account, balance };
   const written = new Set<string>();
   const outcomes = new Map<string, Phase>();
 
@@ -42,7 +42,7 @@ export const workload: Workload = function* (_transaction, { name: account, node
 
   // Another client may already have started the commit, in which case these writes are not part of the transaction.
   for (const site of others) for (let tries = 0; tries < 3 && !written.has(site); tries++) yield* ask(site, write);
-  for (let tries = 0; tries < mostTries && outcomes.size === 0; tries++) {
+  for (let tries = 0; tries < maxTries && outcomes.size === 0; tries++) {
     yield* ask(coordinator!, { type: "begin" });
     for (const site of sites) yield* ask(site, { type: "outcome" });
   }

@@ -10,15 +10,15 @@ interface SiteCall extends Call {
   readonly after: State;
 }
 
-const sentBack = (call: Call) => effectsOf(call).sent.find(({ to }) => to === call.input.from);
+const responseOf = (call: Call) => effectsOf(call).sent.find(({ to }) => to === call.input.from);
 
 export const contract = {
   "a write is accepted before the vote and refused after it": (call: SiteCall) => {
     const { me, input, before, after } = call;
     if (input?.type !== "write") return undefined;
     const isOpen = after.phase === "Initial" && me.name !== me.nodes.Site[0];
-    const workspace = { ...before!.workspace, ...(isOpen && { [input.account]: input.balance }) };
-    return sentBack(call)?.type === (isOpen ? "written" : "refused") && isSame(after.workspace, workspace)
+    const workspace = { ...before!.workspace, ...(isOpen && { [input.explanation]: input.balance }) };
+    return responseOf(call)?.type === (isOpen ? "written" : "refused") && isSame(after.workspace, workspace)
       ? undefined
       : `${me.name} does not ${isOpen ? "accept" : "refuse"} the write`;
   },
@@ -26,7 +26,7 @@ export const contract = {
   "an outcome query is answered with the phase and the committed balances": (call: SiteCall) => {
     const { me, input, after } = call;
     if (input?.type !== "outcome") return undefined;
-    const answer = sentBack(call);
+    const answer = responseOf(call);
     return answer?.phase === after.phase && isSame(answer.balances, after.phase === "Committed" ? after.redo : {})
       ? undefined
       : `${me.name} does not send its current outcome to ${input.from}`;
@@ -54,8 +54,10 @@ export const contract = {
   "there are no redundant writes, messages or timers": (call: SiteCall) => {
     const { me, before, after } = call;
     const { written, sent, timers } = effectsOf(call);
-    const isNews = (["phase", "coordinator", "recovering"] as const).some((field) => before?.[field] !== after[field]);
-    if (written.length > Number(isNews)) return `${me.name} makes a redundant write to disk`;
+    const hasChanged = (["phase", "coordinator", "recovering"] as const).some(
+      (field) => before?.[field] !== after[field],
+    );
+    if (written.length > Number(hasChanged)) return `${me.name} makes a redundant write to disk`;
     if (new Set(sent.map(({ type, to }) => `${type} ${to}`)).size < sent.length)
       return `${me.name} sends the same message twice`;
     if (sent.some(({ to }) => after.answers.some((site) => site === to)))

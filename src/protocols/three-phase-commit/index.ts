@@ -2,7 +2,7 @@
  * Three-phase commit (Skeen, "Nonblocking Commit Protocols", 1981): a single transaction, which is decided as long as
  * one site survives.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { workload } from "./application.ts";
 import { contract } from "./contract.ts";
 import { ThreePhase } from "./model.ts";
@@ -13,13 +13,13 @@ import { site } from "./site.ts";
  * The inputs for lock-step. Only the last site can get a write that makes it vote no. With two sites, the state space
  * is small enough to add a write that commits.
  */
-const inputs = ({ name, nodes }: Me) =>
+const inputs = ({ name, nodes }: NodeContext) =>
   [
     { type: "begin" },
     { type: "outcome" },
     { type: "repeat" },
-    ...(nodes.Site.length === 2 ? [{ type: "write", account: "y", balance: 0 }] : []),
-    ...(name === nodes.Site.at(-1) ? [{ type: "write", account: "x", balance: -1 }] : []),
+    ...(nodes.Site.length === 2 ? [{ type: "write", explanation: "y", balance: 0 }] : []),
+    ...(name === nodes.Site.at(-1) ? [{ type: "write", explanation: "x", balance: -1 }] : []),
   ].map((request) => ({ ...request, from: "application" }));
 
 const threePhaseCommit: Protocol = {

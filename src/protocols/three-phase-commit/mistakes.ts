@@ -3,7 +3,7 @@
  * `link` points to a real implementation that had the bug: small implementations of this protocol for the last three,
  * and implementations of two-phase commit for the others.
  */
-export const mistakes = {
+export const plantedBugs = {
   "the coordinator commits without the buffer state": {
     rule: "w1 → p1",
     edits: [["coordinator.ts", '{ ...state, phase: "Prepared", answers: [] }', "decide(state, true)"]],

@@ -1,5 +1,5 @@
 // The names of the model ThreePhase (models/three-phase-commit.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Site {
   readonly name: `s${number}`;
@@ -23,12 +23,15 @@ export interface Site {
     | { readonly type: "begin" | "prepare" | "abort" | "commit" | "takeOver" | "terminate"; readonly from: string }
     | { readonly type: "notice"; readonly from: string; readonly site: Site["name"] };
   readonly sends:
-    | { readonly type: "Transaction" | "Prepare" | "Ack" | "Aligned" | "Recovered"; readonly to: Some<Site["name"]> }
-    | { readonly type: "Vote"; readonly to: Some<Site["name"]>; readonly yes: boolean }
-    | { readonly type: "Decision"; readonly to: Some<Site["name"]>; readonly commit: boolean }
+    | {
+        readonly type: "Transaction" | "Prepare" | "Ack" | "Aligned" | "Recovered";
+        readonly to: OneOrMany<Site["name"]>;
+      }
+    | { readonly type: "Vote"; readonly to: OneOrMany<Site["name"]>; readonly yes: boolean }
+    | { readonly type: "Decision"; readonly to: OneOrMany<Site["name"]>; readonly commit: boolean }
     | {
         readonly type: "Align";
-        readonly to: Some<Site["name"]>;
+        readonly to: OneOrMany<Site["name"]>;
         readonly phase: "Initial" | "Waiting" | "Prepared" | "Committed" | "Aborted";
       };
   readonly actions:

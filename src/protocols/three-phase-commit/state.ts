@@ -2,12 +2,12 @@
  * The state of a site. Skeen's local states q, w, p, a and c are the phases Initial, Waiting, Prepared, Aborted and
  * Committed.
  */
-import type { Me } from "lockstep";
+import type { NodeContext } from "lockstep";
 import type { Site } from "./model.ts";
 
 export type Name = Site["name"];
 export type Phase = Site["state"]["phase"];
-export type Self = Me<Site>;
+export type Self = NodeContext<Site>;
 export type Balances = { readonly [account: string]: number };
 
 /** The transaction record on disk. */

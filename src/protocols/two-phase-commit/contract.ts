@@ -8,29 +8,29 @@ import { type Call, effectsOf, type Protocol } from "lockstep";
 import type { Question, Vote } from "./application.ts";
 
 /** The vote of a working manager after each kind of request. */
-const asked: { readonly [type in Question]: Vote } = {
+const voteAfterRequest: { readonly [type in Question]: Vote } = {
   prepare: "Prepared",
   chooseToAbort: "Aborted",
   outcome: "Working",
 };
 /** The vote of any manager after each kind of decision. */
-const heard: { readonly [type: string]: Vote } = { Commit: "Committed", Abort: "Aborted" };
+const voteAfterDecision: { readonly [type: string]: Vote } = { Commit: "Committed", Abort: "Aborted" };
 
 const isCoordinator = ({ me }: Call): boolean => me.nodes.Coordinator.includes(me.name);
-const isQuestion = ({ input }: Call): boolean => input !== undefined && Object.hasOwn(asked, input.type);
+const isQuestion = ({ input }: Call): boolean => input !== undefined && Object.hasOwn(voteAfterRequest, input.type);
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "outcome");
 const messagesOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type !== "outcome");
 
 /** Whether the manager must send its vote, because it has just prepared or has timed out waiting for the decision. */
-const isToVote = ({ before, input, after }: Call): boolean =>
+const mustVote = ({ before, input, after }: Call): boolean =>
   after.vote === "Prepared" && before !== undefined && (before.vote !== "Prepared" || input.type === "inquiry");
 
 const hasDecided = ({ before, after }: Call): boolean => before?.decision === "Open" && after.decision !== "Open";
 
 export const contract: Protocol["contract"] = {
   "state is written to disk before any message is sent": ({ me, steps }) => {
-    const told = steps.findIndex((step) => effectsOf({ steps: [step] }).sent.length > 0);
-    return told >= 0 && effectsOf({ steps: steps.slice(told + 1) }).written.length > 0
+    const firstSend = steps.findIndex((step) => effectsOf({ steps: [step] }).sent.length > 0);
+    return firstSend >= 0 && effectsOf({ steps: steps.slice(firstSend + 1) }).written.length > 0
       ? `${me.name} sends a message before writing to disk`
       : undefined;
   },
@@ -71,16 +71,16 @@ export const contract: Protocol["contract"] = {
   },
 
   "a prepared manager sends its vote, and resends it after a timeout": (call) =>
-    isToVote(call) && messagesOf(call).length === 0
+    mustVote(call) && messagesOf(call).length === 0
       ? `${call.me.name} is prepared but does not send its vote`
       : undefined,
 
   "a manager carries out requests, and adopts the decision": (call) => {
     const { me, before, input, after } = call;
     if (isCoordinator(call) || !input) return undefined;
-    if (isQuestion(call) && before.vote === "Working" && after.vote !== asked[input.type as Question])
+    if (isQuestion(call) && before.vote === "Working" && after.vote !== voteAfterRequest[input.type as Question])
       return `${me.name} is asked to ${input.type} but is ${after.vote}`;
-    const decided = heard[input.type];
+    const decided = voteAfterDecision[input.type];
     return decided === undefined || after.vote === decided
       ? undefined
       : `${me.name} receives ${input.type} but is ${after.vote}`;
@@ -89,12 +89,12 @@ export const contract: Protocol["contract"] = {
   "every message is a new decision, a reply to a late vote, or a required vote": (call) => {
     const { me, input, after } = call;
     const isAsked = input?.type === "Ready" && after.decision !== "Open";
-    const isDue = (to: string) =>
+    const isExpected = (to: string) =>
       isCoordinator(call)
         ? hasDecided(call) || (isAsked && to === input.from)
-        : isToVote(call) && me.nodes.Coordinator.includes(to);
+        : mustVote(call) && me.nodes.Coordinator.includes(to);
     const messages = messagesOf(call);
-    const needless = messages.find(({ to }) => !isDue(to));
+    const needless = messages.find(({ to }) => !isExpected(to));
     if (needless) return `${me.name} sends an unexpected ${needless.type} to ${needless.to}`;
     const twice = messages.find(({ to }, at) => messages.findIndex((other) => other.to === to) < at);
     return twice && `${me.name} sends ${twice.type} to ${twice.to} twice`;
@@ -103,30 +103,31 @@ export const contract: Protocol["contract"] = {
   /** With presumed abort, the coordinator writes nothing when it decides to abort. */
   "only a new vote or a commit decision is written to disk, in a single write": (call) => {
     const { me, before, after } = call;
-    const isNews = isCoordinator(call)
+    const isNew = isCoordinator(call)
       ? hasDecided(call) && after.decision === "Committed"
       : before !== undefined && before.vote !== after.vote;
-    return effectsOf(call).written.length > (isNews ? 1 : 0) ? `${me.name} rewrites unchanged state` : undefined;
+    return effectsOf(call).written.length > (isNew ? 1 : 0) ? `${me.name} rewrites unchanged state` : undefined;
   },
 
   "the coordinator starts a timer for the votes, and a manager in doubt starts one for the decision": (call) => {
-    const [due] = timersDue(call);
-    return due === undefined || effectsOf(call).timers.some(({ type, after }) => type === due && after === due)
+    const [expected] = expectedTimers(call);
+    return expected === undefined ||
+      effectsOf(call).timers.some(({ type, after }) => type === expected && after === expected)
       ? undefined
-      : `${call.me.name} does not start the timer \`${due}\``;
+      : `${call.me.name} does not start the timer \`${expected}\``;
   },
 
   "no other timer is started, and none is stopped": (call) => {
     const needless = effectsOf(call).timers.find(
-      ({ type, after }) => after === null || !timersDue(call).includes(type),
+      ({ type, after }) => after === null || !expectedTimers(call).includes(type),
     );
     if (!needless) return undefined;
     return `${call.me.name} ${needless.after === null ? "stops" : "starts"} the timer \`${needless.type}\` unnecessarily`;
   },
 };
 
-function timersDue(call: Call): readonly string[] {
+function expectedTimers(call: Call): readonly string[] {
   const { input, after } = call;
   if (isCoordinator(call)) return input?.type === "start" ? ["patience"] : [];
-  return isToVote(call) || (input?.type === "restart" && after.vote === "Prepared") ? ["inquiry"] : [];
+  return mustVote(call) || (input?.type === "restart" && after.vote === "Prepared") ? ["inquiry"] : [];
 }

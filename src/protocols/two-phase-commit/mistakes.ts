@@ -6,18 +6,18 @@ import { effectsOf, type Process, type Step } from "lockstep";
 import { coordinator } from "./coordinator.ts";
 import { manager } from "./resource-manager.ts";
 
-type Given = Parameters<Process["step"]>;
+type StepArguments = Parameters<Process["step"]>;
 
 /** Wraps a process to alter its response to some inputs. `change` receives the steps of the correct code. */
 const changed = (
   process: object,
-  change: (steps: readonly Step[], ...given: Given) => Step | readonly Step[] | undefined,
+  change: (steps: readonly Step[], ...given: StepArguments) => Step | readonly Step[] | undefined,
 ): Process => {
-  const right = process as Process;
+  const correct = process as Process;
   return {
-    ...right,
+    ...correct,
     step(...given) {
-      const steps = right.step(...given) ?? [];
+      const steps = correct.step(...given) ?? [];
       return change(Array.isArray(steps) ? steps : [steps as Step], ...given);
     },
   };
@@ -26,14 +26,14 @@ const changed = (
 const aborted = { state: { vote: "Aborted" }, store: { vote: "Aborted" } };
 
 /** A coordinator that commits after only `votes` votes. */
-const hasty = (votes: number): Process =>
+const commitsAfter = (votes: number): Process =>
   changed(coordinator, (steps, state, input, me) => {
     if (input.type !== "Ready") return steps;
     const ResourceManager = me.nodes.ResourceManager.slice(0, votes);
     return (coordinator as Process).step(state, input, { ...me, nodes: { ...me.nodes, ResourceManager } });
   });
 
-export const mistakes = {
+export const plantedBugs = {
   "a prepared manager aborts on its own after a timeout": {
     rule: "§3.1, RMPrepare",
     processes: {
@@ -134,10 +134,13 @@ export const mistakes = {
     shows: "r1 labels its step as giveUp, but the matching model actions are: chooseToAbort",
   },
 
-  "one vote is enough": { processes: { Coordinator: hasty(1) }, shows: "coordinator.decision Committed Aborted" },
+  "one vote is enough": {
+    processes: { Coordinator: commitsAfter(1) },
+    shows: "coordinator.decision Committed Aborted",
+  },
   "two votes are enough": {
     rule: "§3.1, TMCommit",
-    processes: { Coordinator: hasty(2) },
+    processes: { Coordinator: commitsAfter(2) },
     shows: "coordinator.decision Committed Aborted",
     search: 1,
     by: "both",

@@ -1,5 +1,5 @@
 // The names of the model TwoPhase (models/two-phase-commit.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Coordinator {
   readonly name: "coordinator";
@@ -12,7 +12,7 @@ export interface Coordinator {
   readonly inputs:
     | { readonly type: "Ready"; readonly from: ResourceManager["name"] }
     | { readonly type: "commit" | "abort"; readonly from: string };
-  readonly sends: { readonly type: "Commit" | "Abort"; readonly to: Some<ResourceManager["name"]> };
+  readonly sends: { readonly type: "Commit" | "Abort"; readonly to: OneOrMany<ResourceManager["name"]> };
   readonly actions: "on Ready" | "commit" | "abort";
   readonly nodes: {
     readonly Coordinator: readonly [Coordinator["name"]];
@@ -29,7 +29,7 @@ export interface ResourceManager {
   readonly inputs:
     | { readonly type: "Commit" | "Abort"; readonly from: Coordinator["name"] }
     | { readonly type: "prepare" | "chooseToAbort"; readonly from: string };
-  readonly sends: { readonly type: "Ready"; readonly to: Some<Coordinator["name"]> };
+  readonly sends: { readonly type: "Ready"; readonly to: OneOrMany<Coordinator["name"]> };
   readonly actions: "prepare" | "chooseToAbort" | "on Commit" | "on Abort";
   readonly nodes: {
     readonly Coordinator: readonly [Coordinator["name"]];

@@ -22,14 +22,20 @@ export const contract = {
   "a change is applied if its base is current, and the reply has the stored copies": (call: Call) => {
     const { me, before, input, after, steps } = call;
     if (!["read", "update", "reconcile"].includes(input?.type)) return undefined;
-    const isMade = input.type !== "read" && isCurrent(call);
-    if (isMade ? before.file === after.file || after.file.content !== input.content : before !== after)
-      return `${me.name} ${isMade ? "does not write" : "writes"} ${input.content}`;
+    const isApplied = input.type !== "read" && isCurrent(call);
+    if (isApplied ? before.file === after.file || after.file.content !== input.content : before !== after)
+      return `${me.name} ${isApplied ? "does not write" : "writes"} ${input.content}`;
     const { file, rival, clock } = after;
-    const due = { type: isMade || input.type === "read" ? "holds" : "stale", to: input.from, file, rival, clock };
-    return steps.length === 1 && isSame(effectsOf(call).sent, [due])
+    const expected = {
+      type: isApplied || input.type === "read" ? "holds" : "stale",
+      to: input.from,
+      file,
+      rival,
+      clock,
+    };
+    return steps.length === 1 && isSame(effectsOf(call).sent, [expected])
       ? undefined
-      : `${me.name} does not end the step with the reply ${due.type}`;
+      : `${me.name} does not end the step with the reply ${expected.type}`;
   },
 
   "events are ordered by their vector timestamps": (call: Call) =>
@@ -42,9 +48,9 @@ export const contract = {
     const { me, input } = call;
     const { sent, timers } = effectsOf(call);
     if (input?.type === "send" && sent.length !== 1) return `${me.name} does not send its copy exactly once`;
-    const due = input?.type === "send" ? [input.peer] : input?.type.endsWith("start") ? me.peers : [];
-    return `${timers.map(({ peer }) => peer)}` === `${due}`
+    const expected = input?.type === "send" ? [input.peer] : input?.type.endsWith("start") ? me.peers : [];
+    return `${timers.map(({ peer }) => peer)}` === `${expected}`
       ? undefined
-      : `${me.name} does not start the timers for [${due}]`;
+      : `${me.name} does not start the timers for [${expected}]`;
   },
 };

@@ -2,7 +2,7 @@
  * Vector clocks (Mattern, "Virtual Time and Global States of Distributed Systems", 1989) and version vectors (Parker et al.,
  * IEEE TSE 1983): sites that share a file, order their events, and detect conflicting updates.
  */
-import type { Me, Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { VectorClocks } from "./model.ts";
 import { missing, properties } from "./properties.ts";
@@ -10,7 +10,7 @@ import { type Copy, type State, site } from "./site.ts";
 import { workload } from "./workload.ts";
 
 /** The inputs for the lock-step check, including clients that have read one of the first versions. */
-const inputs = ({ name, peers }: Me) => [
+const inputs = ({ name, peers }: NodeContext) => [
   ...[{}, { n1: 1 }].map((base) => ({ type: "update", from: "client", base, content: name })),
   { type: "reconcile", from: "client", base: { n1: 1, n2: 1 }, content: "both" },
   { type: "read", from: "client" },

@@ -1,6 +1,6 @@
 /** Planted bugs that are common in implementations of vector clocks and version vectors. */
 
-export const mistakes = {
+export const plantedBugs = {
   "an event does not advance the clock": {
     rule: "Mattern: each event ticks",
     edits: [["site.ts", "increment(following.clock, turn.me.name)", "following.clock"]],

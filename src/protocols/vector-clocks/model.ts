@@ -1,5 +1,5 @@
 // The names of the model VectorClocks (models/vector-clocks.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Site {
   readonly name: `n${number}`;
@@ -20,7 +20,7 @@ export interface Site {
     | { readonly type: "send"; readonly from: string; readonly peer: Site["name"] };
   readonly sends: {
     readonly type: "Copy";
-    readonly to: Some<Site["name"]>;
+    readonly to: OneOrMany<Site["name"]>;
     readonly clock: { readonly [key in Site["name"]]?: number };
     readonly version: { readonly [key in Site["name"]]?: number };
   };

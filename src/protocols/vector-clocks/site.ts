@@ -62,7 +62,7 @@ interface Own {
   readonly sends: (Answer | Copy) & { readonly to: string };
 }
 
-type Turning = Turn<Names, Own>;
+type SiteTurn = Turn<Names, Own>;
 
 export const site: Omit<Process<Names, Own>, "shows"> = {
   recover({ journal = [], ...files }, { nodes }) {
@@ -117,12 +117,12 @@ export const site: Omit<Process<Names, Own>, "shows"> = {
       record(turn, { clock: join(turn.state.clock, clock), cause: [from, clock[from]!] });
     },
 
-    start: meetPeers,
-    restart: meetPeers,
+    start: startGossip,
+    restart: startGossip,
   }),
 };
 
-function meetPeers({ me, later }: Turning): void {
+function startGossip({ me, later }: SiteTurn): void {
   for (const peer of me.peers) later({ type: "send", peer, after: "gossip" });
 }
 
@@ -130,7 +130,7 @@ function meetPeers({ me, later }: Turning): void {
  * Applies a change only if the client has read the version that it replaces. A duplicated request is therefore applied
  * only once.
  */
-function change(turn: Turning, request: Change & { from: string }, replaced: Vector, rival: File | null): void {
+function change(turn: SiteTurn, request: Change & { from: string }, replaced: Vector, rival: File | null): void {
   const { from, base = {}, content } = request;
   const isCurrent = compare(base, replaced) === "equal";
   if (isCurrent) {
@@ -141,12 +141,12 @@ function change(turn: Turning, request: Change & { from: string }, replaced: Vec
 }
 
 /** Mattern: each event increments its own site's entry, so that it is later than everything that precedes it. */
-function record(turn: Turning, following: Event): void {
+function record(turn: SiteTurn, following: Event): void {
   const event = { ...following, clock: increment(following.clock, turn.me.name) };
   turn.update({ clock: event.clock, journal: [...turn.state.journal, event] });
   turn.append({ journal: [event] });
 }
 
-function answer({ state: { file, rival, clock }, send }: Turning, to: string, type: "holds" | "stale"): void {
+function answer({ state: { file, rival, clock }, send }: SiteTurn, to: string, type: "holds" | "stale"): void {
   send({ type, to, file, rival, clock });
 }

@@ -3,8 +3,8 @@
  * disk. The paper assumes channels that lose nothing until they close. These channels continue after a loss, so a
  * follower checks for gaps itself, and treats a gap as a closed connection.
  */
-import { lookForLeader, trust } from "./election.ts";
-import { including, isQuorum, leadershipOf, note, othersOf } from "./state.ts";
+import { lookForLeader, renewTimeout } from "./election.ts";
+import { including, isQuorum, leadershipOf, othersOf, updateLeadership } from "./state.ts";
 import { execute, resultOf } from "./store.ts";
 import type { History, Name, Rules, State, Turn } from "./types.ts";
 
@@ -27,7 +27,7 @@ function accept({ state, update, append }: Turn, transaction: History[number]): 
  * them.
  */
 export function acknowledge(turn: Turn, server: Name, upTo: number): boolean {
-  const { accepted } = note(turn, { accepted: { ...turn.state.leadership!.accepted, [server]: upTo } });
+  const { accepted } = updateLeadership(turn, { accepted: { ...turn.state.leadership!.accepted, [server]: upTo } });
   const enough = Object.values(accepted).filter((length) => length >= upTo);
   return isQuorum(turn, enough);
 }
@@ -54,11 +54,11 @@ export function deliver({ state, update, send }: Turn, upTo: number): void {
 }
 
 /** §IV: a leader remains in office as long as it keeps hearing from a quorum. */
-function hear(turn: Turn, follower: Name): void {
-  const { alive } = note(turn, { alive: including(turn.state.leadership!.alive, follower) });
+function recordAlive(turn: Turn, follower: Name): void {
+  const { alive } = updateLeadership(turn, { alive: including(turn.state.leadership!.alive, follower) });
   if (!isQuorum(turn, [turn.me.name, ...alive])) return;
-  note(turn, { alive: [] });
-  trust(turn);
+  updateLeadership(turn, { alive: [] });
+  renewTimeout(turn);
 }
 
 export const broadcast: Rules = {
@@ -91,7 +91,7 @@ export const broadcast: Rules = {
   /** l.3.2: a proposal is committed once a quorum has accepted it. */
   Ack(turn, { from, epoch, upTo }) {
     if (leadershipOf(turn.state, epoch)?.accepted[from] === undefined) return;
-    hear(turn, from);
+    recordAlive(turn, from);
     if (acknowledge(turn, from, upTo) && upTo > turn.state.delivered) commit(turn, upTo);
   },
 

@@ -18,80 +18,82 @@ let last: { readonly call: Call; readonly step: Step } | undefined;
 /**
  * Builds a rule that compares what a step did with what was expected. `does` is the verb phrase of its error message.
  */
-const owes = (does: string, compare: (step: Step) => readonly [done: unknown, due: unknown]) => (call: Call) => {
+const comparing = (does: string, compare: (step: Step) => readonly [done: unknown, due: unknown]) => (call: Call) => {
   if (!call.input) return undefined;
   if (last?.call !== call) last = { call, step: Object.assign(effectsOf(call), call) as Step };
-  const [done, due] = compare(last.step);
-  return String(done) === String(due) ? undefined : `${call.me.name} ${does} [${done}], expected [${due}]`;
+  const [done, expected] = compare(last.step);
+  return String(done) === String(expected) ? undefined : `${call.me.name} ${does} [${done}], expected [${expected}]`;
 };
 
 export const contract = {
-  "§IV: a server adopts a leader, and abandons it only for a valid reason": owes("follows", (step) => {
+  "§IV: a server adopts a leader, and abandons it only for a valid reason": comparing("follows", (step) => {
     const { me, before, input, after } = step;
-    if (before.leader) return [after.leader, isOver(step) ? null : before.leader];
+    if (before.leader) return [after.leader, mayAbandonLeader(step) ? null : before.leader];
     if (input.type === "follow" && input.other !== me.name) return [after.leader, input.other];
     return [after.leader, input.type === "lead" ? me.name : input.type === "Ping" ? input.from : null];
   }),
 
-  "§IV: a leader sends its heartbeat to every peer": owes("sends heartbeats to", (step) => [
+  "§IV: a leader sends its heartbeat to every peer": comparing("sends heartbeats to", (step) => [
     step.sent.flatMap(({ type, to }) => (type === "Ping" ? to : [])),
     step.input.type === "heartbeat" && step.before.leadership ? step.me.peers : [],
   ]),
 
-  "§IV: every wait has a timer": owes("starts the timers", (step) => {
+  "§IV: every wait has a timer": comparing("starts the timers", (step) => {
     const { before, input, after, sent, timers } = step;
     const isNew = before.leader !== after.leader || input.type.endsWith("start");
     const isHeard = input.type === "Ping" ? sent.length > 0 : hearsQuorum(step);
-    const due = [
-      after.leader && (isNew || isHeard || getsOn(step)) && "giveUp silence",
+    const expected = [
+      after.leader && (isNew || isHeard || advancesHandshake(step)) && "giveUp silence",
       after.leadership && (isNew ? "heartbeat 0" : input.type === "heartbeat" && "heartbeat heartbeat"),
       !after.leader && isNew && "lead election",
     ];
-    return [timers.map(({ type, after }) => `${type} ${after}`).sort(), due.filter(Boolean)];
+    return [timers.map(({ type, after }) => `${type} ${after}`).sort(), expected.filter(Boolean)];
   }),
 
-  "l.1.1, l.2.1: a leader proposes its epoch, and itself, to a quorum": owes(
+  "l.1.1, l.2.1: a leader proposes its epoch, and itself, to a quorum": comparing(
     "counts a group (including itself) of size",
     (step) =>
-      step.after.leadership && getsOn(step)
+      step.after.leadership && advancesHandshake(step)
         ? [step.sent.length + 1, Math.floor(step.me.nodes.Server.length / 2) + 1]
         : [0, 0],
   ),
 
-  "§IV: a leader must hear from a new quorum to renew its timeout": owes("has heard from", (step) => [
+  "§IV: a leader must hear from a new quorum to renew its timeout": comparing("has heard from", (step) => [
     step.after.leadership?.alive ?? [],
     step.after.leadership && !hearsQuorum(step) ? aliveIn(step) : [],
   ]),
 
-  "a client gets its result or a redirect to the leader, or its command is proposed": owes("answers", (step) => [
+  "a client gets its result or a redirect to the leader, or its command is proposed": comparing("answers", (step) => [
     step.sent.flatMap(({ type, to, sequence, leader }) => (sequence ? [[type, to, sequence, leader]] : [])),
-    answersDue(step),
+    expectedReplies(step),
   ]),
 
-  "a `done` reply includes the result": owes("omits the result in its reply to", ({ sent }) => [
+  "a `done` reply includes the result": comparing("omits the result in its reply to", ({ sent }) => [
     sent.flatMap(({ type, to, result }) => (type === "done" && !result ? to : [])),
     [],
   ]),
 
-  "l.3.1: a primary proposes a new command exactly once": owes("extends its history by", ({ before, input, after }) =>
-    input.type === "propose"
-      ? [after.history.length - before.history.length, Number(isPrimary(before) && !isDone(before, input.value))]
-      : [0, 0],
+  "l.3.1: a primary proposes a new command exactly once": comparing(
+    "extends its history by",
+    ({ before, input, after }) =>
+      input.type === "propose"
+        ? [after.history.length - before.history.length, Number(isPrimary(before) && !isDone(before, input.value))]
+        : [0, 0],
   ),
 
-  "§IV: persistent state is saved in one write, before any message is sent": owes("writes", (step) => [
+  "§IV: persistent state is saved in one write, before any message is sent": comparing("writes", (step) => [
     step.steps.flatMap(({ store, append }, at) => (store || append ? (at === 0 ? "first" : "later") : [])),
-    getsOn(step) || step.before.history.length !== step.after.history.length ? ["first"] : [],
+    advancesHandshake(step) || step.before.history.length !== step.after.history.length ? ["first"] : [],
   ]),
 };
 
 /** Whether the step promises an epoch or accepts a leader. */
-const getsOn = ({ before, after }: Step) =>
+const advancesHandshake = ({ before, after }: Step) =>
   before.acceptedEpoch !== after.acceptedEpoch || (before.phase === "Discovery" && after.phase === "Synchronization");
 const isPrimary = ({ leadership, phase }: State) => leadership !== null && phase === "Broadcast";
 const isDone = ({ store }: State, { client, sequence }: Command) => store.sessions.get(client)?.sequence === sequence;
 
-function isOver({ before: { leader, leadership, phase, acceptedEpoch, history }, input }: Step): boolean {
+function mayAbandonLeader({ before: { leader, leadership, phase, acceptedEpoch, history }, input }: Step): boolean {
   if (input.type === "giveUp") return true;
   if (input.type === "CEpoch") return Boolean(leadership?.best) && input.epoch > acceptedEpoch;
   if (input.from !== leader || phase === "Discovery" || !("epoch" in input)) return false;
@@ -109,7 +111,7 @@ function aliveIn({ me, before: { leadership, acceptedEpoch }, input }: Step): re
 
 const hearsQuorum = (step: Step) => step.input.type === "Ack" && 2 * aliveIn(step).length >= step.me.peers.length;
 
-function answersDue({ before, input, after }: Step): readonly unknown[] {
+function expectedReplies({ before, input, after }: Step): readonly unknown[] {
   const done = ({ client, sequence }: Command) => ["done", client, sequence, null];
   if (input.type === "propose") {
     const { value } = input;

@@ -1,12 +1,12 @@
 /** Phase 1, discovery. A quorum promises a new epoch, and the leader selects the initial history of that epoch. */
-import { lookForLeader, trust } from "./election.ts";
-import { including, isQuorum, leadershipOf, note, othersOf } from "./state.ts";
+import { lookForLeader, renewTimeout } from "./election.ts";
+import { including, isQuorum, leadershipOf, othersOf, updateLeadership } from "./state.ts";
 import { admit, synchronize } from "./synchronization.ts";
 import type { Name, Rules, Turn } from "./types.ts";
 
 function promise(turn: Turn, epoch: number): void {
   turn.keep({ acceptedEpoch: epoch });
-  trust(turn);
+  renewTimeout(turn);
 }
 
 /**
@@ -14,11 +14,11 @@ function promise(turn: Turn, epoch: number): void {
  */
 function gatherPromise(turn: Turn, follower: Name, last: number): void {
   const { leadership, currentEpoch, history } = turn.state;
-  const { promises } = note(turn, { promises: { ...leadership!.promises, [follower]: last } });
+  const { promises } = updateLeadership(turn, { promises: { ...leadership!.promises, [follower]: last } });
   if (!isQuorum(turn, Object.keys(promises))) return;
   const epoch = Math.max(...Object.values(promises)) + 1;
   promise(turn, epoch);
-  note(turn, { followers: [turn.me.name], best: { currentEpoch, history } });
+  updateLeadership(turn, { followers: [turn.me.name], best: { currentEpoch, history } });
   turn.send({ type: "NewEpoch", to: othersOf(turn, Object.keys(promises)), epoch });
 }
 
@@ -49,8 +49,8 @@ export const discovery: Rules = {
     if (turn.state.phase !== "Discovery") return admit(turn, from);
     const best = leadership.best!;
     const ahead = currentEpoch - best.currentEpoch || history.length - best.history.length;
-    if (ahead > 0) note(turn, { best: { currentEpoch, history } });
-    const { followers } = note(turn, { followers: including(leadership.followers, from) });
+    if (ahead > 0) updateLeadership(turn, { best: { currentEpoch, history } });
+    const { followers } = updateLeadership(turn, { followers: including(leadership.followers, from) });
     if (isQuorum(turn, followers)) synchronize(turn);
   },
 };

@@ -14,13 +14,13 @@ export function lookForLeader({ update, later }: Turn): void {
  * Restarts the timeout after which a server abandons its leader or followers. It is called on each step of the
  * handshake, and then on heartbeats.
  */
-export const trust = ({ later }: Turn): void => later({ type: "giveUp", after: "silence" });
+export const renewTimeout = ({ later }: Turn): void => later({ type: "giveUp", after: "silence" });
 
 /** f.1.1: a follower sends its last promised epoch to the prospective leader. */
 export function follow(turn: Turn, leader: Name): void {
   turn.update({ phase: "Discovery", leader });
   turn.send({ type: "CEpoch", to: leader, epoch: turn.state.acceptedEpoch });
-  trust(turn);
+  renewTimeout(turn);
 }
 
 export const election: Rules = {
@@ -41,6 +41,6 @@ export const election: Rules = {
     const leadership = { promises, followers: [], best: null, accepted: {}, alive: [] };
     turn.update({ phase: "Discovery", leader: me.name, leadership });
     turn.later({ type: "heartbeat", after: 0 });
-    trust(turn);
+    renewTimeout(turn);
   },
 };

@@ -4,7 +4,7 @@
  * a proposal rejoins from the start.
  */
 import { deliver } from "./broadcast.ts";
-import { follow, lookForLeader, trust } from "./election.ts";
+import { follow, lookForLeader, renewTimeout } from "./election.ts";
 import type { Rules } from "./types.ts";
 
 export const heartbeats: Rules = {
@@ -23,6 +23,6 @@ export const heartbeats: Rules = {
     if (epoch !== currentEpoch || proposed !== history.length) return lookForLeader(turn);
     deliver(turn, committed);
     turn.send({ type: "Ack", to: from, epoch, upTo: proposed });
-    trust(turn);
+    renewTimeout(turn);
   },
 };

@@ -1,7 +1,7 @@
 /** Planted bugs for Zab, organized by the steps of §IV. A `link` points to a real implementation that had the bug. */
 const acceptance = "turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });";
 
-export const mistakes = {
+export const plantedBugs = {
   "the new epoch is not later than the promised ones": {
     rule: "l.1.1",
     edits: [["discovery.ts", "Object.values(promises)) + 1", "Object.values(promises))"]],

@@ -1,5 +1,5 @@
 // The names of the model Zab (models/zab.spec), for code. Written by `check types`: do not edit.
-import type { Model, Some } from "lockstep";
+import type { Model, OneOrMany } from "lockstep";
 
 export interface Server<Value = unknown> {
   readonly name: `s${number}`;
@@ -83,10 +83,10 @@ export interface Server<Value = unknown> {
     | { readonly type: "lead" | "giveUp" | "heartbeat"; readonly from: string }
     | { readonly type: "propose"; readonly from: string; readonly value: Value };
   readonly sends:
-    | { readonly type: "CEpoch" | "NewEpoch"; readonly to: Some<Server["name"]>; readonly epoch: number }
+    | { readonly type: "CEpoch" | "NewEpoch"; readonly to: OneOrMany<Server["name"]>; readonly epoch: number }
     | {
         readonly type: "AckEpoch";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly currentEpoch: number;
         readonly history: readonly {
@@ -98,7 +98,7 @@ export interface Server<Value = unknown> {
       }
     | {
         readonly type: "NewLeader";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly history: readonly {
           readonly epoch: number;
@@ -109,13 +109,13 @@ export interface Server<Value = unknown> {
       }
     | {
         readonly type: "AckLeader" | "Ack" | "Commit";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly upTo: number;
       }
     | {
         readonly type: "Propose";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly transaction: {
           readonly epoch: number;
@@ -126,7 +126,7 @@ export interface Server<Value = unknown> {
       }
     | {
         readonly type: "Ping";
-        readonly to: Some<Server["name"]>;
+        readonly to: OneOrMany<Server["name"]>;
         readonly epoch: number;
         readonly proposed: number;
         readonly committed: number;

@@ -14,7 +14,7 @@ export const properties = () => {
   const disks = new Map<string, History>();
 
   return {
-    OnePrimaryPerEpoch: ofEach((name, { leadership, phase, currentEpoch }) => {
+    OnePrimaryPerEpoch: perServer((name, { leadership, phase, currentEpoch }) => {
       if (!leadership || phase === "Discovery") return undefined;
       const first = primaries.get(currentEpoch) ?? name;
       primaries.set(currentEpoch, first);
@@ -22,7 +22,7 @@ export const properties = () => {
     }),
 
     /** Total order and agreement: every server delivers a prefix of the same sequence. */
-    TotalOrder: ofEach((name, { history, delivered }, before) => {
+    TotalOrder: perServer((name, { history, delivered }, before) => {
       for (let at = before?.delivered ?? 0; at < delivered; at++) {
         if (!history[at]) return `${name} delivers a transaction that is not in its history`;
         order[at] ??= history[at]!;
@@ -33,7 +33,7 @@ export const properties = () => {
     }),
 
     /** Local and global primary order: a history is sorted by epoch, with no gaps within an epoch. */
-    PrimaryOrder: ofEach((name, { history }, before) => {
+    PrimaryOrder: perServer((name, { history }, before) => {
       if (history === before?.history) return undefined;
       const stray = history.find(({ epoch, counter }, at) => {
         const last = history[at - 1] ?? { epoch: 0, counter: 0 };
@@ -43,13 +43,13 @@ export const properties = () => {
     }),
 
     /** A primary has delivered everything that was delivered in earlier epochs. */
-    PrimaryIntegrity: ofEach((name, { leadership, phase, currentEpoch, delivered }) =>
+    PrimaryIntegrity: perServer((name, { leadership, phase, currentEpoch, delivered }) =>
       leadership && phase === "Broadcast" && (order[delivered]?.epoch ?? currentEpoch) < currentEpoch
         ? `${name} is primary but has not delivered ${textOf(order[delivered])}`
         : undefined,
     ),
 
-    DeliveredIsKept: ofEach((name, { history, ensemble }) => {
+    DeliveredIsKept: perServer((name, { history, ensemble }) => {
       disks.set(name, history);
       const last = textOf(order.at(-1));
       const keeping = [...disks.values()].filter((one) => textOf(one[order.length - 1]) === last);
@@ -59,7 +59,7 @@ export const properties = () => {
 };
 
 /** Turns a per-server check into a property that runs it on each server whose state has changed. */
-function ofEach(check: (name: string, state: State, before: State | undefined) => string | undefined) {
+function perServer(check: (name: string, state: State, before: State | undefined) => string | undefined) {
   const known = new Map<string, State>();
   return (states: ReadonlyMap<string, State>) => {
     for (const [name, state] of states) {

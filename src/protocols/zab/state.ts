@@ -2,7 +2,7 @@
 import type { Leadership, Name, State, Turn } from "./types.ts";
 
 /** Updates the leader's state, and returns the new value. */
-export function note({ state, update }: Turn, changes: Partial<Leadership>): Leadership {
+export function updateLeadership({ state, update }: Turn, changes: Partial<Leadership>): Leadership {
   const leadership = { ...state.leadership!, ...changes };
   update({ leadership });
   return leadership;

@@ -3,8 +3,8 @@
  * new is proposed.
  */
 import { acknowledge, commit } from "./broadcast.ts";
-import { trust } from "./election.ts";
-import { including, leadershipOf, note, othersOf } from "./state.ts";
+import { renewTimeout } from "./election.ts";
+import { including, leadershipOf, othersOf, updateLeadership } from "./state.ts";
 import type { History, Name, Rules, Turn } from "./types.ts";
 
 /**
@@ -14,7 +14,7 @@ import type { History, Name, Rules, Turn } from "./types.ts";
 function acceptLeader(turn: Turn, history: History): void {
   turn.keep({ currentEpoch: turn.state.acceptedEpoch, history });
   turn.update({ phase: "Synchronization" });
-  trust(turn);
+  renewTimeout(turn);
 }
 
 /** l.2.1: the leader proposes itself, with the initial history. */
@@ -28,7 +28,7 @@ export function synchronize(turn: Turn): void {
 /** l.3.3: sends a follower everything proposed so far, and adds it to the recipients of future proposals. */
 export function admit(turn: Turn, follower: Name): void {
   const { leadership, currentEpoch: epoch, history } = turn.state;
-  note(turn, { followers: including(leadership!.followers, follower) });
+  updateLeadership(turn, { followers: including(leadership!.followers, follower) });
   turn.send({ type: "NewLeader", to: follower, epoch, history });
 }
 

@@ -7,21 +7,21 @@ import type { Operation } from "./store.ts";
 import type { Answer } from "./types.ts";
 
 /** Durations in milliseconds. */
-const [patience, forAnswer, forElection] = [60_000, 500, 50];
+const [totalTimeout, replyTimeout, electionDelay] = [60_000, 500, 50];
 
 export function* workload(operation: Operation, { name: client, operation: sequence, nodes, random }: Client) {
   const servers = nodes.Server!;
   const request = { type: "propose", value: { client, sequence, operation } };
   let leader: string | null = null;
-  for (let waited = 0; waited < patience; ) {
+  for (let waited = 0; waited < totalTimeout; ) {
     const to: string = leader ?? servers[Math.floor(random() * servers.length)]!;
-    let answer: Answer | undefined = yield { to, request, within: forAnswer };
+    let answer: Answer | undefined = yield { to, request, within: replyTimeout };
     // Skip late replies. Retrying on each one would multiply them.
-    while (answer && answer.sequence !== sequence) answer = yield { within: forAnswer };
-    waited += answer ? forElection : forAnswer;
+    while (answer && answer.sequence !== sequence) answer = yield { within: replyTimeout };
+    waited += answer ? electionDelay : replyTimeout;
     // Follow only one redirect in a row. If the named leader also refuses, an election is in progress.
     leader = answer?.type === "notPrimary" && !leader ? answer.leader : null;
-    if (answer?.type === "notPrimary" && !leader) answer = yield { within: forElection };
+    if (answer?.type === "notPrimary" && !leader) answer = yield { within: electionDelay };
     if (answer?.type === "done" && answer.sequence === sequence) return answer.result;
   }
   return undefined;

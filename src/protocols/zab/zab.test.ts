@@ -2,12 +2,18 @@
  * Tests a server that has promised a later epoch than its leader's. Small searches do not reach this case, and it is
  * rare in simulated runs.
  */
-import { effectsOf, type Me, type Process } from "lockstep";
+import { effectsOf, type NodeContext, type Process } from "lockstep";
 import { expect, it } from "vitest";
 import { server } from "./server.ts";
 
 const { recover, step } = server as Process;
-const me: Me = { name: "s1", peers: ["s2", "s3"], nodes: { Server: ["s1", "s2", "s3"] }, names: {}, parameters: {} };
+const me: NodeContext = {
+  name: "s1",
+  peers: ["s2", "s3"],
+  nodes: { Server: ["s1", "s2", "s3"] },
+  names: {},
+  parameters: {},
+};
 
 /** Returns the state of s1 after these inputs, and the messages that it sent for the last one. */
 function after(disk: object, ...inputs: readonly object[]) {

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { wordsOfCommand } from "../../../src/node/program.ts";
+import { splitCommand } from "../../../src/node/program.ts";
 import { installedProject } from "../installed/package.ts";
 import { type Called, installedProgram } from "../installed/program.ts";
 
@@ -64,7 +64,7 @@ const others = ["node", "go"];
 
 /** The words of a command line, quotes and `npx` left out. */
 export function wordsOf(command: string): readonly string[] {
-  const words = [...(wordsOfCommand(command) ?? [])];
+  const words = [...(splitCommand(command) ?? [])];
   if (words[0] === "npx") words.shift();
   if (!["check", "lockstep", ...others].includes(words[0] ?? "")) throw new Error(`not a command of ours: ${command}`);
   return words;

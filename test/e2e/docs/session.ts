@@ -66,8 +66,8 @@ export function createSession(columns = 80): Session {
         },
         now: () => performance.now(),
         onInterrupt: () => () => {},
-        breathe: () => Promise.resolve(),
-        endable: (work) => ({ value: work() }),
+        yieldToEventLoop: () => Promise.resolve(),
+        cancellable: (work) => ({ value: work() }),
       };
       const code = await main(args, host);
       return { code, text, output };

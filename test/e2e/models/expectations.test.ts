@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { breaksSome, keepsAll } from "../../../src/apps/cli/check/examples.ts";
+import { expectsAllToHold, expectsAxiomViolation } from "../../../src/apps/cli/check/examples.ts";
 import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { axiomsOf } from "../../../src/checker/checker/index.ts";
 import { runScenario } from "../../../src/checker/counterexample/index.ts";
@@ -111,9 +111,9 @@ describe("the theories in spec/", () => {
           .flatMap(configurations)
           .filter((check) => check.name !== "deep");
       const satisfies = checksWhere(({ only, except }) => !only && except.length === 0).some((check) =>
-        keepsAll(check, axioms),
+        expectsAllToHold(check, axioms),
       );
-      const violates = checksWhere(() => true).some((check) => breaksSome(check, axioms));
+      const violates = checksWhere(() => true).some((check) => expectsAxiomViolation(check, axioms));
       const isExcused = (verb: string) => theory.doc?.includes(`No model ${verb} it:`);
       expect({ satisfies, violates }).toEqual({ satisfies: !isExcused("satisfies"), violates: !isExcused("violates") });
     },

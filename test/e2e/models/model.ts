@@ -13,12 +13,12 @@ import { asSearchable, createMachine, type Machine, type State } from "../../../
 import {
   type Configuration,
   configurations,
+  expectedViolations,
   type Library,
   link,
   lower,
   type Model,
   type Program,
-  violationsOf,
 } from "../../../src/language/ir/index.ts";
 import { type File, parse, type Setting, type Unit } from "../../../src/language/syntax/index.ts";
 
@@ -94,7 +94,7 @@ function modelUnit({ units }: Pick<File, "units">): Unit {
 
 /** With the properties that `--all` looks at as their `checks`. */
 export const configurationsOf = (path: string): readonly Configuration[] =>
-  configurations(modelUnit(read(path))).map((one) => ({ ...one, checks: violationsOf(one) ?? one.checks }));
+  configurations(modelUnit(read(path))).map((one) => ({ ...one, checks: expectedViolations(one) ?? one.checks }));
 
 /** The settings of each member of a family; any other configuration has one member, which sets nothing. */
 export const membersOf = (path: string, configuration: Configuration): readonly string[] =>

@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { type Phase, positionAt } from "../../../src/base/source/index.ts";
 import { compileAndSearch } from "../../../src/checker/checker/compiled.ts";
-import { type Figures, search } from "../../../src/checker/explore/index.ts";
+import { type SearchStatistics, search } from "../../../src/checker/explore/index.ts";
 import { asSearchable, createMachine, type Machine } from "../../../src/checker/interpreter/index.ts";
 import {
   type Configuration,
@@ -22,7 +22,7 @@ import type { Found } from "../../fuzz/soundness/examine.ts";
 export interface Exploration {
   readonly model: Model;
   readonly configuration: Configuration;
-  readonly figures: Figures;
+  readonly figures: SearchStatistics;
   /** `holds`, `violates Agreement`, `deadlock`, or the message of a model error. */
   readonly verdict: string;
 }

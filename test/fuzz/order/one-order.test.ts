@@ -1,6 +1,6 @@
 /** Orders that are easily overlooked: the middle one of three is the same forwards and backwards. */
 import { describe, expect, it } from "vitest";
-import { exchanges, namedOrders, symmetryOf } from "../../../src/language/ir/index.ts";
+import { namedOrders, symmetricSwaps, symmetryOf } from "../../../src/language/ir/index.ts";
 import { interpreted } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { modelIn } from "../soundness/examine.ts";
@@ -74,7 +74,7 @@ describe("where there are too many orders", () => {
   it("members keep their names, and it is said", async () => {
     const model = modelIn(certificate(7, 4));
     expect(await verdicts(certificate(7, 4).replace(/^property.*$/m, ""))).toEqual(["holds ", "holds "]);
-    expect(exchanges(model)).toEqual([]);
+    expect(symmetricSwaps(model)).toEqual([]);
     expect(namedOrders(model).map(({ what }) => what)).toEqual(["the loop over votes"]);
     const { sorts, refused } = symmetryOf({ ...model, behaviours: { ...model.behaviours, properties: [] } });
     expect(sorts).toEqual([]);
@@ -84,14 +84,14 @@ describe("where there are too many orders", () => {
   });
 
   it("the same of a round", () => {
-    expect(exchanges(modelIn(round(7, 4)))).toEqual([]);
+    expect(symmetricSwaps(modelIn(round(7, 4)))).toEqual([]);
     expect(namedOrders(modelIn(round(7, 4))).map(({ what }) => what)).toEqual(["the round"]);
   });
 
   it("nothing of the kind where the text proves that none counts", () => {
     const text = certificate(7, 4).replace(/for p in votes .*$/m, "for p in votes { counted += 1 }");
     expect(namedOrders(modelIn(text))).toEqual([]);
-    expect(exchanges(modelIn(text))).not.toEqual([]);
+    expect(symmetricSwaps(modelIn(text))).not.toEqual([]);
   });
 });
 

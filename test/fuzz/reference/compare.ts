@@ -32,8 +32,8 @@ const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
   "few levels": { maxDepth: 2 },
 };
 
-export async function compareTwin(model: TwinModel, mostStates: number, ways: readonly Way[]): Promise<Compared> {
-  const wanted = expected(model, mostStates);
+export async function compareTwin(model: TwinModel, maxStates: number, ways: readonly Way[]): Promise<Compared> {
+  const wanted = expected(model, maxStates);
   if (!wanted) return { kind: "too large", differences: [] };
   let known: Job | undefined;
   const lowered = () => (known ??= jobIn(textOf(model), "Twin"));

@@ -25,7 +25,7 @@ export function declareStarts(hand: Hand): Starts {
   const all = [undefined, ...world.kinds].flatMap((owner) =>
     (owner?.fields ?? world.state).map((field) => ({ owner, field })),
   );
-  let mostWays = hand.isRoomy ? 16 : 8;
+  let maxWays = hand.isRoomy ? 16 : 8;
   for (const { owner, field } of all.toSorted((a, b) => ranks[a.field.storage] - ranks[b.field.storage])) {
     const kinds = world.kinds.map((kind) => ({ ...kind, fields: [], timers: [], tasks: [] }));
     const blind: Hand = { ...hand, world: { ...world, kinds, state: earlier(world.state), messages: [] } };
@@ -35,11 +35,11 @@ export function declareStarts(hand: Hand): Starts {
     const [name, values] = [fresh("x"), valuesOf(type)];
     const ways = values.length ** (owner?.sort.members.length ?? 1);
     const hasName = type.kind === "bool" || type.kind === "int" || type.kind === "cases";
-    if (one && !(hasName && ways <= mostWays && dice.chance(25))) {
+    if (one && !(hasName && ways <= maxWays && dice.chance(25))) {
       starts.set(field, { owner, text: `= ${one.text}`, values: (place) => [one.of(place)] });
       continue;
     }
-    mostWays /= ways;
+    maxWays /= ways;
     const where = truth(blind, withKnown(scope, local(name, type)), 0);
     starts.set(
       field,

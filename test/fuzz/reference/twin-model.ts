@@ -86,15 +86,15 @@ export interface Expected {
 }
 
 /** Undefined when there are too many states, or they take too long. */
-export const expected = (model: TwinModel, mostStates: number): Expected | undefined =>
-  ifDecided(() => byDefinition(model, mostStates));
+export const expected = (model: TwinModel, maxStates: number): Expected | undefined =>
+  ifDecided(() => byDefinition(model, maxStates));
 
-function byDefinition(model: TwinModel, mostStates: number): Expected | undefined {
+function byDefinition(model: TwinModel, maxStates: number): Expected | undefined {
   const { twin, claims, fair, terminal, constraints, abstractions } = model;
-  const notes: Notes = { orderShows: false, budget: { left: 60 * mostStates } };
+  const notes: Notes = { orderShows: false, budget: { left: 60 * maxStates } };
   const truths = (formulas: readonly Formula[], state: State) =>
     formulas.filter(({ on }) => on).map(({ of }) => of(placeIn(state, notes)));
-  const graph = explore(twin, (state) => truths(constraints, state).every(Boolean), mostStates);
+  const graph = explore(twin, (state) => truths(constraints, state).every(Boolean), maxStates);
   if (!graph) return undefined;
   // Outside the constraints nobody is told that an order shows, and what is enabled there is as unclear.
   for (const { state, isInside } of graph.nodes) if (!isInside) twin.steps(state, notes);

@@ -17,17 +17,17 @@ import { disguised } from "./disguises.ts";
 import { scenarios } from "./scenarios.ts";
 import { labelText, plainState, stateText } from "./texts.ts";
 
-const mostStates = 40;
-const mostSteps = 400;
+const maxStates = 40;
+const maxSteps = 400;
 /** From one state. */
-const mostBranches = 120;
+const maxBranches = 120;
 
 const newNotes = (): Notes => ({ orderShows: false, budget: { left: 500 } });
 
 export async function lookAtWalk(seed: number, run: number, print = false) {
   const model = rolled((dice) => makeModel(dice, true), seed, run);
   const { dice } = model.twin.hand;
-  if (model.twin.starts().length > mostBranches) return undefined;
+  if (model.twin.starts().length > maxBranches) return undefined;
   const runs = (dice.chance(25) && ifDecided(() => scenarios(model.twin, newNotes()))) || [];
   const text = disguised(dice, textOf(model)).replace(/^model Twin.*/m, (head) =>
     [head, ...runs.map((one) => one.text)].join("\n"),
@@ -80,10 +80,10 @@ class Walk {
     );
     for (const start of waiting.slice(0, 8)) ifDecided(() => this.#judge(["refinement"], start));
     let here: States | undefined;
-    for (let left = mostStates; left > 0 && waiting.length > 0 && this.#steps < mostSteps; left--) {
+    for (let left = maxStates; left > 0 && waiting.length > 0 && this.#steps < maxSteps; left--) {
       const from: States = here ?? dice.one(waiting);
       const found = isNew(from) ? ifDecided(() => this.#visit(from)) : [];
-      if (!found) this.#steps += mostBranches;
+      if (!found) this.#steps += maxBranches;
       const steps = found ?? [];
       if (this.#lines.length > 0) return [...this.#lines, `in ${stateText(from[0])}`];
       // Each action is as likely as another, however many steps it has.
@@ -129,7 +129,7 @@ class Walk {
     const [machine, model, notes] = [this.#machine, this.#model, newNotes()];
     const all = model.twin.steps(here[0], notes);
     this.#steps += all.length;
-    if (all.length > mostBranches) return [];
+    if (all.length > maxBranches) return [];
     this.#visited.set(machine.key(here[1]), here[1]);
     // Twins that are searched say what becomes of an order that shows.
     if (notes.orderShows) return [];

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "../../../src/language/syntax/index.ts";
-import { type OperatorName, operatorSpelt, operators } from "../../../src/language/syntax/lexer/operators.ts";
+import { type OperatorName, operatorForSpelling, operators } from "../../../src/language/syntax/lexer/operators.ts";
 import { scopeOf } from "../../e2e/editors/textmate.ts";
 import { textOf, twinOf } from "../../fuzz/reference/twin-model.ts";
 import { modelOf } from "../../fuzz/soundness/whole-model.ts";
@@ -18,7 +18,7 @@ const executed = operators.map(({ name }) => name);
 const ofStates = executed.filter((name) => !ofBehaviours.has(name));
 
 /** Random models hold an operator sooner or later. */
-const mostModels = 400;
+const maxModels = 400;
 
 /** The operators in expressions of the model: `=` in `state x = 1` is none. */
 function operatorsIn(text: string): ReadonlySet<OperatorName> {
@@ -26,7 +26,7 @@ function operatorsIn(text: string): ReadonlySet<OperatorName> {
   const visit = (part: unknown): void => {
     if (typeof part !== "object" || part === null) return;
     if ("symbol" in part && "kind" in part) {
-      const operator = operatorSpelt(String(part.symbol));
+      const operator = operatorForSpelling(String(part.symbol));
       if (operator) found.add(operator.name);
     }
     for (const [name, inner] of Object.entries(part)) if (name !== "span") visit(inner);
@@ -47,7 +47,7 @@ function missing(wanted: readonly OperatorName[], textNumber: (number: number) =
   return left;
 }
 
-const random = (make: (run: number) => string) => (run: number) => (run < mostModels ? make(run) : undefined);
+const random = (make: (run: number) => string) => (run: number) => (run < maxModels ? make(run) : undefined);
 
 describe("every operator", () => {
   it("is in the models on which the engine is compared with the interpreter", () => {

@@ -1,5 +1,5 @@
 /** A client's session goes through snapshots and changes of membership at once. */
-import { effectsOf, type Me, type Step, simulate } from "lockstep";
+import { effectsOf, type NodeContext, type Step, simulate } from "lockstep";
 import { expect, it } from "vitest";
 import { command } from "../../../src/protocols/raft/inputs.ts";
 import { isFull } from "../../sample.ts";
@@ -10,7 +10,7 @@ const servers = ["s1", "s2", "s3"];
 
 /** Servers of which s1 is the only founder. Messages arrive at once, and no time passes. */
 function clusterOf(method: string) {
-  const meOf = (name: string): Me => ({
+  const meOf = (name: string): NodeContext => ({
     name,
     names: { Server: name },
     peers: servers.filter((other) => other !== name),

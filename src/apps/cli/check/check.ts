@@ -5,110 +5,111 @@
  */
 
 import { parseSettings } from "../../../api/internal/settings.ts";
-import { type Diagnostic, worthTelling } from "../../../base/source/index.ts";
+import { type Diagnostic, reportableDiagnostics } from "../../../base/source/index.ts";
 import {
   checkJob,
   type Family,
   isJob,
   type Job,
-  type Lack,
   limitOf,
-  limitsOfJobs,
+  type SkippedModel,
+  Supervisor,
   selectJobs,
-  stopped,
-  Watch,
+  stoppedDiagnostic,
+  unsupportedFeaturesOfJobs,
 } from "../../../checker/checker/index.ts";
 import { createLibrary, expandPaths } from "../../../node/files.ts";
 import {
   type Checked,
   checkedDiagnostic,
   checksOfResult,
-  codeOfLimit,
   conclusionOf,
   type ExitCode,
+  exitCodeOfLimit,
   exitCodes,
   jsonDiagnostic,
   jsonDocument,
   limitTexts,
   plural,
 } from "../../../output/report/index.ts";
-import { conclude, refuse } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { worldOf } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/world.ts";
 import { checkFamily } from "./family.ts";
-import { type CheckRequest, hidesProgress, jobRequest, mixture } from "./requests.ts";
+import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";
-import { checkOfTypes, checkTheories, tellWarnings, tellWellTyped, type WellTyped } from "./theories.ts";
+import { checkOfTypes, checkTheories, printWellTyped, reportWarnings, type WellTyped } from "./theories.ts";
 
 export async function runCheck(request: CheckRequest, context: CommandContext): Promise<ExitCode> {
-  const watch = new Watch(context.host, request);
+  const watch = new Supervisor(context.host, request);
   try {
     return await checkAll(request, context, watch);
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
     watch.end();
-    return refuse(request, context, [stopped(limit)], codeOfLimit(limit));
+    return concludeWithErrors(request, context, [stoppedDiagnostic(limit)], exitCodeOfLimit(limit));
   } finally {
     watch.end();
   }
 }
 
-async function checkAll(request: CheckRequest, context: CommandContext, watch: Watch): Promise<ExitCode> {
+async function checkAll(request: CheckRequest, context: CommandContext, watch: Supervisor): Promise<ExitCode> {
   const settings = parseSettings(request.set, request.fault);
-  if (!settings.value) return refuse(request, context, settings.diagnostics, exitCodes.usage);
+  if (!settings.value) return concludeWithErrors(request, context, settings.diagnostics, exitCodes.usage);
   if (request.paths.length === 0) {
     const hint = `\`${context.host.command} models/raft.spec\` checks a model; \`${context.host.command} new NAME\` creates a starter model`;
-    return refuse(request, context, [{ rule: "usage", message: "no input file", hint }], exitCodes.usage);
+    return concludeWithErrors(request, context, [{ rule: "usage", message: "no input file", hint }], exitCodes.usage);
   }
-  const mixed = mixture(request);
-  if (mixed) return refuse(request, context, [mixed], exitCodes.usage);
+  const conflict = validateOptions(request);
+  if (conflict) return concludeWithErrors(request, context, [conflict], exitCodes.usage);
   const expanded = expandPaths(context.host, request.paths);
   const library = createLibrary(context.host);
   const jobs: (Job | Family)[] = [];
   const theories: WellTyped[] = [];
-  const lacking: Lack[] = [];
+  const lacking: SkippedModel[] = [];
   let deep = 0;
   let faulty = expanded.diagnostics.length;
-  const mistakes: Diagnostic[] = [...expanded.diagnostics];
+  const errors: Diagnostic[] = [...expanded.diagnostics];
   for (const path of expanded.files) {
     const before = library.diagnostics.length;
     const choice = { ...request, settings: settings.value, skips: true, families: true };
-    const selected = watch.endable(() => selectJobs(path, library, choice));
+    const selected = watch.cancellable(() => selectJobs(path, library, choice));
     const syntax = library.diagnostics.slice(before);
-    const found = worthTelling(syntax, selected.diagnostics);
-    const told = new Set(mistakes);
-    mistakes.push(...found.filter((item) => !told.has(item)));
-    if (syntax.length === 0) lacking.push(...(selected.value?.lacking ?? []));
+    const found = reportableDiagnostics(syntax, selected.diagnostics);
+    const reported = new Set(errors);
+    errors.push(...found.filter((item) => !reported.has(item)));
+    if (syntax.length === 0) lacking.push(...(selected.value?.skipped ?? []));
     faulty += found.length > 0 ? 1 : 0;
     if (found.length > 0) continue;
     const jobsHere = selected.value?.jobs ?? [];
-    const impossible = request.engine === "compiled" ? watch.endable(() => limitsOfJobs(jobsHere)) : [];
-    mistakes.push(...impossible);
+    const impossible =
+      request.engine === "compiled" ? watch.cancellable(() => unsupportedFeaturesOfJobs(jobsHere)) : [];
+    errors.push(...impossible);
     faulty += impossible.length > 0 ? 1 : 0;
     if (impossible.length > 0) continue;
     jobs.push(...(selected.value?.checks ?? []));
     deep += selected.value?.deep ?? 0;
     theories.push(...(selected.value?.theories ?? []));
   }
-  if (jobs.length === 0 && theories.length > 0 && mistakes.length === 0) {
+  if (jobs.length === 0 && theories.length > 0 && errors.length === 0) {
     const code = await checkTheories(theories, library, request, context);
     if (code !== undefined) return code;
   }
   if (request.format !== undefined && request.format !== "text" && request.format !== "json") {
     const hint = "pass a theory that has models, or a folder of such theories";
-    const mistake: Diagnostic = {
+    const usageError: Diagnostic = {
       rule: "usage",
       message: "`--format` applies only to the axiom table of theories",
       hint,
     };
-    return refuse(request, context, [...mistakes, mistake], exitCodes.usage);
+    return concludeWithErrors(request, context, [...errors, usageError], exitCodes.usage);
   }
   // A requested name that no model has is an error. If only some models lack it, they are skipped.
   const skipped = jobs.length > 0 ? lacking : [];
-  if (jobs.length === 0) mistakes.push(...lacking.map(({ mistake }) => mistake));
-  context.tell(mistakes);
-  context.tell(skipped.map(leftOut), "warning");
+  if (jobs.length === 0) errors.push(...lacking.map(({ diagnostic }) => diagnostic));
+  context.printDiagnostics(errors);
+  context.printDiagnostics(skipped.map(skippedWarning), "warning");
   watch.end();
   const verdicts: ExitCode[] = [];
   const results = new Results(request, context);
@@ -120,44 +121,44 @@ async function checkAll(request: CheckRequest, context: CommandContext, watch: W
       verdicts.push(conclusionOf(results.checks.slice(first)).exit);
     }
   }
-  if (!request.json && !request.quiet && !request.asRun) tellWellTyped(theories, context);
+  if (!request.json && !request.quiet && !request.asRun) printWellTyped(theories, context);
   const unreported = theories.map((one) => ({ ...one, warnings: results.unreported(one.warnings) }));
-  const warned = tellWarnings(unreported, request, context);
+  const warned = reportWarnings(unreported, request, context);
   results.saveCoverage();
-  mistakes.push(...results.mistakes);
-  if (!request.json && (jobs.length > 1 || deep > 0) && !request.quiet) summary(verdicts, faulty, deep, context);
+  errors.push(...results.errors);
+  if (!request.json && (jobs.length > 1 || deep > 0) && !request.quiet) printSummary(verdicts, faulty, deep, context);
   const listed = theories.map((theory) => ({ file: theory.path, theory: theory.name }));
   return conclude(request, context, {
-    errors: mistakes,
+    errors,
     warnings: results.warnings,
     checks: [
       ...results.checks,
       ...theories.map(checkOfTypes),
       ...warned.checks,
       ...skipped.map(
-        ({ model, mistake }): Checked => ({
+        ({ model, diagnostic }): Checked => ({
           suite: model,
           name: "all properties",
           file: "",
           verdict: "not requested",
-          reason: mistake.message,
+          reason: diagnostic.message,
         }),
       ),
       ...results.unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage)),
     ],
     json: (conclusion) =>
-      jsonDocument(results.json, [...mistakes, ...results.stops], conclusion, {
+      jsonDocument(results.json, [...errors, ...results.stops], conclusion, {
         ...(results.families.length === 0 ? {} : { families: results.families }),
         ...(listed.length === 0 ? {} : { theories: listed }),
         ...warned.json,
         ...(skipped.length === 0
           ? {}
-          : { skipped: skipped.map(({ model, mistake }) => ({ model, ...jsonDiagnostic(mistake) })) }),
+          : { skipped: skipped.map(({ model, diagnostic }) => ({ model, ...jsonDiagnostic(diagnostic) })) }),
       }),
   });
 }
 
-const leftOut = ({ model, mistake: { rule, span, message } }: Lack): Diagnostic => ({
+const skippedWarning = ({ model, diagnostic: { rule, span, message } }: SkippedModel): Diagnostic => ({
   rule,
   span,
   message: `${message}; skipping ${model}`,
@@ -175,14 +176,14 @@ async function checkOne(
 ): Promise<void> {
   if (!isJob(job)) return checkFamily(job, request, context, results);
   try {
-    const world = worldOf(context.host, job.name, hidesProgress(request, context.host));
+    const world = withProgressLine(context.host, job.name, hidesProgress(request, context.host));
     const result = await checkJob(job, jobRequest(request), world);
     results.add(result, checksOfResult(result, request));
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
-    context.tell([stopped(limit)]);
-    results.stops.push(stopped(limit));
+    context.printDiagnostics([stoppedDiagnostic(limit)]);
+    results.stops.push(stoppedDiagnostic(limit));
     results.checks.push(unchecked(job, limit));
   }
 }
@@ -201,7 +202,12 @@ const unchecked = ({ name, path, configuration }: Job | Family, limit: "time" | 
  * Prints the final summary line. `verdicts` has the exit code of each checked configuration, `faulty` counts the files
  * that could not be checked, and `deep` counts the configurations that `--all` skipped.
  */
-function summary(verdicts: readonly ExitCode[], faulty: number, deep: number, { print, paint }: CommandContext): void {
+function printSummary(
+  verdicts: readonly ExitCode[],
+  faulty: number,
+  deep: number,
+  { print, paint }: CommandContext,
+): void {
   const failed = verdicts.filter((code) => code !== exitCodes.holds).length;
   const outcome = failed === 0 ? "all passed" : `${failed} did not pass`;
   const others = faulty === 0 ? "" : `; ${plural(faulty, "file")} could not be checked`;

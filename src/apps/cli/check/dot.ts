@@ -5,17 +5,23 @@
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type Job, limitOf, limitsOfJobs, stopped, Watch } from "../../../checker/checker/index.ts";
+import {
+  type Job,
+  limitOf,
+  Supervisor,
+  stoppedDiagnostic,
+  unsupportedFeaturesOfJobs,
+} from "../../../checker/checker/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../node/files.ts";
-import { shellWord } from "../../../node/shell-word.ts";
-import { codeOfLimit, count, type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
-import { Atlas, dotOf, mostNodes, Stepper } from "../../../output/view/space/index.ts";
+import { shellQuote } from "../../../node/shell-word.ts";
+import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
+import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakeCode } from "../invocation/mistakes.ts";
+import { exitCodeOfError } from "../invocation/mistakes.ts";
 import type { CheckRequest } from "./requests.ts";
 
-const understood =
+const supportedFlags =
   "dot model config set fault only max-states max-depth max-time memory workers quiet continue exact".split(" ");
 
 /** `flags` lists the names of the options given on the command line. */
@@ -24,17 +30,17 @@ export async function writeDot(
   flags: readonly string[],
   context: CommandContext,
 ): Promise<ExitCode> {
-  const watch = new Watch(context.host, request);
+  const watch = new Supervisor(context.host, request);
   try {
-    const chosen = watch.endable(() => choose(request, flags, context));
+    const chosen = watch.cancellable(() => choose(request, flags, context));
     if ("model" in chosen) return draw(chosen, request, context, watch);
-    context.tell(chosen);
-    return worst(chosen.map(mistakeCode));
+    context.printDiagnostics(chosen);
+    return worstExitCode(chosen.map(exitCodeOfError));
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
-    context.tell([stopped(limit)]);
-    return codeOfLimit(limit);
+    context.printDiagnostics([stoppedDiagnostic(limit)]);
+    return exitCodeOfLimit(limit);
   } finally {
     watch.end();
   }
@@ -47,7 +53,7 @@ function choose(
 ): Job | readonly Diagnostic[] {
   const usage = (message: string, hint: string): Diagnostic[] => [{ rule: "usage", message, hint }];
   const { paths, model, config, only, set: settings, fault: faults, symmetry } = request;
-  const other = flags.find((flag) => !understood.includes(flag) && !(flag === "symmetry" && symmetry === "off"));
+  const other = flags.find((flag) => !supportedFlags.includes(flag) && !(flag === "symmetry" && symmetry === "off"));
   if (other)
     return usage(
       `\`--dot\` cannot be combined with \`--${other}\``,
@@ -65,34 +71,36 @@ function choose(
       `\`--dot\` draws one model, but the file has several: ${jobs.map(({ name }) => name).join(", ")}`,
       "select one with `--model`",
     );
-  const limits = limitsOfJobs(jobs);
+  const limits = unsupportedFeaturesOfJobs(jobs);
   return limits.length > 0 ? limits : jobs[0];
 }
 
-function draw(job: Job, request: CheckRequest, context: CommandContext, watch: Watch): ExitCode {
-  const { maxStates = mostNodes, maxDepth, memory } = request;
-  const stepper = watch.endable(() => new Stepper(job, createMachine(job.model)));
+function draw(job: Job, request: CheckRequest, context: CommandContext, watch: Supervisor): ExitCode {
+  const { maxStates = maxNodes, maxDepth, memory } = request;
+  const stepper = watch.cancellable(() => new Stepper(job, createMachine(job.model)));
   const [failure] = stepper.initial.failures;
   if (failure) {
-    context.tell([
+    context.printDiagnostics([
       { rule: "no-verdict", message: `cannot compute the initial state: ${failure.message}`, span: failure.span },
     ]);
     return exitCodes.modelError;
   }
   const limits = { bytes: memory, levels: maxDepth ?? Number.POSITIVE_INFINITY };
-  const atlas = watch.endable(() => new Atlas(stepper, limits).search(({ extent }) => extent.states > maxStates));
-  const { states, depth, end } = atlas.extent;
+  const graph = watch.cancellable(() =>
+    new ExploredGraph(stepper, limits).search(({ extent }) => extent.states > maxStates),
+  );
+  const { states, depth, end } = graph.extent;
   if (states <= maxStates && end !== "memory") {
-    context.copy(watch.endable(() => dotOf(atlas)));
+    context.printVerbatim(watch.cancellable(() => dotOf(graph)));
     return exitCodes.holds;
   }
   const remedies = [
-    `\`${context.host.command} view ${shellWord(job.path)}\` groups the states`,
-    ...(depth > 1 ? [`\`--max-depth ${depth - 1}\` draws the first ${count(atlas.levels.at(-1)!)}`] : []),
+    `\`${context.host.command} view ${shellQuote(job.path)}\` groups the states`,
+    ...(depth > 1 ? [`\`--max-depth ${depth - 1}\` draws the first ${count(graph.levels.at(-1)!)}`] : []),
     ...(job.model.parameters.length > 0 ? ["`--set` makes the model smaller"] : []),
     `\`${end === "memory" ? "--memory" : "--max-states"}\` raises the limit`,
   ];
   const message = `${job.name} is too large to draw: it has more ${end === "memory" ? "states than fit in memory" : `than ${count(maxStates)} states`}`;
-  context.tell([{ rule: "usage", message, hint: remedies.join("; ") }]);
+  context.printDiagnostics([{ rule: "usage", message, hint: remedies.join("; ") }]);
   return exitCodes.inconclusive;
 }

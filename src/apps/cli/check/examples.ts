@@ -7,11 +7,11 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { axiomsOf, isJob, type Job, selectJobs } from "../../../checker/checker/index.ts";
 import { couldFail } from "../../../checker/counterexample/index.ts";
-import { type Configuration, configurations, type Library, violationsOf } from "../../../language/ir/index.ts";
+import { type Configuration, configurations, expectedViolations, type Library } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 
 /** A model that declares that it `satisfies` these theories. */
-export interface Claimant {
+export interface ClaimingModel {
   readonly path: string;
   readonly unit: Unit;
   readonly theories: readonly Unit[];
@@ -23,19 +23,20 @@ export interface Claimant {
 export const expectsFailure = ({ outcomes }: Configuration): boolean =>
   outcomes.some(({ kind }) => kind === "violates" || kind === "deadlocks");
 
-export const keepsAll = (check: Configuration, axioms: readonly string[]): boolean =>
+export const expectsAllToHold = (check: Configuration, axioms: readonly string[]): boolean =>
   !expectsFailure(check) && axioms.every((name) => check.checks?.includes(name) ?? true);
 
-export const breaksSome = (check: Configuration, axioms: readonly string[]): boolean =>
-  violationsOf(check)?.every((name) => axioms.includes(name)) ?? false;
+export const expectsAxiomViolation = (check: Configuration, axioms: readonly string[]): boolean =>
+  expectedViolations(check)?.every((name) => axioms.includes(name)) ?? false;
 
 export class Examples {
   readonly diagnostics: Diagnostic[] = [];
-  readonly #claimants: readonly Claimant[];
+  readonly #claimants: readonly ClaimingModel[];
   readonly #library: Library;
 
-  constructor(claimants: readonly Claimant[], library: Library) {
-    const length = ({ unit }: Claimant) => unit.declarations.reduce((sum, { span }) => sum + span.end - span.start, 0);
+  constructor(claimants: readonly ClaimingModel[], library: Library) {
+    const length = ({ unit }: ClaimingModel) =>
+      unit.declarations.reduce((sum, { span }) => sum + span.end - span.start, 0);
     this.#claimants = claimants.toSorted((a, b) => length(a) - length(b));
     this.#library = library;
   }
@@ -47,11 +48,11 @@ export class Examples {
   satisfying(theory: Unit): Job | undefined {
     const axioms = axiomsOf(theory).map(({ name }) => name.text);
     for (const claimant of this.#claimants.toSorted((a, b) => Number(a.isFlawed) - Number(b.isFlawed))) {
-      let best: { readonly job?: Job; readonly telling: number } = { telling: 0 };
-      for (const job of this.#jobs(claimant, theory, (one) => (keepsAll(one, axioms) ? axioms : undefined))) {
-        const telling = axioms.filter((name) => couldFail(job.model, name, theory.name.text) !== false).length;
-        if (telling > best.telling) best = { job, telling };
-        if (telling === axioms.length) break;
+      let best: { readonly job?: Job; readonly nonVacuous: number } = { nonVacuous: 0 };
+      for (const job of this.#jobs(claimant, theory, (one) => (expectsAllToHold(one, axioms) ? axioms : undefined))) {
+        const nonVacuous = axioms.filter((name) => couldFail(job.model, name, theory.name.text) !== false).length;
+        if (nonVacuous > best.nonVacuous) best = { job, nonVacuous };
+        if (nonVacuous === axioms.length) break;
       }
       if (best.job) return best.job;
     }
@@ -60,7 +61,7 @@ export class Examples {
 
   violating(theory: Unit): Job | undefined {
     const axioms = axiomsOf(theory).map(({ name }) => name.text);
-    const broken = (one: Configuration) => (breaksSome(one, axioms) ? violationsOf(one) : undefined);
+    const broken = (one: Configuration) => (expectsAxiomViolation(one, axioms) ? expectedViolations(one) : undefined);
     for (const claimant of this.#claimants) for (const job of this.#jobs(claimant, theory, broken)) return job;
     return undefined;
   }
@@ -70,7 +71,7 @@ export class Examples {
    * represented by its first member.
    */
   *#jobs(
-    { path, unit, theories }: Claimant,
+    { path, unit, theories }: ClaimingModel,
     theory: Unit,
     wanted: (configuration: Configuration) => readonly string[] | undefined,
   ): Generator<Job> {

@@ -3,7 +3,7 @@
  * does not match is printed in full, and all members appear in a summary. `--max-time` applies to the whole family; the
  * other limits apply to each member.
  */
-import { checkMembers, type Family, type JobRequest, limitOf, Watch } from "../../../checker/checker/index.ts";
+import { checkMembers, type Family, type JobRequest, limitOf, Supervisor } from "../../../checker/checker/index.ts";
 import {
   allHold,
   checksOfResult,
@@ -12,10 +12,10 @@ import {
   type ExitCode,
   exitCodes,
   FamilySummary,
-  worst,
+  worstExitCode,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { worldOf } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/world.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 
@@ -26,12 +26,12 @@ export async function checkFamily(
   results: Results,
 ): Promise<void> {
   const { host, paint, print, width } = context;
-  const world = worldOf(host, family.name, hidesProgress(request, host));
+  const world = withProgressLine(host, family.name, hidesProgress(request, host));
   // The expected verdict does not apply when `--only` selects other properties.
   const asked: JobRequest = { ...jobRequest(request), compares: request.only.length === 0 };
   const showsEach = asked.profile || asked.coverage || request.asRun;
   const summary = new FamilySummary(family);
-  const watch = new Watch(world, request);
+  const watch = new Supervisor(world, request);
 
   // A member that is listed on its own line must report the same result as when it is checked alone.
   const mayRetrace = !showsEach && !summary.listsEach;
@@ -42,15 +42,15 @@ export async function checkFamily(
     for await (const { value: result, diagnostics } of checkMembers(family, asked, watch, mayRetrace)) {
       if (!result) {
         watch.clear();
-        context.tell(diagnostics);
-        results.mistakes.push(...diagnostics);
+        context.printDiagnostics(diagnostics);
+        results.errors.push(...diagnostics);
         break;
       }
       summary.add(result);
       // Only the warnings that all members share are reported, by the summary.
       const member = { ...result, warnings: [] };
       const checks = checksOfResult(member, request);
-      const worse = worst([code, conclusionOf(checks).exit]);
+      const worse = worstExitCode([code, conclusionOf(checks).exit]);
       const isShown = showsEach || worse !== code;
       if (isShown || request.traceOut !== undefined) watch.clear();
       results.add(member, checks, isShown);

@@ -1,7 +1,7 @@
 /** `--watch`: reruns the check whenever a file changes that the last run read or tried to find. */
 import { once } from "node:events";
 import { resolve } from "node:path";
-import { runApart } from "../../../node/apart.ts";
+import { runInSubprocess } from "../../../node/apart.ts";
 import { expandPaths } from "../../../node/files.ts";
 import { watchSaves } from "../../../node/saves.ts";
 import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
@@ -16,7 +16,7 @@ export async function checkOnSave(
   context: CommandContext,
 ): Promise<ExitCode> {
   const mistyped = expandPaths(context.host, paths).diagnostics.filter(({ rule }) => rule === "missing-file");
-  context.tell(mistyped);
+  context.printDiagnostics(mistyped);
   let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
   while (code === undefined) code = await checkUntilSaved(args, paths, context);
   return code;
@@ -46,7 +46,7 @@ async function checkUntilSaved(
     hasInputs ||= paths.some((given) => resolve(given) === resolve(path));
     watcher.add(path, stamp);
   };
-  const { code, errors } = await runApart(args, host, { sharesOutput: true, signal: stop.signal, onInput });
+  const { code, errors } = await runInSubprocess(args, host, { sharesOutput: true, signal: stop.signal, onInput });
   if (stop.signal.aborted) note("Stopped.");
   else if (code === undefined)
     note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--memory`.");

@@ -1,27 +1,27 @@
 /** Formats the result of one configuration as text or JSON. */
 import { type Job, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
-import { account, asRun, type Finding } from "../../../checker/counterexample/index.ts";
-import { shellWord } from "../../../node/shell-word.ts";
+import { asRun, explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
+import { shellQuote } from "../../../node/shell-word.ts";
 import {
   allHold,
   type Checked,
-  card,
   checksAfterSearch,
   coverageJson,
   coverageText,
   diagnosticText,
   expectationOf,
-  figures,
   footnoteLines,
   footnotesOf,
+  formatCounterexample,
   imageJson,
   type JsonResult,
   jsonDiagnostic,
   jsonResult,
-  openCheckLines,
   profileJson,
   profileText,
   simulationJson,
+  statisticsText,
+  undecidedCheckLines,
   verdictLine,
   verdictMark,
 } from "../../../output/report/index.ts";
@@ -50,7 +50,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
     profile: result.profile && profileJson(job.model, result.profile),
     coverage: result.coverage && coverageJson(result.coverage),
     simulation: result.simulation && simulationJson(job.model, result.simulation),
-    image: isRefinement ? imageJson(account(first, machine)) : undefined,
+    image: isRefinement ? imageJson(explainFinding(first, machine)) : undefined,
     runs: runs.map((item) => ({
       name: item.run.name,
       passed: item.failure === undefined,
@@ -60,7 +60,7 @@ export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResu
 }
 
 /** Prints a result as text. `saves` is true if `--trace-out` saves this result's first counterexample. */
-export function present(
+export function printResult(
   result: JobResult,
   checks: readonly Checked[],
   request: CheckRequest,
@@ -78,70 +78,70 @@ export function present(
   } else if (!asExpected) {
     const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
     for (const finding of verdict.findings)
-      print(`${findingCard(finding, result, request, context, finding === kept)}\n`);
+      print(`${formatFinding(finding, result, request, context, finding === kept)}\n`);
   }
   if (!asExpected && !request.quiet)
-    for (const witness of witnessesOf(result)) print(`${findingCard(witness, result, request, context, false)}\n`);
+    for (const witness of witnessesOf(result)) print(`${formatFinding(witness, result, request, context, false)}\n`);
   for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
-  const said = expectationOf(result);
-  const missed = asExpected ? undefined : said;
+  const comparison = expectationOf(result);
+  const missed = asExpected ? undefined : comparison;
   const violated = verdict.findings.length > 0;
   if (!request.quiet || !allHold(checks)) {
     if (asExpected && violated)
       print(
-        `${verdictMark(checks, paint)} ${job.name} ${said?.found}, as expected  ${paint.faint(figures(verdict.statistics, verdict.symmetry))}`,
+        `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict.symmetry))}`,
       );
     else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
     for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
-    for (const line of openCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
+    for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
   }
   if (!request.quiet || request.strict)
     for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
   if (missed) {
     const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
-    print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(place(job))}`);
+    print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);
   }
   if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
   if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
 }
 
-const place = (job: Job) => {
+const locationOf = (job: Job) => {
   const { source, start } = job.configuration.span;
   return `${source.path}:${source.text.slice(0, start).split("\n").length}`;
 };
 
-function findingCard(
+function formatFinding(
   finding: Finding,
   { job, machine, simulation }: JobResult,
   request: CheckRequest,
   { host, paint, width }: CommandContext,
   saved: boolean,
 ): string {
-  return card(account(finding, machine), {
+  return formatCounterexample(explainFinding(finding, machine), {
     width,
     paint,
     trace: request.trace,
     shortest: simulation?.found?.shortest ?? true,
     path: job.path,
-    again: checkAgain(job, request, host.command, saved),
+    again: reproduceCommand(job, request, host.command, saved),
   });
 }
 
 /** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
-export function checkAgain(job: Job, request: CheckRequest, command: string, saved: boolean): string {
-  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellWord(request.traceOut)}`;
+export function reproduceCommand(job: Job, request: CheckRequest, command: string, saved: boolean): string {
+  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellQuote(request.traceOut)}`;
   const options = [
     ...(request.model === undefined ? [] : ["--model", request.model]),
     ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
-    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellWord(text)]),
-    ...request.fault.flatMap((text) => ["--fault", shellWord(text)]),
+    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellQuote(text)]),
+    ...request.fault.flatMap((text) => ["--fault", shellQuote(text)]),
     ...request.only.flatMap((name) => ["--only", name]),
-    ...walksAgain(request),
+    ...simulationArguments(request),
   ];
-  return [command, shellWord(job.path), ...options].join(" ");
+  return [command, shellQuote(job.path), ...options].join(" ");
 }
 
-const walksAgain = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>
+const simulationArguments = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>
   simulate
     ? [
         "--simulate",

@@ -7,26 +7,26 @@
 import { dirname, isAbsolute, join } from "node:path";
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { type Job, limitOf, selectJobs, stopped, Watch } from "../../../checker/checker/index.ts";
-import { account, asRun, readDocument, replay } from "../../../checker/counterexample/index.ts";
+import { type Job, limitOf, Supervisor, selectJobs, stoppedDiagnostic } from "../../../checker/checker/index.ts";
+import { asRun, explainFinding, readDocument, replay } from "../../../checker/counterexample/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { createLibrary, readSource } from "../../../node/files.ts";
 import {
   type Checked,
-  card,
-  codeOfLimit,
   type ExitCode,
+  exitCodeOfLimit,
   exitCodes,
+  formatCounterexample,
   jsonDocument,
 } from "../../../output/report/index.ts";
-import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import { failingStep } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 
 export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {
-  const { host, print, say, paint, width } = context;
+  const { host, print, printLine, paint, width } = context;
   const refuse = (diagnostics: readonly Diagnostic[], code: ExitCode): ExitCode =>
     refuseWith(request, context, diagnostics, code, (conclusion) =>
       jsonDocument([], diagnostics, conclusion, { replay: file }),
@@ -62,22 +62,22 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     settings: settings.value,
     model: origin.model,
   });
-  const mistakes = [...library.diagnostics, ...selected.diagnostics];
+  const errors = [...library.diagnostics, ...selected.diagnostics];
   const job: Job | undefined = selected.value?.jobs[0];
-  if (mistakes.length > 0 || !job) return refuse(mistakes, mistakesCode(mistakes));
-  if (!request.json && !request.quiet) context.tell(job.model.deprecations, "warning");
+  if (errors.length > 0 || !job) return refuse(errors, exitCodeOfErrors(errors));
+  if (!request.json && !request.quiet) context.printDiagnostics(job.model.deprecations, "warning");
 
   const started = host.now();
-  const watch = new Watch(host, request);
+  const watch = new Supervisor(host, request);
   let machine: Machine;
   let result: ReturnType<typeof replay>;
   try {
-    machine = watch.endable(() => createMachine(job.model));
-    result = watch.endable(() => replay(document, origin, machine));
+    machine = watch.cancellable(() => createMachine(job.model));
+    result = watch.cancellable(() => replay(document, origin, machine));
   } catch (error) {
     const limit = limitOf(error);
     if (limit === undefined) throw error;
-    return refuse([stopped(limit)], codeOfLimit(limit));
+    return refuse([stoppedDiagnostic(limit)], exitCodeOfLimit(limit));
   } finally {
     watch.end();
   }
@@ -91,15 +91,15 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
       ? { verdict: "violated", rule: "stale", reason: `${file} is stale: ${result.reason}` }
       : { verdict: "holds" }),
   };
-  const told = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
-  const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...told };
+  const outcome = result.kind === "stale" ? { verdict: "stale", reason: result.reason } : { verdict: "confirmed" };
+  const replayed = { file, model: origin.model, config: origin.configuration, property: origin.property, ...outcome };
   const code = conclude(request, context, {
     checks: [check],
     json: (conclusion) => jsonDocument([], [], conclusion, { replay: replayed }),
   });
   if (request.json) return code;
   if (result.kind === "stale") {
-    say(`${paint.bad("✗")} ${file} is stale: ${result.reason}`);
+    printLine(`${paint.bad("✗")} ${file} is stale: ${result.reason}`);
     return code;
   }
   if (request.asRun && "trace" in result.finding && result.finding.trace) {
@@ -107,8 +107,10 @@ export function replayTrace(request: CheckRequest, file: string, context: Comman
     return code;
   }
   if (!request.quiet) {
-    print(`${card(account(result.finding, machine), { width, paint, trace: request.trace, shortest: false, path })}\n`);
-    say(`${paint.good("✓")} ${file} is still a counterexample for ${job.name}`);
+    print(
+      `${formatCounterexample(explainFinding(result.finding, machine), { width, paint, trace: request.trace, shortest: false, path })}\n`,
+    );
+    printLine(`${paint.good("✓")} ${file} is still a counterexample for ${job.name}`);
   }
   return code;
 }

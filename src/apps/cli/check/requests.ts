@@ -52,7 +52,7 @@ export interface TraceRequest {
 }
 
 /** Returns a usage error if the request combines incompatible options. */
-export function mixture(request: CheckRequest): Diagnostic | undefined {
+export function validateOptions(request: CheckRequest): Diagnostic | undefined {
   const given = (flags: Readonly<Record<string, unknown>>) =>
     Object.keys(flags).find((flag) => flags[flag] !== undefined && flags[flag] !== false);
   if (!request.simulate) {

@@ -3,7 +3,7 @@
  * and output files is kept.
  */
 
-import type { ModelNews } from "../../../api/internal/listener.ts";
+import type { ModelResultEvent } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { JobResult } from "../../../checker/checker/index.ts";
 import { saveText } from "../../../node/files.ts";
@@ -15,11 +15,11 @@ import {
   lcovText,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { checkAgain, jsonOfResult, present } from "./present.ts";
+import { jsonOfResult, printResult, reproduceCommand } from "./present.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 
-const placeOf = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
+const diagnosticKey = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
 
 export class Results {
   readonly json: JsonResult[] = [];
@@ -28,7 +28,7 @@ export class Results {
   /** Empty with `--strict`, which turns warnings into checks. */
   readonly warnings: Checked[] = [];
   /** Errors that appeared only in a later member of a family. */
-  readonly mistakes: Diagnostic[] = [];
+  readonly errors: Diagnostic[] = [];
   /** Limits that were reached before a configuration's search began. */
   readonly stops: Diagnostic[] = [];
   /** Errors for output files that could not be written. */
@@ -39,7 +39,7 @@ export class Results {
   #traceOut: string | undefined;
   #lcov = "";
   /** The member that represents the current family. */
-  #member: ModelNews | undefined;
+  #member: ModelResultEvent | undefined;
 
   constructor(request: CheckRequest, context: CommandContext) {
     this.#request = request;
@@ -52,16 +52,17 @@ export class Results {
     const request = this.#request;
     const warnings = this.unreported(result.warnings);
     for (const warning of warnings)
-      if (isShown && warning.rule === "deprecated") this.#deprecated.add(placeOf(warning));
+      if (isShown && warning.rule === "deprecated") this.#deprecated.add(diagnosticKey(warning));
     if (request.json) this.json.push(jsonOfResult(result, request));
-    else if (isShown) present({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
+    else if (isShown)
+      printResult({ ...result, warnings }, checks, request, this.#context, this.#traceOut !== undefined);
     this.checks.push(...checks);
     const about = { suite: result.job.name, file: result.job.path };
     if (!request.strict) this.warnings.push(...result.warnings.map((warning) => checkedWarning(warning, about)));
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
-    const asked = { ...request, again: checkAgain(result.job, request, this.#context.host.command, false) };
-    const news: ModelNews = { kind: "model", result, checks, asked };
+    const asked = { ...request, again: reproduceCommand(result.job, request, this.#context.host.command, false) };
+    const news: ModelResultEvent = { kind: "model", result, checks, asked };
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
       this.#member = news;
     this.#context.listener?.(news);
@@ -69,7 +70,7 @@ export class Results {
 
   /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */
   unreported(warnings: readonly Diagnostic[]): readonly Diagnostic[] {
-    return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(placeOf(warning)));
+    return warnings.filter((warning) => warning.rule !== "deprecated" || !this.#deprecated.has(diagnosticKey(warning)));
   }
 
   /** Adds the summary of a family. Call it after adding the members. */
@@ -98,9 +99,9 @@ export class Results {
 
   /** Prints `note` if a file was written, or reports the failure. */
   #tell(failure: Diagnostic | undefined, note: string): void {
-    const { tell, print, paint } = this.#context;
+    const { printDiagnostics, print, paint } = this.#context;
     if (failure) {
-      tell([failure]);
+      printDiagnostics([failure]);
       this.unwritten.push(failure);
     } else if (!this.#request.json && !this.#request.quiet) print(`  ${paint.faint(note)}`);
   }

@@ -2,35 +2,35 @@
 
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import { closest, type Diagnostic } from "../../../base/source/index.ts";
-import { type Job, Watch } from "../../../checker/checker/index.ts";
+import { type Job, Supervisor } from "../../../checker/checker/index.ts";
 import { runScenario } from "../../../checker/counterexample/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import type { Run } from "../../../language/ir/index.ts";
 import type { ExitCode } from "../../../output/report/index.ts";
 import { type Checked, checkOfScenario, diagnosticText, verdictMark } from "../../../output/report/index.ts";
-import { conclude, refuse as refuseWith } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CheckRequest } from "./requests.ts";
 
-const understood = ["scenario", "model", "max-time", "html", "mermaid"];
+const supportedFlags = ["scenario", "model", "max-time", "html", "mermaid"];
 
 /** `flags` lists the names of the options given on the command line. */
 export function checkScenario(request: CheckRequest, flags: readonly string[], context: CommandContext): ExitCode {
-  const watch = new Watch(context.host, request);
+  const watch = new Supervisor(context.host, request);
   try {
-    return watch.endable(() => tryNamed(request, flags, context));
+    return watch.cancellable(() => runNamedScenario(request, flags, context));
   } finally {
     watch.end();
   }
 }
 
-function tryNamed(
+function runNamedScenario(
   { paths, model, scenario = "" }: CheckRequest,
   flags: readonly string[],
   context: CommandContext,
 ): ExitCode {
-  const refuse = (...mistakes: readonly Diagnostic[]) => refuseWith({}, context, mistakes);
-  const other = flags.find((flag) => !understood.includes(flag));
+  const refuse = (...errors: readonly Diagnostic[]) => refuseWith({}, context, errors);
+  const other = flags.find((flag) => !supportedFlags.includes(flag));
   if (other || paths.length !== 1) {
     const message = `\`--scenario\` ${other ? `cannot be combined with \`--${other}\`` : "needs exactly one file"}`;
     return refuse({
@@ -44,7 +44,7 @@ function tryNamed(
   const all = found.jobs.flatMap((job) => job.model.runs.map((run) => ({ job, run })));
   const named = all.filter(({ run }) => run.name === scenario);
   if (named.length > 0)
-    return conclude({}, context, { checks: named.map(({ job, run }) => tryOne(job, run, context)) });
+    return conclude({}, context, { checks: named.map(({ job, run }) => runAndPrint(job, run, context)) });
   const names = all.map(({ run }) => run.name);
   const near = closest(scenario, names);
   return refuse({
@@ -55,7 +55,7 @@ function tryNamed(
   });
 }
 
-function tryOne(job: Job, run: Run, { print, paint, width, listener }: CommandContext): Checked {
+function runAndPrint(job: Job, run: Run, { print, paint, width, listener }: CommandContext): Checked {
   const result = runScenario(createMachine(job.model), run);
   const check = checkOfScenario(job, result);
   if (result.failure) print(diagnosticText(result.failure, paint, width));

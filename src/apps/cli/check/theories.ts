@@ -4,7 +4,7 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { onceEach } from "../../../checker/checker/index.ts";
+import { uniqueDiagnostics } from "../../../checker/checker/index.ts";
 import type { SpecLibrary } from "../../../node/files.ts";
 import {
   type Checked,
@@ -33,9 +33,13 @@ export interface WellTyped {
 }
 
 /** Prints the warnings about `theories`. Returns the checks that `--strict` turns them into, and their JSON field. */
-export function tellWarnings(theories: readonly WellTyped[], { quiet, strict }: CheckRequest, context: CommandContext) {
-  const warnings = onceEach(theories.flatMap((theory) => theory.warnings));
-  if (!quiet || strict) context.tell(warnings, "warning");
+export function reportWarnings(
+  theories: readonly WellTyped[],
+  { quiet, strict }: CheckRequest,
+  context: CommandContext,
+) {
+  const warnings = uniqueDiagnostics(theories.flatMap((theory) => theory.warnings));
+  if (!quiet || strict) context.printDiagnostics(warnings, "warning");
   const checks = theories.flatMap(({ name, path, warnings: own }) =>
     (strict ? own : []).map((warning) => checkedWarning(warning, { suite: name, file: path })),
   );
@@ -53,9 +57,9 @@ export async function checkTheories(
   const folders = modelFolders(paths, request, context);
   if (folders.length === 0) return undefined;
   const { value = [], diagnostics } = await traceTheories(paths, folders, library, request, context);
-  context.tell(diagnostics);
+  context.printDiagnostics(diagnostics);
   if (!request.json && request.format !== "json") printTable(value, request, context);
-  const warned = tellWarnings(theories, request, context);
+  const warned = reportWarnings(theories, request, context);
   return conclude({ ...request, json: request.json || request.format === "json" }, context, {
     errors: diagnostics,
     errorCode: exitCodes.input,
@@ -112,7 +116,7 @@ function outcomeOf(verdict: Claim["verdict"]): CheckOutcome {
   }
 }
 
-export function tellWellTyped(theories: readonly WellTyped[], { paint, print }: CommandContext): void {
+export function printWellTyped(theories: readonly WellTyped[], { paint, print }: CommandContext): void {
   for (const { name, path } of theories)
     print(`${paint.good("✓")} theory ${name} is well-typed    ${paint.faint(path)}`);
 }

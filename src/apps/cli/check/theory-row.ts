@@ -4,7 +4,7 @@ import { positionAt, type Span } from "../../../base/source/index.ts";
 import { axiomsOf, type CheckedAxiom, type Job } from "../../../checker/checker/index.ts";
 import { citations } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
-import { type Claim, type Example, type TracedTheory, within } from "../../../output/report/index.ts";
+import { boundsText, type Claim, type Example, type TracedTheory } from "../../../output/report/index.ts";
 
 export class TheoryRow {
   /** Models that claim the theory but are checked only with `--all`. */
@@ -82,7 +82,7 @@ const claimOf = ({ job, statistics, verdict }: CheckedAxiom): Claim => ({
   model: job.model.name,
   path: job.path,
   config: job.configuration.name,
-  within: within(job.model, statistics),
+  within: boundsText(job.model, statistics),
   verdict,
 });
 

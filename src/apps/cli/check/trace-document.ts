@@ -53,11 +53,11 @@ export function traceDocument(
 }
 
 export function saveTrace(trace: ItfDocument, path: string, host: Host): Diagnostic | undefined {
-  return saveText(`${layOut(storedDocument(trace))}\n`, path, host);
+  return saveText(`${formatTrace(storedDocument(trace))}\n`, path, host);
 }
 
 /** Formats a trace with one line per state, so that changes to a saved trace give readable diffs. */
-function layOut(trace: ItfDocument): string {
+function formatTrace(trace: ItfDocument): string {
   const { states, ...rest } = trace;
   const head = jsonText(rest, 1).replace(/\n}$/, "");
   return `${head},\n "states": [\n${states.map((state) => `  ${jsonText(state)}`).join(",\n")}\n ]\n}`;

@@ -6,15 +6,15 @@
  */
 import { dirname, join } from "node:path";
 import type { Phase } from "../../../base/source/index.ts";
-import { checkAxioms, type Job, onceEach, selectJobs, Watch } from "../../../checker/checker/index.ts";
-import { Ended } from "../../../checker/explore/index.ts";
-import { configurations, link, standardOf } from "../../../language/ir/index.ts";
+import { checkAxioms, type Job, Supervisor, selectJobs, uniqueDiagnostics } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
+import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import { expandPaths, readSource, type SpecLibrary } from "../../../node/files.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { worldOf } from "../invocation/world.ts";
-import { type Claimant, Examples, expectsFailure } from "./examples.ts";
+import { withProgressLine } from "../invocation/world.ts";
+import { type ClaimingModel, Examples, expectsFailure } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
 import { TheoryRow } from "./theory-row.ts";
 
@@ -30,8 +30,8 @@ export function modelFolders(
   { host }: CommandContext,
 ): readonly string[] {
   if (models.length > 0) return models;
-  const beside = paths.map((path) => join(dirname(path), "..", "models"));
-  return [...new Set(beside)].filter((folder) => host.kind(folder) === "folder");
+  const siblings = paths.map((path) => join(dirname(path), "..", "models"));
+  return [...new Set(siblings)].filter((folder) => host.kind(folder) === "folder");
 }
 
 export async function traceTheories(
@@ -48,36 +48,36 @@ export async function traceTheories(
   );
   const expanded = expandPaths(context.host, folders);
   const diagnostics = [...expanded.diagnostics];
-  const watch = new Watch(worldOf(context.host, "axiom table", hidesProgress(request, context.host)), {});
+  const watch = new Supervisor(withProgressLine(context.host, "axiom table", hidesProgress(request, context.host)), {});
   try {
     watch.enter("theories");
     const claimants = expanded.files.flatMap((path, at) => {
       watch.show(`${at + 1} of ${expanded.files.length} files read`);
       const before = library.diagnostics.length;
-      const found = claimantsIn(path, theories, library);
+      const found = claimingModelsIn(path, theories, library);
       // An error may hide a model's claim, and the table must not pass without that model.
       if (found.length > 0 || namesTheory(path, theories, context))
         diagnostics.push(...library.diagnostics.slice(before), ...link(path, library).diagnostics);
       return found;
     });
     const examples = new Examples(claimants, library);
-    const check = async (jobs: readonly Job[], units: readonly Unit[], place: string, goesOn = true) => {
-      watch.show(place);
-      if (await watch.pause()) throw new Ended("interrupted");
-      return checkAxioms(jobs, units, { ...request, continue: goesOn }, () => watch.part(place));
+    const check = async (jobs: readonly Job[], units: readonly Unit[], label: string, continues = true) => {
+      watch.show(label);
+      if (await watch.pause()) throw new Cancelled("interrupted");
+      return checkAxioms(jobs, units, { ...request, continue: continues }, () => watch.part(label));
     };
     const rows = new Map<Unit, TheoryRow>();
     for (const [at, { path, unit }] of theories.entries()) {
-      const place = `${at + 1} of ${theories.length}, ${unit.name.text}`;
+      const label = `${at + 1} of ${theories.length}, ${unit.name.text}`;
       const [good, bad] = [examples.satisfying(unit), examples.violating(unit)];
-      const kept = good ? await check([good], [unit], place) : [];
-      rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], place, false) : []));
+      const kept = good ? await check([good], [unit], label) : [];
+      rows.set(unit, new TheoryRow(path, unit, kept, bad ? await check([bad], [unit], label, false) : []));
     }
-    for (const [at, { path, unit, theories: spoken, isFlawed, isVariant }] of claimants.entries()) {
+    for (const [at, { path, unit, theories: claimed, isFlawed, isVariant }] of claimants.entries()) {
       // A buggy variant inherits the `satisfies` clauses of its base, but is not a model of the theory.
       if (isFlawed && isVariant) continue;
-      const open = spoken.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
-      for (const theory of spoken) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
+      const open = claimed.filter((theory) => request.all || !rows.get(theory)?.isSatisfied);
+      for (const theory of claimed) if (!open.includes(theory)) rows.get(theory)?.skipped.push(unit.name.text);
       if (open.length === 0) continue;
       const choice = { all: true, continue: true, families: true, only: [], settings: [], model: unit.name.text };
       const selected = selectJobs(path, library, choice);
@@ -91,7 +91,7 @@ export async function traceTheories(
     }
     return {
       value: [...rows.values()].map((row) => row.traced()),
-      diagnostics: onceEach([...diagnostics, ...examples.diagnostics]),
+      diagnostics: uniqueDiagnostics([...diagnostics, ...examples.diagnostics]),
     };
   } finally {
     watch.end();
@@ -105,12 +105,12 @@ function namesTheory(path: string, theories: readonly Theory[], { host }: Comman
   return claims.some(([, name]) => theories.some(({ unit }) => unit.name.text === name));
 }
 
-function claimantsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly Claimant[] {
+function claimingModelsIn(path: string, all: readonly Theory[], library: SpecLibrary): readonly ClaimingModel[] {
   const { value: program } = link(path, library);
   return (program?.units ?? []).flatMap((unit) => {
     const theories = satisfied(unit, all, program?.theories);
     if (unit.kind !== "model" || theories.length === 0) return [];
-    const isFlawed = expectsFailure(standardOf(configurations(unit)));
+    const isFlawed = expectsFailure(defaultConfiguration(configurations(unit)));
     return [{ path, unit, theories, isFlawed, isVariant: program?.variants.has(unit.name.text) === true }];
   });
 }

@@ -11,23 +11,23 @@ import {
   ClientRecords,
   Cluster,
   type ClusterSettings,
+  type ConnectionSettings,
   type Failure,
   isFailure,
   migrateHistory,
   openKey,
   parsePeers,
-  type Reach,
   showAddress,
   storedIdentity,
 } from "../../../conformance/cluster/index.ts";
 import { conclusionOf, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
-import { type CommandResult, holdConversation } from "./conversation.ts";
+import { type CommandResult, runCommandLoop } from "./conversation.ts";
 import { legacyWaits, storedNodeCount } from "./legacy.ts";
 import { mergeFiles } from "./merge.ts";
-import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
-import { type RunnableSystem, type SystemRequest, systemNamed } from "./runnable-system.ts";
+import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
+import { loadSystem, type RunnableSystem, type SystemRequest } from "./runnable-system.ts";
 
 interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
   readonly nodes?: number;
@@ -43,7 +43,7 @@ interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzanti
 
 export const cluster: Subcommand = {
   declare(command, call) {
-    withSystem(
+    addSystemOptions(
       command
         .description("Run a cluster of nodes as local processes, with an interactive client")
         .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
@@ -80,16 +80,16 @@ export const cluster: Subcommand = {
 async function runCluster(name: string, request: ClusterRequest, context: CommandContext): Promise<ExitCode> {
   const peers = request.connect === undefined ? undefined : parsePeers(request.connect);
   if (isFailure(peers)) return exitWith(peers, context);
-  const asked = await systemNamed(name, { ...request, addresses: peers?.length }, context);
+  const asked = await loadSystem(name, { ...request, addresses: peers?.length }, context);
   const stored = peers || "diagnostics" in asked ? undefined : storedNodeCount(asked, request, context);
-  const system = stored === undefined ? asked : await systemNamed(name, { ...request, addresses: stored }, context);
-  if ("diagnostics" in system) return refuse(system, context);
+  const system = stored === undefined ? asked : await loadSystem(name, { ...request, addresses: stored }, context);
+  if ("diagnostics" in system) return failWith(system, context);
   const wait = legacyWaits(system, request, context);
   const waits = waitsOf(wait, system);
   if (isFailure(waits)) return exitWith(waits, context);
-  const ending = new AbortController();
-  const release = untilTold(context, () => ending.abort(), false);
-  const run: Run = { name, system, request: { ...request, wait }, context, ending };
+  const shutdown = new AbortController();
+  const release = onShutdown(context, () => shutdown.abort(), false);
+  const run: Run = { name, system, request: { ...request, wait }, context, shutdown };
   try {
     return await (peers ? connect(run, peers) : startNodes(run));
   } finally {
@@ -104,7 +104,7 @@ interface Run {
   readonly request: ClusterRequest;
   readonly context: CommandContext;
   /** Aborted by a signal, by Ctrl-C, or when the disk is full. */
-  readonly ending: AbortController;
+  readonly shutdown: AbortController;
 }
 
 function connect(run: Run, peers: Parameters<typeof addressesOf>[0]): Promise<ExitCode> | ExitCode {
@@ -117,11 +117,11 @@ function connect(run: Run, peers: Parameters<typeof addressesOf>[0]): Promise<Ex
     return exitWith({ about: "usage", failure: "a key is required to connect to the nodes", hint }, context);
   }
   const key = openKey(file, false);
-  return isFailure(key) ? exitWith(key, context) : converse(run, { addresses, key: key.bytes }, undefined, true);
+  return isFailure(key) ? exitWith(key, context) : runSession(run, { addresses, key: key.bytes }, undefined, true);
 }
 
 async function startNodes(run: Run): Promise<ExitCode> {
-  const { name, system, request, context, ending } = run;
+  const { name, system, request, context, shutdown } = run;
   const { nodes } = system;
   const made = request.data ?? makeFolder();
   if (isFailure(made)) return exitWith(made, context);
@@ -143,15 +143,15 @@ async function startNodes(run: Run): Promise<ExitCode> {
       traceFolder: request.traceDir,
       model: system.modelToSend(),
       optionsOf: () => [...system.options, ...request.wait.flatMap((wait) => ["--wait", wait])],
-      hear: (node, line) => context.say(context.paint.faint(`${node} ${line}`)),
+      onOutput: (node, line) => context.printLine(context.paint.faint(`${node} ${line}`)),
     };
-    const started = await Cluster.start(settings, undefined, ending.signal);
-    if (ending.signal.aborted) {
+    const started = await Cluster.start(settings, undefined, shutdown.signal);
+    if (shutdown.signal.aborted) {
       if (!isFailure(started)) await started.stop();
       return exitCodes.interrupted;
     }
     if (isFailure(started)) return exitWith(started, context);
-    return await converse(run, { addresses: started.addresses, key: key.bytes }, started, continues);
+    return await runSession(run, { addresses: started.addresses, key: key.bytes }, started, continues);
   } finally {
     if (request.data === undefined) rmSync(folder, { recursive: true, force: true });
   }
@@ -161,9 +161,9 @@ const makeFolder = () =>
   attempt("data", `cannot create a folder in \`${tmpdir()}\``, () => mkdtempSync(join(tmpdir(), "lockstep-cluster-")));
 
 /** Runs the commands, stops the nodes, and merges the logs of nodes and clients. */
-async function converse(
-  { name, system, request, context, ending }: Run,
-  reach: Reach,
+async function runSession(
+  { name, system, request, context, shutdown }: Run,
+  reach: ConnectionSettings,
   nodes: Cluster | undefined,
   continues: boolean,
 ): Promise<ExitCode> {
@@ -173,7 +173,7 @@ async function converse(
   let lost: Failure | undefined;
   const fail = (failure: Failure) => {
     lost ??= failure;
-    ending.abort();
+    shutdown.abort();
   };
   const { header, clients, legacy } = system;
   const openRecords = (folder: string) =>
@@ -190,12 +190,12 @@ async function converse(
     log: (line) => records?.add(line),
     traceOf: (client) => records?.traceOf(client),
     played: records?.old ?? [],
-    tell: context.say,
+    tell: context.printLine,
     answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,
   });
   if (nodes) context.print([...addresses].map(([node, address]) => `${node} ${showAddress(address)}`).join(" · "));
   const names = [...addresses.keys()];
-  const results = await holdConversation({ shell, nodes, names, legacy, script: request.do, context, ending });
+  const results = await runCommandLoop({ shell, nodes, names, legacy, script: request.do, context, shutdown });
   shell.close();
   await nodes?.stop();
   records?.close();

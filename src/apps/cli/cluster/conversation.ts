@@ -11,7 +11,7 @@ import type { CommandContext } from "../invocation/context.ts";
 import { performLegacy } from "./legacy.ts";
 import { diagnosticOf } from "./options.ts";
 
-interface Conversation {
+interface Session {
   readonly shell: Shell;
   /** The node processes, if this command started them. */
   readonly nodes: Cluster | undefined;
@@ -21,14 +21,14 @@ interface Conversation {
   readonly script: readonly string[];
   readonly context: CommandContext;
   /** Aborted by a signal, by Ctrl-C, or when the disk is full. */
-  readonly ending: AbortController;
+  readonly shutdown: AbortController;
 }
 
-const always: readonly (readonly [string, string])[] = [
+const generalCommands: readonly (readonly [string, string])[] = [
   ["wait SECONDS", "sleep for this long"],
   ["quit", "stop the cluster and exit"],
 ];
-const aboutNodes: readonly (readonly [string, string])[] = [
+const nodeCommands: readonly (readonly [string, string])[] = [
   ["kill NODE", "kill the node's process, like kill -9"],
   ["start NODE", "restart the node with its stored data"],
   ["pause NODE", "suspend the node"],
@@ -46,9 +46,9 @@ const done: CheckOutcome = { verdict: "holds" };
 const maxWaitSeconds = 2_147_483;
 
 /** Runs the commands and returns their results. In a terminal the user has seen each failure, so none is returned. */
-export async function holdConversation(conversation: Conversation): Promise<readonly CommandResult[]> {
-  const { shell, script, context, ending } = conversation;
-  const { signal } = ending;
+export async function runCommandLoop(session: Session): Promise<readonly CommandResult[]> {
+  const { shell, script, context, shutdown } = session;
+  const { signal } = shutdown;
   const isTerminal = script.length === 0 && process.stdin.isTTY === true && context.host.output.isTerminal;
   const ended = new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
@@ -69,14 +69,14 @@ export async function holdConversation(conversation: Conversation): Promise<read
 
   async function run(line: string): Promise<void> {
     const name = line.trim();
-    if (name !== "") results.push({ name, ...(await obey(name, conversation)) });
+    if (name !== "") results.push({ name, ...(await executeCommand(name, session)) });
   }
 
   async function finish(): Promise<readonly CommandResult[]> {
     isBusy = true;
     const failed = await shell.finish();
     if (signal.aborted) return [];
-    for (const { command, reason } of failed) context.say(`\`${command}\`: ${reason}`);
+    for (const { command, reason } of failed) context.printLine(`\`${command}\`: ${reason}`);
     return failed.map(({ command, reason }) => ({ name: command, verdict: "undecided", reason }));
   }
 
@@ -91,7 +91,7 @@ export async function holdConversation(conversation: Conversation): Promise<read
     const reader = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
     if (isTerminal) context.print("type `help` for a list of commands, or press Ctrl-C to exit");
     // In a terminal, Ctrl-C goes to the reader and not to the process.
-    reader.on("SIGINT", () => ending.abort());
+    reader.on("SIGINT", () => shutdown.abort());
     void ended.then(() => reader.close());
     if (isTerminal) reader.prompt();
     for await (const line of reader) {
@@ -106,44 +106,44 @@ export async function holdConversation(conversation: Conversation): Promise<read
   }
 }
 
-async function obey(line: string, conversation: Conversation): Promise<CheckOutcome> {
-  const { shell, names, legacy, context, ending } = conversation;
+async function executeCommand(line: string, session: Session): Promise<CheckOutcome> {
+  const { shell, names, legacy, context, shutdown } = session;
   const words = line.split(/\s+/);
   if (line === "help") {
-    explain(conversation);
+    printHelp(session);
     return done;
   }
   const seconds = Number(words[1]);
   if (words[0] === "wait" && words.length === 2 && seconds >= 0 && seconds <= maxWaitSeconds) {
     // An interrupt rejects the sleep; `runCommandLoop` reports it.
-    await sleep(1000 * seconds, undefined, { signal: ending.signal }).catch(() => {});
+    await sleep(1000 * seconds, undefined, { signal: shutdown.signal }).catch(() => {});
     return done;
   }
-  const said = await handleNode(words, conversation);
-  if (said !== undefined) return said;
+  const outcome = await handleNode(words, session);
+  if (outcome !== undefined) return outcome;
   const reply = await (performLegacy(words, { nodes: names, legacy }, shell, context) ?? shell.perform(words));
-  if (!reply) return reject({ rule: "usage", ...whyNone(words, conversation) }, context);
+  if (!reply) return reject({ rule: "usage", ...describeInvalidCommand(words, session) }, context);
   const { lines, hint } = reply;
   if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);
-  for (const line of lines) context.say(line);
+  for (const line of lines) context.printLine(line);
   return reply.unknown ? { verdict: "undecided", reason: lines.join("; ") } : done;
 }
 
 /** Prints why a command cannot be run. */
 function reject(diagnostic: Diagnostic, context: CommandContext, exit: FailureCode = exitCodes.missed): CheckOutcome {
-  context.tell([diagnostic]);
+  context.printDiagnostics([diagnostic]);
   return { verdict: "error", rule: diagnostic.rule, reason: diagnostic.message, exit };
 }
 
 async function handleNode(
   words: readonly string[],
-  { nodes, names, context }: Conversation,
+  { nodes, names, context }: Session,
 ): Promise<CheckOutcome | undefined> {
   const [verb, node] = words;
   if (!nodes) return undefined;
   if (verb === "nodes" && words.length === 1) {
     for (const name of names)
-      context.print(`${name} ${nodes.isRunning(name) ? `is running (pid ${nodes.processOf(name)})` : "is down"}`);
+      context.print(`${name} ${nodes.isRunning(name) ? `is running (pid ${nodes.pidOf(name)})` : "is down"}`);
     return done;
   }
   if (words.length !== 2 || node === undefined || !names.includes(node)) return undefined;
@@ -160,32 +160,32 @@ async function handleNode(
 }
 
 /** Explains why `words` is neither a valid command nor a valid client request. */
-function whyNone(words: readonly string[], conversation: Conversation): { message: string; hint: string } {
-  const { nodes, names } = conversation;
+function describeInvalidCommand(words: readonly string[], session: Session): { message: string; hint: string } {
+  const { nodes, names } = session;
   const [verb = "", name, ...others] = words;
   const line = words.join(" ");
   const isVerb = ([command]: readonly [string, string]) => command.split(" ")[0] === verb;
-  if (!nodes && aboutNodes.some(isVerb))
+  if (!nodes && nodeCommands.some(isVerb))
     return {
       message: `\`${line}\` works only on nodes that this command started`,
       hint: "with `--connect`, manage the node processes yourself",
     };
-  const known = commandsOf(conversation).find(isVerb);
+  const known = commandsOf(session).find(isVerb);
   if (known?.[0] === `${verb} NODE` && name !== undefined && others.length === 0)
     return { message: `unknown node \`${name}\``, hint: `the nodes are ${names.join(", ")}` };
   if (known) return { message: `invalid arguments in \`${line}\``, hint: `\`${known[0]}\`: ${known[1]}` };
   return { message: `unknown command \`${line}\``, hint: "type `help` for a list of commands" };
 }
 
-const commandsOf = ({ shell, nodes }: Conversation): Shell["commands"] => [
+const commandsOf = ({ shell, nodes }: Session): Shell["commands"] => [
   ...shell.commands,
-  ...(nodes ? aboutNodes : []),
-  ...always,
+  ...(nodes ? nodeCommands : []),
+  ...generalCommands,
 ];
 
-function explain(conversation: Conversation): void {
-  const { context } = conversation;
-  const commands = commandsOf(conversation);
+function printHelp(session: Session): void {
+  const { context } = session;
+  const commands = commandsOf(session);
   const width = Math.max(...commands.map(([command]) => command.length)) + 2;
   for (const [command, what] of commands) context.print(`${pad(command, width)}${what}`);
 }

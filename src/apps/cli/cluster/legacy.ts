@@ -116,6 +116,6 @@ async function run({ typeFor, nodes, field, until }: LegacyCommand, shell: Shell
   }
 }
 
-function warn({ tell }: CommandContext, what: string, hint: string): void {
-  tell([{ rule: "usage", message: `${what} is deprecated`, hint }], "warning");
+function warn({ printDiagnostics }: CommandContext, what: string, hint: string): void {
+  printDiagnostics([{ rule: "usage", message: `${what} is deprecated`, hint }], "warning");
 }

@@ -24,14 +24,16 @@ export async function mergeFiles(files: readonly string[], out: string, context:
   const result = await mergeTraceFiles(context.host, files, out);
   if (isFailure(result)) return exitWith(result, context);
   if ("diagnostic" in result) {
-    context.tell([{ ...result.diagnostic, rule: "unusable-trace" }]);
+    context.printDiagnostics([{ ...result.diagnostic, rule: "unusable-trace" }]);
     return exitCodes.usage;
   }
   const { events, operations, unfinished, dropped } = result.merged;
-  context.say(`${out}: merged ${events} events and ${operations} operation lines from ${files.length} files`);
+  context.printLine(`${out}: merged ${events} events and ${operations} operation lines from ${files.length} files`);
   if (unfinished.length > 0)
-    context.say(`${unfinished.join(", ")}: incomplete (crashed or still running); using the events logged so far`);
-  for (const sentence of [...dropped, ...result.notes]) context.say(sentence);
+    context.printLine(
+      `${unfinished.join(", ")}: incomplete (crashed or still running); using the events logged so far`,
+    );
+  for (const sentence of [...dropped, ...result.notes]) context.printLine(sentence);
   return exitCodes.holds;
 }
 

@@ -14,8 +14,8 @@ import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 import { legacyWaits } from "./legacy.ts";
-import { exitWith, refuse, untilTold, waitsOf, withSystem } from "./options.ts";
-import { type SystemRequest, systemNamed } from "./runnable-system.ts";
+import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
+import { loadSystem, type SystemRequest } from "./runnable-system.ts";
 
 interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"> {
   readonly node: string;
@@ -32,7 +32,7 @@ interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"
 
 export const node: Subcommand = {
   declare(command, call) {
-    withSystem(
+    addSystemOptions(
       command
         .description("Run one node of a protocol")
         .argument("<protocol>", "folder that defines the protocol, or the name of a bundled protocol")
@@ -67,8 +67,8 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   const peers = parsePeers(request.peers);
   if (isFailure(peers)) return fail(peers);
   const [sent] = request.modelIsSent && process.connected ? await once(process, "message") : [];
-  const system = await systemNamed(name, { ...request, sent, addresses: peers.length }, context);
-  if ("diagnostics" in system) return refuse(system, context);
+  const system = await loadSystem(name, { ...request, sent, addresses: peers.length }, context);
+  if ("diagnostics" in system) return failWith(system, context);
   const addresses = addressesOf(peers, system.nodes);
   if (isFailure(addresses)) return fail(addresses);
   const names = [...addresses.keys()];
@@ -81,27 +81,27 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   if (isFailure(waits)) return fail(waits);
 
   const { data: folder, traceFile: trace, loseUnsynced, dieAfter } = request;
-  const hear = (line: string) => context.say(`${own} ${line}`);
+  const log = (line: string) => context.printLine(`${own} ${line}`);
   const stored = storedIdentity(folder);
   if (isFailure(stored)) return fail(stored);
   const keyFile = request.key ?? relative("", join(dirname(resolve(folder)), "key"));
   const key = openKey(keyFile, true);
   if (isFailure(key)) return fail(key);
-  const settings = { node: own, addresses, key: key.bytes, folder, trace, loseUnsynced, dieAfter, waits, tell: hear };
+  const settings = { node: own, addresses, key: key.bytes, folder, trace, loseUnsynced, dieAfter, waits, tell: log };
   // Install the signal handlers first: the parent may stop the node as soon as it listens.
-  const ending = new AbortController();
-  const release = untilTold(context, () => ending.abort(), request.untilInputEnds ?? false);
+  const shutdown = new AbortController();
+  const release = onShutdown(context, () => shutdown.abort(), request.untilInputEnds ?? false);
   const running = await system.start(settings);
   if (isFailure(running)) {
     release();
     return fail(running);
   }
-  if (key.isNew) hear(`created the key ${keyFile}; all nodes and clients must use the same key`);
-  if (ending.signal.aborted) running.stop();
-  ending.signal.addEventListener("abort", () => running.stop());
+  if (key.isNew) log(`created the key ${keyFile}; all nodes and clients must use the same key`);
+  if (shutdown.signal.aborted) running.stop();
+  shutdown.signal.addEventListener("abort", () => running.stop());
   const failure = await running.ended;
   release();
   if (failure) return fail(failure);
-  hear("stopped");
+  log("stopped");
   return exitCodes.holds;
 }

@@ -7,7 +7,7 @@ import type { Diagnostic, RuleId } from "../../../base/source/index.ts";
 import type { Failure, Range } from "../../../conformance/cluster/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import { collect } from "../invocation/subcommand.ts";
 import type { RunnableSystem } from "./runnable-system.ts";
 
@@ -27,13 +27,13 @@ export const diagnosticOf = ({ about, failure, hint }: Failure): Diagnostic => (
 });
 
 /** Reports a failure and returns its exit code. A full disk is not a usage error, so it is inconclusive. */
-export function exitWith(failure: Failure, { tell }: CommandContext): ExitCode {
-  tell([diagnosticOf(failure)]);
+export function exitWith(failure: Failure, { printDiagnostics }: CommandContext): ExitCode {
+  printDiagnostics([diagnosticOf(failure)]);
   return failure.isFull ? exitCodes.inconclusive : exitCodes.usage;
 }
 
 /** Adds the options that select one of the systems that a model describes. */
-export const withSystem = (command: Command): Command =>
+export const addSystemOptions = (command: Command): Command =>
   command
     .option("-c, --config <name>", "use this configuration of the model")
     .option("-s, --set <parameter=value>", "override a model parameter (repeatable)", collect, [])
@@ -69,19 +69,19 @@ export function waitsOf(
 }
 
 /** Reports why the system cannot be run, and returns the exit code. */
-export function refuse(
+export function failWith(
   { diagnostics }: { readonly diagnostics: readonly Diagnostic[] },
-  { tell }: CommandContext,
+  { printDiagnostics }: CommandContext,
 ): ExitCode {
-  tell(diagnostics);
-  return mistakesCode(diagnostics);
+  printDiagnostics(diagnostics);
+  return exitCodeOfErrors(diagnostics);
 }
 
 /**
  * Calls `stop` on Ctrl-C, on SIGTERM and, with `untilInputEnds`, at the end of stdin. Returns a function that removes
  * the handlers.
  */
-export function untilTold({ host }: CommandContext, stop: () => void, untilInputEnds: boolean): () => void {
+export function onShutdown({ host }: CommandContext, stop: () => void, untilInputEnds: boolean): () => void {
   const release = host.onInterrupt(stop);
   process.on("SIGTERM", stop);
   // If stdin is a file such as /dev/null, it emits `end` but never `close`.

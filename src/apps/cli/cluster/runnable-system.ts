@@ -18,7 +18,7 @@ import {
   startNode,
   systemOf,
 } from "../../../conformance/cluster/index.ts";
-import { conspiraciesOf, endProgram, nodesOf, problemWithCode } from "../../../conformance/lockstep/index.ts";
+import { byzantineSetsOf, endProgram, nodesOf, validateCode } from "../../../conformance/lockstep/index.ts";
 import type { Protocol } from "../../../conformance/protocol/definition/index.ts";
 import { objectKindOf } from "../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
@@ -63,16 +63,16 @@ export interface RunnableSystem {
 }
 
 /** The errors that prevent building the system. */
-export interface SystemRefusal {
+export interface SystemErrors {
   readonly diagnostics: readonly Diagnostic[];
 }
 
 /** Loads a system. `wanted` is a user's folder or the name of a bundled protocol. */
-export async function systemNamed(
+export async function loadSystem(
   wanted: string,
   request: SystemRequest,
   context: CommandContext,
-): Promise<RunnableSystem | SystemRefusal> {
+): Promise<RunnableSystem | SystemErrors> {
   const loaded = await loadDefinition(context.host, wanted);
   if ("diagnostic" in loaded) return { diagnostics: [loaded.diagnostic] };
   const legacy = await loadLegacy(loaded, context.host);
@@ -82,7 +82,7 @@ export async function systemNamed(
   const found = request.sent ?? modelOf(definition, request, host);
   if ("diagnostics" in found) return found;
   const { byzantine = [] } = request;
-  const refusal = refusalOfLiars(byzantine, found.model, protocol);
+  const refusal = validateByzantineNodes(byzantine, found.model, protocol);
   if (refusal) return { diagnostics: [refusal] };
   const object = objectKindOf(protocol.object) ? undefined : objectOfProtocol(definition, host);
   if (object && !object.value) return object;
@@ -139,33 +139,33 @@ function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel
   }
 }
 
-function refusalOfLiars(wanted: readonly string[], model: Model, protocol: Protocol): Diagnostic | undefined {
+function validateByzantineNodes(wanted: readonly string[], model: Model, protocol: Protocol): Diagnostic | undefined {
   if (wanted.length === 0) return undefined;
-  const possible = conspiraciesOf(model, protocol);
+  const possible = byzantineSetsOf(model, protocol);
   if (possible.some((nodes) => wanted.every((node) => nodes.includes(node)))) return undefined;
-  const most = Math.max(0, ...possible.map(({ length }) => length));
+  const max = Math.max(0, ...possible.map(({ length }) => length));
   const hint =
-    most === 0
+    max === 0
       ? "this requires `fault byzantine` in the model and `liars` in the definition"
-      : `${model.name} allows at most ${most} of ${[...new Set(possible.flat())].sort().join(", ")}`;
+      : `${model.name} allows at most ${max} of ${[...new Set(possible.flat())].sort().join(", ")}`;
   return { rule: "usage", message: `${wanted.join(" and ")} cannot be Byzantine`, hint };
 }
 
 function modelOf(definition: Definition, { config, set, nodes, addresses }: SystemRequest, host: Host) {
   const { processes } = definition.protocol;
-  const wishes = { ...(config === undefined ? {} : { config }), set, fault: [] };
-  const asSet = protocolModels(definition, wishes, host);
+  const overrides = { ...(config === undefined ? {} : { config }), set, fault: [] };
+  const asSet = protocolModels(definition, overrides, host);
   // The `--set` values may be invalid only for the default number of nodes.
   const isOpen = "diagnostics" in asSet && (nodes ?? addresses) !== undefined;
-  const usual = isOpen ? protocolModels(definition, { ...wishes, set: [] }, host) : asSet;
+  const usual = isOpen ? protocolModels(definition, { ...overrides, set: [] }, host) : asSet;
   if ("diagnostics" in usual) return usual;
-  const problem = problemWithCode(usual.model, processes);
+  const problem = validateCode(usual.model, processes);
   if (problem !== undefined) return { diagnostics: [{ rule: "protocol" as const, message: problem }] };
   const all = nodesOf(usual.model, processes);
   const isUsual = addresses === undefined ? nodes === undefined : addresses === all.length;
   if (isUsual) return "model" in asSet ? { ...asSet, usual: asSet.model } : asSet;
   const single = usual.model.processes.filter((kind) => kind.single && all.some(({ code }) => code === kind.name));
   const wanted = addresses === undefined ? (nodes ?? 0) : addresses - single.length;
-  const found = protocolModels(definition, { ...wishes, nodes: wanted, nodesInAll: addresses }, host);
+  const found = protocolModels(definition, { ...overrides, nodes: wanted, nodesInAll: addresses }, host);
   return "model" in found ? { ...found, usual: usual.model } : found;
 }

@@ -45,9 +45,9 @@ export class TraceFile implements TraceSource {
     let hasEnded = false;
     try {
       for (const entry of readLog(this.#open, ledger)) {
-        if (torn) throw this.#refusal(torn);
+        if (torn) throw this.#toError(torn);
         if ("problem" in entry) {
-          if (hasEnded || !isTorn(entry)) throw this.#refusal(entry);
+          if (hasEnded || !isTorn(entry)) throw this.#toError(entry);
           torn = entry;
           continue;
         }
@@ -63,7 +63,7 @@ export class TraceFile implements TraceSource {
     this.#remarks = [skippedLinesText(ledger.summary()), cut].filter((remark) => remark !== undefined);
   }
 
-  #refusal({ line, text, problem, hint }: Problem): UnreadableTrace {
+  #toError({ line, text, problem, hint }: Problem): UnreadableTrace {
     const span = lineSpan(this.path, line, text);
     return new UnreadableTrace({ rule: "trace-line", span, message: problem, hint });
   }

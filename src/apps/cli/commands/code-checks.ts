@@ -22,7 +22,7 @@ export function checksOfCode(
     name,
     ...outcome,
   });
-  const question = (name: string, findings: readonly Diagnostic[], otherwise: CheckOutcome): readonly Checked[] =>
+  const checksFor = (name: string, findings: readonly Diagnostic[], otherwise: CheckOutcome): readonly Checked[] =>
     findings.length === 0
       ? [item(name, otherwise)]
       : findings.map(({ rule, message, hint, span }) => ({
@@ -31,10 +31,10 @@ export function checksOfCode(
           ...(span ? { file: span.source.path, place: span } : {}),
         }));
   const lacksSends = sends === 0 && changed.length > 0 && model.messages.length > 0;
-  const ofTracePoints = report.findings.filter((finding) => !diagnostics.includes(finding));
+  const tracePointFindings = report.findings.filter((finding) => !diagnostics.includes(finding));
   return [
-    ...question("trace points match the model's actions", ofTracePoints, { verdict: "holds" }),
-    ...question(
+    ...checksFor("trace points match the model's actions", tracePointFindings, { verdict: "holds" }),
+    ...checksFor(
       "state is persisted before sending",
       diagnostics,
       lacksSends

@@ -8,9 +8,9 @@ import type { CodeFile } from "../../../conformance/static/code.ts";
 import { readSource } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 
-const endings = [".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs"];
+const extensions = [".ts", ".tsx", ".mts", ".cts", ".js", ".jsx", ".mjs", ".cjs"];
 /** The maximum number of files to read, including imported ones. */
-const mostFiles = 2000;
+const maxFiles = 2000;
 
 export function readCodeFiles(
   host: Host,
@@ -19,7 +19,7 @@ export function readCodeFiles(
   const files = new Map<string, CodeFile>();
   const diagnostics: Diagnostic[] = [];
   const read = (path: string, isChecked: boolean) => {
-    if (files.has(path) || files.size >= mostFiles) return;
+    if (files.has(path) || files.size >= maxFiles) return;
     const found = readSource(host, path);
     if ("source" in found) files.set(path, { source: found.source, isChecked });
     else if (isChecked) diagnostics.push(found.diagnostic);
@@ -49,7 +49,7 @@ function codeBelow(host: Host, folder: string, depth: number): readonly string[]
     if (name.startsWith(".") || name === "node_modules" || depth > 32) return [];
     const path = join(folder, name);
     if (host.kind(path) === "folder") return codeBelow(host, path, depth + 1);
-    const isCode = endings.some((ending) => name.endsWith(ending));
+    const isCode = extensions.some((extension) => name.endsWith(extension));
     return isCode && !/\.d\.[mc]?ts$|[._-](test|spec)\.[mc]?[tj]sx?$/.test(name) ? [path] : [];
   });
 }
@@ -62,8 +62,8 @@ function importsOf(text: string, path: string, host: Host): readonly string[] {
     const candidates = [
       target,
       target.replace(/\.([mc]?)js(x?)$/, ".$1ts$2"),
-      ...endings.map((ending) => `${target}${ending}`),
-      ...endings.map((ending) => join(target, `index${ending}`)),
+      ...extensions.map((extension) => `${target}${extension}`),
+      ...extensions.map((extension) => join(target, `index${extension}`)),
     ];
     const found = candidates.find((candidate) => host.kind(candidate) === "file");
     return found === undefined ? [] : [found];

@@ -10,9 +10,9 @@ import type { Host } from "../../../node/host.ts";
 export async function loadCodeReader(
   host: Host,
 ): Promise<typeof import("../../../conformance/static/check-code.ts") | { readonly diagnostic: Diagnostic }> {
-  const { range, least } = wanted(host);
-  const found = installed();
-  if (found !== undefined && Number.parseInt(found, 10) >= least)
+  const { range, minMajor } = requiredVersion(host);
+  const found = installedVersion();
+  if (found !== undefined && Number.parseInt(found, 10) >= minMajor)
     return await import("../../../conformance/static/check-code.ts");
   const what = found === undefined ? "which is not installed" : `but version ${found} is too old`;
   return {
@@ -25,7 +25,7 @@ export async function loadCodeReader(
 }
 
 /** The installed version of ts-morph, if any. */
-function installed(): string | undefined {
+function installedVersion(): string | undefined {
   try {
     return (createRequire(import.meta.url)("ts-morph/package.json") as { version: string }).version;
   } catch {
@@ -34,10 +34,10 @@ function installed(): string | undefined {
 }
 
 /** The ts-morph version range in package.json, and its minimum major version. */
-function wanted(host: Host): { readonly range: string; readonly least: number } {
+function requiredVersion(host: Host): { readonly range: string; readonly minMajor: number } {
   const bytes = host.read(join(host.packageFolder, "package.json"));
-  if ("failure" in bytes) return { range: "latest", least: 0 };
+  if ("failure" in bytes) return { range: "latest", minMajor: 0 };
   const described = JSON.parse(new TextDecoder().decode(bytes)) as { peerDependencies: { "ts-morph": string } };
   const range = described.peerDependencies["ts-morph"];
-  return { range, least: Number.parseInt(range, 10) };
+  return { range, minMajor: Number.parseInt(range, 10) };
 }

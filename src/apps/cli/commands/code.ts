@@ -8,7 +8,7 @@ import { parseSettings } from "../../../api/internal/settings.ts";
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import { selectJobs } from "../../../checker/checker/index.ts";
 import type { CodeReport } from "../../../conformance/static/check-code.ts";
-import { usualNames, type Vocabulary } from "../../../conformance/static/names.ts";
+import { type CodeNames, defaultNames } from "../../../conformance/static/names.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { createLibrary } from "../../../node/files.ts";
 import {
@@ -20,14 +20,14 @@ import {
   type JsonResult,
   jsonDiagnostic,
   jsonDocument,
-  openCheckLines,
   plural,
+  undecidedCheckLines,
   verdictMark,
 } from "../../../output/report/index.ts";
-import { conclude, refuse } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
-import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
 import { checksOfCode } from "./code-checks.ts";
 import { readCodeFiles } from "./code-files.ts";
@@ -81,54 +81,56 @@ export const code: Subcommand = {
       .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");
-    offerReports(offered).action((paths: string[], options: Omit<CodeRequest, "paths">) =>
+    addReportOptions(offered).action((paths: string[], options: Omit<CodeRequest, "paths">) =>
       call((context) => checkCodeOf({ ...options, paths }, context)),
     );
   },
 };
 
 async function checkCodeOf(request: CodeRequest, context: CommandContext): Promise<ExitCode> {
-  const { host, print, say, paint, width } = context;
+  const { host, print, printLine, paint, width } = context;
   const variables = parseVariables(request.variable);
-  if (variables.diagnostics.length > 0) return refuse(request, context, variables.diagnostics, exitCodes.usage);
+  if (variables.diagnostics.length > 0)
+    return concludeWithErrors(request, context, variables.diagnostics, exitCodes.usage);
   const opened = openModel(request, context);
-  if (!opened.model) return refuse(request, context, opened.diagnostics, opened.exit);
+  if (!opened.model) return concludeWithErrors(request, context, opened.diagnostics, opened.exit);
   const { model, name } = opened;
   const unknown = unknownVariables([...variables.pairs.keys(), ...request.unchecked], model);
-  if (unknown.length > 0) return refuse(request, context, unknown, exitCodes.usage);
+  if (unknown.length > 0) return concludeWithErrors(request, context, unknown, exitCodes.usage);
   const { files, diagnostics } = readCodeFiles(host, request.paths);
-  if (diagnostics.length > 0) return refuse(request, context, diagnostics, exitCodes.usage);
+  if (diagnostics.length > 0) return concludeWithErrors(request, context, diagnostics, exitCodes.usage);
 
   const started = host.now();
   const reader = await loadCodeReader(host);
-  if ("diagnostic" in reader) return refuse(request, context, [reader.diagnostic], exitCodes.usage);
-  const names: Vocabulary = {
-    trace: request.tracePoint.length > 0 ? request.tracePoint : usualNames.trace,
-    update: request.update.length > 0 ? request.update : usualNames.update,
-    persist: request.persist.length > 0 ? request.persist : usualNames.persist,
-    send: request.send.length > 0 ? request.send : usualNames.send,
+  if ("diagnostic" in reader) return concludeWithErrors(request, context, [reader.diagnostic], exitCodes.usage);
+  const names: CodeNames = {
+    trace: request.tracePoint.length > 0 ? request.tracePoint : defaultNames.trace,
+    update: request.update.length > 0 ? request.update : defaultNames.update,
+    persist: request.persist.length > 0 ? request.persist : defaultNames.persist,
+    send: request.send.length > 0 ? request.send : defaultNames.send,
     restore: request.restore,
     variables: variables.pairs,
     untraced: request.untraced,
   };
   const report = reader.checkCode(files, model, names);
-  if (report.mistakes.length > 0) return refuse(request, context, report.mistakes, exitCodes.input);
+  if (report.errors.length > 0) return concludeWithErrors(request, context, report.errors, exitCodes.input);
   const seconds = (host.now() - started) / 1000;
   const checks = checksOfCode(report, model, request.paths[0] ?? "", request.unchecked);
   const { verdict } = conclusionOf(checks);
   if (!request.json) {
     for (const finding of report.findings) print(`${diagnosticText(finding, paint, width)}\n`);
     if (verdict !== "holds" || !request.quiet) {
-      const said =
+      const summary =
         verdict === "violated"
           ? `does not conform to ${name}: ${plural(report.findings.length, "finding")}`
           : verdict === "holds"
             ? `conforms to ${name}, as far as static analysis can tell`
             : `was only partly checked against ${name}`;
-      say(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${said}`);
-      for (const line of notes(report, files.filter((file) => file.isChecked).length)) say(`  ${paint.faint(line)}`);
-      for (const line of excuseLines(report)) say(`  ${paint.warning(line)}`);
-      for (const line of openCheckLines(checks, paint, width)) print(line);
+      printLine(`${verdictMark(checks, paint)} ${request.paths.join(", ")} ${summary}`);
+      for (const line of notes(report, files.filter((file) => file.isChecked).length))
+        printLine(`  ${paint.faint(line)}`);
+      for (const line of suppressionLines(report)) printLine(`  ${paint.warning(line)}`);
+      for (const line of undecidedCheckLines(checks, paint, width)) print(line);
     }
   }
   const result = jsonResult(request, report, model, seconds, verdict);
@@ -153,7 +155,7 @@ function openModel(request: CodeRequest, context: CommandContext) {
   const selected = selectJobs(request.model, library, { all: false, only: [], settings: settings.value });
   const diagnostics = [...library.diagnostics, ...selected.diagnostics];
   const [job, another] = selected.value?.jobs ?? [];
-  if (diagnostics.length > 0) return failed(diagnostics, mistakesCode(diagnostics));
+  if (diagnostics.length > 0) return failed(diagnostics, exitCodeOfErrors(diagnostics));
   if (!job || another) {
     const message = `\`${request.model}\` has ${job ? "several models" : "no model"}; checking code requires exactly one`;
     return failed([{ rule: "usage", message }], exitCodes.usage);
@@ -200,7 +202,7 @@ function notes({ actions, points, durability }: CodeReport, files: number): read
   ];
 }
 
-const excuseLines = ({ durability }: CodeReport): readonly string[] =>
+const suppressionLines = ({ durability }: CodeReport): readonly string[] =>
   durability.excuses.map(({ span, reason }) => `marked as not durable at ${lineOf(span)}: ${reason}`);
 
 const lineOf = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;

@@ -2,14 +2,14 @@
 
 import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { Watch } from "../../../checker/checker/index.ts";
-import { Ended } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
 import { type ConformanceRequest, readMapping } from "../../../conformance/logs/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { createLibrary } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import { loadMapping } from "./mapping-file.ts";
 
 export interface ModelRequest {
@@ -37,19 +37,19 @@ const failed = (diagnostics: readonly Diagnostic[], exit: ExitCode = exitCodes.u
 export async function loadModel(
   request: ModelRequest,
   host: Host,
-): Promise<LoadedModel | Failed | { readonly ended: Ended["limit"] }> {
+): Promise<LoadedModel | Failed | { readonly ended: Cancelled["limit"] }> {
   // A mapping may loop in code that cannot be cancelled. With no interrupt handler installed, Ctrl-C still kills the
   // process.
-  const watch = new Watch({ ...host, onInterrupt: () => () => {} }, request);
+  const watch = new Supervisor({ ...host, onInterrupt: () => () => {} }, request);
   try {
-    const read = watch.endable(() => readModel(request, host));
+    const read = watch.cancellable(() => readModel(request, host));
     if ("exit" in read) return read;
     const { model, ...loaded } = read;
     const { map, maxTime = Infinity } = request;
     const secondsLeft = maxTime - watch.seconds;
     if (secondsLeft <= 0) return { ended: "time" };
     if (map === undefined) return { ...loaded, mapping: {} };
-    const load = () => loadMapping(host, map, watch.endable);
+    const load = () => loadMapping(host, map, watch.cancellable);
     const done =
       host.withDeadline && maxTime < Infinity
         ? await host.withDeadline(load, secondsLeft * 1000)
@@ -60,7 +60,7 @@ export async function loadModel(
     const { mapping, diagnostics } = readMapping(exported.value, model);
     return mapping ? { ...loaded, mapping } : failed(diagnostics);
   } catch (problem) {
-    if (problem instanceof Ended) return { ended: problem.limit };
+    if (problem instanceof Cancelled) return { ended: problem.limit };
     throw problem;
   } finally {
     watch.end();
@@ -74,8 +74,8 @@ function readModel(request: ModelRequest, host: Host) {
     return failed([{ rule: "missing-file", message: `no such file: \`${request.model}\`` }]);
   const library = createLibrary(host);
   const { value: program, diagnostics: unlinked } = link(request.model, library);
-  const mistakes = [...library.diagnostics, ...unlinked];
-  if (!program || mistakes.length > 0) return failed(mistakes, mistakesCode(mistakes));
+  const errors = [...library.diagnostics, ...unlinked];
+  if (!program || errors.length > 0) return failed(errors, exitCodeOfErrors(errors));
   const models = program.units.filter(({ kind }) => kind === "model");
   const [unit] = models;
   if (!unit || models.length > 1) {

@@ -3,8 +3,8 @@
  * the log format. The log uses the model's names, unless a mapping translates them.
  */
 
-import { Watch } from "../../../checker/checker/index.ts";
-import { Ended } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
 import { type Conformance, type ConformanceOutcome, conform, defaultLimits } from "../../../conformance/logs/index.ts";
 import { openInput } from "../../../node/open-input.ts";
 import { conformanceJson, conformanceText, logChecks, stoppedOutcome } from "../../../output/report/conform/index.ts";
@@ -19,10 +19,10 @@ import {
   printable,
   verdictMark,
 } from "../../../output/report/index.ts";
-import { conclude, refuse } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { type LoadedModel, loadModel, type ModelRequest } from "./conform-model.ts";
 
@@ -76,7 +76,7 @@ export const conformCommand: Subcommand = {
       .option("--advise", "suggest the unlogged variable whose logging would shrink the search most")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");
-    offerReports(offerPictures(offered)).action(
+    addReportOptions(addPictureOptions(offered)).action(
       (model: string, log: string, options: Omit<ConformRequest, "model" | "log">) =>
         call(withPictures(options, (context) => conformLog({ ...options, model, log }, context))),
     );
@@ -88,13 +88,13 @@ async function conformLog(request: ConformRequest, context: CommandContext): Pro
   const started = host.now();
   const seconds = () => (host.now() - started) / 1000;
   const model = await loadModel(request, host);
-  if ("exit" in model) return refuse(request, context, model.diagnostics, model.exit);
+  if ("exit" in model) return concludeWithErrors(request, context, model.diagnostics, model.exit);
   if ("ended" in model) return reportStop(request, context, stoppedIn("loading", model.ended));
-  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
-  const watch = new Watch(host, request, seconds());
+  if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
+  const watch = new Supervisor(host, request, seconds());
   try {
     const outcome = await checkLog(request, model, watch, context);
-    if (outcome.kind === "refused") return refuse(request, context, outcome.diagnostics, exitCodes.usage);
+    if (outcome.kind === "refused") return concludeWithErrors(request, context, outcome.diagnostics, exitCodes.usage);
     if (outcome.kind === "stopped") return reportStop(request, context, outcome, model.unit.name.text);
     return report(request, context, outcome.conformance, model, seconds());
   } finally {
@@ -114,14 +114,14 @@ const stoppedIn = (phase: Stopped["stop"]["phase"], limit: Stopped["stop"]["limi
 async function checkLog(
   request: ConformRequest,
   model: LoadedModel,
-  watch: Watch,
+  watch: Supervisor,
   { host, shownMoves }: CommandContext,
 ): Promise<ConformanceOutcome> {
   const { maxTime } = request;
   const limitReached = () => watch.limit ?? (maxTime !== undefined && watch.seconds >= maxTime ? "time" : undefined);
   const checkpoint = () => {
     const limit = limitReached();
-    if (limit) throw new Ended(limit);
+    if (limit) throw new Cancelled(limit);
   };
   const log = await openInput(host, request.log, limitReached);
   if ("diagnostic" in log) return { kind: "refused", diagnostics: [log.diagnostic] };
@@ -136,9 +136,9 @@ async function checkLog(
       limits: { ...defaultLimits, places: request.maxStates, work: request.work, gap: request.gap },
       advise: request.advise === true,
       seekRemedies: true,
-      remembered: shownMoves,
+      movesToKeep: shownMoves,
       checkpoint: maxTime === undefined ? undefined : checkpoint,
-      endable: watch.endable,
+      cancellable: watch.cancellable,
     });
   } finally {
     log.close();
@@ -158,7 +158,7 @@ function report(
   const details = () => conformanceText(account, createPaint(false), 100);
   const checks = logChecks(account).map((check, at) => ({ ...check, details, ...(at === 0 && { seconds }) }));
   if (!request.json) {
-    context.tell(damage);
+    context.printDiagnostics(damage);
     if (!request.quiet || !allHold(checks)) context.print(conformanceText(account, context.paint, context.width));
   }
   return conclude(request, context, {
@@ -180,7 +180,7 @@ function reportStop(
   const outcome = stoppedOutcome(stop, request.maxTime);
   const checks: readonly Checked[] = [{ suite: log, file: log, name: `conforms to ${model}`, ...outcome }];
   if (!request.json) {
-    context.tell(diagnostics);
+    context.printDiagnostics(diagnostics);
     const extent = events === undefined ? "no events were checked" : `0 of ${plural(events, "event")} checked`;
     const text = `${log}: unknown whether it is a behaviour of ${model}: ${outcome.reason}; ${extent}`;
     context.print(`${verdictMark(checks, context.paint)} ${printable(text)}`);

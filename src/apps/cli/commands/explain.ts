@@ -5,8 +5,8 @@
 
 import { type Rule, rules } from "../../../base/source/index.ts";
 import { withCommand } from "../../../node/command-name.ts";
-import { whereabouts } from "../../../node/whereabouts.ts";
-import { type ExitCode, exitCodes, pad, verdictWords } from "../../../output/report/index.ts";
+import { packagePathsNote } from "../../../node/whereabouts.ts";
+import { type ExitCode, exitCodes, pad, verdictTerms } from "../../../output/report/index.ts";
 import { closestTopic, explanationOf } from "../../help/topics.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -32,17 +32,17 @@ function listRules({ host, print, paint }: CommandContext): ExitCode {
   };
   list(rules, Object.keys(rules).sort());
   print("\nStatistics in a verdict:");
-  list(verdictWords, Object.keys(verdictWords));
+  list(verdictTerms, Object.keys(verdictTerms));
   print(`\nRun \`${host.command} explain RULE\` for details. It also explains keywords and built-in functions.`);
   return exitCodes.holds;
 }
 
-function explainWord(word: string, { host, print, paint, tell }: CommandContext): ExitCode {
+function explainWord(word: string, { host, print, paint, printDiagnostics }: CommandContext): ExitCode {
   const found = explanationOf(word, host);
   if (!found) {
     const near = closestTopic(word, host);
     const hint = near ? `did you mean \`${near}\`?` : `\`${host.command} explain\` lists the rules`;
-    tell([{ rule: "usage", message: `unknown rule, keyword or function \`${word}\``, hint }]);
+    printDiagnostics([{ rule: "usage", message: `unknown rule, keyword or function \`${word}\``, hint }]);
     return exitCodes.usage;
   }
   const { rule, meanings, page } = found;
@@ -57,6 +57,6 @@ function explainWord(word: string, { host, print, paint, tell }: CommandContext)
   if (meanings.length > 0) paragraphs.push("See docs/language.md for details and examples.");
   const text = withCommand(paragraphs.join("\n\n"), host.command);
   print(text);
-  host.output.write(whereabouts(text, host).replace(/^./, "\n$&"));
+  host.output.write(packagePathsNote(text, host).replace(/^./, "\n$&"));
   return exitCodes.holds;
 }

@@ -7,7 +7,7 @@ import { Option } from "commander";
 import type { Diagnostic, Source } from "../../../base/source/index.ts";
 import { type File, parse, print as printFile } from "../../../language/syntax/index.ts";
 import { createLibrary, expandPaths, readSource } from "../../../node/files.ts";
-import { type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
+import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { modernizeSources } from "../../lsp/language/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -34,22 +34,22 @@ export const fmt: Subcommand = {
 };
 
 function format(paths: readonly string[], request: FormatRequest, context: CommandContext): ExitCode {
-  const { host, tell } = context;
+  const { host, printDiagnostics } = context;
   const { files, diagnostics } = expandPaths(host, paths);
-  tell(diagnostics);
+  printDiagnostics(diagnostics);
   const codes: ExitCode[] = diagnostics.length > 0 ? [exitCodes.usage] : [];
   const parsed: File[] = [];
   for (const path of files) {
     const read = readSource(host, path);
     if ("diagnostic" in read) {
-      tell([read.diagnostic]);
+      printDiagnostics([read.diagnostic]);
       codes.push(exitCodes.usage);
       continue;
     }
     const phase = parse(read.source);
     if (phase.diagnostics.length === 0 && phase.value) parsed.push(phase.value);
     else {
-      tell(phase.diagnostics);
+      printDiagnostics(phase.diagnostics);
       codes.push(exitCodes.input);
     }
   }
@@ -60,23 +60,23 @@ function format(paths: readonly string[], request: FormatRequest, context: Comma
   for (const [at, file] of parsed.entries()) {
     const rewritten = sources[at] === given[at] ? file : (parse(sources[at]!).value ?? file);
     const text = printFile(rewritten, { spelling });
-    const mistakes = file.deprecations || rewritten !== file ? mistakesIn(file.span.source.path, text) : [];
-    tell(mistakes);
-    codes.push(mistakes.length > 0 ? exitCodes.input : emit(file.span.source, text, request, context));
+    const errors = file.deprecations || rewritten !== file ? syntaxErrorsIn(file.span.source.path, text) : [];
+    printDiagnostics(errors);
+    codes.push(errors.length > 0 ? exitCodes.input : emit(file.span.source, text, request, context));
   }
-  tell(renamed.map(renamingNote), "warning");
-  tell(
+  printDiagnostics(renamed.map(renamingNote), "warning");
+  printDiagnostics(
     remaining.map((one) => ({
       ...one,
       hint: `${one.hint?.split(". ")[0]}; this could not be rewritten automatically`,
     })),
     "warning",
   );
-  return worst(codes);
+  return worstExitCode(codes);
 }
 
 /** Returns an error if the rewritten text does not parse, in which case it must not replace the file. */
-function mistakesIn(path: string, text: string): readonly Diagnostic[] {
+function syntaxErrorsIn(path: string, text: string): readonly Diagnostic[] {
   const [first] = parse({ path, text }).diagnostics;
   const message = `\`${path}\` was not changed: its deprecated syntax could not be rewritten (${first?.message})`;
   return first ? [{ rule: "deprecated", message, hint: "docs/deprecated.md lists the replacements" }] : [];
@@ -93,23 +93,23 @@ function emit(
   source: Source,
   text: string,
   request: FormatRequest,
-  { host, say, copy, tell }: CommandContext,
+  { host, printLine, printVerbatim, printDiagnostics }: CommandContext,
 ): ExitCode {
   const { path } = source;
   if (!request.write && !request.check) {
-    copy(text);
+    printVerbatim(text);
     return exitCodes.holds;
   }
   if (text === source.text) return exitCodes.holds;
   if (request.check) {
-    say(`${path} would change`);
+    printLine(`${path} would change`);
     return exitCodes.missed;
   }
   const written = host.write(path, text);
   if (written.failure !== undefined) {
-    tell([{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${written.failure}` }]);
+    printDiagnostics([{ rule: "unreadable-file", message: `cannot write \`${path}\`: ${written.failure}` }]);
     return exitCodes.usage;
   }
-  say(`${path} formatted`);
+  printLine(`${path} formatted`);
   return exitCodes.holds;
 }

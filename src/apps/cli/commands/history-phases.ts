@@ -1,28 +1,28 @@
 /**
- * The phases of `history`: reading, preparing, searching, and explaining a violation. All run under one `Watch`, so
+ * The phases of `history`: reading, preparing, searching, and explaining a violation. All run under one `Supervisor`, so
  * `--max-time` or an interrupt can cancel them at any point.
  */
 
 import { guessObject, loadObject } from "../../../api/internal/objects.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { Watch } from "../../../checker/checker/index.ts";
-import { Ended } from "../../../checker/explore/index.ts";
+import { Supervisor } from "../../../checker/checker/index.ts";
+import { Cancelled } from "../../../checker/explore/index.ts";
 import {
   type Datum,
   datumOf,
-  firstValue,
   HistoryCheck,
   type HistoryOptions,
+  type InterpretedHistory,
+  inferInitialValue,
   locateViolation,
   prepareHistory,
-  type Reading,
   readHistory,
 } from "../../../conformance/histories/index.ts";
 import { type ByteSource, InputError, parseJson } from "../../../conformance/input/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { openInput } from "../../../node/open-input.ts";
-import type { HistoryAccount } from "../../../output/report/conform/index.ts";
-import { worldOf } from "../invocation/world.ts";
+import type { HistoryReport } from "../../../output/report/conform/index.ts";
+import { withProgressLine } from "../invocation/world.ts";
 
 export interface HistorySettings
   extends Pick<HistoryOptions, "keyed" | "keyField" | "resultField" | "ignoreNilReads" | "order"> {
@@ -39,7 +39,7 @@ export interface HistorySettings
 
 interface Decision {
   /** Absent if errors or a limit prevented a result. */
-  readonly account?: HistoryAccount;
+  readonly explanation?: HistoryReport;
   readonly diagnostics: readonly Diagnostic[];
   /** A limit was reached before the search began. */
   readonly stopped?: { readonly reason: string; readonly isInterrupt: boolean };
@@ -53,16 +53,16 @@ const reasons = {
 } as const;
 
 /** The number of search steps between yields to the event loop. */
-const portion = 16_384;
+const stepsPerSlice = 16_384;
 
 export async function decideHistory(path: string, settings: HistorySettings, host: Host): Promise<Decision> {
-  const watch = new Watch(worldOf(host, path, Boolean(settings.quiet || settings.json)), settings);
+  const watch = new Supervisor(withProgressLine(host, path, Boolean(settings.quiet || settings.json)), settings);
   const phases = new Phases(path, settings, host, watch);
   try {
     return await phases.run();
   } catch (error) {
     if (error instanceof InputError) return { diagnostics: [error.diagnostic(path)] };
-    if (!(error instanceof Ended)) throw error;
+    if (!(error instanceof Cancelled)) throw error;
     const reason = `${reasons[error.limit]} while ${phases.current}`;
     return { diagnostics: [], stopped: { reason, isInterrupt: error.limit === "interrupted" } };
   } finally {
@@ -75,9 +75,9 @@ class Phases {
   readonly #path: string;
   readonly #settings: HistorySettings;
   readonly #host: Host;
-  readonly #watch: Watch;
+  readonly #watch: Supervisor;
 
-  constructor(path: string, settings: HistorySettings, host: Host, watch: Watch) {
+  constructor(path: string, settings: HistorySettings, host: Host, watch: Supervisor) {
     this.#path = path;
     this.#settings = settings;
     this.#host = host;
@@ -93,7 +93,7 @@ class Phases {
       const isMissing = opened.diagnostic.message.endsWith("there is no such file");
       return { diagnostics: [isMissing ? { ...opened.diagnostic, rule: "missing-file" } : opened.diagnostic] };
     }
-    if ("stopped" in opened) throw new Ended(watch.limit ?? "time");
+    if ("stopped" in opened) throw new Cancelled(watch.limit ?? "time");
     try {
       return await this.#decide(opened.open);
     } finally {
@@ -122,14 +122,14 @@ class Phases {
     const check = await this.#search(about);
     /** The check that determines the verdict. If any interpretation of the history is undecided, so is the history. */
     let deciding = check;
-    for (const other of input.otherReadings) {
+    for (const other of input.alternatives) {
       if (deciding.verdict === "unknown") break;
       const otherCheck = await this.#search(other);
       if (otherCheck.verdict === "unknown") deciding = otherCheck;
       else if (otherCheck.verdict !== check.verdict)
         return { diagnostics: [other.disagreement(otherCheck.verdict === "linearizable")] };
     }
-    const accountOf = (more: Partial<HistoryAccount> = {}): HistoryAccount => ({
+    const accountOf = (more: Partial<HistoryReport> = {}): HistoryReport => ({
       path,
       object: about.specification.name,
       events: input.history.events,
@@ -141,55 +141,56 @@ class Phases {
       isInterrupted: watch.limit === "interrupted",
       ...more,
     });
-    if (deciding.verdict === "linearizable") return { diagnostics, account: accountOf() };
+    if (deciding.verdict === "linearizable") return { diagnostics, explanation: accountOf() };
     if (deciding.verdict === "unknown")
-      return { diagnostics, account: accountOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
+      return { diagnostics, explanation: accountOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
 
     // An operation that the object does not support suggests the wrong object, so an earlier violation proves nothing.
-    if (input.hasMisfits) return { diagnostics };
+    if (input.hasInvalidOperations) return { diagnostics };
     const overflow = about.object.overflow?.();
     if (overflow !== undefined)
       return { diagnostics: [...diagnostics, { rule: "history-operation", message: overflow }] };
-    let explained: Partial<HistoryAccount> = {};
+    let explained: Partial<HistoryReport> = {};
     try {
       const result = await this.#phase("explaining", () => check.result());
       explained = { result };
-      const objectFor = (some: Reading["operations"]) => about.specification.objectFor(some, options.initial, options);
+      const objectFor = (some: InterpretedHistory["operations"]) =>
+        about.specification.objectFor(some, options.initial, options);
       explained = {
         result: await this.#phase("explaining", () => locateViolation(result, about.operations, objectFor)),
       };
       const hint = () =>
-        initial === undefined ? firstValue(about.operations, about.specification, options) : undefined;
+        initial === undefined ? inferInitialValue(about.operations, about.specification, options) : undefined;
       explained = { ...explained, firstValue: await this.#phase("explaining", hint) };
     } catch (error) {
-      if (!(error instanceof Ended)) throw error;
+      if (!(error instanceof Cancelled)) throw error;
       explained = { ...explained, limit: reasons[error.limit] };
     }
-    return { diagnostics, account: accountOf(explained) };
+    return { diagnostics, explanation: accountOf(explained) };
   }
 
-  /** Runs synchronous work as a cancellable phase. Throws `Ended` when a limit is reached. */
+  /** Runs synchronous work as a cancellable phase. Throws `Cancelled` when a limit is reached. */
   async #phase<T>(name: string, work: () => T): Promise<T> {
     this.current = name;
-    await this.#host.breathe();
-    if (this.#watch.limit === "interrupted") throw new Ended("interrupted");
-    return this.#watch.endable(work);
+    await this.#host.yieldToEventLoop();
+    if (this.#watch.limit === "interrupted") throw new Cancelled("interrupted");
+    return this.#watch.cancellable(work);
   }
 
   /** Searches until there is a verdict or a limit is reached. */
-  async #search({ operations, object }: Reading): Promise<HistoryCheck> {
+  async #search({ operations, object }: InterpretedHistory): Promise<HistoryCheck> {
     const watch = this.#watch;
     const maxConfigurations = this.#settings.maxStates;
     const check = await this.#phase("preparing", () => new HistoryCheck(operations, { object, maxConfigurations }));
     watch.enter("searching");
     try {
       while (!check.finished && !(await watch.pause())) {
-        watch.endable(() => check.advance(portion));
+        watch.cancellable(() => check.advance(stepsPerSlice));
         const { reached, ends } = check.progress;
         watch.show(`${reached} of ${ends} responses linearized, ${check.configurations} configurations`);
       }
     } catch (error) {
-      if (!(error instanceof Ended)) throw error;
+      if (!(error instanceof Cancelled)) throw error;
     }
     return check;
   }

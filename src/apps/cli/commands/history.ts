@@ -16,8 +16,8 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 import { decideHistory, type HistorySettings } from "./history-phases.ts";
 
@@ -26,7 +26,10 @@ interface HistoryRequest extends HistorySettings, ReportRequest, PictureRequest 
 }
 
 /** Collects the values of an option that can be repeated or given as a comma-separated list. */
-const names = (value: string, before: readonly string[] = []) => [...before, ...value.split(",").map(withoutColon)];
+const collectNames = (value: string, before: readonly string[] = []) => [
+  ...before,
+  ...value.split(",").map(withoutColon),
+];
 const withoutColon = (name: string): string => name.trim().replace(/^:/, "");
 
 export const history: Subcommand = {
@@ -43,8 +46,12 @@ export const history: Subcommand = {
       .option("--no-keyed", "values do not contain keys")
       .option("--key-field <name>", "argument that holds the key (default: key)", withoutColon)
       .option("--result-field <name>", "field that holds the result, if results are records", withoutColon)
-      .option("--ignore-field <name>", "ignore this argument or result field (repeatable)", names)
-      .option("--ignore-result <operation>", "treat every result of this operation as success (repeatable)", names)
+      .option("--ignore-field <name>", "ignore this argument or result field (repeatable)", collectNames)
+      .option(
+        "--ignore-result <operation>",
+        "treat every result of this operation as success (repeatable)",
+        collectNames,
+      )
       .option("--ignore-nil-reads", "treat a read of nil as an unknown value, as Knossos does")
       .addOption(
         new Option(
@@ -57,31 +64,31 @@ export const history: Subcommand = {
       .option("--svg <file>", "write an SVG timeline that shows the linearization or the violation")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");
-    offerReports(offerPictures(offered)).action((file: string, request: HistoryRequest) =>
+    addReportOptions(addPictureOptions(offered)).action((file: string, request: HistoryRequest) =>
       call(withPictures(request, (context) => checkFile(file, request, context))),
     );
   },
 };
 
 async function checkFile(path: string, request: HistoryRequest, context: CommandContext): Promise<ExitCode> {
-  const { host, paint, width, print, say, tell } = context;
-  const { account, diagnostics, stopped } = await decideHistory(path, request, host);
-  tell(diagnostics);
+  const { host, paint, width, print, printLine, printDiagnostics } = context;
+  const { explanation, diagnostics, stopped } = await decideHistory(path, request, host);
+  printDiagnostics(diagnostics);
   const errors = [...diagnostics];
-  const checks: Checked[] = account ? [...historyChecks(account)] : [];
+  const checks: Checked[] = explanation ? [...historyChecks(explanation)] : [];
   if (stopped) {
     const { reason, isInterrupt } = stopped;
     const cause = isInterrupt ? "interrupt" : undefined;
     checks.push({ suite: path, name: "linearizable", file: path, verdict: "undecided", reason, cause });
-    if (!request.json) say(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
+    if (!request.json) printLine(`${verdictMark(checks, createPaint(false))} ${path} is undecided: ${reason}`);
   }
-  if (account) {
-    context.listener?.({ kind: "history", account });
-    if (!request.json && !(request.quiet && allHold(checks))) print(historyText(account, paint, width));
+  if (explanation) {
+    context.listener?.({ kind: "history", explanation });
+    if (!request.json && !(request.quiet && allHold(checks))) print(historyText(explanation, paint, width));
     if (request.svg !== undefined) {
-      const failure = saveText(historyTimeline(account), request.svg, host);
+      const failure = saveText(historyTimeline(explanation), request.svg, host);
       if (failure) {
-        tell([failure]);
+        printDiagnostics([failure]);
         errors.push(failure);
       } else if (!request.json && !request.quiet) print(`  ${paint.faint(`timeline saved to ${request.svg}`)}`);
     }
@@ -90,6 +97,6 @@ async function checkFile(path: string, request: HistoryRequest, context: Command
     checks,
     errors,
     errorCode: exitCodes.usage,
-    json: (conclusion) => historyJson(account, diagnostics, conclusion),
+    json: (conclusion) => historyJson(explanation, diagnostics, conclusion),
   });
 }

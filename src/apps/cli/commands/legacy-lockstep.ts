@@ -7,7 +7,7 @@ import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
 import type { Files } from "../../../node/files.ts";
 import { atLeast } from "../invocation/subcommand.ts";
 
-export const offerLegacyOptions = (command: Command): Command =>
+export const addLegacyOptions = (command: Command): Command =>
   command
     .addOption(new Option("--left-out", "deprecated: count the model steps that the code never takes"))
     .addOption(

@@ -10,14 +10,14 @@ import type { Diagnostic } from "../../../base/source/index.ts";
 import { saveText } from "../../../node/files.ts";
 import { type ComparisonResult, comparisonJson, comparisonText } from "../../../output/report/conform/index.ts";
 import { createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
-import { conclude, refuse } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
-import { again, type LockstepRequest } from "./lockstep-request.ts";
+import { type LockstepRequest, reproduceCommand } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 
-const testElsewhere: Diagnostic = {
+const testOutsideWorkingFolder: Diagnostic = {
   rule: "usage",
   message:
     "with `--run`, the test must be saved in the current folder, because it starts the programs from its own folder",
@@ -32,12 +32,12 @@ export async function compareDefinition(
   const { host } = context;
   const began = host.now();
   const warnings = legacyWarnings(request);
-  if (warnings.length > 0) context.tell(warnings, "warning");
+  if (warnings.length > 0) context.printDiagnostics(warnings, "warning");
   if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
-    return refuse(request, context, [testElsewhere], exitCodes.usage);
+    return concludeWithErrors(request, context, [testOutsideWorkingFolder], exitCodes.usage);
   const found = await loadCode(wanted, request, host);
   if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
-  if ("diagnostic" in found) return refuse(request, context, [found.diagnostic], exitCodes.usage);
+  if ("diagnostic" in found) return concludeWithErrors(request, context, [found.diagnostic], exitCodes.usage);
   return compare(wanted, found, began, withLegacyConfig(request, found, host), context);
 }
 
@@ -65,16 +65,16 @@ async function compare(
     files: host,
     runner,
     legacy: { leftOut: request.leftOut, progress: request.progress },
-    morePairs: "the `--max-pairs` limit on product states was reached",
+    stateLimitHint: "the `--max-pairs` limit on product states was reached",
   };
   const compared = await compareFile(question).finally(() => runner.end());
   if ("limit" in compared) return concludeWhileLoading("lockstep", wanted, compared, request, context);
   if ("problem" in compared)
-    return refuse(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
-  if ("diagnostics" in compared) return refuse(request, context, compared.diagnostics);
-  if (!request.json && !request.quiet) context.tell(compared.deprecations, "warning");
+    return concludeWithErrors(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
+  if ("diagnostics" in compared) return concludeWithErrors(request, context, compared.diagnostics);
+  if (!request.json && !request.quiet) context.printDiagnostics(compared.deprecations, "warning");
   const seconds = (host.now() - started) / 1000;
-  const result: ComparisonResult = { ...compared.result, seconds, again: again(wanted, request, context) };
+  const result: ComparisonResult = { ...compared.result, seconds, again: reproduceCommand(wanted, request, context) };
   context.listener?.({
     ...compared,
     kind: "code",
@@ -82,12 +82,14 @@ async function compare(
     question,
     file: request.run.length === 0 ? found.file : undefined,
   });
-  const isNotable = result.kind !== "holds" || Boolean(result.figures.warnings?.length);
+  const isNotable = result.kind !== "holds" || Boolean(result.statistics.warnings?.length);
   if (!request.json && (!request.quiet || isNotable)) print(comparisonText(result, paint, width));
   const details = () => comparisonText(result, createPaint(false), 100);
   return conclude(request, context, {
     checks: result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
-    errors: result.account ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context) : [],
+    errors: result.explanation
+      ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context)
+      : [],
     errorCode: exitCodes.usage,
     json: (conclusion) => comparisonJson(result, [], conclusion),
   });
@@ -97,7 +99,7 @@ async function compare(
 function saveTest(
   { way, ...found }: Omit<Parameters<typeof testText>[1], "way"> & { readonly way?: readonly string[] | undefined },
   request: LockstepRequest,
-  { host, tell, print, paint }: CommandContext,
+  { host, printDiagnostics, print, paint }: CommandContext,
 ): readonly Diagnostic[] {
   const { testOut, json, quiet } = request;
   if (testOut === undefined) return [];
@@ -108,7 +110,7 @@ function saveTest(
         message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",
       };
   if (failure) {
-    tell([failure]);
+    printDiagnostics([failure]);
     return [failure];
   }
   if (!json && !quiet) print(`  ${paint.faint(`test saved to ${testOut}`)}`);

@@ -1,6 +1,6 @@
 /** The options of `check compare`, and the command line that reproduces a run. */
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
-import { shellWord } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-word.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CodeRequest } from "../invocation/load-code.ts";
 import type { ReportRequest } from "../invocation/reports.ts";
@@ -16,12 +16,12 @@ export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptio
   readonly quiet?: boolean;
 }
 
-export function again(name: string, request: LockstepRequest, { host }: CommandContext): string {
-  const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, shellWord(value)]);
+export function reproduceCommand(name: string, request: LockstepRequest, { host }: CommandContext): string {
+  const option = (flag: string, value: string | undefined) => (value === undefined ? [] : [flag, shellQuote(value)]);
   return [
     host.command,
     "compare",
-    shellWord(name),
+    shellQuote(name),
     ...request.run.flatMap((text) => option("--run", text)),
     ...option("--model", request.model),
     ...option("--config", request.config),

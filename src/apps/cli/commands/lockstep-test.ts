@@ -27,32 +27,32 @@ export function testText(
   host: Host,
 ): string {
   const hasVitest = /\.[cm]?tsx?$/.test(path) || host.kind("node_modules/vitest") !== undefined;
-  const beside = (file: string) =>
+  const relativeToTest = (file: string) =>
     relative(dirname(path), file)
       .replaceAll("\\", "/")
       .replace(/^(?!\.)/, "./");
-  const isOwn = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
+  const isBundled = host.kind(wanted) === undefined && ownProtocols().includes(wanted);
   // A test in another folder would not find a model that the definition resolves relative to itself.
-  const isFound = isOwn || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
-  const other = model === undefined && isFound ? {} : { model: beside(model ?? definition.model) };
+  const isFound = isBundled || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
+  const other = model === undefined && isFound ? {} : { model: relativeToTest(model ?? definition.model) };
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
-    title: result.account?.title ?? "the code conforms to the model",
-    card: comparisonText(result, createPaint(false), 100),
+    title: result.explanation?.title ?? "the code conforms to the model",
+    report: comparisonText(result, createPaint(false), 100),
     code: wanted.endsWith(".spec")
-      ? { model: beside(definition.model) }
-      : { definition: isOwn ? `lockstep/protocols/${wanted}` : beside(definition.file), ...other },
-    programs: Object.fromEntries(run.map(parts)),
+      ? { model: relativeToTest(definition.model) }
+      : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },
+    programs: Object.fromEntries(run.map(splitSetting)),
     options: {
       ...(config === undefined ? {} : { config }),
-      ...(set.length + fault.length === 0 ? {} : { set: Object.fromEntries([...set, ...fault].map(parts)) }),
+      ...(set.length + fault.length === 0 ? {} : { set: Object.fromEntries([...set, ...fault].map(splitSetting)) }),
     },
     way,
   });
 }
 
 /** Splits a setting such as `Clients=3`, `crash.total: 2` or `Server=python3 server.py` into name and value. */
-function parts(text: string): readonly [name: string, value: string] {
+function splitSetting(text: string): readonly [name: string, value: string] {
   const at = text.search(/[=:]/);
   return [text.slice(0, at).trim(), text.slice(at + 1).trim()];
 }

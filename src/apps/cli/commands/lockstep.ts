@@ -3,10 +3,10 @@
  * reachable product state, and reports the first step of the code that the model does not allow. The subcommand is also
  * named `lockstep`. The exit code reflects the verdict.
  */
-import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports } from "../invocation/reports.ts";
+import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { addReportOptions } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
-import { offerLegacyOptions } from "./legacy-lockstep.ts";
+import { addLegacyOptions } from "./legacy-lockstep.ts";
 import { compareDefinition } from "./lockstep-definition.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";
 
@@ -37,7 +37,7 @@ export const lockstep: Subcommand = {
       .option("--test-out <file>", "save the trace to a violation as a test")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");
-    offerLegacyOptions(offerReports(offerPictures(offered))).action(
+    addLegacyOptions(addReportOptions(addPictureOptions(offered))).action(
       (protocol: string, request: LockstepRequest & PictureRequest) =>
         call(withPictures(request, (context) => compareDefinition(protocol, request, context))),
     );

@@ -9,6 +9,6 @@ export const lsp: Subcommand = {
       .option("--stdio", "communicate over stdin and stdout (the default)")
       // Accepted because some clients always pass it. It is unused: the server exits when stdin closes.
       .addOption(new Option("--clientProcessId <pid>").hideHelp())
-      .action(() => call(async ({ host }) => (await import("../../lsp/server.ts")).serveEditor(host)));
+      .action(() => call(async ({ host }) => (await import("../../lsp/server.ts")).serveLsp(host)));
   },
 };

@@ -5,6 +5,6 @@ export const mcp: Subcommand = {
   declare(command, call) {
     command
       .description("Run a Model Context Protocol server for coding agents on stdin and stdout")
-      .action(() => call(async ({ host }) => (await import("../../mcp/server.ts")).serveAgent(host)));
+      .action(() => call(async ({ host }) => (await import("../../mcp/server.ts")).serveMcp(host)));
   },
 };

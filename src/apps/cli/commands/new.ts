@@ -5,7 +5,7 @@
 import { basename, join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { readSource, saveText } from "../../../node/files.ts";
-import { shellWord } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-word.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
@@ -20,7 +20,7 @@ export const newModel: Subcommand = {
           if (second === undefined) return createModel(first, context);
           return first === "protocol" && others.length === 0
             ? createProtocol(second, context)
-            : refuse(context, {
+            : failWith(context, {
                 rule: "usage",
                 message: `expected \`new NAME\` or \`new protocol NAME\``,
                 hint: "`new lock` creates a model; `new protocol lock` creates a model with code",
@@ -31,38 +31,38 @@ export const newModel: Subcommand = {
 };
 
 function createModel(wanted: string, context: CommandContext): ExitCode {
-  const { host, say } = context;
+  const { host, printLine } = context;
   const path = wanted.endsWith(".spec") ? wanted : `${wanted}.spec`;
   const name = nameFor(basename(path, ".spec"));
-  if (name === undefined) return refuse(context, noName(wanted, "a model"));
-  if (host.kind(path) !== undefined) return refuse(context, isThere(path));
+  if (name === undefined) return failWith(context, invalidName(wanted, "a model"));
+  if (host.kind(path) !== undefined) return failWith(context, alreadyExists(path));
   const failure = saveText(template(name), path, host);
-  if (failure) return refuse(context, failure);
-  say(`Created ${path}. Next: ${host.command} ${shellWord(path)}`);
+  if (failure) return failWith(context, failure);
+  printLine(`Created ${path}. Next: ${host.command} ${shellQuote(path)}`);
   return exitCodes.holds;
 }
 
 /** Copies the bundled lock example under a new name. */
 function createProtocol(wanted: string, context: CommandContext): ExitCode {
-  const { host, say } = context;
+  const { host, printLine } = context;
   const folder = wanted.replace(/(?!^)[\\/]+$/, "");
   const file = basename(folder);
   const name = nameFor(file);
-  if (name === undefined) return refuse(context, noName(wanted, "a protocol"));
-  if (host.kind(folder) !== undefined) return refuse(context, isThere(folder));
+  if (name === undefined) return failWith(context, invalidName(wanted, "a protocol"));
+  if (host.kind(folder) !== undefined) return failWith(context, alreadyExists(folder));
   const example = join(host.packageFolder, "examples", "lock");
   for (const part of ["lock.spec", "index.mjs", "lock.test.mjs", "README.md"]) {
     const read = readSource(host, join(example, part));
-    if ("diagnostic" in read) return refuse(context, read.diagnostic);
+    if ("diagnostic" in read) return failWith(context, read.diagnostic);
     const text = read.source.text
       .replaceAll("examples/lock", folder)
       .replaceAll("npx check", () => host.command)
       .replace(/\block(?=\.(?:spec|test))/g, file)
       .replace(/^(model|#) Lock$/gm, `$1 ${name}`);
     const failure = saveText(text, join(folder, part.replace(/^lock\b/, file)), host);
-    if (failure) return refuse(context, failure);
+    if (failure) return failWith(context, failure);
   }
-  say(`Created ${folder}. Next: node --test ${shellWord(join(folder, `${file}.test.mjs`))}`);
+  printLine(`Created ${folder}. Next: node --test ${shellQuote(join(folder, `${file}.test.mjs`))}`);
   return exitCodes.holds;
 }
 
@@ -73,19 +73,19 @@ function nameFor(file: string): string | undefined {
   return /^\p{L}/u.test(name) ? name : undefined;
 }
 
-const noName = (wanted: string, what: string): Diagnostic => ({
+const invalidName = (wanted: string, what: string): Diagnostic => ({
   rule: "usage",
   message: `\`${wanted}\` is not a valid name for ${what}`,
   hint: "a name must start with a letter, e.g. `lock` or `leader-election`",
 });
 
-const isThere = (path: string): Diagnostic => ({
+const alreadyExists = (path: string): Diagnostic => ({
   rule: "existing-file",
   message: `\`${path}\` already exists and was not overwritten`,
 });
 
-function refuse({ tell }: CommandContext, diagnostic: Diagnostic): ExitCode {
-  tell([diagnostic]);
+function failWith({ printDiagnostics }: CommandContext, diagnostic: Diagnostic): ExitCode {
+  printDiagnostics([diagnostic]);
   return exitCodes.usage;
 }
 

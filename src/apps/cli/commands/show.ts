@@ -2,9 +2,9 @@
 import { link } from "../../../language/ir/index.ts";
 import { parse, print as printFile } from "../../../language/syntax/index.ts";
 import { createLibrary, expandPaths } from "../../../node/files.ts";
-import { type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
+import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { variantText } from "./variant-text.ts";
 
@@ -21,18 +21,20 @@ export const show: Subcommand = {
 
 function showAll(path: string, context: CommandContext): ExitCode {
   const { files, diagnostics } = expandPaths(context.host, [path]);
-  context.tell(diagnostics);
-  return diagnostics.length > 0 ? mistakesCode(diagnostics) : worst(files.map((file) => showFile(file, context)));
+  context.printDiagnostics(diagnostics);
+  return diagnostics.length > 0
+    ? exitCodeOfErrors(diagnostics)
+    : worstExitCode(files.map((file) => showFile(file, context)));
 }
 
-function showFile(path: string, { host, copy, tell }: CommandContext): ExitCode {
+function showFile(path: string, { host, printVerbatim, printDiagnostics }: CommandContext): ExitCode {
   const library = createLibrary(host);
   const { value: program, diagnostics } = link(path, library);
-  const mistakes = [...library.diagnostics, ...diagnostics];
+  const errors = [...library.diagnostics, ...diagnostics];
   const file = library.open(path);
-  if (!program || !file || mistakes.length > 0) {
-    tell(mistakes);
-    return mistakesCode(mistakes);
+  if (!program || !file || errors.length > 0) {
+    printDiagnostics(errors);
+    return exitCodeOfErrors(errors);
   }
   const { source } = file.span;
   let text = "";
@@ -46,6 +48,6 @@ function showFile(path: string, { host, copy, tell }: CommandContext): ExitCode 
   }
   const whole = { path, text: text + source.text.slice(at) };
   const { value } = parse(whole);
-  copy(value ? printFile(value) : whole.text);
+  printVerbatim(value ? printFile(value) : whole.text);
   return exitCodes.holds;
 }

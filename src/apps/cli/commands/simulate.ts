@@ -4,12 +4,12 @@
  */
 
 import type { Definition } from "../../../api/internal/definition.ts";
-import { prepareRuns, type RunWishes } from "../../../api/internal/protocol-runs.ts";
+import { prepareRuns, type RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { endPrograms, runSeeds } from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../node/files.ts";
-import { shellWord } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-word.ts";
 import {
   type SimulatedRuns,
   simulatedChecks,
@@ -17,14 +17,14 @@ import {
   simulatedRunsText,
 } from "../../../output/report/conform/index.ts";
 import { allHold, type Conclusion, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
-import { conclude, refuse } from "../invocation/conclude.ts";
+import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { type CodeRequest, concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
-import { offerPictures, type PictureRequest, withPictures } from "../invocation/pictures.ts";
-import { offerReports, type ReportRequest } from "../invocation/reports.ts";
+import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
+import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 
-interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes, CodeRequest {
+interface SimulateRequest extends ReportRequest, PictureRequest, RunOptions, CodeRequest {
   readonly seeds?: number;
   readonly seed?: number;
   readonly traceOut?: string;
@@ -32,7 +32,7 @@ interface SimulateRequest extends ReportRequest, PictureRequest, RunWishes, Code
   readonly quiet?: boolean;
 }
 
-const usualSeeds = 100;
+const defaultSeeds = 100;
 
 export const simulateCommand: Subcommand = {
   declare(command, call) {
@@ -47,7 +47,7 @@ export const simulateCommand: Subcommand = {
       )
       .option(
         "--seeds <n>",
-        `number of runs, one per seed (default: ${usualSeeds}, or as many as --max-time allows)`,
+        `number of runs, one per seed (default: ${defaultSeeds}, or as many as --max-time allows)`,
         atLeast(1, true),
       )
       .option("--seed <n>", "seed of the first run; without --seeds, only this seed is run", atLeast(0, true))
@@ -59,7 +59,7 @@ export const simulateCommand: Subcommand = {
       .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");
-    offerReports(offerPictures(offered)).action((protocol: string, request: SimulateRequest) =>
+    addReportOptions(addPictureOptions(offered)).action((protocol: string, request: SimulateRequest) =>
       call(withPictures(request, (context) => start(protocol, request, context))),
     );
   },
@@ -67,14 +67,14 @@ export const simulateCommand: Subcommand = {
 
 const isOneRun = ({ seed, seeds = 1 }: SimulateRequest): boolean => seed !== undefined && seeds === 1;
 
-const misused = (request: SimulateRequest, context: CommandContext, message: string, hint: string): ExitCode =>
-  refuse(request, context, [{ rule: "usage", message, hint }], exitCodes.usage);
+const usageError = (request: SimulateRequest, context: CommandContext, message: string, hint: string): ExitCode =>
+  concludeWithErrors(request, context, [{ rule: "usage", message, hint }], exitCodes.usage);
 
 async function start(wanted: string, request: SimulateRequest, context: CommandContext): Promise<ExitCode> {
   const { host } = context;
   const began = host.now();
   if (request.traceOut !== undefined && !isOneRun(request))
-    return misused(
+    return usageError(
       request,
       context,
       "`--trace-out` requires a single run",
@@ -82,7 +82,7 @@ async function start(wanted: string, request: SimulateRequest, context: CommandC
     );
   const definition = await loadCode(wanted, request, host);
   if ("limit" in definition) return concludeWhileLoading("simulate", wanted, definition, request, context);
-  if ("diagnostic" in definition) return refuse(request, context, [definition.diagnostic], exitCodes.usage);
+  if ("diagnostic" in definition) return concludeWithErrors(request, context, [definition.diagnostic], exitCodes.usage);
   const runner = commandRunner(host, definition.name, request, began);
   try {
     return await simulate(wanted, definition, runner, request, context);
@@ -103,11 +103,11 @@ async function simulate(
   const { seed: from = 1, seeds, maxTime, traceOut } = request;
   const prepared = runner.runBriefly(() => prepareRuns(definition, request, host));
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
-  if ("diagnostics" in prepared.value) return refuse(request, context, prepared.value.diagnostics);
+  if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);
   const { simulator, model } = prepared.value;
-  if (!request.json && !request.quiet) context.tell(model.deprecations, "warning");
-  if (traceOut !== undefined && simulator.isPlayed)
-    return misused(
+  if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
+  if (traceOut !== undefined && simulator.isModelDriven)
+    return usageError(
       request,
       context,
       "there is no log to save: the model stands in for some processes, and the run is already checked against it",
@@ -118,7 +118,7 @@ async function simulate(
   const lines: string[] = [];
   const result = await runSeeds(simulator, {
     from,
-    seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? usualSeeds : undefined)),
+    seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? defaultSeeds : undefined)),
     runner,
     write: traceOut === undefined ? undefined : (line) => lines.push(line),
   });
@@ -126,18 +126,18 @@ async function simulate(
   const runs: SimulatedRuns = {
     ...{ code: definition.name, file: definition.file, model, from, result },
     missing: simulator.missing,
-    isPlayed: simulator.isPlayed,
+    isModelDriven: simulator.isModelDriven,
     seconds: (host.now() - began) / 1000,
-    again: again(wanted, result.failure?.seed ?? 0, request, context),
+    again: reproduceCommand(wanted, result.failure?.seed ?? 0, request, context),
   };
   // A run that was stopped has no log, and must not overwrite an earlier one.
   const failed =
     traceOut === undefined || lines.length === 0 ? undefined : saveText(`${lines.join("\n")}\n`, traceOut, host);
-  if (failed) context.tell([failed]);
-  return close(runs, failed ? [failed] : [], request, context);
+  if (failed) context.printDiagnostics([failed]);
+  return reportRuns(runs, failed ? [failed] : [], request, context);
 }
 
-function close(
+function reportRuns(
   runs: SimulatedRuns,
   errors: readonly Diagnostic[],
   request: SimulateRequest,
@@ -154,13 +154,13 @@ function close(
   return conclude(request, context, { checks, errors, errorCode: exitCodes.usage, json });
 }
 
-function again(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {
+function reproduceCommand(wanted: string, seed: number, request: SimulateRequest, { host }: CommandContext): string {
   const option = (flag: string, value: string | number | undefined) =>
-    value === undefined ? [] : [flag, shellWord(String(value))];
+    value === undefined ? [] : [flag, shellQuote(String(value))];
   return [
     host.command,
     "simulate",
-    shellWord(wanted),
+    shellQuote(wanted),
     ...request.run.flatMap((text) => option("--run", text)),
     ...option("--seed", seed),
     ...option("--nodes", request.nodes),

@@ -7,11 +7,11 @@ import { parseSettings } from "../../../api/internal/settings.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { kindTypes } from "../../../conformance/lockstep/index.ts";
 import { mappingTypes } from "../../../conformance/logs/index.ts";
-import { configurations, link, lower, standardOf } from "../../../language/ir/index.ts";
+import { configurations, defaultConfiguration, link, lower } from "../../../language/ir/index.ts";
 import { createLibrary, saveText } from "../../../node/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
 
 interface TypesRequest {
@@ -32,9 +32,13 @@ export const types: Subcommand = {
   },
 };
 
-function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell }: CommandContext): ExitCode {
+function writeTypes(
+  path: string,
+  request: TypesRequest,
+  { host, printLine, printVerbatim, printDiagnostics }: CommandContext,
+): ExitCode {
   const refuse = (diagnostics: readonly Diagnostic[], exit: ExitCode): ExitCode => {
-    tell(diagnostics);
+    printDiagnostics(diagnostics);
     return exit;
   };
   const settings = parseSettings(request.set, []);
@@ -44,25 +48,25 @@ function writeTypes(path: string, request: TypesRequest, { host, say, copy, tell
   const library = createLibrary(host);
   const linked = link(path, library);
   const [unit, another] = linked.value?.units.filter(({ kind }) => kind === "model") ?? [];
-  const mistakes = [...library.diagnostics, ...linked.diagnostics];
-  if (!linked.value || mistakes.length > 0) return refuse(mistakes, mistakesCode(mistakes));
+  const errors = [...library.diagnostics, ...linked.diagnostics];
+  if (!linked.value || errors.length > 0) return refuse(errors, exitCodeOfErrors(errors));
   if (!unit || another) {
     const message = `\`${path}\` has ${unit ? "several models" : "no model"}; generating types requires exactly one`;
     return refuse([{ rule: "usage", message }], exitCodes.usage);
   }
-  const standard = standardOf(configurations(unit));
+  const standard = defaultConfiguration(configurations(unit));
   const { value: model, diagnostics } = lower(linked.value, unit, [...standard.settings, ...settings.value], {
     largeSets: true,
   });
-  if (!model) return refuse(diagnostics, mistakesCode(diagnostics));
-  tell(model.deprecations, "warning");
+  if (!model) return refuse(diagnostics, exitCodeOfErrors(diagnostics));
+  printDiagnostics(model.deprecations, "warning");
   const text = request.mapping ? mappingTypes(model, path) : kindTypes(model, path);
   if (request.out === undefined) {
-    copy(text);
+    printVerbatim(text);
     return exitCodes.holds;
   }
   const failure = saveText(text, request.out, host);
   if (failure) return refuse([failure], exitCodes.usage);
-  say(`Wrote ${request.out}`);
+  printLine(`Wrote ${request.out}`);
   return exitCodes.holds;
 }

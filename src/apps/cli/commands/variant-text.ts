@@ -4,27 +4,27 @@
  */
 
 import type { Span } from "../../../base/source/index.ts";
-import type { Derivation, ModelPart, Passage } from "../../../language/ir/index.ts";
+import type { DeclarationSlot, Derivation, ModelPart } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 
 /** Returns the expanded text of `unit`, without its doc comment. `derivation` describes the edits to the base. */
-export function variantText(unit: Unit, { base, passages }: Derivation): string {
+export function variantText(unit: Unit, { base, slots }: Derivation): string {
   const cites = unit.cites.map(({ span }) => `  ${textOf(span)}\n`).join("");
-  return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(passages)}\n`;
+  return `model ${unit.name.text}  // ${base}, with changes\n${cites}\n${passagesText(slots)}\n`;
 }
 
 const textOf = ({ source, start, end }: Span): string => source.text.slice(start, end);
 
-function passagesText(passages: readonly Passage[]): string {
+function passagesText(passages: readonly DeclarationSlot[]): string {
   return passages
     .flatMap(({ now, before, within }) => [
       ...before.flatMap(({ parts, model, because }) => [
-        ...parts.map((part) => formerText(part, model)),
+        ...parts.map((part) => replacedText(part, model)),
         ...(because === undefined ? [] : [`// … removed, because ${because.replace(/\s+/g, " ")}`]),
       ]),
       ...now.map((part) => {
         const above = before.length > 0 ? commentsAbove(part).trimStart() : commentsAbove(part);
-        return above + (within ? openedText(part, within) : textOf(part.span) + behind(part.span));
+        return above + (within ? containerText(part, within) : textOf(part.span) + trailingComment(part.span));
       }),
     ])
     .join("\n");
@@ -34,7 +34,7 @@ function passagesText(passages: readonly Passage[]): string {
  * Formats a replaced declaration as a comment, keeping its line breaks but not its doc comment:
  * `// Raft: durable votedFor: Option<Server> = None`.
  */
-function formerText(part: ModelPart, model: string): string {
+function replacedText(part: ModelPart, model: string): string {
   const { source, start } = part.span;
   const indentation = start - (source.text.lastIndexOf("\n", start - 1) + 1);
   const lines = textOf(part.span).split("\n");
@@ -44,12 +44,12 @@ function formerText(part: ModelPart, model: string): string {
 }
 
 /** Formats a process or task whose members were changed. */
-function openedText(part: ModelPart, within: readonly Passage[]): string {
+function containerText(part: ModelPart, within: readonly DeclarationSlot[]): string {
   const { source, start, end } = part.span;
   const name = "kind" in part && part.kind === "process" ? (part.range?.span ?? part.alias.span) : undefined;
   const brace = source.text.indexOf("{", name?.end ?? start);
   const head = { source, start, end: brace < 0 ? end : brace + 1 };
-  return `${textOf(head)}${behind(head)}\n${passagesText(within)}\n}`;
+  return `${textOf(head)}${trailingComment(head)}\n${passagesText(within)}\n}`;
 }
 
 /** Returns the comment lines and blank lines directly above a part, skipping the keyword `replace`. */
@@ -59,4 +59,4 @@ function commentsAbove({ span: { source, start } }: ModelPart): string {
 }
 
 /** Returns the trailing comment on the last line of a span. */
-const behind = ({ source, end }: Span): string => /^[ \t]*\/\/[^\n]*/.exec(source.text.slice(end))?.[0] ?? "";
+const trailingComment = ({ source, end }: Span): string => /^[ \t]*\/\/[^\n]*/.exec(source.text.slice(end))?.[0] ?? "";

@@ -11,7 +11,7 @@ import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { serve } from "../../web/server/server.ts";
 import { type ReadSite, siteReader } from "../../web/server/site.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { mistakesCode } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/mistakes.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 
 interface ViewOptions {
@@ -22,7 +22,7 @@ interface ViewOptions {
 }
 
 /** A fixed default port, because browsers store drafts and the theme per origin. */
-const usualPort = 5625;
+const defaultPort = 5625;
 
 export const view: Subcommand = {
   declare(command, call) {
@@ -32,7 +32,7 @@ export const view: Subcommand = {
       .option("--config <name>", "configuration to select initially")
       .option(
         "--port <n>",
-        `port on localhost (default: ${usualPort}, or any free port if that is in use)`,
+        `port on localhost (default: ${defaultPort}, or any free port if that is in use)`,
         atLeast(0, true),
       )
       .option("--no-open", "print the URL without opening a browser")
@@ -43,19 +43,19 @@ export const view: Subcommand = {
 
 async function show(file: string | undefined, options: ViewOptions, context: CommandContext): Promise<ExitCode> {
   const { host } = context;
-  const path = file && ownOrPackaged(file, host);
-  let mistakes = path === undefined ? [] : refusals(path, options.config, host);
-  if (mistakes.length === 0) {
+  const path = file && localOrBundled(file, host);
+  let errors = path === undefined ? [] : validateInput(path, options.config, host);
+  if (errors.length === 0) {
     const read = siteReader(host, path, options.config);
-    mistakes =
+    errors =
       options.out === undefined ? await serveSite(read, options, context) : writeSite(read, options.out, context);
   }
-  context.tell(mistakes);
-  return mistakes.length > 0 ? mistakesCode(mistakes) : exitCodes.holds;
+  context.printDiagnostics(errors);
+  return errors.length > 0 ? exitCodeOfErrors(errors) : exitCodes.holds;
 }
 
 /** Falls back to the bundled model of that path, which is also its name in the web UI. */
-function ownOrPackaged(path: string, host: Host): string {
+function localOrBundled(path: string, host: Host): string {
   const packaged = join(host.packageFolder, path);
   return !host.kind(path) && host.kind(packaged) === "file" ? packaged : path;
 }
@@ -71,12 +71,12 @@ const otherCommands = [
  * Returns the errors that prevent opening `path`. Errors inside the model are not among them, because the web UI shows
  * those.
  */
-function refusals(path: string, config: string | undefined, host: Host): readonly Diagnostic[] {
+function validateInput(path: string, config: string | undefined, host: Host): readonly Diagnostic[] {
   const { files, diagnostics } = expandPaths(host, [path]);
   if (diagnostics.length > 0) return diagnostics;
   if (host.kind(path) === "folder")
     return [{ rule: "usage", message: `\`${path}\` is a folder`, hint: `pass one model, such as \`${files[0]}\`` }];
-  const other = otherCommands.find(([ending]) => ending.test(path))?.[1];
+  const other = otherCommands.find(([extension]) => extension.test(path))?.[1];
   if (other)
     return [
       { rule: "usage", message: `\`${path}\` is not a model`, hint: `pass it to ${other} with \`--html run.html\`` },
@@ -89,27 +89,29 @@ function refusals(path: string, config: string | undefined, host: Host): readonl
     : [];
 }
 
-function writeSite(read: ReadSite, folder: string, { host, say }: CommandContext): readonly Diagnostic[] {
+function writeSite(read: ReadSite, folder: string, { host, printLine }: CommandContext): readonly Diagnostic[] {
   const files = pageFiles(host).set("site.json", JSON.stringify(read()));
-  const isThere = (name: string) => host.kind(join(folder, name)) !== undefined;
-  const taken = isThere("site.json") && isThere("isolation.js") ? undefined : [...files.keys()].find(isThere);
+  const exists = (name: string) => host.kind(join(folder, name)) !== undefined;
+  const taken = exists("site.json") && exists("isolation.js") ? undefined : [...files.keys()].find(exists);
   if (taken)
     return [{ rule: "usage", message: `\`${join(folder, taken)}\` would be overwritten`, hint: "choose a new folder" }];
   for (const [name, text] of files) {
     const failure = saveText(text, join(folder, name), host);
     if (failure) return [failure];
   }
-  say(`Wrote the site to ${folder}. You can publish that folder on any static host.`);
+  printLine(`Wrote the site to ${folder}. You can publish that folder on any static host.`);
   return [];
 }
 
 async function serveSite(
   read: ReadSite,
   { port, open }: ViewOptions,
-  { host, say }: CommandContext,
+  { host, printLine }: CommandContext,
 ): Promise<readonly Diagnostic[]> {
   const files = pageFiles(host);
-  const server = await serve(files, port ?? usualPort).catch(() => (port === undefined ? serve(files, 0) : undefined));
+  const server = await serve(files, port ?? defaultPort).catch(() =>
+    port === undefined ? serve(files, 0) : undefined,
+  );
   if (!server)
     return [
       {
@@ -124,7 +126,7 @@ async function serveSite(
     server.announce();
   };
   publish();
-  say(`Serving at ${server.address} (press Ctrl-C to stop)`);
+  printLine(`Serving at ${server.address} (press Ctrl-C to stop)`);
   if (open && host.output.isTerminal) startBrowser(server.address, host);
   await new Promise<void>((resolve) => host.onInterrupt(resolve));
   watcher.close();

@@ -14,7 +14,7 @@ import {
   jsonDocument,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
-import { mistakeCode } from "./mistakes.ts";
+import { exitCodeOfError } from "./mistakes.ts";
 import { type ReportRequest, saveReports } from "./reports.ts";
 
 interface CommandResult {
@@ -31,9 +31,9 @@ interface CommandResult {
 
 export function conclude(request: ReportRequest, context: CommandContext, result: CommandResult): ExitCode {
   const { checks = [], errors = [], errorCode, json = (conclusion) => jsonDocument([], errors, conclusion) } = result;
-  const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? mistakeCode(error))), ...checks];
+  const all = [...errors.map((error) => checkedDiagnostic(error, errorCode ?? exitCodeOfError(error))), ...checks];
   const unwritten = saveReports(request, conclusionOf(all), result.warnings ?? [], context.host);
-  context.tell(unwritten);
+  context.printDiagnostics(unwritten);
   const conclusion = conclusionOf([...all, ...unwritten.map((error) => checkedDiagnostic(error, exitCodes.usage))]);
   context.listener?.({ kind: "conclusion", conclusion });
   if (request.json) context.host.output.write(json(conclusion));
@@ -41,13 +41,13 @@ export function conclude(request: ReportRequest, context: CommandContext, result
 }
 
 /** Ends a command that cannot check anything: prints `errors`, and concludes with them alone. */
-export function refuse(
+export function concludeWithErrors(
   request: ReportRequest,
   context: CommandContext,
   errors: readonly Diagnostic[],
   errorCode?: ExitCode,
   json?: CommandResult["json"],
 ): ExitCode {
-  context.tell(errors);
+  context.printDiagnostics(errors);
   return conclude(request, context, { errors, errorCode, json });
 }

@@ -4,7 +4,7 @@ import type { CommandListener } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withCommand } from "../../../node/command-name.ts";
 import type { Host } from "../../../node/host.ts";
-import { whereabouts } from "../../../node/whereabouts.ts";
+import { packagePathsNote } from "../../../node/whereabouts.ts";
 import {
   createPaint,
   diagnosticText,
@@ -26,15 +26,15 @@ export interface CommandContext {
   /** Writes text and a newline to stdout. */
   print(text: string): void;
   /** Writes exactly one line to stdout, escaping any control characters in it. */
-  say(line: string): void;
+  printLine(line: string): void;
   /** Writes file content, such as a formatted model, to stdout. It is escaped only if stdout is a terminal. */
-  copy(text: string): void;
+  printVerbatim(text: string): void;
   /** Writes diagnostics to stderr. */
-  tell(diagnostics: readonly Diagnostic[], severity?: Severity): void;
+  printDiagnostics(diagnostics: readonly Diagnostic[], severity?: Severity): void;
 }
 
 /** The maximum number of diagnostics to print at once. */
-const mostTold = 50;
+const maxDiagnostics = 50;
 
 export function createContext(given: Host, listener?: CommandListener): CommandContext {
   const host = { ...given, output: guardOutput(given.output), errors: guardOutput(given.errors) };
@@ -46,18 +46,18 @@ export function createContext(given: Host, listener?: CommandListener): CommandC
     paint,
     width,
     listener,
-    say: (line) => host.output.write(`${printable(line)}\n`),
-    copy: (text) => (given.output.isTerminal ? host : given).output.write(text),
+    printLine: (line) => host.output.write(`${printable(line)}\n`),
+    printVerbatim: (text) => (given.output.isTerminal ? host : given).output.write(text),
     print: (text) => host.output.write(`${text}\n`),
-    tell(diagnostics, severity = "error") {
+    printDiagnostics(diagnostics, severity = "error") {
       listener?.({ kind: "diagnostics", diagnostics, severity });
-      for (const plain of diagnostics.slice(0, mostTold)) {
+      for (const plain of diagnostics.slice(0, maxDiagnostics)) {
         const diagnostic = { ...plain, hint: plain.hint && withCommand(plain.hint, host.command) };
         const { message, hint = "" } = diagnostic;
         host.errors.write(`${diagnosticText(diagnostic, errorPaint, Math.max(40, host.errors.columns), severity)}\n`);
-        host.errors.write(whereabouts(`${message}\n${hint}`, host));
+        host.errors.write(packagePathsNote(`${message}\n${hint}`, host));
       }
-      if (diagnostics.length > mostTold) host.errors.write(`… and ${diagnostics.length - mostTold} more\n`);
+      if (diagnostics.length > maxDiagnostics) host.errors.write(`… and ${diagnostics.length - maxDiagnostics} more\n`);
     },
   };
 }

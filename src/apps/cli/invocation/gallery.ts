@@ -1,9 +1,15 @@
 /** Collects the results of a command, to render them as HTML or Mermaid when it ends. */
 
-import type { CommandNews } from "../../../api/internal/listener.ts";
+import type { CommandEvent } from "../../../api/internal/listener.ts";
 import type { Host } from "../../../node/host.ts";
 import { pageAlone } from "../../../node/page-files.ts";
-import { comparisonData, historyData, logData, shownMoves, simulatedData } from "../../../output/view/conform/index.ts";
+import {
+  comparisonData,
+  historyData,
+  logData,
+  maxMovesShown,
+  simulatedData,
+} from "../../../output/view/conform/index.ts";
 import {
   type Coloured,
   type LiveResult,
@@ -17,24 +23,24 @@ import {
 } from "../../../output/view/run/index.ts";
 import { classify } from "../../lsp/language/index.ts";
 
-function resultOf(news: CommandNews): LiveResult | ResultData | undefined {
-  switch (news.kind) {
+function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
+  switch (event.kind) {
     case "model":
-      return news.result.job.member.length > 0 ? undefined : liveResult(news.result, news.asked);
+      return event.result.job.member.length > 0 ? undefined : liveResult(event.result, event.asked);
     case "family":
-      return liveFamily(news.summary, news.member && liveResult(news.member.result, news.member.asked));
+      return liveFamily(event.summary, event.member && liveResult(event.member.result, event.member.asked));
     case "replay":
-      return liveReplay(news.finding, news.machine, news.job.name);
+      return liveReplay(event.finding, event.machine, event.job.name);
     case "scenario":
-      return playScenario(news.job, news.name).live;
+      return playScenario(event.job, event.name).live;
     case "code":
-      return comparisonData(news.result);
+      return comparisonData(event.result);
     case "runs":
-      return simulatedData(news.runs);
+      return simulatedData(event.runs);
     case "log":
-      return logData(news);
+      return logData(event);
     case "history":
-      return historyData(news.account);
+      return historyData(event.explanation);
     case "conclusion":
     case "diagnostics":
       return undefined;
@@ -50,8 +56,8 @@ const coloursOf = (text: string): Coloured[] =>
     return colour === "keyword" || colour === "comment" ? [[start, end, colour]] : [];
   });
 
-export class Gallery {
-  readonly moves = shownMoves;
+export class ResultRenderer {
+  readonly moves = maxMovesShown;
   /** Sorted with failures first. */
   readonly #results: LiveResult[] = [];
 
@@ -59,8 +65,8 @@ export class Gallery {
     return this.#results.length === 0;
   }
 
-  readonly add = (news: CommandNews): void => {
-    const made = resultOf(news);
+  readonly add = (event: CommandEvent): void => {
+    const made = resultOf(event);
     if (!made) return;
     this.#results.push("data" in made ? made : { data: made, runs: [], files: {} });
     this.#results.sort((a, b) => ranks[a.data.tone] - ranks[b.data.tone]);
@@ -72,7 +78,7 @@ export class Gallery {
     return mermaid(data.runs.find(({ tone }) => tone === data.tone) ?? data.runs[0], data);
   }
 
-  page(host: Host): string {
+  html(host: Host): string {
     const data = standalone(this.#results);
     const colours = Object.fromEntries(Object.entries(data.files).map(([path, text]) => [path, coloursOf(text)]));
     return pageAlone(host, { ...data, colours });

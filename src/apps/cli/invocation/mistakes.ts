@@ -1,10 +1,10 @@
 /** Maps input errors to exit codes, in the same way for every command. */
 
 import { commandLinePath, type Diagnostic } from "../../../base/source/index.ts";
-import { type ExitCode, exitCodes, worst } from "../../../output/report/index.ts";
+import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 
 /** Distinguishes usage errors (including unreadable files), false assumptions, and errors inside an input file. */
-export function mistakeCode(diagnostic: Diagnostic): ExitCode {
+export function exitCodeOfError(diagnostic: Diagnostic): ExitCode {
   if (diagnostic.span?.source.path === commandLinePath && diagnostic.rule !== "assumption") return exitCodes.usage;
   switch (diagnostic.rule) {
     case "missing-file":
@@ -23,6 +23,6 @@ export function mistakeCode(diagnostic: Diagnostic): ExitCode {
 }
 
 /** Returns the most severe exit code of the diagnostics, or the code for an input error if there are none. */
-export function mistakesCode(diagnostics: readonly Diagnostic[]): ExitCode {
-  return diagnostics.length === 0 ? exitCodes.input : worst(diagnostics.map(mistakeCode));
+export function exitCodeOfErrors(diagnostics: readonly Diagnostic[]): ExitCode {
+  return diagnostics.length === 0 ? exitCodes.input : worstExitCode(diagnostics.map(exitCodeOfError));
 }

@@ -5,7 +5,7 @@
  */
 import { type Command, Option } from "commander";
 import { saveText } from "../../../node/files.ts";
-import { exitCodes, printable, worst } from "../../../output/report/index.ts";
+import { exitCodes, printable, worstExitCode } from "../../../output/report/index.ts";
 import type { Work } from "./subcommand.ts";
 
 export interface PictureRequest {
@@ -15,7 +15,7 @@ export interface PictureRequest {
   readonly quiet?: boolean;
 }
 
-export const offerPictures = (command: Command): Command =>
+export const addPictureOptions = (command: Command): Command =>
   command
     .option("--html <file>", "save the result as a standalone HTML page with interactive traces")
     .addOption(
@@ -29,15 +29,15 @@ export const offerPictures = (command: Command): Command =>
 export function withPictures({ html, mermaid, json, quiet }: PictureRequest, work: Work): Work {
   if (html === undefined && !mermaid) return work;
   return async (given) => {
-    const { host, tell, paint } = given;
-    const pictures = new (await import("./gallery.ts")).Gallery();
+    const { host, printDiagnostics, paint } = given;
+    const pictures = new (await import("./gallery.ts")).ResultRenderer();
     const print = mermaid ? (text: string) => host.errors.write(`${text}\n`) : given.print;
     const code = await work({
       ...given,
       listener: pictures.add,
       shownMoves: pictures.moves,
       print,
-      say: (line) => print(printable(line)),
+      printLine: (line) => print(printable(line)),
     });
     if (pictures.isEmpty) {
       host.errors.write("There is no result to draw.\n");
@@ -45,9 +45,9 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
     }
     if (mermaid) host.output.write(pictures.diagram());
     if (html === undefined) return code;
-    const failure = saveText(pictures.page(host), html, host);
-    if (failure) tell([failure]);
+    const failure = saveText(pictures.html(host), html, host);
+    if (failure) printDiagnostics([failure]);
     else if (!json && !quiet) print(`  ${paint.faint(`HTML report saved to ${html}`)}`);
-    return failure ? worst([code, exitCodes.usage]) : code;
+    return failure ? worstExitCode([code, exitCodes.usage]) : code;
   };
 }

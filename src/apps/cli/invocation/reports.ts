@@ -44,7 +44,7 @@ export interface ReportRequest extends Readonly<Partial<Record<FormatName, strin
 }
 
 /** Adds an option for each report format to `command`. */
-export function offerReports(command: Command): Command {
+export function addReportOptions(command: Command): Command {
   for (const name of reportFormatNames) command.option(`--${name} <file>`, reportFormats[name].help);
   return command;
 }

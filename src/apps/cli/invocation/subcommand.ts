@@ -18,11 +18,11 @@ export interface Subcommand {
 export const collect = (value: string, before: readonly string[]) => [...before, value];
 
 /** Returns a commander parser for numbers of at least `min`. Thousands separators are allowed: `1_000`. */
-export function atLeast(least: number, whole: boolean): (text: string) => number {
+export function atLeast(min: number, whole: boolean): (text: string) => number {
   return (text) => {
     const value = Number(text.replace(/(?<=\d)[_,](?=\d{3})/g, ""));
-    if (text.trim() === "" || !Number.isFinite(value) || value < least || (whole && !Number.isSafeInteger(value))) {
-      throw new InvalidArgumentError(`expected ${whole ? "a whole number" : "a number"} of at least ${least}`);
+    if (text.trim() === "" || !Number.isFinite(value) || value < min || (whole && !Number.isSafeInteger(value))) {
+      throw new InvalidArgumentError(`expected ${whole ? "a whole number" : "a number"} of at least ${min}`);
     }
     return value;
   };

@@ -1,10 +1,10 @@
 /** Adapts the host for the checker by adding a progress line on the terminal. */
-import type { World } from "../../../checker/checker/index.ts";
+import type { CheckerEnvironment } from "../../../checker/checker/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { createProgressLine } from "../../../output/report/index.ts";
 
 /** `title` names what is being checked. With `quiet`, no progress is shown. */
-export function worldOf(host: Host, title: string, quiet: boolean): World {
+export function withProgressLine(host: Host, title: string, quiet: boolean): CheckerEnvironment {
   if (quiet) return host;
   const showProgress = (phase: string) => createProgressLine(host.errors, `${title}, ${phase}`, () => host.now());
   return { ...host, showProgress };

@@ -9,7 +9,7 @@ interface Common {
 }
 
 /** The recursion limit. Each level halves the remaining text, unless lines were reordered. */
-const deepest = 12;
+const maxDepth = 12;
 
 export class Alignment {
   readonly #common: Common[] = [];
@@ -40,7 +40,7 @@ export class Alignment {
       { before: before + one.length - tail, after: after + other.length - tail, length: tail },
     );
     const [left, right] = [one.slice(head, one.length - tail), other.slice(head, other.length - tail)];
-    const anchor = depth < deepest ? anchorOf(left, right) : undefined;
+    const anchor = depth < maxDepth ? anchorOf(left, right) : undefined;
     if (!anchor) return;
     const [i, j] = anchor;
     this.#align(left.slice(0, i), right.slice(0, j), before + head, after + head, depth + 1);

@@ -3,29 +3,35 @@
  * name refers to.
  */
 
-import { type Diagnostic, encloses, type Phase, type Source, worthTelling } from "../../../base/source/index.ts";
-import { onceEach, selectJobs } from "../../../checker/checker/index.ts";
+import {
+  type Diagnostic,
+  encloses,
+  type Phase,
+  reportableDiagnostics,
+  type Source,
+} from "../../../base/source/index.ts";
+import { selectJobs, uniqueDiagnostics } from "../../../checker/checker/index.ts";
 import {
   type Configuration,
   configurations,
+  defaultConfiguration,
   type Library,
   link,
   lower,
   type Program,
-  standardOf,
 } from "../../../language/ir/index.ts";
 import { type Declaration, type Expression, type File, parse, type Unit } from "../../../language/syntax/index.ts";
 import { TypeFacts } from "./facts.ts";
-import type { Namesake } from "./resolve-claims.ts";
+import type { ImplicitMapping } from "./resolve-claims.ts";
 import type { NameOccurrence } from "./resolve-expressions.ts";
 import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
-import { Ties } from "./ties.ts";
+import { RenameSets } from "./ties.ts";
 
 /** A computation that yields after each lowering, so that a server can answer requests in between. */
 export type Sliced<T> = Generator<void, T>;
 
-export function withoutPause<T>(work: Sliced<T>): T {
+export function runToCompletion<T>(work: Sliced<T>): T {
   let slice = work.next();
   while (!slice.done) slice = work.next();
   return slice.value;
@@ -36,17 +42,17 @@ export class FileAnalysis {
   program?: Program;
   /** Every file requested from the library, directly or transitively. */
   readonly used = new Map<string, ReturnType<Library["load"]>>();
-  readonly ties = new Ties();
+  readonly ties = new RenameSets();
   /**
    * The name occurrences in this file. If a word has two meanings, a field comes before a value, and a replacement
    * before the declaration that it replaces.
    */
   occurrences: readonly NameOccurrence[] = [];
-  namesakes: readonly Namesake[] = [];
+  implicitMappings: readonly ImplicitMapping[] = [];
   /**
    * The errors that `check` would report or, if there are none, the errors in the settings of the other configurations.
    */
-  mistakes: readonly Diagnostic[] = [];
+  errors: readonly Diagnostic[] = [];
   /** The deprecation warnings of this file and its dependencies. */
   deprecations: readonly Diagnostic[] = [];
   readonly #byStart = new Map<number, readonly NameOccurrence[]>();
@@ -81,10 +87,10 @@ export class FileAnalysis {
     const deprecations: Diagnostic[] = [];
     for (const [at, unit] of (this.program?.units ?? []).entries()) {
       const facts = new TypeFacts(this.ties);
-      suspects.push(...(yield* learn(this.program!, unit, facts, deprecations)));
+      suspects.push(...(yield* collectTypeFacts(this.program!, unit, facts, deprecations)));
       resolved.push(new UnitResolver(this.program!, unit, facts).unit(this.file!.units[at]!, unit.declarations));
     }
-    this.deprecations = onceEach(deprecations);
+    this.deprecations = uniqueDiagnostics(deprecations);
     this.occurrences = resolved.flatMap(({ occurrences }, at) => {
       const { start, end } = this.file!.units[at]!.span;
       return occurrences.filter(
@@ -92,23 +98,23 @@ export class FileAnalysis {
       );
     });
     for (const one of this.occurrences) this.#byStart.set(one.span.start, [...this.at(one.span.start), one]);
-    this.namesakes = resolved.flatMap(({ namesakes }) => namesakes);
+    this.implicitMappings = resolved.flatMap(({ implicitMappings }) => implicitMappings);
     const elsewhere = [...this.used.values()].flatMap((one) =>
       one?.failed && one.file ? parse(one.file.span.source).diagnostics : [],
     );
     const syntax = [...parsed.diagnostics, ...elsewhere];
-    const others = syntax.length > 0 ? [] : suspects.slice(0, mostSuspects);
+    const others = syntax.length > 0 ? [] : suspects.slice(0, maxSuspects);
     const asked = suspects.some(({ config }) => !config) ? [{}] : others;
-    const meaning: Diagnostic[] = [];
+    const semanticErrors: Diagnostic[] = [];
     for (const suspect of asked) {
       yield;
-      meaning.push(...this.#askCommand(suspect));
+      semanticErrors.push(...this.#diagnosticsFor(suspect));
     }
-    this.mistakes = worthTelling(syntax, onceEach(meaning));
+    this.errors = reportableDiagnostics(syntax, uniqueDiagnostics(semanticErrors));
     return this;
   }
 
-  #askCommand(suspect: Suspect): readonly Diagnostic[] {
+  #diagnosticsFor(suspect: Suspect): readonly Diagnostic[] {
     const choice = { ...suspect, all: false, only: [], settings: [], families: true };
     return selectJobs(this.source.path, this.#library, choice).diagnostics;
   }
@@ -131,17 +137,17 @@ interface Suspect {
 }
 
 /** Each suspect costs a full lowering. The others are reported once these are fixed. */
-const mostSuspects = 3;
+const maxSuspects = 3;
 
 /** Lowers the default configuration fully, and the others only as far as needed to check their settings. */
-function* learn(
+function* collectTypeFacts(
   program: Program,
   unit: Unit,
   listener: TypeFacts,
   deprecations: Diagnostic[],
 ): Sliced<readonly Suspect[]> {
   const all = configurations(unit);
-  const standard = standardOf(all);
+  const standard = defaultConfiguration(all);
   const model = lower(program, unit, standard.settings, { listener }).value;
   deprecations.push(...(model?.deprecations ?? []));
   yield;

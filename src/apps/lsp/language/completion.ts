@@ -11,7 +11,7 @@ import { graft } from "./graft.ts";
 import { caseSymbols, fieldSymbols, kindOfRole, memberNames, type SpecSymbol, type SpecSymbols } from "./symbols.ts";
 
 const holeName = "_cursor_";
-const mostMembers = 20;
+const maxMembers = 20;
 
 export function completionsAt(
   text: string,
@@ -76,7 +76,7 @@ function namesAtHole(program: Program, fragment: Unit): readonly Completion[] {
     ) ?? [];
   const offered = fieldsAtHole(facts, source) ?? [...caseSymbols(expected), ...all.filter(fits), ...all];
   return offered.flatMap((symbol) =>
-    (symbol.role === "members" ? memberNames(typeOf(symbol)).slice(0, mostMembers) : [symbol.name]).map((label) => {
+    (symbol.role === "members" ? memberNames(typeOf(symbol)).slice(0, maxMembers) : [symbol.name]).map((label) => {
       const { code, doc } = describeSymbol(symbol, facts, label);
       return { label, kind: kindOfRole[symbol.role], detail: code.replace(/\n.*/s, " …"), doc };
     }),

@@ -8,9 +8,9 @@ import { showType, type Type } from "../../../language/ir/index.ts";
 import type { Hover } from "./answers.ts";
 import type { TypeFacts } from "./facts.ts";
 import { memberNames, type SpecSymbol } from "./symbols.ts";
-import { placeKey } from "./ties.ts";
+import { locationKey } from "./ties.ts";
 
-const mostLines = 12;
+const maxLines = 12;
 
 const typeText = (type: Type): string => showType(type).replaceAll("an integer", "Int");
 
@@ -36,8 +36,8 @@ export function describeSymbol(
   }
   const [first = "", ...more] = linesOf(headOf(node, span));
   const note = noteOn(symbol, type, facts.constants.get(span));
-  const isSaid = !note || (symbol.role === "param" ? first.endsWith(`= ${note}`) : first.includes(` ${note}`));
-  return { code: [isSaid ? first : `${first}  // ${note}`, ...more].join("\n"), doc };
+  const isRedundant = !note || (symbol.role === "param" ? first.endsWith(`= ${note}`) : first.includes(` ${note}`));
+  return { code: [isRedundant ? first : `${first}  // ${note}`, ...more].join("\n"), doc };
 }
 
 function noteOn({ role }: SpecSymbol, type: Type | undefined, value: number | boolean | undefined): string | undefined {
@@ -60,8 +60,8 @@ function linesOf(span: Span): readonly string[] {
   const indentation = new RegExp(`^[ \\t]{0,${positionAt(span.source, span.start).column - 1}}`);
   const lines = spanText(span)
     .trimEnd()
-    .split(/\r?\n/, mostLines + 1);
-  return lines.map((line, at) => (at < mostLines ? line.replace(indentation, "") : "  …"));
+    .split(/\r?\n/, maxLines + 1);
+  return lines.map((line, at) => (at < maxLines ? line.replace(indentation, "") : "  …"));
 }
 
 /**
@@ -83,6 +83,6 @@ function commentAt({ node, span: name }: SpecSymbol): string {
 /** Resolves a field of a record literal to the field of the declared type that the literal is used as. */
 export function asDeclared(symbol: SpecSymbol, { declaredFields, ties }: TypeFacts): SpecSymbol {
   if (symbol.role !== "field" || !symbol.span || symbol.typeAt || declaredFields.has(symbol.span)) return symbol;
-  const root = ties.root(placeKey(symbol.span, true));
-  return { ...symbol, ...[...declaredFields].find(([span]) => ties.root(placeKey(span, true)) === root)?.[1] };
+  const root = ties.root(locationKey(symbol.span, true));
+  return { ...symbol, ...[...declaredFields].find(([span]) => ties.root(locationKey(span, true)) === root)?.[1] };
 }

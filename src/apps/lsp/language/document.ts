@@ -3,19 +3,19 @@
  * resolves names in code that the parser now skips. Offsets are mapped between their texts and the current text.
  */
 
-import { type Phase, type Source, type Span, spanText, withLineEndsOf } from "../../../base/source/index.ts";
+import { type Phase, type Source, type Span, spanText, withLineEndingsOf } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import {
   type File,
   fragmentAt,
   type Lexeme,
   lexemesOf,
-  operatorSpelt,
+  operatorForSpelling,
   parse,
   print,
 } from "../../../language/syntax/index.ts";
 import { Alignment } from "./alignment.ts";
-import { FileAnalysis, type Sliced, withoutPause } from "./analysis.ts";
+import { FileAnalysis, runToCompletion, type Sliced } from "./analysis.ts";
 import type { FileRange, Problem, SpecDocument } from "./answers.ts";
 import { classified } from "./colours.ts";
 import { completionsAt } from "./completion.ts";
@@ -32,7 +32,7 @@ import { SpecWorkspace } from "./workspace.ts";
 /** Unlike `openDocument`, this class lets internal errors propagate, so that tests see them. */
 export class EditedFile implements SpecDocument {
   #latest?: FileAnalysis;
-  #good?: FileAnalysis;
+  #lastParsed?: FileAnalysis;
   /** The lexemes and the syntax tree of the current text, computed on demand. */
   #cached: { lexemes?: readonly Lexeme[]; parsed?: Phase<File> } = {};
   readonly #alignments = new Map<FileAnalysis, Alignment>();
@@ -68,7 +68,7 @@ export class EditedFile implements SpecDocument {
         ...describeSymbol(asDeclared(symbol, facts), facts, text, symbol.node ? undefined : facts.types.get(span)),
       };
     }
-    const entry = word.kind === "name" ? undefined : keywordEntries.get(operatorSpelt(text)?.ascii ?? text);
+    const entry = word.kind === "name" ? undefined : keywordEntries.get(operatorForSpelling(text)?.ascii ?? text);
     return entry && { start, end, code: entry.usage ?? text, doc: entry.doc ?? "" };
   }
 
@@ -81,7 +81,7 @@ export class EditedFile implements SpecDocument {
     const known = word && this.#lookUp(word);
     const found = known?.occurrences.at(-1);
     const span = found?.symbol && asDeclared(found.symbol, found.facts).span;
-    return known && span && this.#present(span, known.analysis);
+    return known && span && this.#toCurrentRange(span, known.analysis);
   }
 
   completions(offset: number) {
@@ -111,7 +111,7 @@ export class EditedFile implements SpecDocument {
 
   format() {
     const { value, diagnostics } = this.#parsed();
-    return value && diagnostics.length === 0 ? withLineEndsOf(this.#source, print(value)) : undefined;
+    return value && diagnostics.length === 0 ? withLineEndingsOf(this.#source, print(value)) : undefined;
   }
 
   references(offset: number, others: readonly Source[] = []) {
@@ -144,7 +144,7 @@ export class EditedFile implements SpecDocument {
   }
 
   #analyse(): FileAnalysis {
-    return withoutPause(this.analyseInSlices());
+    return runToCompletion(this.analyseInSlices());
   }
 
   *analyseInSlices(): Sliced<FileAnalysis> {
@@ -153,13 +153,13 @@ export class EditedFile implements SpecDocument {
     yield;
     this.#latest = yield* FileAnalysis.of(this.#source, this.#library, parsed);
     this.#alignments.clear();
-    if (parsed.diagnostics.length === 0) this.#good = this.#latest;
+    if (parsed.diagnostics.length === 0) this.#lastParsed = this.#latest;
     return this.#latest;
   }
 
   #analyses(): readonly FileAnalysis[] {
     const latest = this.#latest ?? this.#analyse();
-    return this.#good && this.#good !== latest ? [latest, this.#good] : [latest];
+    return this.#lastParsed && this.#lastParsed !== latest ? [latest, this.#lastParsed] : [latest];
   }
 
   #alignment(analysis: FileAnalysis): Alignment {
@@ -201,7 +201,7 @@ export class EditedFile implements SpecDocument {
     return this.#recall(word);
   }
 
-  #present(span: Span, analysis: FileAnalysis): FileRange | undefined {
+  #toCurrentRange(span: Span, analysis: FileAnalysis): FileRange | undefined {
     const { path } = span.source;
     // A fragment has no path, and its offsets refer to the current text.
     if (path === "") return { ...fileRange(span), path: this.#source.path };

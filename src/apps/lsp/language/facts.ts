@@ -6,7 +6,7 @@
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import type { Field, LoweringListener, Type } from "../../../language/ir/index.ts";
 import type { Expression, HistoryDeclaration, MappingDeclaration, Name } from "../../../language/syntax/index.ts";
-import { placeKey, Ties } from "./ties.ts";
+import { locationKey, RenameSets } from "./ties.ts";
 
 export class TypeFacts implements LoweringListener {
   readonly types = new Map<Span, Type>();
@@ -19,18 +19,18 @@ export class TypeFacts implements LoweringListener {
    * as.
    */
   readonly declaredFields = new Map<Span, Field>();
-  readonly #heard = new Set<Span>();
+  readonly #seen = new Set<Span>();
 
-  constructor(readonly ties = new Ties()) {}
+  constructor(readonly ties = new RenameSets()) {}
 
   expression({ span }: Expression, type: Type, expected: Type | undefined): void {
-    this.#heard.add(span);
+    this.#seen.add(span);
     keepFirst(this.types, span, type);
     if (expected) keepFirst(this.expected, span, expected);
   }
 
-  hasHeardOf({ span }: Expression): boolean {
-    return this.#heard.has(span);
+  hasSeen({ span }: Expression): boolean {
+    return this.#seen.has(span);
   }
 
   typed(span: Span, type: Type): void {
@@ -49,28 +49,28 @@ export class TypeFacts implements LoweringListener {
     keepFirst(this.owners, span, owner);
     const text = spanText(span);
     for (const field of fieldsOfType(owner))
-      if (field.name === text && field.span) this.ties.tie(placeKey(span, true), placeKey(field.span, true));
+      if (field.name === text && field.span) this.ties.tie(locationKey(span, true), locationKey(field.span, true));
   }
 
   case(span: Span, owner: Type): void {
     keepFirst(this.owners, span, owner);
     const found = owner.kind === "variant" ? owner.cases.find(({ name }) => name === spanText(span)) : undefined;
-    if (found?.span) this.ties.tie(placeKey(span), placeKey(found.span));
+    if (found?.span) this.ties.tie(locationKey(span), locationKey(found.span));
   }
 
-  met(one: Type, other: Type): void {
+  unified(one: Type, other: Type): void {
     if (one === other) return;
-    if ("item" in one && "item" in other) this.met(one.item, other.item);
+    if ("item" in one && "item" in other) this.unified(one.item, other.item);
     else if (one.kind === "map" && other.kind === "map") {
-      this.met(one.key, other.key);
-      this.met(one.value, other.value);
+      this.unified(one.key, other.key);
+      this.unified(one.value, other.value);
     } else if (one.kind === "tuple" && other.kind === "tuple") {
-      for (const [at, item] of one.items.entries()) this.met(item, other.items[at] ?? item);
+      for (const [at, item] of one.items.entries()) this.unified(item, other.items[at] ?? item);
     } else if (one.kind === "record" && other.kind === "record") {
       for (const { name, type, span } of one.fields) {
-        const twin = other.fields.find((field) => field.name === name);
-        if (span && twin?.span) this.ties.tie(placeKey(twin.span, true), placeKey(span, true));
-        if (twin) this.met(type, twin.type);
+        const counterpart = other.fields.find((field) => field.name === name);
+        if (span && counterpart?.span) this.ties.tie(locationKey(counterpart.span, true), locationKey(span, true));
+        if (counterpart) this.unified(type, counterpart.type);
       }
     }
   }

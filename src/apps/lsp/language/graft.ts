@@ -2,7 +2,7 @@
  * Type-checks the declaration being typed by grafting it onto a previously analyzed tree. This lets `∀ p ∈ Node: p.`
  * offer fields immediately, although that text was never analyzed.
  */
-import { configurations, lower, type Program, standardOf } from "../../../language/ir/index.ts";
+import { configurations, defaultConfiguration, lower, type Program } from "../../../language/ir/index.ts";
 import type {
   Declaration,
   Edit,
@@ -25,7 +25,7 @@ export function graft(program: Program, fragment: Unit) {
   const whole = { ...known, declarations: merged(known.declarations, [...typed, ...checks.flatMap(familyConditions)]) };
   const small = skeletonOf(whole, ({ span }) => span.source === source);
   const facts = new TypeFacts();
-  const { settings } = checks[0] ?? standardOf(configurations(known));
+  const { settings } = checks[0] ?? defaultConfiguration(configurations(known));
   lower({ ...program, variants: new Map() }, small, settings, { listener: facts });
   const { occurrences } = new UnitResolver(program, whole, facts).unit(fragment, small.declarations);
   return { facts, occurrences: occurrences.filter(({ span }) => span.source === source) };

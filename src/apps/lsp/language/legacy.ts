@@ -11,7 +11,14 @@ import {
   spanText,
   wordsOfText,
 } from "../../../base/source/index.ts";
-import { configurations, type Deprecation, type Library, link, lower, standardOf } from "../../../language/ir/index.ts";
+import {
+  configurations,
+  type Deprecation,
+  defaultConfiguration,
+  type Library,
+  link,
+  lower,
+} from "../../../language/ir/index.ts";
 import { parse, print } from "../../../language/syntax/index.ts";
 import { asRenamable, renameIn } from "./rename.ts";
 import { SpecWorkspace } from "./workspace.ts";
@@ -57,7 +64,9 @@ function deprecationsIn(sources: readonly Source[], library: Library): readonly 
     const { value: program, diagnostics } = link(path, workspace);
     if (!program || diagnostics.length > 0) continue;
     for (const unit of program.units) {
-      const model = lower(program, unit, standardOf(configurations(unit)).settings, { largeSets: true }).value;
+      const model = lower(program, unit, defaultConfiguration(configurations(unit)).settings, {
+        largeSets: true,
+      }).value;
       for (const one of model?.deprecations ?? [])
         if (!program.deprecations.includes(one) && sources.some((source) => source.path === one.span?.source.path))
           all.set(`${one.span?.source.path} ${one.span?.start}`, one);

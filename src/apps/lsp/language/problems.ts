@@ -11,7 +11,7 @@ export const fileAndLine = ({ source, start }: Span): string =>
   `${source.path.replace(/.*[\\/]/, "")}:${positionAt(source, start).line}`;
 
 export function problemsOf(analysis: FileAnalysis, library: Library): readonly Problem[] {
-  const { source, file, program, used, mistakes } = analysis;
+  const { source, file, program, used, errors: errorDiagnostics } = analysis;
   const leadsTo = (from: string, path: string): boolean => {
     const reached = new Set([from]);
     for (const at of reached)
@@ -23,12 +23,12 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
 
   const problem = (diagnostic: Diagnostic, severity: Problem["severity"]): Problem => {
     const { rule, span, message, expected, found, hint, related = [], fix } = diagnostic;
-    const far = span?.source.path === source.path ? undefined : span;
+    const external = span?.source.path === source.path ? undefined : span;
     // For an error in a base model, point to the variant's edit that caused it.
-    const here = far
-      ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(far.source.path))
+    const here = external
+      ? (related.find((one) => one.span.source.path === source.path)?.span ?? useOf(external.source.path))
       : span;
-    const where = far ? `${fileAndLine(far)}: ` : "";
+    const where = external ? `${fileAndLine(external)}: ` : "";
     return {
       start: here?.start ?? 0,
       end: here?.end ?? 0,
@@ -37,12 +37,12 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
       message: [where + message, expected && `expected: ${expected}`, found && `found: ${found}`, hint]
         .filter(Boolean)
         .join("\n"),
-      related: [...(far ? [{ span: far, message }] : []), ...related].map((one) => ({
+      related: [...(external ? [{ span: external, message }] : []), ...related].map((one) => ({
         ...fileRange(one.span),
         message: one.message,
       })),
       ...(fix &&
-        !far && {
+        !external && {
           fix: { title: fix.title, edits: fix.edits.map((edit) => ({ ...fileRange(edit.span), text: edit.text })) },
         }),
     };
@@ -53,7 +53,7 @@ export function problemsOf(analysis: FileAnalysis, library: Library): readonly P
       ? [{ rule: "unreadable-file", span: useOf(path), message: `cannot read any theory or model in \`${path}\`` }]
       : [],
   );
-  const errors = [...unreadable, ...mistakes].map((one) => problem(one, "error"));
+  const errors = [...unreadable, ...errorDiagnostics].map((one) => problem(one, "error"));
   const warnings = program?.units.flatMap(({ name }) => program.variants.get(name.text)?.warnings ?? []) ?? [];
   return errors.length > 0 ? errors : [...warnings, ...analysis.deprecations].map((one) => problem(one, "warning"));
 }

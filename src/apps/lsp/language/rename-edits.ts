@@ -3,19 +3,19 @@
  * `∨` lists keep their columns.
  */
 import {
-  before,
-  behind,
   lineStarts,
   positionAt,
   type SourceEdit,
   type Span,
+  spanAfter,
+  spanBefore,
   spanText,
 } from "../../../base/source/index.ts";
 import { type Expression, type Name, nodesIn } from "../../../language/syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
-import type { Namesake } from "./resolve-claims.ts";
+import type { ImplicitMapping } from "./resolve-claims.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
-import { placeKey } from "./ties.ts";
+import { locationKey } from "./ties.ts";
 
 /** Returns the new name for a location key, or undefined if it is not renamed. */
 type NewNames = (key: string) => string | undefined;
@@ -23,22 +23,24 @@ type NewNames = (key: string) => string | undefined;
 /** Returns the sorted edits for one file. The implicit mappings may come from any file. */
 export function renamingEdits(
   analysis: FileAnalysis,
-  namesakes: readonly Namesake[],
+  implicitMappings: readonly ImplicitMapping[],
   newName: NewNames,
 ): readonly SourceEdit[] {
-  const own = namesakes.filter(({ node }) => node.span.source.path === analysis.source.path);
-  const edits = [...spelledOut(own, newName), ...words(analysis, newName)];
-  return [...indentations(analysis, edits), ...edits].sort((a, b) => a.span.start - b.span.start).reduce(joined, []);
+  const own = implicitMappings.filter(({ node }) => node.span.source.path === analysis.source.path);
+  const edits = [...explicitMappingEdits(own, newName), ...nameEdits(analysis, newName)];
+  return [...indentationEdits(analysis, edits), ...edits]
+    .sort((a, b) => a.span.start - b.span.start)
+    .reduce(mergeEdit, []);
 }
 
 /** Merges edits at the same position, because editors disagree about their order. */
-function joined(edits: SourceEdit[], { span, text }: SourceEdit): SourceEdit[] {
+function mergeEdit(edits: SourceEdit[], { span, text }: SourceEdit): SourceEdit[] {
   const last = edits.at(-1)?.span.start === span.start ? edits.pop() : undefined;
   edits.push({ span, text: (last?.text ?? "") + text });
   return edits;
 }
 
-function words({ occurrences }: FileAnalysis, newName: NewNames): readonly SourceEdit[] {
+function nameEdits({ occurrences }: FileAnalysis, newName: NewNames): readonly SourceEdit[] {
   const written = (one: NameOccurrence) => {
     const name = one.symbol && newName(occurrenceKey(one));
     // A member such as `s1` keeps its number.
@@ -54,38 +56,40 @@ function words({ occurrences }: FileAnalysis, newName: NewNames): readonly Sourc
 }
 
 /** Removes duplicates: a variant repeats the implicit mappings that it inherits. */
-export const distinctNamesakes = (analyses: Iterable<FileAnalysis>): readonly Namesake[] => [
+export const distinctImplicitMappings = (analyses: Iterable<FileAnalysis>): readonly ImplicitMapping[] => [
   ...new Map(
-    [...analyses].flatMap(({ namesakes }) => namesakes.map((one) => [placeKey(one.node.span) + one.theirs.text, one])),
+    [...analyses].flatMap(({ implicitMappings }) =>
+      implicitMappings.map((one) => [locationKey(one.node.span) + one.theirs.text, one]),
+    ),
   ).values(),
 ];
 
 /** Returns the explicit entry `theirs = ours` if the two names differ after the rename. */
-export function entryFor({ node, theirs, ours }: Namesake, newName: NewNames): string | undefined {
-  const renamed = ({ text, span }: Name) => newName(placeKey(span)) ?? text;
+export function entryFor({ node, theirs, ours }: ImplicitMapping, newName: NewNames): string | undefined {
+  const renamed = ({ text, span }: Name) => newName(locationKey(span)) ?? text;
   const isImplied =
     renamed(theirs) === (node.kind === "history" && theirs.text === "Client" ? "Client" : renamed(ours));
   return isImplied ? undefined : `${renamed(theirs)} = ${renamed(ours)}`;
 }
 
-function spelledOut(namesakes: readonly Namesake[], newName: NewNames): readonly SourceEdit[] {
-  const nodes = new Map(namesakes.map(({ node }) => [node.span.start, node]));
+function explicitMappingEdits(implicitMappings: readonly ImplicitMapping[], newName: NewNames): readonly SourceEdit[] {
+  const nodes = new Map(implicitMappings.map(({ node }) => [node.span.start, node]));
   return [...nodes].flatMap(([start, node]) => {
-    const entries = namesakes
+    const entries = implicitMappings
       .filter((one) => one.node.span.start === start)
       .flatMap((one) => entryFor(one, newName) ?? []);
     if (entries.length === 0) return [];
     if (node.kind === "history" && !node.settings)
-      return { span: behind(node.span), text: ` with { ${entries.join(", ")} }` };
+      return { span: spanAfter(node.span), text: ` with { ${entries.join(", ")} }` };
     const first = node.kind === "history" ? node.settings?.[0]?.span : node.mapping[0]?.name.span;
-    if (!first) return { span: behind({ ...node.span, end: node.span.end - 1 }), text: `${entries.join(", ")} ` };
+    if (!first) return { span: spanAfter({ ...node.span, end: node.span.end - 1 }), text: `${entries.join(", ")} ` };
     const gap = /\r?\n[ \t]*$/.exec(first.source.text.slice(start, first.start))?.[0] ?? " ";
-    return { span: before(first), text: entries.map((entry) => `${entry},${gap}`).join("") };
+    return { span: spanBefore(first), text: entries.map((entry) => `${entry},${gap}`).join("") };
   });
 }
 
 /** If the first `∧` of an aligned list moves, shifts the following lines by the same amount. */
-function indentations({ file, source }: FileAnalysis, edits: readonly SourceEdit[]): readonly SourceEdit[] {
+function indentationEdits({ file, source }: FileAnalysis, edits: readonly SourceEdit[]): readonly SourceEdit[] {
   const starts = lineStarts(source);
   const lineOf = (offset: number) => positionAt(source, offset).line - 1;
   const shifts = new Map<number, number>();

@@ -7,7 +7,7 @@ import { lexemesOf } from "../../../language/syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
 import type { Declined, SpecDocument } from "./answers.ts";
 import { fileAndLine, fileRange } from "./problems.ts";
-import { distinctNamesakes, entryFor, renamingEdits } from "./rename-edits.ts";
+import { distinctImplicitMappings, entryFor, renamingEdits } from "./rename-edits.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import type { SpecSymbol } from "./symbols.ts";
 import { SpecWorkspace } from "./workspace.ts";
@@ -42,14 +42,15 @@ export function renameIn(
     };
   if (isSpecialCheck(symbol, name)) return special(name);
   const key = occurrenceKey(occurrence);
-  const places = workspace.tiedTo(key);
+  const occurrencesBefore = workspace.tiedTo(key);
   const analyses = [...workspace.analyses.values()];
-  const doubt = analyses.map((analysis) => doubtfulPlace(analysis, symbol, name)).find(Boolean);
-  if (doubt) return { refused: `An error prevents resolving the name at ${fileAndLine(doubt)}. Fix it first.` };
+  const unresolved = analyses.map((analysis) => findUnresolvedUse(analysis, symbol, name)).find(Boolean);
+  if (unresolved)
+    return { refused: `An error prevents resolving the name at ${fileAndLine(unresolved)}. Fix it first.` };
 
   const newName = (other: string) => (workspace.ties.root(other) === workspace.ties.root(key) ? name : undefined);
-  const namesakes = distinctNamesakes(analyses);
-  const edits = analyses.flatMap((analysis) => renamingEdits(analysis, namesakes, newName));
+  const implicitMappings = distinctImplicitMappings(analyses);
+  const edits = analyses.flatMap((analysis) => renamingEdits(analysis, implicitMappings, newName));
   const foreign = edits.find(({ span }) => !mayChange(span.source.path));
   if (foreign)
     return { refused: `\`${symbol.name}\` also occurs at ${fileAndLine(foreign.span)}, outside the workspace.` };
@@ -60,22 +61,22 @@ export function renameIn(
     text: applyEdits(text, editsOf(path)),
   }));
   const after = new SpecWorkspace(sources, workspace.library);
-  for (const { source, mistakes } of analyses) {
-    const now = after.analysis(source.path).mistakes;
+  for (const { source, errors } of analyses) {
+    const now = after.analysis(source.path).errors;
     const count = (all: typeof now, rule: string) => all.filter((one) => one.rule === rule).length;
-    const added = now.find(({ rule }) => count(now, rule) > count(mistakes, rule));
+    const added = now.find(({ rule }) => count(now, rule) > count(errors, rule));
     if (added)
       return {
         refused: `\`${name}\` would cause an error${added.span ? ` at ${fileAndLine(added.span)}` : ""}: ${(added.rule === "syntax" && added.hint) || added.message}.`,
       };
   }
-  const spelledOut = namesakes.filter((one) => entryFor(one, newName)).length;
+  const spelledOut = implicitMappings.filter((one) => entryFor(one, newName)).length;
   const { source, start } = symbol.span!;
   const declared = after.analysis(source.path).at(moved(start, editsOf(source.path)))[0];
   const isSame =
     declared &&
-    after.tiedTo(occurrenceKey(declared)).length === places.length + spelledOut &&
-    distinctNamesakes(after.analyses.values()).length === namesakes.length - spelledOut;
+    after.tiedTo(occurrenceKey(declared)).length === occurrencesBefore.length + spelledOut &&
+    distinctImplicitMappings(after.analyses.values()).length === implicitMappings.length - spelledOut;
   if (!isSame) return { refused: `\`${name}\` would conflict with an existing name.` };
   return { edits: edits.map(({ span, text }) => ({ ...fileRange(span), text })) };
 }
@@ -84,13 +85,13 @@ export function renameIn(
  * Returns a location where the old or new name may occur unresolved. Fields and cases can be resolved reliably only in
  * files without errors.
  */
-function doubtfulPlace(
-  { source, file, occurrences, mistakes }: FileAnalysis,
+function findUnresolvedUse(
+  { source, file, occurrences, errors }: FileAnalysis,
   { name: old, role }: SpecSymbol,
   name: string,
 ): Span | undefined {
-  if (mistakes.length === 0) return undefined;
-  if (role === "field" || role === "case" || !file) return source.text.includes(old) ? mistakes[0]?.span : undefined;
+  if (errors.length === 0) return undefined;
+  if (role === "field" || role === "case" || !file) return source.text.includes(old) ? errors[0]?.span : undefined;
   const unknown = [...(file.skippedNames ?? []), ...occurrences.filter(({ symbol }) => !symbol)].map(
     ({ span }) => span,
   );

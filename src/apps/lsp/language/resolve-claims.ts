@@ -29,7 +29,7 @@ import {
 } from "./symbols.ts";
 
 /** A mapping entry `theirs = ours` that the `with` clause of `node` omits, because equal names imply it. */
-export interface Namesake {
+export interface ImplicitMapping {
   readonly node: MappingDeclaration | HistoryDeclaration;
   readonly theirs: Name;
   readonly ours: Name;
@@ -38,8 +38,8 @@ export interface Namesake {
 const namesOf = ({ target }: Setting): readonly Name[] => (target.kind === "path" ? target.names : []);
 const localAt = ({ name }: { readonly name: Name }) => symbolAt(name, "local", { typeAt: name.span });
 
-export class ClaimResolver extends StatementResolver {
-  readonly namesakes: Namesake[] = [];
+export class SpecificationResolver extends StatementResolver {
+  readonly implicitMappings: ImplicitMapping[] = [];
 
   protected inside(process: SpecSymbol | undefined): LexicalScope {
     // A field named `self` (deprecated) is accessible only as `p.self`.
@@ -99,7 +99,7 @@ export class ClaimResolver extends StatementResolver {
       const ours = symbolNamed(this.symbols, name, role);
       if (ours && named.includes(role === "members" ? `${name}#` : name)) this.tie(span!, ours);
     }
-    this.#noteNamesakes(node, theirs);
+    this.#recordImplicitMappings(node, theirs);
   }
 
   protected history(node: HistoryDeclaration): void {
@@ -119,14 +119,14 @@ export class ClaimResolver extends StatementResolver {
         ]);
       this.expressions(this.top, setting.value);
     }
-    this.#noteNamesakes(node, theirs);
+    this.#recordImplicitMappings(node, theirs);
   }
 
-  #noteNamesakes(node: Namesake["node"], symbols: SpecSymbols): void {
+  #recordImplicitMappings(node: ImplicitMapping["node"], symbols: SpecSymbols): void {
     for (const [theirs, type] of this.facts.namesakes.get(node) ?? []) {
       const text = node.kind === "history" && theirs.text === "Client" ? node.by.text : theirs.text;
       const span = withRole(this.symbols, "type", "process", "param").find(({ name }) => name === text)?.span;
-      if (span) this.namesakes.push({ node, theirs, ours: { text, span } });
+      if (span) this.implicitMappings.push({ node, theirs, ours: { text, span } });
       // Two variant types correspond only while their cases have the same names.
       const declaration = symbolNamed(symbols, theirs.text, "type")?.node;
       if (type && declaration && "definition" in declaration && declaration.definition)
@@ -171,7 +171,7 @@ export class ClaimResolver extends StatementResolver {
   /** Links the type of a setting's value with that of its target, since no lowering sees both. */
   #set(symbol: SpecSymbol | undefined, { value }: Setting): void {
     const [own, given] = [symbol?.typeAt, value.span].map((at) => at && this.facts.types.get(at));
-    if (own && given) this.facts.met(own, given);
+    if (own && given) this.facts.unified(own, given);
   }
 
   /** Returns all properties that a check can name. A refinement is a property named after the other model. */

@@ -33,7 +33,7 @@ import {
   valuesOfTypeNode,
   withRole,
 } from "./symbols.ts";
-import { placeKey } from "./ties.ts";
+import { locationKey } from "./ties.ts";
 
 /** An occurrence of a name in a file. */
 export interface NameOccurrence {
@@ -45,7 +45,7 @@ export interface NameOccurrence {
   readonly facts: TypeFacts;
 }
 
-export const occurrenceKey = ({ span, symbol }: NameOccurrence): string => placeKey(span, symbol?.role === "field");
+export const occurrenceKey = ({ span, symbol }: NameOccurrence): string => locationKey(span, symbol?.role === "field");
 
 export interface LexicalScope {
   /** Innermost first. */
@@ -103,8 +103,8 @@ export class ExpressionResolver {
     return all;
   }
 
-  protected tie(place: Span, { span, role }: SpecSymbol): void {
-    if (span) this.facts.ties.tie(placeKey(place, role === "field"), placeKey(span, role === "field"));
+  protected tie(location: Span, { span, role }: SpecSymbol): void {
+    if (span) this.facts.ties.tie(locationKey(location, role === "field"), locationKey(span, role === "field"));
   }
 
   /** `s4` resolves to a member of `s[1..N]` even if it exists only in another configuration. */

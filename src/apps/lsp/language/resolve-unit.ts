@@ -11,7 +11,7 @@ import type {
   VariantEdit,
 } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
-import { ClaimResolver } from "./resolve-claims.ts";
+import { SpecificationResolver } from "./resolve-claims.ts";
 import type { LexicalScope } from "./resolve-expressions.ts";
 import {
   aliasSymbol,
@@ -24,7 +24,7 @@ import {
   withRole,
 } from "./symbols.ts";
 
-export class UnitResolver extends ClaimResolver {
+export class UnitResolver extends SpecificationResolver {
   /**
    * `declarations` are those of `written` after its edits are applied. An inherited name may resolve differently than
    * in the base.

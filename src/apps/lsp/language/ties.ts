@@ -5,10 +5,10 @@ import type { Span } from "../../../base/source/index.ts";
  * Returns the key of a location. Fields have separate keys, because in `Vote { term }` one word is both a field and a
  * value.
  */
-export const placeKey = ({ source, start }: Span, isField = false): string =>
+export const locationKey = ({ source, start }: Span, isField = false): string =>
   `${start}${isField ? "." : " "}${source.path}`;
 
-export class Ties {
+export class RenameSets {
   readonly #parents = new Map<string, string>();
 
   /** Returns the representative key of the set that contains `key`. */
@@ -31,7 +31,7 @@ export class Ties {
     return new Set([root, ...tied].map((one) => one.replace(/^\d+./, "")));
   }
 
-  adopt({ parents }: Ties): void {
+  mergeFrom(other: RenameSets): void {
     for (const [key, parent] of other.#parents) this.tie(key, parent);
   }
 }

@@ -3,15 +3,15 @@
 import type { Phase, Source } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import { type File, parse } from "../../../language/syntax/index.ts";
-import { FileAnalysis, withoutPause } from "./analysis.ts";
+import { FileAnalysis, runToCompletion } from "./analysis.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
-import { Ties } from "./ties.ts";
+import { RenameSets } from "./ties.ts";
 
 export class SpecWorkspace implements Library {
   /** The given sources and everything they use. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly analyses = new Map<string, FileAnalysis>();
-  readonly ties = new Ties();
+  readonly ties = new RenameSets();
   readonly #users = new Map<string, string[]>();
   readonly #trees = new Map<string, Phase<File>>();
 
@@ -51,13 +51,13 @@ export class SpecWorkspace implements Library {
   analysis(path: string): FileAnalysis {
     return (
       this.analyses.get(path) ??
-      this.add(withoutPause(FileAnalysis.of(this.sources.get(path)!, this, this.#tree(path))))
+      this.add(runToCompletion(FileAnalysis.of(this.sources.get(path)!, this, this.#tree(path))))
     );
   }
 
   add(analysis: FileAnalysis): FileAnalysis {
     this.analyses.set(analysis.source.path, analysis);
-    this.ties.adopt(analysis.ties);
+    this.ties.mergeFrom(analysis.ties);
     return analysis;
   }
 

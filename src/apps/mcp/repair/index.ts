@@ -13,9 +13,9 @@ export {
 } from "./code/script.ts";
 export { editsOfScripts } from "./code/script-edits.ts";
 export { repairModel } from "./model/repair-model.ts";
-export { repairSlip } from "./model/slips.ts";
+export { repairCompileError } from "./model/slips.ts";
 export { type Suspect, suspectsOf } from "./model/suspects.ts";
-export type { Workshop } from "./model/trial.ts";
+export type { RepairContext } from "./model/trial.ts";
 export {
   type CandidateFix,
   type RepairState,

@@ -1,7 +1,7 @@
 /** Keeps the URL in sync with the open model, check and step, and opens whatever a URL describes. */
 import { computed, effect } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
-import { linkVersion, packTexts, readLink, unpackTexts, versionProblem, writeLink } from "./link.ts";
+import { linkVersion, packTexts, readLink, unpackTexts, validateVersion, writeLink } from "./link.ts";
 import type { LiveCheck } from "./live-check.ts";
 import { tab } from "./tab.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
@@ -29,12 +29,12 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   function ownModel(isReload: boolean): OpenModel | undefined {
     const { href, model: own } = tab.get("address") ?? {};
     if (!own || !(isReload || href === location.href)) return undefined;
-    const isThere =
+    const exists =
       own.project === siteProject ? workspace.siteFiles.value.has(own.path) : workspace.projects.value.has(own.project);
-    return isThere ? own : undefined;
+    return exists ? own : undefined;
   }
 
-  async function follow(notice?: NoVerdict, isReload = false): Promise<void> {
+  async function openFromUrl(notice?: NoVerdict, isReload = false): Promise<void> {
     const { hash } = location;
     const link = readLink(hash);
     const { file, check: target, at } = link;
@@ -42,7 +42,7 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     tab.set("address", { href: location.href, model: own });
     const texts = own
       ? undefined
-      : (versionProblem(link) ?? (link.text === undefined ? undefined : await unpackTexts(link)));
+      : (validateVersion(link) ?? (link.text === undefined ? undefined : await unpackTexts(link)));
     if (hash !== location.hash) return;
     known = hash;
     const { path, config } = site.value.opened ?? { path: firstExample };
@@ -59,7 +59,7 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
     else refuse("It contains no model text and does not name a model of this site.");
   }
 
-  function keepUp(): () => void {
+  function syncUrl(): () => void {
     let isCurrent = true;
     // If drafts cannot be stored, a reload must restore the text from the URL.
     const own = workspace.areKept.value || !needsText.value ? model.value : undefined;
@@ -80,10 +80,10 @@ export function createAddress(workspace: OpenFiles, live: LiveCheck) {
   return {
     /** If `notice` is given, it is shown instead of checking the first model automatically. */
     async begin(notice?: NoVerdict): Promise<void> {
-      addEventListener("hashchange", () => follow());
+      addEventListener("hashchange", () => openFromUrl());
       const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-      await follow(notice, navigation?.type === "reload");
-      effect(keepUp);
+      await openFromUrl(notice, navigation?.type === "reload");
+      effect(syncUrl);
     },
     /** Returns a permalink. It always includes the text, so it stays valid when the site's files change. */
     link: async (): Promise<string> => new URL(await fragment(true), location.href).href,

@@ -26,14 +26,14 @@ export function createDrafts() {
   const prefix = `lockstep ${new URL(".", location.href).pathname} `;
   const projects = signal<ReadonlyMap<string, Project>>(new Map());
   /** False if localStorage is full or blocked. */
-  const areKept = signal(true);
+  const arePersisted = signal(true);
   const remember = (id: string, project: Project) => (projects.value = new Map(projects.peek()).set(id, project));
 
   function withStorage(use: (storage: Storage) => void): void {
     try {
       use(localStorage);
     } catch {
-      areKept.value = false;
+      arePersisted.value = false;
     }
   }
 
@@ -54,7 +54,8 @@ export function createDrafts() {
   withStorage((storage) => Object.keys(storage).forEach(load));
   addEventListener("storage", ({ key }) => load(key));
   addEventListener("beforeunload", (event) => {
-    if (!areKept.value && [...projects.value.values()].some(({ drafts }) => drafts.length > 0)) event.preventDefault();
+    if (!arePersisted.value && [...projects.value.values()].some(({ drafts }) => drafts.length > 0))
+      event.preventDefault();
   });
-  return { projects, areKept, save };
+  return { projects, areKept: arePersisted, save };
 }

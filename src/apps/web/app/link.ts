@@ -20,16 +20,16 @@ export interface Permalink {
  * The limit on decompressed text, about twenty times the longest bundled model. A kilobyte of link can expand to this
  * much.
  */
-const mostBytes = 2 ** 20;
-const mostFiles = 100;
-const damaged = "It is corrupt or was truncated in transit. Ask the sender for the link again, or for the file.";
+const maxBytes = 2 ** 20;
+const maxFiles = 100;
+const corruptMessage = "It is corrupt or was truncated in transit. Ask the sender for the link again, or for the file.";
 
 export const readLink = (fragment: string): Permalink => Object.fromEntries(new URLSearchParams(fragment.slice(1)));
 
 export const linkVersion = "1";
 
 /** Returns an error message if the link has an unsupported format version. */
-export const versionProblem = ({ v = linkVersion }: Permalink): string | undefined =>
+export const validateVersion = ({ v = linkVersion }: Permalink): string | undefined =>
   v === linkVersion
     ? undefined
     : `It has format version ${v.slice(0, 20)}, but this version of Lockstep reads only version ${linkVersion}. Open it with a newer Lockstep.`;
@@ -57,9 +57,9 @@ export async function unpackTexts({ file = "", text = "" }: Permalink): Promise<
     if (json === undefined) return "It contains more than a megabyte of text. Ask the sender for the file instead.";
     const files = new Map<string, string>(JSON.parse(json));
     const isWhole = [...files].every(([path, content]) => isPath(path) && typeof content === "string");
-    return isWhole && files.size <= mostFiles && files.has(file) ? files : damaged;
+    return isWhole && files.size <= maxFiles && files.has(file) ? files : corruptMessage;
   } catch {
-    return damaged;
+    return corruptMessage;
   }
 }
 
@@ -77,7 +77,7 @@ async function inflate(binary: string): Promise<string | undefined> {
   });
   const reader = pieces.pipeThrough(new DecompressionStream("deflate")).getReader();
   const chunks: BlobPart[] = [];
-  for (let size = 0; size <= mostBytes; ) {
+  for (let size = 0; size <= maxBytes; ) {
     const { value } = await reader.read();
     if (!value) return new Blob(chunks).text();
     chunks.push(value);

@@ -7,7 +7,7 @@ import { createReader } from "../result/reader.ts";
 import { createExplorer } from "../space/explorer.ts";
 import { type OpenFiles, type OpenModel, siteProject } from "./workspace.ts";
 
-export const limitsOfLinks = { maxTime: 30, memory: 256 * 2 ** 20 };
+export const linkLimits = { maxTime: 30, memory: 256 * 2 ** 20 };
 /** In milliseconds: the pause in typing before a check starts, and how long a check runs before progress is shown. */
 const delays = { typing: 250, progress: 300 };
 
@@ -24,7 +24,7 @@ export interface OpenOptions {
 
 const fromLink: NoVerdict = {
   title: "This model was opened from a link",
-  detail: `It does not run until you start it. The check runs in this browser, limited to ${limitsOfLinks.maxTime} seconds and ${limitsOfLinks.memory / 2 ** 20} MB of memory for the search.`,
+  detail: `It does not run until you start it. The check runs in this browser, limited to ${linkLimits.maxTime} seconds and ${linkLimits.memory / 2 ** 20} MB of memory for the search.`,
 };
 
 const failure = (error: Error): CheckAnswer => ({
@@ -44,7 +44,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   const explorer = createExplorer(reader);
   const permission = signal<Permission>("none");
   const target = signal<string>();
-  const wantedPlace = signal<string>();
+  const wantedPosition = signal<string>();
   const survey = signal<FileSurvey>();
   const notice = signal<NoVerdict>();
   /** The check that is in progress. */
@@ -56,7 +56,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   const isWorking = computed(() => running.value !== undefined || Boolean(shown.value?.check.longCalls.value));
   const isSlow = signal(false);
   /** Whether the displayed result or notice belongs to a previously opened model. */
-  let isLeftOver = false;
+  let isStale = false;
   let latest: StartedCheck | undefined;
   /** The texts of the last check, or of the one that is waiting for a pause in typing. */
   let checkedFiles: Texts | undefined;
@@ -66,9 +66,9 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     () => survey.value?.paths ?? workspace.link.value?.files.map(([path]) => path) ?? [workspace.model.value.path],
   );
 
-  function clearLeftOver(instead?: NoVerdict): void {
-    if (!isLeftOver) return;
-    isLeftOver = false;
+  function clearStale(instead?: NoVerdict): void {
+    if (!isStale) return;
+    isStale = false;
     batch(() => {
       notice.value = instead;
       shown.value = undefined;
@@ -80,7 +80,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
 
   function present(check: StartedCheck, files: Texts, answer: CheckAnswer): void {
     running.value = undefined;
-    clearLeftOver();
+    clearStale();
     notice.value = "notice" in answer ? answer.notice : undefined;
     if ("notice" in answer) return;
     const { result, hasSpace, isUncounted } = answer;
@@ -91,9 +91,9 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     });
     shown.value = { check, model: workspace.model.value, files, hasSpace };
     reader.show([result], oracleOf);
-    const [inResult = "", inSpace = ""] = wantedPlace.value?.split("/") ?? [];
+    const [inResult = "", inSpace = ""] = wantedPosition.value?.split("/") ?? [];
     reader.goTo(inResult);
-    wantedPlace.value = undefined;
+    wantedPosition.value = undefined;
     explorer.connect(
       hasSpace
         ? { ask: (method, ...args) => ask((service, id) => service.space(id, method, args) as Promise<never>), abandon }
@@ -117,7 +117,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     batch(() => {
       cancel();
       const files = workspace.files.value;
-      const limits = permission.value === "full" ? undefined : limitsOfLinks;
+      const limits = permission.value === "full" ? undefined : linkLimits;
       const order = {
         path: workspace.model.value.path,
         files,
@@ -125,11 +125,11 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
         limits,
         command: workspace.site.peek().command,
       };
-      const check = client.start(order, shown.value?.check.id ?? 0, (news) => {
+      const check = client.start(order, shown.value?.check.id ?? 0, (update) => {
         // Progress messages use a separate channel and may arrive after the result.
         if (check !== latest) return;
-        if ("survey" in news) survey.value = news.survey;
-        else progress.value = news.progress;
+        if ("survey" in update) survey.value = update.survey;
+        else progress.value = update.progress;
       });
       latest = check;
       running.value = check;
@@ -157,13 +157,13 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
       workspace.open(model);
       permission.value = reason ? "none" : "full";
       target.value = opening.target;
-      wantedPlace.value = opening.at;
+      wantedPosition.value = opening.at;
       survey.value = latest = undefined;
-      isLeftOver = true;
+      isStale = true;
       if (!reason) return start();
       cancel();
       client.stop();
-      clearLeftOver(reason);
+      clearStale(reason);
     });
 
   workspace.files.subscribe((files) => {
@@ -187,7 +187,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
   });
   effect(() => {
     if (!isSlow.value || !running.value) return;
-    untracked(clearLeftOver);
+    untracked(clearStale);
     notice.value = undefined;
   });
 
@@ -215,7 +215,7 @@ export function createLiveCheck(workspace: OpenFiles, client: CheckClient) {
     place: computed(() =>
       shown.value?.model === workspace.model.value
         ? [reader.address.value, explorer.address.value].filter(Boolean).join("/")
-        : wantedPlace.value,
+        : wantedPosition.value,
     ),
     open,
     run,

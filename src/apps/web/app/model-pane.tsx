@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { PageSession } from "./session.ts";
 import { fileName } from "./workspace.ts";
 
-const keys = {
+const shortcuts = {
   "Ctrl+Enter": "start or stop the check",
   F6: "move to the next area",
   Esc: "leave the editor (Tab indents inside it)",
@@ -59,14 +59,16 @@ function FileTools({ workspace, live, editor }: PageSession) {
         Shortcuts
       </button>
       <div id="keys" popover="auto">
-        <dl>{Object.entries(keys).map(([key, what]) => [<dt key={key}>{key}</dt>, <dd key={what}>{what}</dd>])}</dl>
+        <dl>
+          {Object.entries(shortcuts).map(([key, what]) => [<dt key={key}>{key}</dt>, <dd key={what}>{what}</dd>])}
+        </dl>
       </div>
     </div>
   );
 }
 
 /** Notices about things that are not visible in the current file. */
-function Remark({ workspace, live, action, showPlace }: PageSession) {
+function Notices({ workspace, live, action, showPlace }: PageSession) {
   const { shownPath, isEdited, areKept, isOvertaken } = workspace;
   const path = shownPath.value;
   const lines = action.value;
@@ -97,7 +99,7 @@ export function ModelPane(session: PageSession) {
     <section class="editor editable" aria-label="Editor" data-area>
       {session.part.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <div ref={pane} />
-      <Remark {...session} />
+      <Notices {...session} />
       <FileTools {...session} />
     </section>
   );

@@ -6,7 +6,7 @@ import type { ReadonlySignal } from "@preact/signals";
 import { useComputed } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
 import { Result } from "../result/result.tsx";
-import { PlaceLink, ShowPlace, Sign } from "../result/terms.tsx";
+import { LocationLink, ShowLocation, VerdictSymbol } from "../result/terms.tsx";
 import { LevelBars, Space } from "../space/space.tsx";
 import type { PageSession } from "./session.ts";
 import { fileName } from "./workspace.ts";
@@ -45,23 +45,23 @@ function Status({ session: { live }, canIsolate }: Props) {
   );
 }
 
-function Told({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: NoVerdict }) {
-  const { title, isMistake, place, aside, detail } = notice;
+function Notice({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: NoVerdict }) {
+  const { title, isError, place, aside, detail } = notice;
   return (
     <>
       <div class="headline">
         <h1>
-          {isMistake && <Sign tone="bad" />}
+          {isError && <VerdictSymbol tone="bad" />}
           {title}
         </h1>
-        <ShowPlace.Provider value={(lines) => showPlace(lines, true)}>
-          <PlaceLink place={place} />
-        </ShowPlace.Provider>
+        <ShowLocation.Provider value={(lines) => showPlace(lines, true)}>
+          <LocationLink place={place} />
+        </ShowLocation.Provider>
         <span class="soft">{aside}</span>
       </div>
-      {isMistake ? <pre tabIndex={0}>{detail}</pre> : <p class="soft">{detail}</p>}
+      {isError ? <pre tabIndex={0}>{detail}</pre> : <p class="soft">{detail}</p>}
       {live.permission.value === "none" && <StartButton label="Run this model" start={live.run} />}
-      {!isMistake && live.permission.value === "limited" && (
+      {!isError && live.permission.value === "limited" && (
         <StartButton label="Run without limits" start={() => live.run("full")} />
       )}
     </>
@@ -84,7 +84,7 @@ export function ResultPane(props: Props) {
     <Result
       reader={reader}
       onPlace={showPlace}
-      notice={notice.value ? <Told session={props.session} notice={notice.value} /> : waiting}
+      notice={notice.value ? <Notice session={props.session} notice={notice.value} /> : waiting}
       status={showsProgress && <Status {...props} />}
       tools={isCutShort && <StartButton label="Run without limits" start={() => live.run("full")} />}
       states={hasSpace && <Space explorer={explorer} />}

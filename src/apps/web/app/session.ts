@@ -13,7 +13,7 @@ export type PageSession = ReturnType<typeof createPageSession>;
 
 export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVerdict: Promise<void>) {
   const { model, shownPath, text, files } = workspace;
-  const part = signal<Pane>("result");
+  const pane = signal<Pane>("result");
   const reader = computed(() => (live.reader.view.value === "states" ? live.explorer.reader : live.reader));
   /** Maps the result's line numbers to the current text, which may have been edited since. */
   const lineNow = computed(() => movedLines(live.shown.value?.files.get(shownPath.value) ?? "", text.value));
@@ -58,19 +58,19 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
     followed = live.shown.value;
     if (lines) queueMicrotask(() => reveal(lines));
   });
-  part.subscribe(() => requestAnimationFrame(() => action.value && reveal(action.value)));
+  pane.subscribe(() => requestAnimationFrame(() => action.value && reveal(action.value)));
 
   /**
    * Shows lines in the editor. `isCurrent` means that the line numbers refer to the current text instead of the
    * result's.
    */
-  function showPlace({ path, first }: LineRange, isCurrent = false): void {
+  function showLines({ path, first }: LineRange, isCurrent = false): void {
     if (!files.value.has(path)) return;
     shownPath.value = path;
-    part.value = "model";
+    pane.value = "model";
     // On a phone, the editor is hidden until the next frame.
     requestAnimationFrame(() => editor.goToLine(isCurrent ? first : (lineNow.value(first) ?? first)));
   }
 
-  return { workspace, live, editor, part, action, showPlace };
+  return { workspace, live, editor, part: pane, action, showPlace: showLines };
 }

@@ -6,21 +6,21 @@ import type { ReadonlySignal } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
 import type { OpenModel } from "./workspace.ts";
 
-interface Remembered {
+interface TabState {
   /** The last URL that the page itself wrote. */
   readonly address: { readonly href: string; readonly model?: OpenModel };
   readonly isChecking: boolean;
 }
 
 export const tab = {
-  get<Key extends keyof Remembered>(key: Key): Remembered[Key] | null {
+  get<Key extends keyof TabState>(key: Key): TabState[Key] | null {
     try {
       return JSON.parse(sessionStorage.getItem(`lockstep ${key}`) ?? "null");
     } catch {
       return null;
     }
   },
-  set<Key extends keyof Remembered>(key: Key, value: Remembered[Key]): void {
+  set<Key extends keyof TabState>(key: Key, value: TabState[Key]): void {
     try {
       sessionStorage.setItem(`lockstep ${key}`, JSON.stringify(value));
     } catch {

@@ -6,7 +6,7 @@ import { createDrafts, type Draft, type Project } from "./drafts.ts";
 
 export const siteProject = "site";
 export const untitled = "untitled.spec";
-const firstText = `model Counter
+const untitledText = `model Counter
 
 state count: 0..3 = 0
 
@@ -32,7 +32,9 @@ const withNewlines = (files: Iterable<readonly [string, string]>): [string, stri
 export function createWorkspace(first: Site) {
   const { projects, areKept, save } = createDrafts();
   const site = signal(first);
-  const siteFiles = computed(() => new Map([[untitled, firstText], ...withNewlines(Object.entries(site.value.files))]));
+  const siteFiles = computed(
+    () => new Map([[untitled, untitledText], ...withNewlines(Object.entries(site.value.files))]),
+  );
   const model = signal<OpenModel>({ project: siteProject, path: untitled });
   /** The model's file or one of its dependencies. */
   const shownPath = signal(untitled);
@@ -49,10 +51,10 @@ export function createWorkspace(first: Site) {
   const text = computed(() => files.value.get(shownPath.value) ?? "");
   const draft = computed(() => new Map(project.value.drafts).get(shownPath.value));
   /** Whether the file has changed since the draft was made. */
-  const isOvertaken = computed(() => draft.value && ![draft.value.base, text.value].includes(draft.value.text));
+  const isDraftOutdated = computed(() => draft.value && ![draft.value.base, text.value].includes(draft.value.text));
   /** Edits of the shown file that are not in effect but can be restored. */
   const aside = computed(() => {
-    const kept = isOvertaken.value ? draft.value?.text : draft.value?.aside;
+    const kept = isDraftOutdated.value ? draft.value?.text : draft.value?.aside;
     return kept === text.value || kept === original.value ? undefined : kept;
   });
 
@@ -72,7 +74,7 @@ export function createWorkspace(first: Site) {
     files,
     text,
     aside,
-    isOvertaken,
+    isOvertaken: isDraftOutdated,
     isEdited,
     shown: computed((): Sources => ({ path: shownPath.value, files: files.value })),
     link: computed(() => project.value.link),

@@ -7,17 +7,17 @@ import { proxy, type Remote } from "comlink";
 import { type StartedWorker, startService } from "../host/workers.ts";
 import type { CheckService } from "./check-service.ts";
 import { Connection } from "./connection.ts";
-import type { CheckNews, CheckOrder } from "./protocol.ts";
+import type { CheckRequest, CheckUpdate } from "./protocol.ts";
 
 /** Milliseconds that an interrupted search gets to report how far it got. */
-const grace = 1000;
+const stopGraceMs = 1000;
 /**
  * Seconds that a worker may run without yielding when limits apply, before it is terminated. A search enforces its own
  * limits, but a single evaluation cannot, and browsers neither limit nor report a worker's memory.
  */
-const longestStretch = 5;
+const maxSecondsWithoutYield = 5;
 
-type Question<T> = (service: Remote<CheckService>, id: number) => Promise<T>;
+type ServiceCall<T> = (service: Remote<CheckService>, id: number) => Promise<T>;
 export type CheckClient = ReturnType<typeof createCheckClient>;
 export type StartedCheck = ReturnType<CheckClient["start"]>;
 
@@ -26,7 +26,7 @@ export function createCheckClient(first: StartedWorker) {
   let spare: typeof current | undefined;
   let checks = 0;
 
-  function start(order: CheckOrder, shown: number, listener: (news: CheckNews) => void) {
+  function start(order: CheckRequest, shown: number, listener: (update: CheckUpdate) => void) {
     if (current.isBusy || current.isEnded) {
       current.end();
       current = spare && !spare.isEnded ? spare : new Connection(startService("checker"));
@@ -44,12 +44,15 @@ export function createCheckClient(first: StartedWorker) {
     function expectPause(): void {
       clearTimeout(watchdog);
       if (limits && calls > 0)
-        watchdog = endIn(longestStretch, `A single evaluation took more than ${longestStretch} seconds.`);
+        watchdog = endIn(
+          maxSecondsWithoutYield,
+          `A single evaluation took more than ${maxSecondsWithoutYield} seconds.`,
+        );
     }
 
-    function ask<T>(question: Question<T>): Promise<T> {
+    function ask<T>(question: ServiceCall<T>): Promise<T> {
       if (calls++ === 0) expectPause();
-      const deadline = limits && endIn(limits.maxTime + longestStretch, "The time limit was reached.");
+      const deadline = limits && endIn(limits.maxTime + maxSecondsWithoutYield, "The time limit was reached.");
       return connection
         .call((service) => question(service, id))
         .finally(() => {
@@ -59,26 +62,26 @@ export function createCheckClient(first: StartedWorker) {
         });
     }
 
-    function askAtLength<T>(question: Question<T>): Promise<T> {
+    function askLongRunning<T>(question: ServiceCall<T>): Promise<T> {
       longCalls.value = longCalls.peek() + 1;
       return ask(question).finally(() => longCalls.value--);
     }
 
-    function hear(news: CheckNews): void {
-      if ("survey" in news || news.hasPaused) expectPause();
-      listener(news);
+    function onUpdate(update: CheckUpdate): void {
+      if ("survey" in update || update.hasPaused) expectPause();
+      listener(update);
     }
 
-    const answer = askAtLength(async (service) => service.check(id, shown, order, proxy(hear)));
+    const answer = askLongRunning(async (service) => service.check(id, shown, order, proxy(onUpdate)));
     // The worker may still be loading, so the watchdog starts only with its first message.
     clearTimeout(watchdog);
-    return { id, answer, longCalls, ask, askAtLength, abandon: () => connection.end() };
+    return { id, answer, longCalls, ask, askAtLength: askLongRunning, abandon: () => connection.end() };
   }
 
   function stop(): void {
     if (!current.isBusy) return;
     spare ??= new Connection(startService("checker"));
-    current.endUnlessAnsweredIn(grace);
+    current.endUnlessAnsweredIn(stopGraceMs);
     current.call((service) => service.interrupt()).catch(() => {});
   }
 

@@ -1,13 +1,13 @@
 /** The checker service, which runs in a worker. It checks models and answers queries about the results. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { limitOf, type ProgressFigures, stopped } from "../../../checker/checker/index.ts";
+import { limitOf, type ProgressStatistics, stoppedDiagnostic } from "../../../checker/checker/index.ts";
 import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
 import { lineRange, textLibrary } from "../../../output/view/index.ts";
 import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";
-import { createWorld } from "../host/world.ts";
+import { createBrowserEnvironment } from "../host/world.ts";
 import { type CheckedTarget, checkTarget } from "./check-target.ts";
-import type { CheckAnswer, CheckNews, CheckOrder, NoVerdict } from "./protocol.ts";
+import type { CheckAnswer, CheckRequest, CheckUpdate, NoVerdict } from "./protocol.ts";
 import { notesOnOthers, surveyFile } from "./targets.ts";
 
 export type CheckService = ReturnType<typeof createCheckService>;
@@ -23,7 +23,7 @@ function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
     };
   return {
     title: printable(first.message),
-    isMistake: true,
+    isError: true,
     place: first.span && lineRange(first.span),
     aside: `error[${first.rule}]${others.length > 0 ? `, and ${others.length} more` : ""}`,
     detail: diagnosticText(first, createPaint(false), 100).split("\n").slice(1).join("\n"),
@@ -37,22 +37,22 @@ const tooDeep: NoVerdict = {
   detail: "The model is nested too deeply for this browser. Shorten its longest chain of definitions or quantifiers.",
 };
 
-function progressText(phase: string, progress: ProgressFigures | string): string {
-  const figures = typeof progress === "string" ? progress : plural(progress.states, "state");
-  return ["checking", phase !== "searching" && phase, figures].filter(Boolean).join(" · ");
+function progressText(phase: string, progress: ProgressStatistics | string): string {
+  const statistics = typeof progress === "string" ? progress : plural(progress.states, "state");
+  return ["checking", phase !== "searching" && phase, statistics].filter(Boolean).join(" · ");
 }
 
 export function createCheckService() {
   /** Keyed by check id. */
   const results = new Map<number, CheckedTarget & { readonly space?: LiveSpace }>();
-  let tell: (news: CheckNews) => void;
-  let lastTold = 0;
+  let report: (update: CheckUpdate) => void;
+  let lastReportTime = 0;
   let hasPaused = false;
-  const host = createWorld((phase) => ({
+  const host = createBrowserEnvironment((phase) => ({
     show(progress) {
-      if (performance.now() - lastTold < progressInterval) return;
-      lastTold = performance.now();
-      tell({ progress: progressText(phase, progress), hasPaused });
+      if (performance.now() - lastReportTime < progressInterval) return;
+      lastReportTime = performance.now();
+      report({ progress: progressText(phase, progress), hasPaused });
       hasPaused = false;
     },
     clear() {},
@@ -61,15 +61,15 @@ export function createCheckService() {
     ...host,
     breathe() {
       hasPaused = true;
-      return host.breathe();
+      return host.yieldToEventLoop();
     },
   };
 
-  async function answer(id: number, order: CheckOrder): Promise<CheckAnswer> {
+  async function answer(id: number, order: CheckRequest): Promise<CheckAnswer> {
     const library = textLibrary((path) => order.files.get(path));
     const survey = surveyFile(order, library);
     if (survey.paths.length === 0) return { notice: { title: "The file no longer exists", detail: order.path } };
-    tell({ survey });
+    report({ survey });
     const { value, diagnostics } = await checkTarget(order, survey.chosen, library, world);
     if (!value) return { notice: noticeOf(diagnostics) };
     const { live, subject, count } = value;
@@ -82,14 +82,14 @@ export function createCheckService() {
   const runOf = (id: number, run: number) => results.get(id)!.live.runs[run]!;
   return {
     /** Runs a check. `shown` is the id of the one earlier check whose results must be kept for queries. */
-    check(id: number, shown: number, order: CheckOrder, listener: typeof tell): Promise<CheckAnswer> {
-      tell = listener;
+    check(id: number, shown: number, order: CheckRequest, listener: typeof report): Promise<CheckAnswer> {
+      report = listener;
       for (const old of results.keys()) if (old !== shown) results.delete(old);
       return answer(id, order).catch((error) => {
         if (isStackOverflow(error)) return { notice: tooDeep };
         const limit = limitOf(error);
         if (!limit) throw error;
-        return { notice: { title: "No verdict", detail: stopped(limit).message } };
+        return { notice: { title: "No verdict", detail: stoppedDiagnostic(limit).message } };
       });
     },
     interrupt: world.interrupt,

@@ -1,25 +1,25 @@
 /** Checks one target of a file, with the same result as the command line. */
 
-import { type Diagnostic, type Phase, worthTelling } from "../../../base/source/index.ts";
+import { type Diagnostic, type Phase, reportableDiagnostics } from "../../../base/source/index.ts";
 import {
+  type CheckerEnvironment,
   checkJob,
   checkMembers,
+  defaultRequest,
   type Family,
   isJob,
   type Job,
   type JobRequest,
   type JobResult,
-  limitsOfJobs,
-  plainSearch,
   profile,
+  Supervisor,
   selectJobs,
-  Watch,
-  type World,
+  unsupportedFeaturesOfJobs,
 } from "../../../checker/checker/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { FamilySummary } from "../../../output/report/index.ts";
 import { type LiveResult, liveFamily, liveResult, playScenario, type TextLibrary } from "../../../output/view/index.ts";
-import type { CheckOrder, Target } from "./protocol.ts";
+import type { CheckRequest, Target } from "./protocol.ts";
 
 export interface CheckedTarget {
   readonly live: LiveResult;
@@ -37,21 +37,21 @@ const counting = { atOnce: 20_000, afterwards: 5_000_000, limits: { maxTime: 15,
 
 /** Returns neither a value nor diagnostics if the file has only theories. */
 export async function checkTarget(
-  { path, limits, command = "npx lockstep" }: CheckOrder,
+  { path, limits, command = "npx lockstep" }: CheckRequest,
   target: Target | undefined,
   library: TextLibrary,
-  world: World,
+  world: CheckerEnvironment,
 ): Promise<Phase<CheckedTarget>> {
   const config = target?.kind === "check" ? target.name : undefined;
   const choice = { model: target?.model, config, all: false, only: [], settings: [], families: true };
   const selected = selectJobs(path, library, choice);
-  const diagnostics = worthTelling(
+  const diagnostics = reportableDiagnostics(
     library.diagnostics,
-    selected.diagnostics.length > 0 ? selected.diagnostics : mistakesOfTheories(path, library),
+    selected.diagnostics.length > 0 ? selected.diagnostics : theoryErrors(path, library),
   );
   const job = selected.value?.checks[0];
   if (!job || diagnostics.length > 0) return { diagnostics };
-  const request = { ...plainSearch, ...limits };
+  const request = { ...defaultRequest, ...limits };
   if (!isJob(job)) return checkWholeFamily(job, request, world);
   if (target?.kind !== "run") return checkConfiguration(job, request, world, command);
   const { live, machine } = playScenario(job, target.name);
@@ -61,7 +61,7 @@ export async function checkTarget(
 /**
  * Returns the errors in the file's theories. Selecting a model skips them, but the command line would reject the file.
  */
-function mistakesOfTheories(path: string, library: TextLibrary): readonly Diagnostic[] {
+function theoryErrors(path: string, library: TextLibrary): readonly Diagnostic[] {
   const program = link(path, library).value;
   return program?.units.flatMap((unit) => (unit.kind === "theory" ? lower(program, unit, []).diagnostics : [])) ?? [];
 }
@@ -75,10 +75,10 @@ function commandFor({ path, configuration: { name } }: Job, command: string): st
 async function checkConfiguration(
   job: Job,
   request: JobRequest,
-  world: World,
+  world: CheckerEnvironment,
   command: string,
 ): Promise<Phase<CheckedTarget>> {
-  const diagnostics = limitsOfJobs([job]);
+  const diagnostics = unsupportedFeaturesOfJobs([job]);
   if (diagnostics.length > 0) return { diagnostics };
   const subject = await checkJob(job, request, world);
   const { machine, verdict } = subject;
@@ -99,9 +99,13 @@ async function checkConfiguration(
 const isUnexpected = ({ expectation, verdict }: JobResult): boolean =>
   expectation ? expectation.met === false : verdict.findings.length > 0;
 
-async function checkWholeFamily(family: Family, request: JobRequest, world: World): Promise<Phase<CheckedTarget>> {
+async function checkWholeFamily(
+  family: Family,
+  request: JobRequest,
+  world: CheckerEnvironment,
+): Promise<Phase<CheckedTarget>> {
   const summary = new FamilySummary(family);
-  const watch = new Watch(world, request);
+  const watch = new Supervisor(world, request);
   let subject: JobResult | undefined;
   try {
     const members = checkMembers(family, { ...request, compares: true }, watch, !summary.listsEach);

@@ -7,9 +7,9 @@ import type { LanguageService } from "./language-service.ts";
 import type { Sources } from "./protocol.ts";
 
 /** The timeout in milliseconds. Evaluating sizes from parameters can take arbitrarily long. */
-const patience = 5000;
+const timeoutMs = 5000;
 
-type Question<T> = (service: Remote<LanguageService>, sources: Sources) => Promise<T>;
+type Query<T> = (service: Remote<LanguageService>, sources: Sources) => Promise<T>;
 export type LanguageClient = ReturnType<typeof createLanguageClient>;
 
 /** A query returns undefined if the text changes before it is answered. */
@@ -20,25 +20,25 @@ export function createLanguageClient(
 ) {
   let connection: Connection<LanguageService> | undefined;
   let queue: Promise<unknown> = Promise.resolve(mayStart);
-  let endless: Sources | undefined;
+  let timedOut: Sources | undefined;
 
-  async function answer<T>(question: Question<T>, asked: Sources, evaluates: boolean): Promise<T | undefined> {
-    if (asked !== sources.peek() || (evaluates && (asked === endless || !mayEvaluate.peek()))) return undefined;
+  async function answer<T>(question: Query<T>, asked: Sources, evaluates: boolean): Promise<T | undefined> {
+    if (asked !== sources.peek() || (evaluates && (asked === timedOut || !mayEvaluate.peek()))) return undefined;
     if (!connection || connection.isEnded) connection = new Connection(startService("language"));
     try {
       const call = connection.call((service) => question(service, asked));
-      if (evaluates) connection.endUnlessAnsweredIn(patience);
+      if (evaluates) connection.endUnlessAnsweredIn(timeoutMs);
       const answered = await call;
       return asked === sources.peek() ? answered : undefined;
     } catch (error) {
-      if (error instanceof Terminated) endless = asked;
+      if (error instanceof Terminated) timedOut = asked;
       else reportError(error);
       return undefined;
     }
   }
 
   /** Queries run one at a time, so that terminating one that hangs does not fail the others. */
-  function enqueue<T>(question: Question<T>, evaluates: boolean): Promise<T | undefined> {
+  function enqueue<T>(question: Query<T>, evaluates: boolean): Promise<T | undefined> {
     const asked = sources.peek();
     const answered = queue.then(() => answer(question, asked, evaluates));
     queue = answered;
@@ -48,7 +48,7 @@ export function createLanguageClient(
   return {
     sources,
     mayEvaluate,
-    aboutSyntax: <T>(question: Question<T>) => enqueue(question, false),
-    aboutMeaning: <T>(question: Question<T>) => enqueue(question, true),
+    aboutSyntax: <T>(question: Query<T>) => enqueue(question, false),
+    aboutMeaning: <T>(question: Query<T>) => enqueue(question, true),
   };
 }

@@ -19,7 +19,7 @@ export interface Target {
   readonly name: string;
 }
 
-export interface CheckOrder extends Sources {
+export interface CheckRequest extends Sources {
   /**
    * A target's key, or the name of a `check`. If there is no such target, the first model's default configuration is
    * used.
@@ -43,12 +43,12 @@ export interface FileSurvey {
  * An update during a check. `progress` is a text such as `checking · 12,345 states`; `hasPaused` means that the search
  * has checked its limits since the last update.
  */
-export type CheckNews = { readonly survey: FileSurvey } | { readonly progress: string; readonly hasPaused: boolean };
+export type CheckUpdate = { readonly survey: FileSurvey } | { readonly progress: string; readonly hasPaused: boolean };
 
 /** A notice that explains why there is no verdict. */
 export interface NoVerdict {
   readonly title: string;
-  readonly isMistake?: boolean;
+  readonly isError?: boolean;
   readonly place?: LineRange;
   /** Shown next to the title. */
   readonly aside?: string;

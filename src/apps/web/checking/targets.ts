@@ -1,14 +1,14 @@
 /** Lists the targets of a file: the configurations, families and scenarios of its models. */
-import { configurations, link, standardOf } from "../../../language/ir/index.ts";
+import { configurations, defaultConfiguration, link } from "../../../language/ir/index.ts";
 import type { Unit } from "../../../language/syntax/index.ts";
 import type { ResultData, TextLibrary } from "../../../output/view/index.ts";
-import type { CheckOrder, FileSurvey, Target } from "./protocol.ts";
+import type { CheckRequest, FileSurvey, Target } from "./protocol.ts";
 
 /** The default configuration comes first. */
 function targetsOf(unit: Unit): readonly Target[] {
   const model = unit.name.text;
   const all = configurations(unit);
-  const checks = new Set([standardOf(all), ...all].map(({ name }) => name));
+  const checks = new Set([defaultConfiguration(all), ...all].map(({ name }) => name));
   const runs = new Set(unit.declarations.flatMap((node) => (node.kind === "run" ? node.name.text : [])));
   return [
     ...[...checks].map((name): Target => ({ key: `${model}.${name}`, model, kind: "check", name })),
@@ -26,7 +26,7 @@ export function notesOnOthers({ targets, chosen }: FileSurvey): ResultData["note
   return others.length > 0 ? [{ text, tone: "open" }] : [];
 }
 
-export function surveyFile({ path, target }: CheckOrder, library: TextLibrary): FileSurvey {
+export function surveyFile({ path, target }: CheckRequest, library: TextLibrary): FileSurvey {
   const units = link(path, library).value?.units ?? [];
   const targets = units.filter(({ kind }) => kind === "model").flatMap(targetsOf);
   const chosen = targets.find(({ key, kind, name }) => key === target || (kind === "check" && name === target));

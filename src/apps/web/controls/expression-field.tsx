@@ -1,26 +1,26 @@
 /** An input field for a model expression. It suggests names and shows errors below itself. */
 import type { Signal } from "@preact/signals";
 import { useId } from "preact/hooks";
-import type { MistakeData } from "../../../output/view/run/index.ts";
+import type { DiagnosticData } from "../../../output/view/run/index.ts";
 
 interface Props {
   readonly label: string;
   readonly placeholder: string;
   readonly defaultValue?: string;
   readonly names: readonly string[];
-  readonly mistake: Signal<MistakeData | undefined>;
+  readonly error: Signal<DiagnosticData | undefined>;
 }
 
-export function ExpressionField({ label, names, mistake, ...rest }: Props) {
+export function ExpressionField({ label, names, error, ...rest }: Props) {
   const list = useId();
-  const forget = () => (mistake.value = undefined);
+  const forget = () => (error.value = undefined);
   return (
     <>
       <input
         class="expression"
         list={list}
         aria-label={label}
-        aria-invalid={Boolean(mistake.value)}
+        aria-invalid={Boolean(error.value)}
         spellcheck={false}
         autocomplete="off"
         onInput={forget}
@@ -32,10 +32,10 @@ export function ExpressionField({ label, names, mistake, ...rest }: Props) {
           <option key={name} value={name} />
         ))}
       </datalist>
-      {mistake.value && (
+      {error.value && (
         <div role="alert">
-          <p class="bad">{mistake.value.message}</p>
-          <p class="soft">{mistake.value.hint}</p>
+          <p class="bad">{error.value.message}</p>
+          <p class="soft">{error.value.hint}</p>
         </div>
       )}
     </>

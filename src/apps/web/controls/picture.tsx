@@ -32,22 +32,22 @@ function standalone(drawing: VNode): string {
       (rule) =>
         rule instanceof CSSStyleRule && /fill|stroke/.test(rule.cssText) && svg.querySelector(rule.selectorText),
     );
-  const ground = document.createElementNS(svg.namespaceURI, "g");
+  const background = document.createElementNS(svg.namespaceURI, "g");
   render(
     <>
       <style>{inLightColours(rules.map(({ cssText }) => cssText).join("\n"))}</style>
       <rect width="100%" height="100%" fill="#fff" />
     </>,
-    ground,
+    background,
   );
-  svg.prepend(ground);
+  svg.prepend(background);
   // XML cannot represent most control characters or lone surrogates.
   return new XMLSerializer().serializeToString(svg).replace(/(?!\n)[\p{Cc}\p{Cs}\ufffe\uffff]/gu, "\ufffd");
 }
 
-type Developed = Picture & { readonly svg: string };
+type RenderedPicture = Picture & { readonly svg: string };
 
-function PictureDialog({ picture, onClose }: { readonly picture: Developed; readonly onClose: () => void }) {
+function PictureDialog({ picture, onClose }: { readonly picture: RenderedPicture; readonly onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current?.showModal(), []);
   const { svg } = picture;
@@ -80,7 +80,7 @@ function PictureDialog({ picture, onClose }: { readonly picture: Developed; read
 
 /** The button is disabled without `draw`. */
 export function PictureButton({ draw }: { readonly draw?: () => Picture | Promise<Picture> }) {
-  const picture = useSignal<Developed>();
+  const picture = useSignal<RenderedPicture>();
   async function open() {
     const drawn = await draw?.();
     // Render here and not in the dialog, because Preact cannot render one tree while it renders another.

@@ -16,7 +16,7 @@ import type { FileRange, Problem } from "../../lsp/language/index.ts";
 import type { LanguageClient } from "../checking/language-client.ts";
 
 /** Milliseconds after the last keystroke before diagnostics are updated. */
-const pause = 150;
+const lintDelayMs = 150;
 
 function fixAtCursor(view: EditorView): boolean {
   const { head } = view.state.selection.main;
@@ -26,7 +26,7 @@ function fixAtCursor(view: EditorView): boolean {
   return true;
 }
 
-function mistakes(language: LanguageClient): Extension {
+function diagnostics(language: LanguageClient): Extension {
   async function underline(view: EditorView, path: string) {
     const problems = await language.aboutMeaning((service, sources) => service.diagnostics(sources));
     const { doc } = view.state;
@@ -39,10 +39,10 @@ function mistakes(language: LanguageClient): Extension {
     if (problems) view.dispatch(setDiagnostics(view.state, problems.map(shown)));
   }
   // CodeMirror's own lint timer is not enough, because a dependency of this file may change too.
-  const asking = ViewPlugin.define((view) => ({
+  const plugin = ViewPlugin.define((view) => ({
     destroy: effect(() => {
       if (!language.mayEvaluate.value) return;
-      const timer = setTimeout(underline, pause, view, language.sources.value.path);
+      const timer = setTimeout(underline, lintDelayMs, view, language.sources.value.path);
       return () => clearTimeout(timer);
     }),
   }));
@@ -51,7 +51,7 @@ function mistakes(language: LanguageClient): Extension {
     { key: "F8", run: nextDiagnostic, shift: previousDiagnostic },
     { key: "Mod-.", run: fixAtCursor },
   ]);
-  return [linter(null), asking, keys];
+  return [linter(null), plugin, keys];
 }
 
 function hover(language: LanguageClient): Extension {
@@ -106,7 +106,7 @@ function completion(language: LanguageClient): Extension {
   ];
 }
 
-function definitions(language: LanguageClient, select: (place: FileRange) => void): Extension {
+function definitions(language: LanguageClient, select: (range: FileRange) => void): Extension {
   function goFrom(offset: number): boolean {
     language.aboutMeaning((service, sources) => service.definition(sources, offset)).then((to) => to && select(to));
     return true;
@@ -119,8 +119,8 @@ function definitions(language: LanguageClient, select: (place: FileRange) => voi
   ];
 }
 
-export const assistance = (language: LanguageClient, select: (place: FileRange) => void): Extension => [
-  mistakes(language),
+export const assistance = (language: LanguageClient, select: (range: FileRange) => void): Extension => [
+  diagnostics(language),
   hover(language),
   completion(language),
   definitions(language, select),

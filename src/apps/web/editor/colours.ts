@@ -17,12 +17,12 @@ const coloured = StateField.define<DecorationSet>({
 });
 
 export function colours(language: LanguageClient): Extension {
-  const asking = ViewPlugin.define((view) => ({
+  const plugin = ViewPlugin.define((view) => ({
     destroy: language.sources.subscribe(async () => {
       const tokens = await language.aboutSyntax((service, sources) => service.colours(sources));
       const ranges = tokens?.map(({ kind, start, end }) => (kind === "keyword" ? keyword : comment).range(start, end));
       if (ranges) view.dispatch({ effects: recoloured.of(Decoration.set(ranges, true)) });
     }),
   }));
-  return [coloured, asking];
+  return [coloured, plugin];
 }

@@ -1,11 +1,11 @@
 /** A simple diff of two texts, based on their common prefix and suffix. */
 
 function sharedEnds<Item>(old: ArrayLike<Item>, now: ArrayLike<Item>): { head: number; tail: number } {
-  const most = Math.min(old.length, now.length);
+  const maxLength = Math.min(old.length, now.length);
   let head = 0;
   let tail = 0;
-  while (head < most && old[head] === now[head]) head++;
-  while (head + tail < most && old[old.length - 1 - tail] === now[now.length - 1 - tail]) tail++;
+  while (head < maxLength && old[head] === now[head]) head++;
+  while (head + tail < maxLength && old[old.length - 1 - tail] === now[now.length - 1 - tail]) tail++;
   return { head, tail };
 }
 
@@ -18,7 +18,7 @@ export function movedLines(old: string, now: string): (line: number) => number |
   return (line) => {
     if (line <= head || isOneEdited) return line;
     if (line > before.length - tail) return line + added;
-    return [line, line + added].find((place) => after[place - 1] === before[line - 1]);
+    return [line, line + added].find((candidate) => after[candidate - 1] === before[line - 1]);
   };
 }
 

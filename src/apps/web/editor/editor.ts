@@ -12,7 +12,7 @@ import { changesBetween } from "./difference.ts";
 import { editing } from "./editing.ts";
 import { type MarkedLines, markedLines, markLines } from "./marked-lines.ts";
 
-interface Surroundings {
+interface EditorOptions {
   readonly language: LanguageClient;
   /** The file to show. A different `id` means a different file. */
   readonly file: ReadonlySignal<{ readonly id: string; readonly text: string; readonly marks: MarkedLines }>;
@@ -24,7 +24,7 @@ interface Surroundings {
 
 export type Editor = ReturnType<typeof createEditor>;
 
-export function createEditor({ language, file, edit, showFile, leave }: Surroundings) {
+export function createEditor({ language, file, edit, showFile, leave }: EditorOptions) {
   const view = new EditorView();
 
   function replaceText(text: string): void {

@@ -6,11 +6,11 @@ import type { LineMark } from "../result/line-marks.ts";
 export type MarkedLines = ReadonlyMap<number, LineMark>;
 export const markLines = StateEffect.define<MarkedLines>();
 
-class Sign extends GutterMarker {
+class GutterSymbol extends GutterMarker {
   constructor(readonly text: string) {
     super();
   }
-  override eq = (other: Sign) => other.text === this.text;
+  override eq = (other: GutterSymbol) => other.text === this.text;
   override toDOM = () => document.createTextNode(this.text);
 }
 
@@ -42,6 +42,7 @@ export const markedLines: Extension = [
   ),
   gutter({
     class: "signs",
-    markers: ({ state }) => RangeSet.of(state.field(marked).map(({ sign = "", at }) => new Sign(sign).range(at))),
+    markers: ({ state }) =>
+      RangeSet.of(state.field(marked).map(({ gutterText = "", at }) => new GutterSymbol(gutterText).range(at))),
   }),
 ];

@@ -1,11 +1,11 @@
 /** The checker's host environment inside a browser worker. */
-import type { World } from "../../../checker/checker/index.ts";
+import type { CheckerEnvironment } from "../../../checker/checker/index.ts";
 import type { StartWorker } from "../../../checker/explore/index.ts";
 
 /** A fixed memory budget. Browsers do not report free memory, and kill a tab that uses much more. */
 const memory = 2 * 2 ** 30;
 
-export interface PageWorld extends World {
+export interface BrowserEnvironment extends CheckerEnvironment {
   /**
    * Stops the current check the next time it yields. Work that never yields can be stopped only by terminating its
    * worker.
@@ -13,7 +13,7 @@ export interface PageWorld extends World {
   interrupt(): void;
 }
 
-export function createWorld(showProgress?: World["showProgress"]): PageWorld {
+export function createBrowserEnvironment(showProgress?: CheckerEnvironment["showProgress"]): BrowserEnvironment {
   // A page that is not cross-origin isolated can still create shared WebAssembly memory, but it has no
   // `SharedArrayBuffer` global and cannot share the memory with other threads.
   globalThis.SharedArrayBuffer ??= new WebAssembly.Memory({ initial: 0, maximum: 0, shared: true }).buffer
@@ -28,8 +28,8 @@ export function createWorld(showProgress?: World["showProgress"]): PageWorld {
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    breathe,
-    endable: (work) => ({ value: work() }),
+    yieldToEventLoop: breathe,
+    cancellable: (work) => ({ value: work() }),
     showProgress,
     computer: {
       cores: crossOriginIsolated ? navigator.hardwareConcurrency : 1,

@@ -44,7 +44,7 @@ export function Listing({ text, colours, marks, place }: Props) {
     <section ref={pane} class="editor listing" aria-label="Model" tabIndex={0} data-area>
       {lines.map((line, index) => (
         <div class={marks.get(index + 1)?.kind} aria-current={index + 1 === place?.first || undefined}>
-          <b>{marks.get(index + 1)?.sign}</b>
+          <b>{marks.get(index + 1)?.gutterText}</b>
           <span class="number">{index + 1}</span>
           {line}
         </div>

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 
 /** Milliseconds for which the previous answer stays visible. Most answers arrive much sooner. */
-const patience = 200;
+const staleAnswerMs = 200;
 
 /**
  * Repeats the query when `inputs` change. Returns undefined while a query is slow, or if the worker has been
@@ -15,7 +15,7 @@ export function useAnswer<Answer>(
   const [answer, setAnswer] = useState<Answer>();
   useLayoutEffect(() => {
     let isWanted = true;
-    const timer = setTimeout(() => setAnswer(undefined), patience);
+    const timer = setTimeout(() => setAnswer(undefined), staleAnswerMs);
     const settle = (value?: Answer) => {
       clearTimeout(timer);
       if (isWanted) setAnswer(value);

@@ -8,7 +8,7 @@ export interface LineMark {
    */
   readonly kind: "lit" | "false" | "count" | "never";
   /** The text in the gutter. */
-  readonly sign?: string;
+  readonly gutterText?: string;
 }
 
 const compact = new Intl.NumberFormat("en", { notation: "compact" });
@@ -21,18 +21,19 @@ export function lineMarks({ result, run, step, view }: Reader, path: string): Re
     for (const { place, steps } of result.value?.actions ?? [])
       if (place.path === path) counts.set(place.first, (counts.get(place.first) ?? 0) + steps);
     for (const [line, count] of counts)
-      marks.set(line, { kind: count > 0 ? "count" : "never", sign: compact.format(count) });
+      marks.set(line, { kind: count > 0 ? "count" : "never", gutterText: compact.format(count) });
     return marks;
   }
   const { steps, place, tone } = run.value ?? {};
-  const { label: sign = String(step.value), fails } = steps?.[step.value] ?? {};
+  const { label: gutterText = String(step.value), fails } = steps?.[step.value] ?? {};
   const ran = view.value === "steps" ? (steps?.[step.value]?.places ?? []) : [];
   for (const { first, last } of ran.filter((lines) => lines.path === path))
     for (let line = first; line <= last; line++)
-      if (!marks.has(line)) marks.set(line, { kind: "lit", sign: line === first ? sign : undefined });
+      if (!marks.has(line)) marks.set(line, { kind: "lit", gutterText: line === first ? gutterText : undefined });
   if (tone === "bad" && place?.path === path)
     for (let line = place.first; line <= place.last; line++)
       // An action that fails in the last step may have run successfully in earlier ones.
-      if (fails || !marks.has(line)) marks.set(line, { kind: "false", sign: line === place.first ? "✗" : undefined });
+      if (fails || !marks.has(line))
+        marks.set(line, { kind: "false", gutterText: line === place.first ? "✗" : undefined });
   return marks;
 }

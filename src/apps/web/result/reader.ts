@@ -3,7 +3,7 @@ import { batch, computed, signal } from "@preact/signals";
 import type { Alternatives, ResultData, RunData, WatchedData } from "../../../output/view/run/index.ts";
 
 /** Answers queries about a run by evaluating its model. */
-export interface Oracle {
+export interface RunEvaluator {
   watch(expression: string): Promise<WatchedData>;
   alternatives(step: number): Promise<Alternatives>;
 }
@@ -14,7 +14,7 @@ export type Reader = ReturnType<typeof createReader>;
 interface Shown {
   readonly results: readonly ResultData[];
   /** Looks up the oracle by the indexes of a run and its result. */
-  readonly oracleOf?: (run: number, result: number) => Oracle;
+  readonly oracleOf?: (run: number, result: number) => RunEvaluator;
 }
 
 export const lastStep = (run: RunData | undefined): number => Math.max(0, (run?.steps.length ?? 0) - 1);
@@ -94,14 +94,14 @@ export function createReader() {
 
   /** Selects the position that an address describes. An invalid address is ignored. */
   function goTo(text: string): void {
-    const [, resultNumber = 1, runNumber = 1, place] = /^(?:(\d+)\.(\d+)\.)?(\d+|summary|states)$/.exec(text) ?? [];
+    const [, resultNumber = 1, runNumber = 1, position] = /^(?:(\d+)\.(\d+)\.)?(\d+|summary|states)$/.exec(text) ?? [];
     const [resultIndex, runIndex] = [Number(resultNumber) - 1, Number(runNumber) - 1];
     const target = results.value[resultIndex];
-    if (!place || !target) return;
+    if (!position || !target) return;
     batch(() => {
       open(resultIndex, target.runs[runIndex] && runIndex);
-      if (place === "summary" || place === "states") view.value = place;
-      else step.value = Math.min(Number(place), lastStep(run.value));
+      if (position === "summary" || position === "states") view.value = position;
+      else step.value = Math.min(Number(position), lastStep(run.value));
     });
   }
 

@@ -6,7 +6,7 @@ import type { Reader } from "./reader.ts";
 import { StatePanel } from "./state.tsx";
 import { Steps } from "./steps.tsx";
 import { Summary } from "./summary.tsx";
-import { ShowPlace } from "./terms.tsx";
+import { ShowLocation } from "./terms.tsx";
 import { Headline, Selectors } from "./verdict.tsx";
 import { WatchField } from "./watch.tsx";
 import { Why } from "./why.tsx";
@@ -57,7 +57,7 @@ export function Result({ reader, onPlace, status, notice, tools, states, levels,
     ...(states ? { states: "States" } : {}),
   };
   return (
-    <ShowPlace.Provider value={onPlace}>
+    <ShowLocation.Provider value={onPlace}>
       <section class={notice ? "result stale" : "result"} aria-label="Result">
         <header class="verdict" data-area>
           <div class="said" aria-live="polite">
@@ -80,6 +80,6 @@ export function Result({ reader, onPlace, status, notice, tools, states, levels,
         </header>
         <Body reader={reader} states={states} levels={levels} onTakeOver={onTakeOver} />
       </section>
-    </ShowPlace.Provider>
+    </ShowLocation.Provider>
   );
 }

@@ -2,13 +2,13 @@
  * Renders a run for export. The image has no selection, and always includes the line that states the bounds of the
  * check.
  */
-import { blockedLine, mermaid, type ResultData, type RunData, signs } from "../../../output/view/run/index.ts";
+import { blockedLine, mermaid, type ResultData, type RunData, toneMarks } from "../../../output/view/run/index.ts";
 import { type Picture, pictureScale } from "../controls/picture.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { marks } from "./diagram/marks.ts";
-import { ellipsized, folded, lineHeight, measure } from "./diagram/sheet.ts";
+import { ellipsized, lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
-import { placeText } from "./terms.tsx";
+import { locationText } from "./terms.tsx";
 import { furtherRemarks, lastReads } from "./why.tsx";
 
 /** Returns the labelled sections shown below the steps. */
@@ -26,7 +26,7 @@ function drawing(run: RunData, result: ResultData) {
   const sheet = measure(run, { width: pictureScale.width, ch });
   const { width, columns, rows, lanes, forever, bottom } = sheet;
   const wrapped = (lines: readonly string[]) =>
-    lines.flatMap((line) => folded(line.split(" "), (width - 96) / ch, " "));
+    lines.flatMap((line) => wrapParts(line.split(" "), (width - 96) / ch, " "));
   const write = (kind: string, x: number, y: number, lines: readonly string[], anchor?: "middle" | "end") =>
     lines.map(
       (line, index) =>
@@ -37,12 +37,12 @@ function drawing(run: RunData, result: ResultData) {
         ),
     );
 
-  const title = wrapped([`${signs[run.tone]} ${run.title}`]);
+  const title = wrapped([`${toneMarks[run.tone]} ${run.title}`]);
   const below = explanation(run).flatMap(({ label, lines }) =>
     wrapped(lines).map((line, index) => ({ label: index === 0 ? label : "", line })),
   );
   const within = wrapped([
-    [result.verdict, run.extent, run.place && placeText(run.place)].filter(Boolean).join(" · "),
+    [result.verdict, run.extent, run.place && locationText(run.place)].filter(Boolean).join(" · "),
     ...result.notes.map(({ text }) => text),
   ]);
   const top = 20 + title.length * lineHeight;

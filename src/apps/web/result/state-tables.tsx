@@ -23,20 +23,20 @@ export function StateTables({ lanes, state, before, sample }: Props) {
   ];
   return (
     <div class="values">
-      {tablesByKind(lanes, state, sample).map(({ kind, members, variables, isTurned }) => (
+      {tablesByKind(lanes, state, sample).map(({ kind, members, variables, isTransposed }) => (
         <table>
           <thead>
             <tr>
-              {[kind, ...(isTurned ? members.map(withFlags) : variables)].map((name) => (
+              {[kind, ...(isTransposed ? members.map(withFlags) : variables)].map((name) => (
                 <th scope="col">{name}</th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {(isTurned ? variables : members).map((row) => (
+            {(isTransposed ? variables : members).map((row) => (
               <tr key={row}>
-                <th scope="row">{isTurned ? row : withFlags(row)}</th>
-                {isTurned
+                <th scope="row">{isTransposed ? row : withFlags(row)}</th>
+                {isTransposed
                   ? members.map((member) => cell(member, row))
                   : variables.map((variable) => cell(row, variable))}
               </tr>

@@ -21,7 +21,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
   const isPhone = useIsPhone();
   const pending = run.operations.filter(({ begin, end = Infinity }) => begin <= at && at < end);
   // The effects of a failing step appear in no state, so list them separately.
-  const tellsChanges = fails || state.groups.length === 0;
+  const listsChanges = fails || state.groups.length === 0;
   return (
     <section aria-label="State" aria-live="polite" tabIndex={0} data-area>
       <h2>
@@ -52,7 +52,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
           ↕
         </button>
       </h2>
-      {at > 0 && (isPhone || tellsChanges) && (
+      {at > 0 && (isPhone || listsChanges) && (
         <p class="mono">
           <b>{`${process} ${action}`}</b>
         </p>
@@ -62,7 +62,7 @@ export function StatePanel({ run, step, keys = "↑ ↓ step", onTakeOver }: Pro
         <Listed name="messages" lines={messages} />
       </dl>
       <dl>
-        <Listed name="changes" lines={tellsChanges ? changes : []} />
+        <Listed name="changes" lines={listsChanges ? changes : []} />
         <Listed name="in flight" lines={state.inFlight} />
         <Listed name="pending" lines={pending.map(({ client, text }) => `${client} ${text}`)} />
       </dl>

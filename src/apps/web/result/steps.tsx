@@ -15,7 +15,7 @@ import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
  * Runs with at least this many steps render only the rows near the viewport, and re-render after each `stride` pixels
  * of scrolling.
  */
-const manySteps = 400;
+const virtualizationThreshold = 400;
 const stride = 400;
 
 function stepByKey(key: string, run: RunData, step: number): number | undefined {
@@ -30,7 +30,7 @@ function stepByKey(key: string, run: RunData, step: number): number | undefined 
  * Whether a key event is needed elsewhere, such as in an input field or a scrollable panel. Otherwise it moves between
  * steps.
  */
-function isTaken({ target, key, metaKey, ctrlKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
+function isHandledElsewhere({ target, key, metaKey, ctrlKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (metaKey || ctrlKey || altKey || defaultPrevented || !(target instanceof Element)) return true;
   if (target.closest("input, select, textarea, dialog, .editor")) return true;
   if (!target.matches(".dock > section") || key.length === 1) return false;
@@ -43,7 +43,7 @@ function useStepKeys(run: RunData, step: Signal<number>): void {
   useLayoutEffect(() => {
     const listener = (event: KeyboardEvent) => {
       const next = stepByKey(event.key, run, step.value);
-      if (next === undefined || isTaken(event)) return;
+      if (next === undefined || isHandledElsewhere(event)) return;
       event.preventDefault();
       step.value = next;
     };
@@ -66,7 +66,7 @@ interface RowProps {
 function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps) {
   const isSelected = useComputed(() => step.value === index).value;
   const { top, height, cells } = sheet.rows[index]!;
-  const unseen = [
+  const screenReaderText = [
     ...(isPhone ? [data.process, ...data.changes] : []),
     ...data.messages,
     isOnLoop && "in the loop",
@@ -90,7 +90,7 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
         </span>
       ))}
       <span>
-        <span class="hidden">{unseen.filter(Boolean).join(", ")}</span>
+        <span class="hidden">{screenReaderText.filter(Boolean).join(", ")}</span>
       </span>
       {watched?.map(({ expression, values }) => (
         <span key={expression} class="watched" title={values[index]}>
@@ -105,8 +105,8 @@ function Row({ index, data, sheet, watched, step, isPhone, isOnLoop }: RowProps)
 function Head({
   sheet,
   watched,
-  onForget,
-}: Pick<RowProps, "sheet" | "watched"> & { onForget(expression: string): void }) {
+  onUnwatch,
+}: Pick<RowProps, "sheet" | "watched"> & { onUnwatch(expression: string): void }) {
   return (
     <div class="row head">
       {sheet.columns.map(({ name }) => (
@@ -121,14 +121,14 @@ function Head({
           </code>
         ))}
       </span>
-      {watched?.map(({ expression, mistake }) => (
+      {watched?.map(({ expression, error }) => (
         <button
           key={expression}
           type="button"
-          class={mistake ? "watched bad" : "watched"}
+          class={error ? "watched bad" : "watched"}
           aria-label={`Stop watching ${expression}`}
-          title={mistake?.message ?? `Stop watching ${expression}`}
-          onClick={() => onForget(expression)}
+          title={error?.message ?? `Stop watching ${expression}`}
+          onClick={() => onUnwatch(expression)}
         >
           {expression}
         </button>
@@ -170,12 +170,14 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
   }, [step, sheet, inView]);
   const height = sheet.bottom + 12;
   const [top, bottom] =
-    lastStep(run) < manySteps ? [0, height] : [scrolled.value - stride, scrolled.value + inView + 2 * stride];
+    lastStep(run) < virtualizationThreshold
+      ? [0, height]
+      : [scrolled.value - stride, scrolled.value + inView + 2 * stride];
   const drawn = [...sheet.rows.entries()].filter(
     ([index, row]) => index === step || (row.top + row.height >= top && row.top <= bottom),
   );
 
-  function forget(expression: string) {
+  function unwatch(expression: string) {
     reader.watched.value = reader.watched.value.filter((other) => other !== expression);
     list.current?.focus({ preventScroll: true });
   }
@@ -187,7 +189,7 @@ export function Steps({ reader, run }: { readonly reader: Reader; readonly run: 
           class="sheet"
           style={{ "--columns": `${sheet.widths.join("px ")}px`, width: `${sheet.width}px`, height: `${height}px` }}
         >
-          <Head sheet={sheet} watched={watched} onForget={forget} />
+          <Head sheet={sheet} watched={watched} onUnwatch={unwatch} />
           <div
             ref={list}
             role="listbox"

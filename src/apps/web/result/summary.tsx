@@ -3,9 +3,9 @@
  * prove more than it does.
  */
 import type { ComponentChildren } from "preact";
-import type { MistakeData, ResultData } from "../../../output/view/run/index.ts";
+import type { DiagnosticData, ResultData } from "../../../output/view/run/index.ts";
 import type { Reader } from "./reader.ts";
-import { PlaceLink, Sign } from "./terms.tsx";
+import { LocationLink, VerdictSymbol } from "./terms.tsx";
 
 const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <section>
@@ -14,13 +14,13 @@ const Section = ({ title, children }: { readonly title: string; readonly childre
   </section>
 );
 
-const Warning = ({ message, hint, place }: MistakeData) => (
+const Warning = ({ message, hint, place }: DiagnosticData) => (
   <div class="entry">
     <div>
       <p class="by-fault">{message}</p>
       <p class="soft">{hint}</p>
     </div>
-    <PlaceLink place={place} />
+    <LocationLink place={place} />
   </div>
 );
 
@@ -42,7 +42,7 @@ const Actions = ({ actions }: Required<Pick<ResultData, "actions">>) => (
       {actions.map(({ name, place, steps, newStates, cut }) => (
         <tr class={steps === 0 ? "by-fault" : undefined}>
           <td>
-            <PlaceLink place={place}>{name}</PlaceLink>
+            <LocationLink place={place}>{name}</LocationLink>
           </td>
           {[steps, newStates, cut || ""].map((count) => (
             <td>{count.toLocaleString("en")}</td>
@@ -75,8 +75,8 @@ export function Summary({ reader, result, levels }: Props) {
           {asked.map(({ name, formula, tone, answer, place }) => (
             <div class="entry">
               <p>
-                <Sign tone={tone} />
-                <PlaceLink place={place}>{name}</PlaceLink>
+                <VerdictSymbol tone={tone} />
+                <LocationLink place={place}>{name}</LocationLink>
               </p>
               <p>{answer}</p>
               {formula && (
@@ -94,7 +94,7 @@ export function Summary({ reader, result, levels }: Props) {
             <div class="entry">
               <div>
                 <p>
-                  <Sign tone={tone} />
+                  <VerdictSymbol tone={tone} />
                   {verdict}
                 </p>
                 <p class="soft">{figures.join(" · ")}</p>
@@ -109,7 +109,7 @@ export function Summary({ reader, result, levels }: Props) {
             {bounds.map(({ text, place }) => (
               <div class="entry">
                 <p class="mono">{text}</p>
-                <PlaceLink place={place} />
+                <LocationLink place={place} />
               </div>
             ))}
           </Section>
@@ -120,7 +120,7 @@ export function Summary({ reader, result, levels }: Props) {
             {runs.map(({ tone, title, extent }, index) => (
               <div class="entry">
                 <button type="button" class="link" onClick={() => open(index)}>
-                  <Sign tone={tone} />
+                  <VerdictSymbol tone={tone} />
                   {title}
                 </button>
                 <p>{extent}</p>

@@ -7,11 +7,11 @@ interface Table {
   readonly members: readonly string[];
   readonly variables: readonly string[];
   /** Whether the table has a row per variable instead of a row per member. */
-  readonly isTurned: boolean;
+  readonly isTransposed: boolean;
 }
 
-const mostCharacters = 56;
-const mostMembers = 7;
+const maxCharacters = 56;
+const maxMembers = 7;
 
 export const ownedBy = (state: StateData | undefined, member: string) =>
   state?.groups.find(({ owner }) => owner === member)?.values ?? [];
@@ -32,11 +32,11 @@ export function tablesByKind(lanes: RunData["lanes"], state: StateData, sample =
     const width = sum(
       variables.map((name) => maxLength([name, ...members.map((member) => valueIn(sample, member, name) ?? "")]) + 2),
     );
-    return Array.from({ length: Math.ceil(members.length / mostMembers) }, (_, part) => ({
+    return Array.from({ length: Math.ceil(members.length / maxMembers) }, (_, part) => ({
       kind,
-      members: members.slice(part * mostMembers, (part + 1) * mostMembers),
+      members: members.slice(part * maxMembers, (part + 1) * maxMembers),
       variables,
-      isTurned: width > mostCharacters || members[0] === "",
+      isTransposed: width > maxCharacters || members[0] === "",
     }));
   });
 }

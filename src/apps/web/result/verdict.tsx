@@ -1,9 +1,9 @@
 /** The verdict header: the result and its bounds, and the selectors for results and runs. */
 import type { ComponentChildren } from "preact";
-import { type ResultData, signs, type Tone } from "../../../output/view/run/index.ts";
+import { type ResultData, type Tone, toneMarks } from "../../../output/view/run/index.ts";
 import type { Reader } from "./reader.ts";
 import { Notes } from "./summary.tsx";
-import { PlaceLink, Sign } from "./terms.tsx";
+import { LocationLink, VerdictSymbol } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;
@@ -23,13 +23,13 @@ export function Headline({ reader, result, status }: Props & { readonly status?:
     <>
       <div class="headline" aria-live="polite">
         <h1>
-          <Sign tone={(run ?? result).tone} />
+          <VerdictSymbol tone={(run ?? result).tone} />
           {run?.title ?? result.verdict}
         </h1>
         {run?.extent && <span class="soft">{run.extent}</span>}
-        <PlaceLink place={run?.place}>
+        <LocationLink place={run?.place}>
           {isOfModel && run?.place && run.place.path === result.path ? `line ${run.place.first}` : undefined}
-        </PlaceLink>
+        </LocationLink>
       </div>
       <div class="within soft">
         {/* It keeps its space while the status covers it. */}
@@ -71,7 +71,7 @@ const Choose = <Item extends { readonly tone: Tone }>({ label, items, chosen, na
         {items.map((item, index) => (
           <option
             selected={item === chosen}
-          >{`${label} ${index + 1} of ${items.length}: ${signs[item.tone]} ${nameOf(item)}`}</option>
+          >{`${label} ${index + 1} of ${items.length}: ${toneMarks[item.tone]} ${nameOf(item)}`}</option>
         ))}
       </select>
     </div>

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import {
-  type MistakeData,
+  type DiagnosticData,
   type NamedValue,
   qualifiedValues,
   type StepData,
@@ -17,7 +17,7 @@ export interface WatchedColumn {
   readonly expression: string;
   readonly values: readonly string[];
   /** The reason that it has no values, for example after the model changed. */
-  readonly mistake?: MistakeData;
+  readonly error?: DiagnosticData;
 }
 
 const recordedIn = ({ state, formula }: StepData): NamedValue[] =>
@@ -29,10 +29,10 @@ async function valuesOf(expression: string, { run, oracle }: Reader): Promise<Wa
   if (oracle.value && found.includes(undefined))
     return oracle.value
       .watch(expression)
-      .catch(({ message }: Error) => ({ mistake: { message, hint: "Run the check again to continue." } }));
+      .catch(({ message }: Error) => ({ error: { message, hint: "Run the check again to continue." } }));
   if (found.some(Boolean)) return { values: found.map((value) => value ?? "–") };
   return {
-    mistake: {
+    error: {
       message: `this report has no values for \`${expression}\``,
       hint: "choose a name from the list, or use `check view` to evaluate any expression",
     },
@@ -49,14 +49,14 @@ export function useWatchedColumns(reader: Reader): readonly WatchedColumn[] | un
 }
 
 export function WatchField({ reader }: { readonly reader: Reader }) {
-  const mistake = useSignal<MistakeData>();
+  const error = useSignal<DiagnosticData>();
   const last = reader.run.value?.steps.at(-1);
   const names = useMemo(() => [...new Set(last && recordedIn(last).map(({ name }) => name))], [last]);
   async function add(field: HTMLInputElement) {
     const expression = field.value.trim();
     if (!expression) return;
     const answer = await valuesOf(expression, reader);
-    if ("mistake" in answer) mistake.value = answer.mistake;
+    if ("error" in answer) error.value = answer.error;
     else {
       reader.watched.value = [...new Set([...reader.watched.value, expression])];
       field.value = "";
@@ -71,7 +71,7 @@ export function WatchField({ reader }: { readonly reader: Reader }) {
         add(event.currentTarget.querySelector("input")!);
       }}
     >
-      <ExpressionField label="Watch an expression" placeholder="watch an expression" names={names} mistake={mistake} />
+      <ExpressionField label="Watch an expression" placeholder="watch an expression" names={names} error={error} />
     </form>
   );
 }

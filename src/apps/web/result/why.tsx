@@ -6,7 +6,7 @@ import { useSignal } from "@preact/signals";
 import { type RunData, valueLine } from "../../../output/view/run/index.ts";
 import { useAnswer } from "./answer.ts";
 import { lastStep, type Reader } from "./reader.ts";
-import { BlockedTable, Listed, Marked, PlaceLink, withAside } from "./terms.tsx";
+import { BlockedTable, Listed, LocationLink, Marked, splitAnnotation } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;
@@ -57,7 +57,7 @@ export const lastReads = ({ steps }: RunData): string[] => steps.at(-1)?.formula
 /** Returns the counterexample's remarks, without the lines that repeat the formula or its values. */
 export function furtherRemarks(run: RunData): RunData["remarks"] {
   const said = new Set([...lastReads(run), `¬(${run.formula?.text})`]);
-  const isNew = (line: string) => !said.has(withAside(line)[0]!);
+  const isNew = (line: string) => !said.has(splitAnnotation(line)[0]!);
   return run.remarks.map((remark) =>
     remark.label === "why" ? { ...remark, lines: remark.lines.filter(isNew) } : remark,
   );
@@ -79,7 +79,7 @@ export function Why({ reader, run }: Props) {
     <section class="why" aria-label="Why" tabIndex={0} data-area>
       <h2>
         {title}
-        {isStuck ? <span class="soft">no step is enabled</span> : <PlaceLink place={formula?.place} />}
+        {isStuck ? <span class="soft">no step is enabled</span> : <LocationLink place={formula?.place} />}
       </h2>
       {formula && <p class="mono">{formula.text}</p>}
       {isStuck && <BlockedTable blocked={blocked} />}

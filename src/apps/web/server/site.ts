@@ -11,23 +11,25 @@ const nameIn = (folder: string, path: string): string => relative(folder, path).
 export type ReadSite = (onInput?: (path: string) => void) => Site;
 
 export function siteReader(host: Host, path: string | undefined, config: string | undefined): ReadSite {
-  const textAt = (place: string) => {
-    const read = readSource(host, place);
+  const textAt = (filePath: string) => {
+    const read = readSource(host, filePath);
     return "source" in read ? read.source.text : undefined;
   };
   const folders = ["examples", "models", "spec"].map((name) => join(host.packageFolder, name));
-  const own = new Map(expandPaths(host, folders).files.map((place) => [nameIn(host.packageFolder, place), place]));
+  const own = new Map(
+    expandPaths(host, folders).files.map((filePath) => [nameIn(host.packageFolder, filePath), filePath]),
+  );
   // A user's `spec/consensus.spec` must not be confused with the bundled one. If names clash, the user's paths start
   // one folder higher.
-  const clashes = [...own].some(([name, place]) => resolve(name) !== resolve(place) && host.kind(name));
+  const clashes = [...own].some(([name, filePath]) => resolve(name) !== resolve(filePath) && host.kind(name));
   const base = !clashes ? "." : folders.some((folder) => basename(folder) === basename(resolve())) ? "../.." : "..";
   return (onInput) => {
-    const files = Object.fromEntries([...own].map(([name, place]) => [name, textAt(place) ?? ""]));
+    const files = Object.fromEntries([...own].map(([name, filePath]) => [name, textAt(filePath) ?? ""]));
     if (path === undefined) return { files };
     const library = textLibrary((name) => {
-      const place = own.get(name) ?? resolve(base, name);
-      onInput?.(place);
-      return textAt(place);
+      const filePath = own.get(name) ?? resolve(base, name);
+      onInput?.(filePath);
+      return textAt(filePath);
     });
     const inPackage = nameIn(host.packageFolder, path);
     const opened = { path: own.has(inPackage) ? inPackage : nameIn(base, path), config };

@@ -6,16 +6,16 @@
 import type { Chart, Extent } from "../../../output/view/space/index.ts";
 import { ExpressionField } from "../controls/expression-field.tsx";
 import { sum } from "../result/diagram/lists.ts";
-import { drawsAllSteps, leafThrough, placesSoFar } from "./chart.tsx";
+import { drawsAllSteps, pageThrough, placesSoFar } from "./chart.tsx";
 import { diamond, disc, distanceText } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { counted } from "./layout.ts";
-import type { Surveyor } from "./surveyor.ts";
+import type { ChartBuilder } from "./surveyor.ts";
 
 /** How many seconds a search runs when the user continues it. */
-const searchOnFor = 60;
+const continueSeconds = 60;
 
-export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
+export function GroupBy({ surveyor }: { readonly surveyor: ChartBuilder }) {
   const by = surveyor.by.value;
   const typed = typeof by === "string" ? "" : by.expression;
   return (
@@ -40,17 +40,17 @@ export function GroupBy({ surveyor }: { readonly surveyor: Surveyor }) {
         placeholder="an expression"
         defaultValue={typed}
         names={surveyor.chart.value?.variables ?? []}
-        mistake={surveyor.mistake}
+        error={surveyor.error}
       />
     </form>
   );
 }
 
 export function extentCaption({ states, transitions, depth, cut, end }: Extent): string {
-  const figures = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
-  if (end === "complete") return `all ${figures}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
-  if (end === "depth") return `only the first ${figures} · deeper levels are omitted`;
-  return `only the first ${figures} · the last level is incomplete${end ? " · memory limit reached" : ""}`;
+  const statistics = `${counted(states, "state")} · ${counted(transitions, "transition")} · depth ${depth}`;
+  if (end === "complete") return `all ${statistics}${cut > 0 ? ` · ${counted(cut, "step")} cut` : ""}`;
+  if (end === "depth") return `only the first ${statistics} · deeper levels are omitted`;
+  return `only the first ${statistics} · the last level is incomplete${end ? " · memory limit reached" : ""}`;
 }
 
 export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: { readonly explorer: SpaceExplorer }) {
@@ -68,7 +68,11 @@ export function ExtentLine({ explorer: { surveyor, remote, results, shown } }: {
   return (
     <p class={progress || extent?.end === "complete" ? "extent soft" : "extent by-fault"}>
       {(progress || (extent && !extent.end)) && (
-        <button type="button" class="link" onClick={() => (progress ? surveyor.stop() : surveyor.search(searchOnFor))}>
+        <button
+          type="button"
+          class="link"
+          onClick={() => (progress ? surveyor.stop() : surveyor.search(continueSeconds))}
+        >
           {progress ? "Stop" : "Continue search"}
         </button>
       )}
@@ -117,7 +121,7 @@ function Pager({ explorer: { walker }, chart }: Props) {
   }
   return (
     <span class="pager">
-      <button type="button" aria-label="Previous state in this group" onClick={() => leafThrough(walker, -1)}>
+      <button type="button" aria-label="Previous state in this group" onClick={() => pageThrough(walker, -1)}>
         ‹
       </button>
       <input
@@ -127,7 +131,7 @@ function Pager({ explorer: { walker }, chart }: Props) {
         value={rank + 1}
         onChange={(event) => choose(event.currentTarget)}
       />
-      <button type="button" aria-label="Next state in this group" onClick={() => leafThrough(walker, 1)}>
+      <button type="button" aria-label="Next state in this group" onClick={() => pageThrough(walker, 1)}>
         ›
       </button>
       <span aria-live="polite">
@@ -144,7 +148,7 @@ function Pager({ explorer: { walker }, chart }: Props) {
 export function Legend({ explorer, chart }: Props) {
   const { walker, allSteps, isZoomed, shown } = explorer;
   const graph = shown.value === "graph" ? chart.graph : undefined;
-  const wrong = sum(chart.bands.flatMap(({ flawed }) => flawed));
+  const violating = sum(chart.bands.flatMap(({ flawed }) => flawed));
   return (
     <div class="legend">
       <Pager explorer={explorer} chart={chart} />
@@ -167,7 +171,7 @@ export function Legend({ explorer, chart }: Props) {
           current path
         </span>
       )}
-      {wrong > 0 && (
+      {violating > 0 && (
         <button
           type="button"
           class="link"
@@ -175,7 +179,7 @@ export function Legend({ explorer, chart }: Props) {
           onClick={() => walker.jump(() => ({ flawedAfter: walker.place.value?.state ?? -1 }))}
         >
           <Mark kind="wrong-state" mark={diamond} />
-          {wrong.toLocaleString("en")} violating: go to next
+          {violating.toLocaleString("en")} violating: go to next
         </button>
       )}
       {graph && (

@@ -7,23 +7,23 @@ import { sum } from "../result/diagram/lists.ts";
 import { BandNames, Bars, boxOf, Graph, LevelAxis, Trail } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { axisHeight, foldBeside, type GraphLayout, layOutBars, layOutGraph, stateBelow, stateNear } from "./layout.ts";
-import type { HandWalker } from "./walker.ts";
+import type { ManualWalk } from "./walker.ts";
 
 /** With more edges than this, they obscure each other, so by default only shortest paths are drawn. */
-const fewSteps = 600;
+const maxEdgesByDefault = 600;
 
 export const drawsAllSteps = ({ allSteps }: SpaceExplorer, graph: readonly GraphNode[]): boolean =>
-  allSteps.value ?? sum(graph.map(({ successors }) => successors.length)) <= fewSteps;
+  allSteps.value ?? sum(graph.map(({ successors }) => successors.length)) <= maxEdgesByDefault;
 
-export const placesSoFar = ({ walk, reader }: HandWalker) => walk.value?.places.slice(0, reader.step.value + 1) ?? [];
+export const placesSoFar = ({ walk, reader }: ManualWalk) => walk.value?.places.slice(0, reader.step.value + 1) ?? [];
 
 /** Moves to another state of the same fold. */
-export const leafThrough = (walker: HandWalker, by: number): void =>
+export const pageThrough = (walker: ManualWalk, by: number): void =>
   walker.jump(() => walker.place.value && { ...walker.place.value, rank: (walker.here.value?.rank ?? 0) + by });
 
 type Keys = Readonly<Record<string, () => void>>;
 
-function graphKeys(walker: HandWalker, layout: GraphLayout): Keys {
+function graphKeys(walker: ManualWalk, layout: GraphLayout): Keys {
   const down = (rows: number) => () =>
     walker.jump(() => {
       const state = walker.place.value?.state ?? -1;
@@ -40,7 +40,7 @@ function graphKeys(walker: HandWalker, layout: GraphLayout): Keys {
   };
 }
 
-function foldKeys(walker: HandWalker, { bands }: Chart): Keys {
+function foldKeys(walker: ManualWalk, { bands }: Chart): Keys {
   const beside = (right: number, down: number) => () =>
     walker.jump(() => {
       const fold = foldBeside(
@@ -56,8 +56,8 @@ function foldKeys(walker: HandWalker, { bands }: Chart): Keys {
     ArrowRight: beside(1, 0),
     ArrowUp: beside(0, -1),
     ArrowDown: beside(0, 1),
-    PageUp: () => leafThrough(walker, -1),
-    PageDown: () => leafThrough(walker, 1),
+    PageUp: () => pageThrough(walker, -1),
+    PageDown: () => pageThrough(walker, 1),
   };
 }
 
@@ -68,17 +68,21 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
   const graph = explorer.shown.value === "graph" ? chart.graph : undefined;
   const [isZoomed, allSteps] = [explorer.isZoomed.value, drawsAllSteps(explorer, graph ?? [])];
   // Memoize the parts that do not change from step to step.
-  const { layout, grid, ground } = useMemo(() => {
+  const {
+    layout,
+    grid,
+    ground: background,
+  } = useMemo(() => {
     const viewport = { width, height, character: characterWidth() };
     const layout = graph && layOutGraph(graph, chart.bands, viewport, isZoomed);
     const grid = layout ?? layOutBars(chart.bands, viewport);
-    const ground = (
+    const background = (
       <g>
         {layout && <Graph graph={graph} layout={layout} allSteps={allSteps} />}
         <BandNames chart={chart} grid={grid} />
       </g>
     );
-    return { layout, grid, ground };
+    return { layout, grid, ground: background };
   }, [chart, graph, width, height, isZoomed, allSteps]);
 
   const place = walker.place.value;
@@ -112,7 +116,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
 
   const choose = (fold: Fold) => walker.jump(() => ({ ...fold, rank: 0 }));
   const names = new Map(walker.here.value?.offers.toReversed().map(({ state, name }) => [state, name]));
-  const way = placesSoFar(walker);
+  const path = placesSoFar(walker);
   const label = layout
     ? "State graph. Left and right arrows: step back and forward. Up and down arrows: other states at this depth."
     : "Grouped states. Arrow keys: other groups. Page Up and Page Down: other states in this group.";
@@ -132,16 +136,16 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
       </svg>
       {width > 0 && (
         <svg aria-hidden="true" width={grid.width} height={grid.height}>
-          {ground}
+          {background}
           {graph && layout ? (
             <Trail
               {...{ graph, layout, allSteps, names }}
-              way={way.map((each) => each?.state)}
+              route={path.map((each) => each?.state)}
               considered={walker.considered.value}
             />
           ) : (
             <>
-              <Bars chart={chart} grid={grid} way={way} onChoose={choose} />
+              <Bars chart={chart} grid={grid} way={path} onChoose={choose} />
               {place && <rect class="chosen" {...boxOf(grid, place)} />}
             </>
           )}

@@ -2,7 +2,16 @@
 
 import type { Chart, Fold, GraphNode } from "../../../output/view/space/index.ts";
 import { arrowheadPath, type Box, edgePath, placeLabels, point } from "./edges.ts";
-import { counted, figuresOf, type GraphLayout, type Grid, margin, middleOf, nameHeight, type Spot } from "./layout.ts";
+import {
+  counted,
+  type GraphLayout,
+  type Grid,
+  margin,
+  middleOf,
+  nameHeight,
+  type Spot,
+  statisticsOf,
+} from "./layout.ts";
 
 export const disc = ({ x, y }: Spot, r: number): string =>
   `M${point(x - r, y)}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
@@ -49,7 +58,7 @@ export function BandNames({ chart, grid: { strips, namesAbove, width } }: GridPr
           <text class="label" y={15}>
             {band.name}
             <tspan class="band-figures" {...(namesAbove ? { dx: 8 } : { x: 0, y: 29 })}>
-              {figuresOf(band)}
+              {statisticsOf(band)}
             </tspan>
           </text>
         </g>
@@ -115,18 +124,18 @@ export function Graph({ graph, layout, allSteps }: GraphProps) {
 
 interface TrailProps extends GraphProps {
   /** The states of the walk up to the selected one; undefined for those that are not in the graph. */
-  readonly way: readonly (number | undefined)[];
+  readonly route: readonly (number | undefined)[];
   /** The names of the selected state's outgoing steps, by target state. */
   readonly names: ReadonlyMap<number | undefined, string>;
   readonly considered?: number;
 }
 
 /** Draws the walk, and all steps into and out of the selected state. */
-export function Trail({ graph, layout, allSteps, way, names, considered }: TrailProps) {
+export function Trail({ graph, layout, allSteps, route, names, considered }: TrailProps) {
   const { spots, width } = layout;
-  const dots = (states: TrailProps["way"]) =>
+  const dots = (states: TrailProps["route"]) =>
     states.map((state = -1) => (graph[state]?.level && !graph[state].flaw ? disc(spots[state]!, 3.5) : "")).join("");
-  const chosen = way.at(-1) ?? -1;
+  const chosen = route.at(-1) ?? -1;
   const next = graph[chosen]?.successors ?? [];
   // In a crowded layout, labels would hide states.
   const hasName = (state: number) =>
@@ -146,7 +155,7 @@ export function Trail({ graph, layout, allSteps, way, names, considered }: Trail
     before: graph.flatMap(({ successors }, from) => (successors.includes(chosen) ? between(from, chosen) : [])),
     next: next.flatMap((to) => between(chosen, to)),
     considered: between(chosen, considered),
-    walked: way.flatMap((to, at) => between(way[at - 1], to)),
+    walked: route.flatMap((to, at) => between(route[at - 1], to)),
   };
   const others = drawnEdges(graph, allSteps);
   const labelled = [
@@ -166,7 +175,7 @@ export function Trail({ graph, layout, allSteps, way, names, considered }: Trail
         <path class={`arrowhead ${kind}`} d={list.map(head).join("")} />,
       ])}
       <path class="node next" d={dots(next)} />
-      <path class="node walked" d={dots(way)} />
+      <path class="node walked" d={dots(route)} />
       {placeLabels(labelled.slice(0, 2 * maxLabelledEdges), layout, plates).map((label) => (
         <Plate kind="edge-action" {...label} />
       ))}
@@ -199,14 +208,14 @@ interface BarsProps extends GridProps {
 }
 
 /** Draws the bars on a common scale, with a minimum height so that each is visible. */
-export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
-  const most = Math.max(...chart.bands.map(({ counts }) => Math.max(...counts)));
-  const walked = new Set(way.map((fold) => `${fold?.band} ${fold?.column}`));
+export function Bars({ chart, grid, way: route = [], onChoose }: BarsProps) {
+  const maxCount = Math.max(...chart.bands.map(({ counts }) => Math.max(...counts)));
+  const walked = new Set(route.map((fold) => `${fold?.band} ${fold?.column}`));
   return chart.bands.map(({ counts, flawed }, band) =>
     counts.map((count, column) => {
       if (count === 0) return null;
       const box = boxOf(grid, { band, column });
-      const heightOf = (states: number) => Math.max(2, (states / most) * (box.height - 8));
+      const heightOf = (states: number) => Math.max(2, (states / maxCount) * (box.height - 8));
       const bar = (kind: string, states: number) => (
         <rect
           class={kind}
@@ -216,15 +225,18 @@ export function Bars({ chart, grid, way = [], onChoose }: BarsProps) {
           height={heightOf(states)}
         />
       );
-      const wrong = flawed[column]!;
+      const violating = flawed[column]!;
       const above = { x: middleOf(grid, column), y: box.y + box.height - heightOf(count) - 5 };
       return (
         // biome-ignore lint/a11y: the chart handles focus and keyboard input
         <g class="fold" onClick={() => onChoose?.({ band, column })}>
-          <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${wrong > 0 ? `, ${wrong.toLocaleString("en")} violating` : ""}`}</title>
+          <title>{`${counted(count, "state")} after ${distanceText(chart, column)}${violating > 0 ? `, ${violating.toLocaleString("en")} violating` : ""}`}</title>
           <rect class="fold-area" {...box} />
           {bar(walked.has(`${band} ${column}`) ? "amount walked" : "amount", count)}
-          {wrong > 0 && [bar("amount wrong-state", wrong), <path class="node wrong-state" d={diamond(above, 2)} />]}
+          {violating > 0 && [
+            bar("amount wrong-state", violating),
+            <path class="node wrong-state" d={diamond(above, 2)} />,
+          ]}
         </g>
       );
     }),

@@ -5,21 +5,21 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { Reader } from "../result/reader.ts";
 import { RemoteSpace, type SpaceConnection } from "./remote.ts";
-import { Surveyor } from "./surveyor.ts";
-import { HandWalker } from "./walker.ts";
+import { ChartBuilder } from "./surveyor.ts";
+import { ManualWalk } from "./walker.ts";
 
 export type SpaceExplorer = ReturnType<typeof createExplorer>;
 
 /**
  * The maximum number of steps in a route from a URL. The URL may be untrusted, and each step costs one state expansion.
  */
-const longestInAddress = 2000;
+const maxRouteLength = 2000;
 
 /** `results` is the navigation state of the checker's results. */
 export function createExplorer(results: Reader) {
   const remote = new RemoteSpace();
-  const surveyor = new Surveyor(remote);
-  const walker = new HandWalker(remote, results);
+  const surveyor = new ChartBuilder(remote);
+  const walker = new ManualWalk(remote, results);
   const wanted = signal<"graph" | "folds" | "walk">("graph");
   let model: string | undefined;
   /** The search time granted on this connection. */
@@ -57,7 +57,7 @@ export function createExplorer(results: Reader) {
         remote.connection.value = connection;
         remote.failure.value = undefined;
         if (next === model) return;
-        for (const each of [surveyor.chart, surveyor.mistake, walker.walk, walker.here]) each.value = undefined;
+        for (const each of [surveyor.chart, surveyor.error, walker.walk, walker.here]) each.value = undefined;
         surveyor.by.value = "level";
         walker.history.value = [];
         walker.reader.show([]);
@@ -73,7 +73,7 @@ export function createExplorer(results: Reader) {
       const route = results.view.value === "states" && walker.walk.value?.route;
       return route
         ? `${wanted.value}-${walker.reader.step.value}-${route
-            .slice(0, longestInAddress)
+            .slice(0, maxRouteLength)
             .map(({ ordinal }) => ordinal)
             .join(".")}`
         : undefined;
@@ -83,7 +83,7 @@ export function createExplorer(results: Reader) {
     goTo(address: string): void {
       const [, tab, step, ordinals] = /^(graph|folds|walk)-(\d+)-([\d.]+)$/.exec(address) ?? [];
       if (!ordinals) return;
-      const route = ordinals.split(".", longestInAddress).map((ordinal) => ({ ordinal: Number(ordinal) }));
+      const route = ordinals.split(".", maxRouteLength).map((ordinal) => ({ ordinal: Number(ordinal) }));
       isWalking = true;
       wanted.value = tab as typeof wanted.value;
       walker.history.value = [{ route: [], step: 0 }];

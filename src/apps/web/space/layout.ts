@@ -41,17 +41,17 @@ export const margin = 16;
 export const nameHeight = 20;
 export const axisHeight = 24;
 /** The minimum height of a band: its name, and its statistics below. */
-const leastStrip = 34;
+const minStrip = 34;
 const padding = 8;
 /** The distance between two states in a crowded layout, and in one where each edge can be followed. */
 const tight = 7;
 const loose = 12;
 
-const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 export const counted = (number: number, noun: string): string =>
   `${number.toLocaleString("en")} ${noun}${number === 1 ? "" : "s"}`;
 
-export const figuresOf = ({ states, steps }: Band): string =>
+export const statisticsOf = ({ states, steps }: Band): string =>
   steps === undefined ? counted(states, "state") : `${counted(states, "new state")} · ${counted(steps, "step")}`;
 
 export const middleOf = ({ left, pitch }: Grid, column: number): number => left + (column + 0.5) * pitch;
@@ -61,20 +61,20 @@ function gridOf(
   bands: readonly Band[],
   columns: number,
   { width, height, character }: Viewport,
-  [leastPitch, mostPitch]: readonly [number, number],
+  [minPitch, maxPitch]: readonly [number, number],
   heights: (free: number, pitch: number) => readonly number[],
 ): Grid {
   const names = Math.max(
     0,
-    ...bands.map((band) => character * Math.max(band.name.length, 0.8 * figuresOf(band).length)),
+    ...bands.map((band) => character * Math.max(band.name.length, 0.8 * statisticsOf(band).length)),
   );
   const namesAbove = names > width / 4;
   const above = namesAbove ? nameHeight : 0;
   const left = margin + (namesAbove ? 32 : Math.ceil(names) + padding);
-  const pitch = clamp((width - left - margin) / columns, leastPitch, mostPitch);
+  const pitch = clamp((width - left - margin) / columns, minPitch, maxPitch);
   let bottom = axisHeight;
   const strips = heights(height - axisHeight - padding - above * bands.length, pitch).map((wanted) => {
-    const strip = { top: bottom + above, height: Math.max(leastStrip - above, Math.floor(wanted)) };
+    const strip = { top: bottom + above, height: Math.max(minStrip - above, Math.floor(wanted)) };
     bottom = strip.top + strip.height;
     return strip;
   });
@@ -84,7 +84,7 @@ function gridOf(
 
 export const layOutBars = (bands: readonly Band[], viewport: Viewport): Grid =>
   gridOf(bands, bands[0]?.counts.length ?? 0, viewport, [4, 48], (free) =>
-    bands.map(() => clamp(free / bands.length, leastStrip, 320)),
+    bands.map(() => clamp(free / bands.length, minStrip, 320)),
   );
 
 /**
@@ -102,40 +102,40 @@ export function layOutGraph(
   const cells = Array.from({ length: levels }, () => bands.map((): number[] => []));
   for (const [state, { level, band }] of graph.entries()) cells[level]![band]!.push(state);
   const rows = bands.map((_, band) => Math.max(0, ...cells.map((cell) => cell[band]!.length)));
-  let leastGap = 0;
+  let minGap = 0;
   const grid = gridOf(bands, levels, viewport, [isZoomed ? 96 : 16, 160], (free, pitch) => {
-    const mostAbreast = Math.floor((0.75 * pitch) / tight);
-    leastGap = clamp((free - 2 * padding * bands.length) / sum(rows), isZoomed ? loose : tight / mostAbreast, 32);
-    return rows.map((count) => count * leastGap + 2 * padding);
+    const maxAbreast = Math.floor((0.75 * pitch) / tight);
+    minGap = clamp((free - 2 * padding * bands.length) / sum(rows), isZoomed ? loose : tight / maxAbreast, 32);
+    return rows.map((count) => count * minGap + 2 * padding);
   });
   const spots = new Array<GraphLayout["spots"][number]>(graph.length);
   for (const [level, cell] of cells.entries())
     for (const [band, states] of cell.entries()) {
       const { top, height } = grid.strips[band]!;
-      const [middle, span] = [top + height / 2, (rows[band]! - 1) * leastGap];
-      const gap = Math.max(leastGap, states.length > 1 ? Math.min(loose, span / (states.length - 1)) : loose);
+      const [middle, span] = [top + height / 2, (rows[band]! - 1) * minGap];
+      const gap = Math.max(minGap, states.length > 1 ? Math.min(loose, span / (states.length - 1)) : loose);
       // Allow for rounding: the quotient may be slightly above an integer.
       const abreast = Math.ceil(tight / gap - 1e-9);
       const radius = clamp(Math.floor(gap) / 4 + 0.5, 2, 4);
-      const wish = (state: number) => spots[graph[state]!.parent ?? -1]?.y ?? middle;
-      states.sort((one, other) => wish(one) - wish(other));
-      const heights = spread(states.map(wish), gap, middle - span / 2, middle + span / 2);
+      const target = (state: number) => spots[graph[state]!.parent ?? -1]?.y ?? middle;
+      states.sort((one, other) => target(one) - target(other));
+      const heights = spread(states.map(target), gap, middle - span / 2, middle + span / 2);
       for (const [row, state] of states.entries()) {
         const x = middleOf(grid, level) + ((row % abreast) - (abreast - 1) / 2) * tight;
         spots[state] = { x, y: heights[row]!, level, radius };
       }
     }
-  return { ...grid, spots, isCrowded: leastGap < tight };
+  return { ...grid, spots, isCrowded: minGap < tight };
 }
 
 /**
  * Returns the positions closest to the ascending `targets` that are at least `gap` apart. This is isotonic regression
  * by the pool-adjacent-violators algorithm.
  */
-function spread(wishes: readonly number[], gap: number, least: number, most: number): readonly number[] {
+function spread(targets: readonly number[], gap: number, min: number, max: number): readonly number[] {
   const pools: { sum: number; size: number }[] = [];
-  for (const [row, wish] of wishes.entries()) {
-    const pool = { sum: clamp(wish, least, most) - row * gap, size: 1 };
+  for (const [row, target] of targets.entries()) {
+    const pool = { sum: clamp(target, min, max) - row * gap, size: 1 };
     for (let last = pools.at(-1); last && last.sum / last.size > pool.sum / pool.size; last = pools.at(-1)) {
       pool.sum += last.sum;
       pool.size += last.size;
@@ -145,14 +145,14 @@ function spread(wishes: readonly number[], gap: number, least: number, most: num
   }
   return pools
     .flatMap(({ sum, size }) => new Array<number>(size).fill(sum / size))
-    .map((first, row) => clamp(first, least, most - (wishes.length - 1) * gap) + row * gap);
+    .map((first, row) => clamp(first, min, max - (targets.length - 1) * gap) + row * gap);
 }
 
 /** Returns the state under the pointer, if any. */
 export function stateNear({ spots }: GraphLayout, { x, y }: Spot): number | undefined {
   const distances = spots.map((spot) => Math.hypot(spot.x - x, spot.y - y));
-  const least = Math.min(...distances);
-  return least <= 24 ? distances.indexOf(least) : undefined;
+  const min = Math.min(...distances);
+  return min <= 24 ? distances.indexOf(min) : undefined;
 }
 
 /** Returns the state `rows` rows below `state` in its level, clamped to the ends of the level. */

@@ -4,20 +4,20 @@
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Flaw } from "../../../output/view/space/index.ts";
-import { BlockedTable, Listed, PlaceLink } from "../result/terms.tsx";
-import type { HandWalker } from "./walker.ts";
+import { BlockedTable, Listed, LocationLink } from "../result/terms.tsx";
+import type { ManualWalk } from "./walker.ts";
 
 /** With at least this many enabled steps, a filter field is shown. */
-const manyOffers = 12;
+const filterThreshold = 12;
 
 const Flaws = ({ flaws }: { readonly flaws: readonly Flaw[] }) =>
   flaws.map(({ text, place }) => (
     <p class="mono bad">
-      ✗ {text} <PlaceLink place={place} />
+      ✗ {text} <LocationLink place={place} />
     </p>
   ));
 
-export function Offers({ walker }: { readonly walker: HandWalker }) {
+export function Offers({ walker }: { readonly walker: ManualWalk }) {
   const panel = useRef<HTMLElement>(null);
   const [here, { most, words, starts }] = [walker.here.value, walker.listing.value];
   const buttons = () => [...panel.current!.querySelectorAll<HTMLElement>(".offer")];
@@ -70,7 +70,7 @@ export function Offers({ walker }: { readonly walker: HandWalker }) {
       </div>
       {here && (
         <>
-          {(here.offerCount >= manyOffers || words !== "") && (
+          {(here.offerCount >= filterThreshold || words !== "") && (
             <input
               class="expression"
               aria-label="Filter steps"

@@ -1,6 +1,6 @@
 /** Renders the state-space view for export, with a caption that states what it shows and the bounds. */
 import { type Picture, pictureScale } from "../controls/picture.tsx";
-import { folded, lineHeight } from "../result/diagram/sheet.ts";
+import { lineHeight, wrapParts } from "../result/diagram/sheet.ts";
 import { pictureOf } from "../result/run-picture.tsx";
 import { extentCaption } from "./captions.tsx";
 import { drawsAllSteps, placesSoFar } from "./chart.tsx";
@@ -22,16 +22,16 @@ export function pictureOfSpace(explorer: SpaceExplorer): (() => Picture | Promis
     const allSteps = drawsAllSteps(explorer, graph);
     const steps = layout ? ` · ${allSteps ? "all forward steps" : "one shortest path to each state"}` : "";
     const caption = [title, `${extentCaption(extent)} · by ${typeof by === "string" ? by : by.expression}${steps}`];
-    const lines = caption.flatMap((line) => folded(line.split(" "), grid.width / viewport.character, " "));
+    const lines = caption.flatMap((line) => wrapParts(line.split(" "), grid.width / viewport.character, " "));
     const height = grid.height + (lines.length + 1) * lineHeight;
-    const way = placesSoFar(explorer.walker).map((place) => place?.state);
+    const path = placesSoFar(explorer.walker).map((place) => place?.state);
     const drawing = (
       <svg width={grid.width} height={height} viewBox={`0 0 ${grid.width} ${height}`}>
         <title>{title}</title>
         {layout ? (
           [
             <Graph {...{ graph, layout, allSteps }} />,
-            <Trail {...{ graph, layout, allSteps, way }} names={new Map()} />,
+            <Trail {...{ graph, layout, allSteps, route: path }} names={new Map()} />,
           ]
         ) : (
           <Bars chart={chart} grid={grid} />

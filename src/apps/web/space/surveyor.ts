@@ -3,19 +3,19 @@
  * limit.
  */
 import { signal } from "@preact/signals";
-import type { MistakeData } from "../../../output/view/run/index.ts";
+import type { DiagnosticData } from "../../../output/view/run/index.ts";
 import type { Chart, Grouping } from "../../../output/view/space/index.ts";
 import { counted } from "./layout.ts";
 import type { RemoteSpace } from "./remote.ts";
 
 /** Work that takes fewer milliseconds than this shows no progress. */
-const quietFor = 300;
+const progressDelayMs = 300;
 
-export class Surveyor {
+export class ChartBuilder {
   readonly chart = signal<Chart>();
   /** The requested grouping. If it fails, the chart is grouped by level. */
   readonly by = signal<Grouping>("level");
-  readonly mistake = signal<MistakeData>();
+  readonly error = signal<DiagnosticData>();
   readonly progress = signal<string>();
   readonly #remote: RemoteSpace;
   #work: { isStopped: boolean } | undefined;
@@ -50,27 +50,27 @@ export class Surveyor {
   async #draw(by: Grouping, work: { readonly isStopped: boolean }): Promise<void> {
     const { ask } = this.#remote;
     const started = performance.now();
-    const tell = (phase: string, states: number) => {
-      if (performance.now() - started > quietFor) this.progress.value = `${phase} · ${counted(states, "state")}`;
+    const showProgress = (phase: string, states: number) => {
+      if (performance.now() - started > progressDelayMs) this.progress.value = `${phase} · ${counted(states, "state")}`;
     };
     while (this.#searchesUntil > 0) {
       const { states, end } = await ask("search");
       if (this.#work !== work) return;
       if (end || performance.now() > this.#searchesUntil) this.#searchesUntil = 0;
-      else tell("searching", states);
+      else showProgress("searching", states);
     }
-    for (let mistake: MistakeData | undefined; ; ) {
-      const answer = await ask("chart", mistake ? "level" : by);
+    for (let error: DiagnosticData | undefined; ; ) {
+      const answer = await ask("chart", error ? "level" : by);
       if (this.#work !== work) return;
       if ("bands" in answer) {
         this.chart.value = answer;
-        this.mistake.value = mistake;
+        this.error.value = error;
         return;
       }
-      if ("mistake" in answer) mistake = answer.mistake;
+      if ("error" in answer) error = answer.error;
       else if (work.isStopped)
-        mistake = { message: "grouping was stopped", hint: "press Enter in the field to continue" };
-      else tell("grouping", answer.grouped);
+        error = { message: "grouping was stopped", hint: "press Enter in the field to continue" };
+      else showProgress("grouping", answer.grouped);
     }
   }
 }

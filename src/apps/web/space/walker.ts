@@ -22,9 +22,9 @@ type Goal = Parameters<LiveSpace["routeTo"]>[0];
 
 /** Selects the offers to list. With `starts`, initial states are listed instead of steps. */
 const firstListing = { most: 40, words: "", starts: false };
-const mostUndone = 1000;
+const maxUndoHistory = 1000;
 
-export class HandWalker {
+export class ManualWalk {
   /** A navigation state whose only run is the walk. */
   readonly reader = createReader();
   readonly walk = signal<WalkData>();
@@ -61,10 +61,11 @@ export class HandWalker {
     });
   }
 
-  move(where: Parameters<HandWalker["put"]>[0]): void {
+  move(where: Parameters<ManualWalk["put"]>[0]): void {
     this.put(async () => {
       const position = await where();
-      if (position && this.walk.value) this.history.value = [...this.history.value, this.position].slice(-mostUndone);
+      if (position && this.walk.value)
+        this.history.value = [...this.history.value, this.position].slice(-maxUndoHistory);
       return position;
     });
   }
@@ -117,7 +118,7 @@ export class HandWalker {
     this.#queue = this.#queue.then(work).catch(this.#remote.report);
   }
 
-  #after(choose: Parameters<HandWalker["take"]>[0]): WantedPosition | undefined {
+  #after(choose: Parameters<ManualWalk["take"]>[0]): WantedPosition | undefined {
     const here = this.here.value;
     const leg = here && choose(here.offers);
     return here && leg && { route: [...here.route, leg] };

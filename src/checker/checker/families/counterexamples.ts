@@ -7,9 +7,9 @@ import { retraceOn, type Trace, type Verdict } from "../../counterexample/index.
 import type { Machine } from "../../interpreter/index.ts";
 
 /** Replaying more traces than this would take longer than a search. */
-const mostKept = 32;
+const maxKept = 32;
 
-export class Counterexamples {
+export class CounterexampleCache {
   /**
    * Most recently useful first, because neighbouring members are similar. `start` is an index into the initial states.
    */
@@ -19,7 +19,7 @@ export class Counterexamples {
     if (finding?.kind !== "violated" && finding?.kind !== "liveness") return;
     const { trace } = finding;
     const start = machine.initialStates().states.map(machine.key).indexOf(machine.key(trace.initial));
-    this.#known = [{ trace, start }, ...this.#known].slice(0, mostKept);
+    this.#known = [{ trace, start }, ...this.#known].slice(0, maxKept);
   }
 
   /**

@@ -7,14 +7,14 @@
 import { assert, type Diagnostic, type Phase, type Span } from "../../../base/source/index.ts";
 import { type Configuration, cardinality, lower, type Program, settingName } from "../../../language/ir/index.ts";
 import { type Binder, type Expression, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
-import { writer } from "../../counterexample/index.ts";
+import { literalFormatter } from "../../counterexample/index.ts";
 import { createMachine } from "../../interpreter/index.ts";
 import { sliceFor } from "./slice.ts";
 
 /** For example, `["Generals=4", "M=2"]`. */
 export type FamilyMember = readonly string[];
 
-const mostChoices = 100_000;
+const maxChoices = 100_000;
 const memberPath = "a member of a family";
 
 export function settingsOfMember(member: FamilyMember): readonly Setting[] {
@@ -27,13 +27,13 @@ export function settingsOfMember(member: FamilyMember): readonly Setting[] {
  * Adds the member's values to the message of a diagnostic. An error in one of the values itself is reported at
  * `location`.
  */
-export function inMember(mistake: Diagnostic, member: FamilyMember, place: Span): Diagnostic {
-  if (member.length === 0) return mistake;
-  const span = mistake.span?.source.path === memberPath ? place : mistake.span;
-  return { ...mistake, span, message: `${mistake.message} (for ${member.join(", ")})` };
+export function inMember(diagnostic: Diagnostic, member: FamilyMember, location: Span): Diagnostic {
+  if (member.length === 0) return diagnostic;
+  const span = diagnostic.span?.source.path === memberPath ? location : diagnostic.span;
+  return { ...diagnostic, span, message: `${diagnostic.message} (for ${member.join(", ")})` };
 }
 
-interface Surroundings {
+interface FamilyContext {
   readonly program: Program;
   readonly unit: Unit;
   readonly settings: readonly Setting[];
@@ -49,25 +49,25 @@ export function membersOfFamily(
   { family, settings, span }: Configuration,
   given: readonly Setting[] = [],
 ): Phase<readonly FamilyMember[]> {
-  const around = { program, unit, settings: [...settings, ...given] };
+  const context = { program, unit, settings: [...settings, ...given] };
   const open = withDomains(family?.binders ?? []).filter(({ name }) => !given.map(settingName).includes(name.text));
   let choices: readonly FamilyMember[] = [[]];
   for (const [at, binder] of open.entries()) {
-    const chosen = choose(binder, open.slice(at), choices, around);
+    const chosen = choose(binder, open.slice(at), choices, context);
     if (!chosen.value) return chosen;
     choices = chosen.value;
   }
-  if (choices.length === 0) return refusal(span, "the family has no members, because one of its sets is empty");
+  if (choices.length === 0) return familyError(span, "the family has no members, because one of its sets is empty");
   if (!family?.where || open.length === 0) return { value: choices, diagnostics: [] };
-  const ask = question(family.where, around);
+  const evaluate = conditionEvaluator(family.where, context);
   const members: FamilyMember[] = [];
   for (const choice of choices) {
-    const { value, diagnostics } = ask(choice);
+    const { value, diagnostics } = evaluate(choice);
     if (!value) return { diagnostics };
     if (value.isTrue) members.push(choice);
   }
   if (members.length > 0) return { value: members, diagnostics: [] };
-  return refusal(
+  return familyError(
     family.where.span,
     `the family has no members, because \`where\` is false for all ${choices.length} combinations`,
   );
@@ -89,45 +89,52 @@ function choose(
   { name, domain }: Ranging,
   open: readonly Binder[],
   choices: readonly FamilyMember[],
-  around: Surroundings,
+  context: FamilyContext,
 ): Phase<readonly FamilyMember[]> {
   const { span } = domain;
-  const { mentioned } = sliceFor(domain, around.unit, around.settings);
+  const { mentioned } = sliceFor(domain, context.unit, context.settings);
   const early = open.find((other) => mentioned.has(other.name.text))?.name.text;
   if (early !== undefined) {
     const hint = early === name.text ? "list its values explicitly" : `put \`${early}\` before \`${name.text}\``;
-    return refusal(span, `this set depends on \`${early}\`, which has no value yet`, hint);
+    return familyError(span, `this set depends on \`${early}\`, which has no value yet`, hint);
   }
   // Wrapping S in `∃ x ∈ S: True` reuses the normal type checking and evaluation. The name of x cannot clash with a
   // name in the model.
   const binders = [{ name: { ...name, text: `${name.text}'` }, domain }];
   const body: Expression = { kind: "boolean", value: true, span };
-  const ask = question({ kind: "quantifier", quantifier: "exists", symbol: "∃", binders, body, span }, around);
+  const evaluate = conditionEvaluator(
+    { kind: "quantifier", quantifier: "exists", symbol: "∃", binders, body, span },
+    context,
+  );
   const longer: FamilyMember[] = [];
   for (const choice of choices) {
-    const { value, diagnostics } = ask(choice);
+    const { value, diagnostics } = evaluate(choice);
     if (!value) return { diagnostics };
     const values = value.values();
-    if (longer.length + values.length > mostChoices) return tooMany(span);
+    if (longer.length + values.length > maxChoices) return tooMany(span);
     for (const text of values) longer.push([...choice, `${name.text}=${text}`]);
   }
   return { value: longer, diagnostics: [] };
 }
 
-interface Answer {
+interface ConditionResult {
   readonly isTrue: boolean;
   /** For a quantifier: the values that it ranges over, as source text. */
   values(): readonly string[];
 }
 
 /** Returns a function that evaluates a condition on parameters, by making it the only formula of a stateless model. */
-function question(condition: Expression, around: Surroundings): (choice: FamilyMember) => Phase<Answer> {
-  const { program, unit, settings } = around;
+function conditionEvaluator(
+  condition: Expression,
+  context: FamilyContext,
+): (choice: FamilyMember) => Phase<ConditionResult> {
+  const { program, unit, settings } = context;
   const { span } = condition;
   const { declarations, mentioned } = sliceFor(condition, unit, settings);
   for (const node of unit.declarations)
     if (node.kind === "field" && mentioned.has(node.name.text))
-      return () => refusal(span, `\`${node.name.text}\` is not a parameter, and a family cannot depend on the state`);
+      return () =>
+        familyError(span, `\`${node.name.text}\` is not a parameter, and a family cannot depend on the state`);
   const slice: Unit = { ...unit, declarations: [...declarations, { kind: "terminal", condition, span }] };
   return (choice) => {
     const refuse = (all: readonly Diagnostic[]) => ({ diagnostics: all.map((one) => inMember(one, choice, span)) });
@@ -136,12 +143,12 @@ function question(condition: Expression, around: Surroundings): (choice: FamilyM
     const formula = model?.terminal[0];
     if (!model || !formula) return refuse(diagnostics);
     const binder = formula.kind === "quantifier" ? formula.binders[0] : undefined;
-    if (binder?.domain.kind === "domain" && cardinality(binder.local.type) > mostChoices) return tooMany(span);
+    if (binder?.domain.kind === "domain" && cardinality(binder.local.type) > maxChoices) return tooMany(span);
     const machine = createMachine(model);
     const state = machine.stateWith([], []);
     const result = machine.evaluate(formula, state);
-    if ("failure" in result) return refuse(refusal(result.failure.span, result.failure.message).diagnostics);
-    const write = writer(machine);
+    if ("failure" in result) return refuse(familyError(result.failure.span, result.failure.message).diagnostics);
+    const write = literalFormatter(machine);
     const values = () =>
       ((binder && machine.items(binder.domain, state)) ?? []).map((item) => write(item, binder?.local.type));
     return { value: { isTrue: result.value, values }, diagnostics: [] };
@@ -149,12 +156,12 @@ function question(condition: Expression, around: Surroundings): (choice: FamilyM
 }
 
 const tooMany = (span: Span) =>
-  refusal(
+  familyError(
     span,
-    `this family has more than the maximum of ${mostChoices.toLocaleString("en")} combinations`,
+    `this family has more than the maximum of ${maxChoices.toLocaleString("en")} combinations`,
     "use smaller sets",
   );
 
-const refusal = (span: Span, message: string, hint?: string): Phase<never> => ({
+const familyError = (span: Span, message: string, hint?: string): Phase<never> => ({
   diagnostics: [{ rule: "family", span, message, hint }],
 });

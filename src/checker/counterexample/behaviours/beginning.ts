@@ -14,14 +14,14 @@ import { stateAt, type Trace } from "./trace.ts";
 type Known = boolean | undefined;
 
 /** The tableau is exponential in the number of temporal subformulas and literals, so both are limited. */
-const mostTemporal = 7;
-const mostLiterals = 9;
+const maxTemporal = 7;
+const maxLiterals = 9;
 
 /**
  * Returns the value that the formula has on every behaviour that starts with `trace`. Undefined if it depends on the
  * continuation or could not be determined.
  */
-export function valueFrom(
+export function valueOfPrefix(
   trace: Trace,
   formula: Formula,
   behaviours: Behaviours,
@@ -29,7 +29,7 @@ export function valueFrom(
   reaching: Reaching,
 ): Known {
   const count = trace.steps.length;
-  const ofPlace = Array.from({ length: count + 1 }, (_none, at) => {
+  const positions = Array.from({ length: count + 1 }, (_none, at) => {
     const state = stateAt(trace, at);
     const label = trace.steps[at]?.label;
     return new Map(
@@ -46,27 +46,27 @@ export function valueFrom(
       }),
     );
   });
-  return decided(formula, ofPlace);
+  return decided(formula, positions);
 }
 
-type Places = readonly ReadonlyMap<string, Known>[];
+type Positions = readonly ReadonlyMap<string, Known>[];
 
-function decided(formula: Formula, ofPlace: Places): Known {
-  const plain = evaluated(formula, ofPlace);
+function decided(formula: Formula, positions: Positions): Known {
+  const plain = evaluated(formula, positions);
   if (plain !== undefined) return plain;
-  if (!isSmall(formula)) return decidedInParts(formula, ofPlace);
+  if (!isSmall(formula)) return decidedInParts(formula, positions);
   const names = [...new Set(literalsIn(formula).map(nameOf))];
   const temporal = [...new Set(temporalIn(formula))];
-  const guesses = new Guesses(temporal, names);
-  const canBe = (value: boolean) => guesses.canGoOn(formula, value, ofPlace);
+  const guesses = new Tableau(temporal, names);
+  const canBe = (value: boolean) => guesses.isSatisfiable(formula, value, positions);
   return canBe(true) ? (canBe(false) ? undefined : true) : false;
 }
 
 /**
  * Splits a formula that is too large for the tableau. One part, such as the conjunct about one member, may decide it.
  */
-function decidedInParts(formula: Formula, ofPlace: Places): Known {
-  if (formula.kind === "not") return not(decided(formula.operand, ofPlace));
+function decidedInParts(formula: Formula, positions: Positions): Known {
+  if (formula.kind === "not") return not(decided(formula.operand, positions));
   if (formula.kind === "and" || formula.kind === "or") {
     const { kind, operands } = formula;
     // Group each operand with those that share a literal with it, because they may contradict it.
@@ -76,16 +76,16 @@ function decidedInParts(formula: Formula, ofPlace: Places): Known {
       const group = { kind, operands: near };
       return near.length > 1 && isSmall(group) ? group : operand;
     });
-    return (kind === "and" ? and : or)(groups.map((group) => decided(group, ofPlace)));
+    return (kind === "and" ? and : or)(groups.map((group) => decided(group, positions)));
   }
   if (formula.kind !== "always" && formula.kind !== "eventually") return undefined;
   const kind = formula.kind === "always" ? "and" : "or";
   const operands = partsOf(formula.operand).map((operand) => ({ ...formula, operand }));
-  return formula.operand.kind === kind ? decidedInParts({ kind, operands }, ofPlace) : undefined;
+  return formula.operand.kind === kind ? decidedInParts({ kind, operands }, positions) : undefined;
 }
 
 const isSmall = (formula: Formula): boolean =>
-  new Set(temporalIn(formula)).size <= mostTemporal && new Set(literalsIn(formula).map(nameOf)).size <= mostLiterals;
+  new Set(temporalIn(formula)).size <= maxTemporal && new Set(literalsIn(formula).map(nameOf)).size <= maxLiterals;
 
 type Literal = Extract<Formula, { readonly kind: "state" | "taken" | "canReach" }>;
 
@@ -127,22 +127,22 @@ const or = (values: readonly Known[]): Known =>
 const and = (values: readonly Known[]): Known => not(or(values.map(not)));
 
 /** Evaluates the formula at the first position in three-valued logic. Everything after the last position is unknown. */
-function evaluated(formula: Formula, places: Places): Known {
+function evaluated(formula: Formula, positions: Positions): Known {
   const values = (part: Formula): readonly Known[] => {
     const backwards = (rule: (at: number, later: Known) => Known): readonly Known[] => {
-      const found: Known[] = places.map(() => undefined);
-      for (let at = places.length - 1; at >= 0; at--) found[at] = rule(at, found[at + 1]);
+      const found: Known[] = positions.map(() => undefined);
+      for (let at = positions.length - 1; at >= 0; at--) found[at] = rule(at, found[at + 1]);
       return found;
     };
     switch (part.kind) {
       case "constant":
-        return places.map(() => part.value);
+        return positions.map(() => part.value);
       case "not":
         return values(part.operand).map(not);
       case "and":
       case "or": {
         const lists = part.operands.map(values);
-        return places.map((_place, at) => (part.kind === "and" ? and : or)(lists.map((list) => list[at])));
+        return positions.map((_position, at) => (part.kind === "and" ? and : or)(lists.map((list) => list[at])));
       }
       case "always": {
         const now = values(part.operand);
@@ -157,7 +157,7 @@ function evaluated(formula: Formula, places: Places): Known {
         return backwards((at, later) => or([right[at], and([left[at], later])]));
       }
       default:
-        return places.map((place) => place.get(nameOf(part)));
+        return positions.map((position) => position.get(nameOf(part)));
     }
   };
   return values(formula)[0];
@@ -187,7 +187,7 @@ type Letter = ReadonlyMap<string, boolean>;
  * A tableau transition. The next guess must satisfy `(next & mask) === bits`. `kept` has a bit for each eventuality
  * that is not postponed.
  */
-interface Onward {
+interface Transition {
   readonly mask: number;
   readonly bits: number;
   readonly kept: number;
@@ -197,7 +197,7 @@ interface Onward {
  * A tableau. Each node is a guess, as a bit set, of which temporal subformulas are true at a position. A guess is alive
  * if some behaviour realizes it.
  */
-class Guesses {
+class Tableau {
   readonly #temporal: readonly Formula[];
   readonly #names: readonly string[];
   #alive: readonly number[];
@@ -207,28 +207,33 @@ class Guesses {
     this.#names = names;
     this.#alive = Array.from({ length: 2 ** temporal.length }, (_none, guess) => guess);
     const letters = this.#letters(new Map());
-    const onward = this.#alive.map((guess) => {
-      const ways = letters.flatMap((letter) => this.#onward(guess, letter) ?? []);
-      return [...new Map(ways.map((way) => [`${way.mask} ${way.bits} ${way.kept}`, way])).values()];
+    const transition = this.#alive.map((guess) => {
+      const candidates = letters.flatMap((letter) => this.#transition(guess, letter) ?? []);
+      return [
+        ...new Map(
+          candidates.map((transition) => [`${transition.mask} ${transition.bits} ${transition.kept}`, transition]),
+        ).values(),
+      ];
     });
     for (let before = -1; before !== this.#alive.length; ) {
       before = this.#alive.length;
       // The mask 0 removes guesses that have no successor at all.
-      for (const promise of [0, ...temporal.map((_part, at) => 1 << at)]) this.#keep(onward, promise);
+      for (const eventuality of [0, ...temporal.map((_part, at) => 1 << at)]) this.#keep(transition, eventuality);
     }
   }
 
   /** Whether some behaviour with this prefix gives the formula this value. */
-  canGoOn(formula: Formula, value: boolean, places: readonly ReadonlyMap<string, Known>[]): boolean {
+  isSatisfiable(formula: Formula, value: boolean, positions: readonly ReadonlyMap<string, Known>[]): boolean {
     let guesses: ReadonlySet<number> | undefined;
-    for (const place of places) {
-      const letters = this.#letters(place);
+    for (const position of positions) {
+      const letters = this.#letters(position);
       const next = new Set<number>();
       for (const guess of guesses ?? Array.from({ length: 2 ** this.#temporal.length }, (_none, at) => at)) {
         for (const letter of letters) {
           if (!guesses && this.#isTrue(formula, guess, letter) !== value) continue;
-          const way = this.#onward(guess, letter);
-          if (way) for (const after of this.#alive) if ((after & way.mask) === way.bits) next.add(after);
+          const transition = this.#transition(guess, letter);
+          if (transition)
+            for (const after of this.#alive) if ((after & transition.mask) === transition.bits) next.add(after);
         }
       }
       guesses = next;
@@ -237,14 +242,16 @@ class Guesses {
   }
 
   /** Keeps only the guesses that can reach a transition that fulfils the eventuality. */
-  #keep(onward: readonly (readonly Onward[])[], promise: number): void {
+  #keep(transition: readonly (readonly Transition[])[], eventuality: number): void {
     const found = new Set<number>();
     for (let before = -1; before !== found.size; ) {
       before = found.size;
       for (const guess of this.#alive) {
-        const leads = ({ mask, bits, kept }: Onward) =>
-          this.#alive.some((next) => (next & mask) === bits && ((kept & promise) === promise || found.has(next)));
-        if (!found.has(guess) && (onward[guess] as readonly Onward[]).some(leads)) found.add(guess);
+        const leads = ({ mask, bits, kept }: Transition) =>
+          this.#alive.some(
+            (next) => (next & mask) === bits && ((kept & eventuality) === eventuality || found.has(next)),
+          );
+        if (!found.has(guess) && (transition[guess] as readonly Transition[]).some(leads)) found.add(guess);
       }
     }
     this.#alive = [...found];
@@ -262,7 +269,7 @@ class Guesses {
   }
 
   /** Returns the transition from a guess on a letter, or undefined if they are inconsistent. */
-  #onward(guess: number, letter: Letter): Onward | undefined {
+  #transition(guess: number, letter: Letter): Transition | undefined {
     let [mask, bits, kept] = [0, 0, 0];
     for (const [at, part] of this.#temporal.entries()) {
       const bit = 1 << at;
@@ -274,8 +281,8 @@ class Guesses {
         mask |= bit;
         if (isGuessed) bits |= bit;
       }
-      const isPutOff = part.kind === "always" ? !isGuessed && high : isGuessed && !low;
-      if (!isPutOff) kept |= bit;
+      const isPostponed = part.kind === "always" ? !isGuessed && high : isGuessed && !low;
+      if (!isPostponed) kept |= bit;
     }
     return { mask, bits, kept };
   }

@@ -11,7 +11,7 @@ import { stateAt, type Trace } from "./trace.ts";
  * A position in the lasso: a state and the step that leaves it. There is no step if the behaviour stutters there
  * forever.
  */
-interface Place {
+interface Position {
   readonly state: State;
   readonly step?: Step;
 }
@@ -32,11 +32,11 @@ export interface FairnessOnLoop {
 export const loopStart = (trace: Trace): number => trace.loop ?? trace.steps.length;
 
 /** Whether the trace ends by stuttering in its last state forever. */
-export const stops = (trace: Trace): boolean => loopStart(trace) >= trace.steps.length;
+export const endsInStuttering = (trace: Trace): boolean => loopStart(trace) >= trace.steps.length;
 
-function placesOf(trace: Trace): readonly Place[] {
-  const places = trace.steps.map((step, at): Place => ({ state: stateAt(trace, at), step }));
-  return stops(trace) ? [...places, { state: stateAt(trace, trace.steps.length) }] : places;
+function positionsOf(trace: Trace): readonly Position[] {
+  const positions = trace.steps.map((step, at): Position => ({ state: stateAt(trace, at), step }));
+  return endsInStuttering(trace) ? [...positions, { state: stateAt(trace, trace.steps.length) }] : positions;
 }
 
 /** Whether a state that satisfies the goal is reachable from `state`. Undefined if unknown. */
@@ -54,11 +54,11 @@ export function holdsOn(
   reaching: Reaching,
   doubt: boolean,
 ): boolean | undefined {
-  const places = placesOf(trace);
+  const positions = positionsOf(trace);
   const start = loopStart(trace);
-  const next = (at: number) => (at + 1 < places.length ? at + 1 : start);
+  const next = (at: number) => (at + 1 < positions.length ? at + 1 : start);
   let failed = false;
-  const everywhere = (value: (place: Place) => boolean) => places.map(value);
+  const everywhere = (value: (position: Position) => boolean) => positions.map(value);
   const atom = (position: number): boolean[] =>
     everywhere(({ state }) => {
       const expr = behaviours.atoms[position];
@@ -71,13 +71,13 @@ export function holdsOn(
    * enough.
    */
   const solve = (from: boolean, rule: (at: number, later: boolean) => boolean): boolean[] => {
-    const values = places.map(() => from);
-    for (let round = 0; round <= places.length; round++) {
-      for (let at = places.length - 1; at >= 0; at--) values[at] = rule(at, values[next(at)] ?? from);
+    const values = positions.map(() => from);
+    for (let round = 0; round <= positions.length; round++) {
+      for (let at = positions.length - 1; at >= 0; at--) values[at] = rule(at, values[next(at)] ?? from);
     }
     return values;
   };
-  const value = (part: Formula, mild = doubt): boolean[] => {
+  const value = (part: Formula, optimistic = doubt): boolean[] => {
     switch (part.kind) {
       case "constant":
         return everywhere(() => part.value);
@@ -90,27 +90,27 @@ export function holdsOn(
             (behaviours.events[part.event] ?? []).some((pattern) => machine.fits(pattern, step.label)),
         );
       case "canReach":
-        return everywhere(({ state }) => reaching(part.goal, state) ?? mild);
+        return everywhere(({ state }) => reaching(part.goal, state) ?? optimistic);
       case "not":
-        return value(part.operand, !mild).map((item) => !item);
+        return value(part.operand, !optimistic).map((item) => !item);
       case "and": {
-        const lists = part.operands.map((operand) => value(operand, mild));
-        return places.map((_place, at) => lists.every((list) => list[at]));
+        const lists = part.operands.map((operand) => value(operand, optimistic));
+        return positions.map((_position, at) => lists.every((list) => list[at]));
       }
       case "or": {
-        const lists = part.operands.map((operand) => value(operand, mild));
-        return places.map((_place, at) => lists.some((list) => list[at]));
+        const lists = part.operands.map((operand) => value(operand, optimistic));
+        return positions.map((_position, at) => lists.some((list) => list[at]));
       }
       case "always": {
-        const now = value(part.operand, mild);
+        const now = value(part.operand, optimistic);
         return solve(true, (at, later) => now[at] === true && later);
       }
       case "eventually": {
-        const now = value(part.operand, mild);
+        const now = value(part.operand, optimistic);
         return solve(false, (at, later) => now[at] === true || later);
       }
       case "until": {
-        const [left, right] = [value(part.left, mild), value(part.right, mild)];
+        const [left, right] = [value(part.left, optimistic), value(part.right, optimistic)];
         return solve(false, (at, later) => right[at] === true || (left[at] === true && later));
       }
     }
@@ -122,12 +122,12 @@ export function holdsOn(
 /** Checks each fairness condition in the loop, using the steps that the interpreter finds in its states. */
 export function fairnessOn(trace: Trace, behaviours: Behaviours, machine: Machine): readonly FairnessOnLoop[] {
   const start = loopStart(trace);
-  const places = placesOf(trace).slice(start);
-  const expansions = places.map(({ state }) => ({ key: machine.key(state), ...machine.expand(state) }));
+  const positions = positionsOf(trace).slice(start);
+  const expansions = positions.map(({ state }) => ({ key: machine.key(state), ...machine.expand(state) }));
   return behaviours.fairness.map(({ name, strength, patterns }): FairnessOnLoop => {
     const isOf = (label: Step["label"]) => patterns.some((pattern) => machine.fits(pattern, label));
-    const moves = (place: number, step: Step) => machine.key(step.target) !== expansions[place]?.key;
-    const taken = places.findIndex(({ step }, at) => step !== undefined && isOf(step.label) && moves(at, step));
+    const moves = (position: number, step: Step) => machine.key(step.target) !== expansions[position]?.key;
+    const taken = positions.findIndex(({ step }, at) => step !== undefined && isOf(step.label) && moves(at, step));
     if (taken >= 0) return { name, strength, how: "taken", at: start + taken + 1 };
     const enabled = expansions.map(
       ({ steps, cuts }, at) => cuts.some(isOf) || steps.some((step) => isOf(step.label) && moves(at, step)),

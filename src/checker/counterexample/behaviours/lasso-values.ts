@@ -6,7 +6,7 @@
 import { cached } from "../../../base/source/index.ts";
 import { type Binder, type Expr, isTemporal, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, State, Value } from "../../interpreter/index.ts";
-import { loopStart, stops } from "./behaviour.ts";
+import { endsInStuttering, loopStart } from "./behaviour.ts";
 import { stateAt, type Trace } from "./trace.ts";
 
 /** Undefined if the lasso alone does not determine the value, as for `canReach`. */
@@ -50,7 +50,7 @@ export class LassoValues {
     this.#trace = trace;
     this.#machine = machine;
     this.loop = loopStart(trace);
-    this.length = trace.steps.length + (stops(trace) ? 1 : 0);
+    this.length = trace.steps.length + (endsInStuttering(trace) ? 1 : 0);
   }
 
   state(at: number): State {

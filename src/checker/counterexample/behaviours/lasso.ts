@@ -8,7 +8,7 @@ import { InternalError } from "../../../base/source/index.ts";
 import type { TemporalProperty } from "../../../language/ir/index.ts";
 import type { GraphStep, Lasso } from "../../explore/index.ts";
 import type { Label, Machine, State, Step } from "../../interpreter/index.ts";
-import { valueFrom } from "./beginning.ts";
+import { valueOfPrefix } from "./beginning.ts";
 import { fairnessOn, holdsOn, type Reaching } from "./behaviour.ts";
 import type { Trace } from "./trace.ts";
 
@@ -51,7 +51,7 @@ export function traceOfLasso(lasso: Lasso, machine: Machine, numbering: Numberin
  * an error message if not. A trace without a loop must decide the property for every continuation. For an invariant
  * that uses `canReach`, only the last state matters.
  */
-export function problemWith(
+export function validateTemporalTrace(
   trace: Trace,
   property: TemporalProperty,
   machine: Machine,
@@ -59,17 +59,17 @@ export function problemWith(
 ): string | undefined {
   const { behaviours } = machine.model;
   const { initial, steps, loop } = trace;
-  const shows = property.kind === "possible";
-  const judged = () => {
-    const value = holdsOn(trace, property.formula, behaviours, machine, reaching, !shows);
+  const isWitness = property.kind === "possible";
+  const checkFormula = () => {
+    const value = holdsOn(trace, property.formula, behaviours, machine, reaching, !isWitness);
     if (value === undefined) return `${property.name} cannot be evaluated on the trace`;
-    if (value === shows) return undefined;
-    return shows ? `the trace does not satisfy ${property.name}` : `the trace satisfies ${property.name}`;
+    if (value === isWitness) return undefined;
+    return isWitness ? `the trace does not satisfy ${property.name}` : `the trace satisfies ${property.name}`;
   };
-  if (property.kind === "invariant") return judged();
+  if (property.kind === "invariant") return checkFormula();
   if (loop === undefined) {
-    const value = valueFrom(trace, property.formula, behaviours, machine, reaching);
-    if (value === shows) return undefined;
+    const value = valueOfPrefix(trace, property.formula, behaviours, machine, reaching);
+    if (value === isWitness) return undefined;
     return value === undefined
       ? `whether ${property.name} holds depends on how the trace continues`
       : `${property.name} ${value ? "holds" : "does not hold"} for every continuation of the trace`;
@@ -79,5 +79,5 @@ export function problemWith(
   if (!back || machine.key(last) !== machine.key(back)) return "its loop does not close";
   const unfair = fairnessOn(trace, behaviours, machine).find(({ how }) => how === "unmet");
   if (unfair) return `the trace violates ${unfair.strength} fairness of ${unfair.name}`;
-  return judged();
+  return checkFormula();
 }

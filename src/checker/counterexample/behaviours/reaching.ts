@@ -12,7 +12,7 @@ import type { Reaching } from "./behaviour.ts";
  * Returns a reachability test. The test gives undefined after `maxStates` states, or if a bound or constraint hides the
  * answer.
  */
-export function reachingBySearch(machine: Machine, most: number): Reaching {
+export function reachingBySearch(machine: Machine, maxStates: number): Reaching {
   const { goals, atoms } = machine.model.behaviours;
   const { constraints } = machine.model;
   const holds = (expr: (typeof atoms)[number] | undefined, state: State): boolean | undefined => {
@@ -23,9 +23,9 @@ export function reachingBySearch(machine: Machine, most: number): Reaching {
     const formula = goals[goal];
     assert(formula, "the goal number must be known");
     const known = new Set([machine.key(start)]);
-    const waiting = [start];
+    const queue = [start];
     let isHidden = false;
-    for (const state of waiting) {
+    for (const state of queue) {
       const value = truth(formula, state);
       if (value) return true;
       isHidden ||= value === undefined;
@@ -39,9 +39,9 @@ export function reachingBySearch(machine: Machine, most: number): Reaching {
       for (const { target } of steps) {
         const key = machine.key(target);
         if (known.has(key)) continue;
-        if (known.size >= most) return undefined;
+        if (known.size >= maxStates) return undefined;
         known.add(key);
-        waiting.push(target);
+        queue.push(target);
       }
     }
     return isHidden ? undefined : false;

@@ -4,14 +4,14 @@
  * can validate the graph's answer.
  */
 
-import { isOfSystem } from "../../../language/ir/index.ts";
+import { isSystemAction } from "../../../language/ir/index.ts";
 import type { Failure, Machine, State } from "../../interpreter/index.ts";
 
 /**
  * Returns the failure if `start` is a timelock. Returns "unknown" after `maxStates` states, or if a bound or constraint
  * hides the answer.
  */
-export function timelockIn(machine: Machine, start: State, most: number): Failure | "unknown" | undefined {
+export function timelockIn(machine: Machine, start: State, maxStates: number): Failure | "unknown" | undefined {
   const { atoms, timelock } = machine.model.behaviours;
   if (!timelock) return undefined;
   const isTrue = (formula: (typeof atoms)[number] | undefined, state: State): boolean => {
@@ -19,26 +19,26 @@ export function timelockIn(machine: Machine, start: State, most: number): Failur
     return result !== undefined && "value" in result && result.value;
   };
   const known = new Set([machine.key(start)]);
-  const waiting = [start];
-  for (const state of waiting) {
+  const queue = [start];
+  for (const state of queue) {
     if (!isTrue(atoms[timelock.blocked], state)) return undefined;
     const { steps, cuts } = machine.expand(state);
-    if (cuts.some(({ action }) => isOfSystem(action))) return "unknown";
+    if (cuts.some(({ action }) => isSystemAction(action))) return "unknown";
     for (const { label, target } of steps) {
-      if (!isOfSystem(label.action)) continue;
+      if (!isSystemAction(label.action)) continue;
       if (!machine.model.constraints.every((formula) => isTrue(formula, target))) return "unknown";
       const key = machine.key(target);
       if (known.has(key)) continue;
-      if (known.size >= most) return "unknown";
+      if (known.size >= maxStates) return "unknown";
       known.add(key);
-      waiting.push(target);
+      queue.push(target);
     }
   }
-  return standstill(machine, start);
+  return timelockFailure(machine, start);
 }
 
 /** Builds the model error for a timelock in `state`. */
-export function standstill(machine: Machine, state: State): Failure {
+export function timelockFailure(machine: Machine, state: State): Failure {
   const urgent = machine.expand(state).steps.filter(({ label }) => label.action.urgent);
   const names = urgent.map(({ label: { action, self } }) => (self ? `${self}.${action.name}` : action.name));
   const shown = [...new Set(names)].join(", ");

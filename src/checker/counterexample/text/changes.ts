@@ -100,7 +100,7 @@ function partChanges(type: Type, before: Value, after: Value, path: string, show
     case "tuple":
       if (!List.isList(before) || !List.isList(after)) return undefined;
       return type.items.flatMap((item, index) =>
-        below(item, item_(before, index), item_(after, index), `${path}.${index}`),
+        below(item, itemAt(before, index), itemAt(after, index), `${path}.${index}`),
       );
     case "map":
       if (!isMapValue(before) || !isMapValue(after)) return undefined;
@@ -132,12 +132,12 @@ function partChanges(type: Type, before: Value, after: Value, path: string, show
 }
 
 const at = (record: Value, name: string): Value | undefined => (record as ImmutableMap<string, Value>).get(name);
-const item_ = (list: Value, index: number): Value | undefined => (list as List<Value>).get(index);
+const itemAt = (list: Value, index: number): Value | undefined => (list as List<Value>).get(index);
 
-function signed(item: Type, path: string, sign: "+" | "−", items: readonly Value[], show: Show): string {
+function signed(item: Type, path: string, operator: "+" | "−", items: readonly Value[], show: Show): string {
   return items.length === 0
     ? ""
-    : `${path}: ${sign} ${items
+    : `${path}: ${operator} ${items
         .map((value) => show(value, item))
         .sort()
         .join(", ")}`;

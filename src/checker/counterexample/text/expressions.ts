@@ -6,7 +6,7 @@
 import { type Span, spanText } from "../../../base/source/index.ts";
 import { type Expr, partsOf } from "../../../language/ir/index.ts";
 import type { Machine, Value } from "../../interpreter/index.ts";
-import { shower } from "./show.ts";
+import { valueFormatter } from "./show.ts";
 
 /** The bindings under which an expression is evaluated. */
 export interface Frame {
@@ -21,9 +21,9 @@ const inside = (inner: Span, outer: Span) =>
  * Returns the source text of `expression` with bound names replaced by their values. Fields read without an explicit
  * owner are prefixed with the name of `self`.
  */
-export function phrase(expression: Expr, scope: Frame, machine: Machine): string {
+export function substitutedText(expression: Expr, scope: Frame, machine: Machine): string {
   const edits: { start: number; end: number; text: string }[] = [];
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   // The arm of a nested pattern may occur several times in the tree.
   const visited = new Set<Expr>();
   visit(expression);

@@ -82,11 +82,15 @@ export function dispatches(
     } else
       list.push({ kind: "received", text: `${label.forged ? "forged" : "received"} ${text} from ${envelope.from}` });
   }
-  const shaken = label.handshake?.envelope;
-  if (shaken) list.push({ kind: "sent", text: `${shaken.from} ═${messageText(shaken, show)}═ ${shaken.to}` });
+  const handshakeEnvelope = label.handshake?.envelope;
+  if (handshakeEnvelope)
+    list.push({
+      kind: "sent",
+      text: `${handshakeEnvelope.from} ═${messageText(handshakeEnvelope, show)}═ ${handshakeEnvelope.to}`,
+    });
   const groups = new Map<string, { envelope: Envelope; dropped: boolean; receivers: string[] }>();
   for (const item of sent) {
-    if (item.envelope.message === shaken?.message) continue;
+    if (item.envelope.message === handshakeEnvelope?.message) continue;
     const key = `${item.dropped} ${item.envelope.from} ${messageText(item.envelope, show)}`;
     const group = groups.get(key);
     if (group) group.receivers.push(item.envelope.to);

@@ -17,17 +17,19 @@ import {
 /** Formats a value, using its type if given. */
 export type Show = (value: Value, type?: Type) => string;
 
-export function shower(machine: Machine): Show {
-  const show: Show = (value, type) => (type && holds("tuple", type) ? byType(value, type, show) : machine.show(value));
+export function valueFormatter(machine: Machine): Show {
+  const show: Show = (value, type) =>
+    type && containsKind("tuple", type) ? byType(value, type, show) : machine.show(value);
   return show;
 }
 
 /**
  * Returns a formatter that writes values as valid expressions. For example, a map is written `{ [s1]: 1, [s2]: 0 }`.
  */
-export function writer(machine: Machine): Show {
+export function literalFormatter(machine: Machine): Show {
   const write: Show = (value, type) => {
-    if (!type || !(["map", "tuple", "bag"] as const).some((kind) => holds(kind, type))) return machine.show(value);
+    if (!type || !(["map", "tuple", "bag"] as const).some((kind) => containsKind(kind, type)))
+      return machine.show(value);
     if (type.kind !== "map" && type.kind !== "bag") return byType(value, type, write);
     const entries = [...(value as MapValue).entries];
     if (type.kind === "bag")
@@ -43,22 +45,22 @@ export function writer(machine: Machine): Show {
   return write;
 }
 
-const known = {
+const containsKindCache = {
   tuple: new WeakMap<Type, boolean>(),
   map: new WeakMap<Type, boolean>(),
   bag: new WeakMap<Type, boolean>(),
 };
 
-function holds(kind: keyof typeof known, type: Type): boolean {
-  let answer = known[kind].get(type);
+function containsKind(kind: keyof typeof containsKindCache, type: Type): boolean {
+  let answer = containsKindCache[kind].get(type);
   if (answer === undefined) {
-    answer = type.kind === kind || below(type).some((part) => holds(kind, part));
-    known[kind].set(type, answer);
+    answer = type.kind === kind || childTypes(type).some((part) => containsKind(kind, part));
+    containsKindCache[kind].set(type, answer);
   }
   return answer;
 }
 
-function below(type: Type): readonly Type[] {
+function childTypes(type: Type): readonly Type[] {
   switch (type.kind) {
     case "record":
       return type.fields.map((field) => field.type);

@@ -4,7 +4,7 @@
  *
  *     | answer 0 | alternatives 0 | answer 1 | alternatives 1 | ...      one cell each
  */
-import { type Action, blocksOf, type Model, type Stmt, takersOf } from "../../../language/ir/index.ts";
+import { type Action, blocksOf, handshakeReceiversOf, type Model, type Stmt } from "../../../language/ir/index.ts";
 import type { Address } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
@@ -13,15 +13,15 @@ import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 export class Choices {
   readonly #routine: Routine;
   readonly #memory: Address;
-  readonly #most: number;
+  readonly #maxChoices: number;
   /** Locals: the number of answers consumed in this run, and the number on the stack. */
   readonly #position: number;
   readonly #known: number;
 
   constructor(routine: Routine) {
     this.#routine = routine;
-    this.#most = routine.unit.plan.room.choices;
-    this.#memory = routine.temporary(2 * this.#most);
+    this.#maxChoices = routine.unit.plan.capacities.choices;
+    this.#memory = routine.temporary(2 * this.#maxChoices);
     this.#position = routine.local();
     this.#known = routine.local();
   }
@@ -44,7 +44,10 @@ export class Choices {
     const entry = this.#entry(local.get(this.#position));
     return [
       when(i32.eqz(this.isKnown), [
-        when(i32.geS(local.get(this.#position), i32.const(this.#most)), this.#routine.needRoom("choices")),
+        when(
+          i32.geS(local.get(this.#position), i32.const(this.#maxChoices)),
+          this.#routine.capacityOverflow("choices"),
+        ),
         i32.store(entry.base, i32.const(0), entry.offset),
         i32.store(entry.base, of, entry.offset + 4),
         local.set(this.#known, i32.add(local.get(this.#known), i32.const(1))),
@@ -55,7 +58,7 @@ export class Choices {
   }
 
   /** Runs `body` once for every sequence of answers. */
-  everyWay(body: Code): Code {
+  forEachBranch(body: Code): Code {
     const [again, back, done] = [new Label("ways"), new Label("back"), new Label("no more ways")];
     const last = this.#entry(i32.sub(local.get(this.#known), i32.const(1)));
     const at = i32.load(last.base, last.offset);
@@ -89,10 +92,10 @@ export function hasChoices(action: Action, model: Model): boolean {
     reads.some((message) => byzantine?.forges.includes(message)),
   );
   const bodies = [action.body, ...(action.rounds ?? []).map((round) => round.body)];
-  const isTakenSeveralWays = takersOf(model, action).some(
+  const hasHandshakeChoice = handshakeReceiversOf(model, action).some(
     ({ handlers }) => handlers.length > 1 || handlers.some(({ body }) => statementsChoose(body, model)),
   );
-  return forged || isTakenSeveralWays || bodies.some((body) => statementsChoose(body, model));
+  return forged || hasHandshakeChoice || bodies.some((body) => statementsChoose(body, model));
 }
 
 export function statementsChoose(statements: readonly Stmt[], model: Model): boolean {

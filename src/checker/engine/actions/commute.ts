@@ -37,18 +37,18 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
   const save = (to: Address): Code => copyCells(to, present, plan.cellCount);
   const restore = (from: Address): Code => copyCells(present, from, plan.cellCount);
 
-  const most = chooses ? plan.room.ways : 1;
+  const maxOutcomes = chooses ? plan.capacities.ways : 1;
   /**
    * Two tables of outcomes, one for the first order and one for the current order. An entry is an outcome code followed
    * by the state's cells.
    */
-  const tables = routine.temporary(2 * width * most);
-  const expected: Endings = { table: tables, count: routine.local() };
+  const tables = routine.temporary(2 * width * maxOutcomes);
+  const expected: OutcomeSet = { table: tables, count: routine.local() };
   const into = routine.local();
-  const found: Endings = { table: { base: local.get(into), offset: 0 }, count: routine.local() };
+  const found: OutcomeSet = { table: { base: local.get(into), offset: 0 }, count: routine.local() };
   const [base, ended, known] = [routine.local(), routine.local(), routine.local()];
   const choices = chooses ? new Choices(routine) : undefined;
-  const way = (rowAt: RowAt): Code => {
+  const runBranch = (rowAt: RowAt): Code => {
     const labels = { blocked: new Label("blocked"), cut: new Label("cut"), leave: new Label("leave") };
     const done = new Label("way");
     const inner: Flow = { ...flow, ...labels, choices, trial: true };
@@ -68,13 +68,13 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
         ]),
       ]),
       when(local.get(ended), [
-        when(i32.geS(local.get(found.count), i32.const(most)), routine.needRoom("ways")),
+        when(i32.geS(local.get(found.count), i32.const(maxOutcomes)), routine.capacityOverflow("ways")),
         local.set(base, i32.add(local.get(into), i32.mul(local.get(found.count), i32.const(4 * width)))),
         // The state after a cut or failed branch is irrelevant, so all such outcomes of one kind are equal.
         when(i32.geS(local.get(ended), i32.const(outcome.cut)), restore(start)),
         i32.store(local.get(base), local.get(ended)),
         save({ base: local.get(base), offset: 4 }),
-        isKnown(scope, { base: local.get(base), offset: 0 }, found, width, known),
+        contains(scope, { base: local.get(base), offset: 0 }, found, width, known),
         when(i32.eqz(local.get(known)), local.set(found.count, i32.add(local.get(found.count), i32.const(1)))),
       ]),
     ];
@@ -83,29 +83,29 @@ export function compareOrders(scope: Scope, flow: Flow, repetition: Repetition):
   const compare = [
     local.set(differ, i32.ne(local.get(found.count), local.get(expected.count))),
     scan(scope, found, width, (entry) => [
-      isKnown(scope, entry, expected, width, known),
+      contains(scope, entry, expected, width, known),
       local.set(differ, i32.or(local.get(differ), i32.eqz(local.get(known)))),
     ]),
     when(local.get(differ), [restore(start), routine.fail()]),
   ];
-  const others = offsetBy(tables, 4 * width * most);
+  const others = offsetBy(tables, 4 * width * maxOutcomes);
   const orders = eachOrder(routine, repetition.count, repetition.proof, (rowAt, number) => [
     local.set(into, select(addressCode(others), addressCode(tables), number)),
     local.set(found.count, i32.const(0)),
-    choices ? choices.everyWay(way(rowAt)) : way(rowAt),
+    choices ? choices.forEachBranch(runBranch(rowAt)) : runBranch(rowAt),
     when(number, compare, local.set(expected.count, local.get(found.count))),
   ]);
   return [save(start), orders, restore(start)];
 }
 
 /** A set of distinct outcomes. `count` is the index of a local. */
-interface Endings {
+interface OutcomeSet {
   readonly table: Address;
   readonly count: number;
 }
 
 /** Sets the local `found` to whether the list contains the entry. */
-function isKnown(scope: Scope, entry: Address, list: Endings, width: number, found: number): Code {
+function contains(scope: Scope, entry: Address, list: OutcomeSet, width: number, found: number): Code {
   const done = new Label("known");
   return [
     local.set(found, i32.const(0)),
@@ -118,7 +118,7 @@ function isKnown(scope: Scope, entry: Address, list: Endings, width: number, fou
   ];
 }
 
-function scan({ routine }: Scope, list: Endings, width: number, body: (entry: Address) => Code): Code {
+function scan({ routine }: Scope, list: OutcomeSet, width: number, body: (entry: Address) => Code): Code {
   const [base, left] = [routine.local(), routine.local()];
   const [again, done] = [new Label("entries"), new Label("no more entries")];
   return [

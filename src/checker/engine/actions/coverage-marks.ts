@@ -10,7 +10,7 @@ import { type Code, call, global, i32 } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 
 /** Generates code that sets a mark, or no code if coverage is off. */
-export function see({ marks, runtime }: Compilation, mark: (marks: CoverageMarks) => number | undefined): Code {
+export function setMark({ marks, runtime }: Compilation, mark: (marks: CoverageMarks) => number | undefined): Code {
   const number = marks && mark(marks.marks);
   if (!marks || number === undefined) return [];
   return i32.store8(i32.const(0), i32.const(1), runtime.frame + marks.offset + number);
@@ -20,7 +20,7 @@ export function see({ marks, runtime }: Compilation, mark: (marks: CoverageMarks
  * Generates code that evaluates the antecedents of these implications while any of them has not yet been true.
  * `makeRoutine` creates the function that evaluates them, and `passed` holds its arguments.
  */
-export function lookAtImplications(
+export function checkImplications(
   unit: Compilation,
   implications: readonly ImplicationMark[],
   makeRoutine: () => { readonly routine: Routine; readonly scope: Scope },

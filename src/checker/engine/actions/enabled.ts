@@ -20,12 +20,12 @@ export function someCompletes(actions: readonly Action[], process: Expr | undefi
   const { routine } = scope;
   const reads = routine.readsOf(scope.state);
   if (reads) reads.everything = true;
-  const who = process && hold(routine, evaluate(process, scope));
+  const member = process && hold(routine, evaluate(process, scope));
   const asked = actions.map((action) =>
-    call(enabledFunction(action, routine), scope.state, who ? cellOf(who.value) : i32.const(-1)),
+    call(enabledFunction(action, routine), scope.state, member ? cellOf(member.value) : i32.const(-1)),
   );
   const some = asked.reduceRight<Code>((rest, code) => when(code, i32.const(1), rest, "i32"), i32.const(0));
-  return [who?.before ?? [], some];
+  return [member?.before ?? [], some];
 }
 
 /** Generates a function (state, member or −1) → 0 or 1. */

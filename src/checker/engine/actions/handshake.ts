@@ -4,7 +4,7 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { type Action, conjunctsOf, type Takers, takersOf } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, type HandshakeReceivers, handshakeReceiversOf } from "../../../language/ir/index.ts";
 import { holds } from "../code/evaluate.ts";
 import type { Scope } from "../code/routine.ts";
 import { fromLocal, load } from "../code/values.ts";
@@ -12,12 +12,12 @@ import { takeFromSlot } from "../network/changes.ts";
 import { decode, eachSlotWith, fieldOfCode, planOf } from "../network/envelopes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
-import { see } from "./coverage-marks.ts";
+import { setMark } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
 import { execute } from "./statements.ts";
 
-export function shakeHands(action: Action, scope: Scope, flow: Flow): Code {
-  const all = takersOf(scope.routine.unit.model, action);
+export function completeHandshake(action: Action, scope: Scope, flow: Flow): Code {
+  const all = handshakeReceiversOf(scope.routine.unit.model, action);
   if (all.length === 0) return [];
   const leave = new Label("shaken");
   return block(
@@ -27,7 +27,7 @@ export function shakeHands(action: Action, scope: Scope, flow: Flow): Code {
 }
 
 /** Offers the pending envelope to these receivers. Falls through only if it is not addressed to them. */
-function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flow): Code {
+function offerTo({ message, process, handlers }: HandshakeReceivers, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const plan = planOf(routine, message);
   assert(plan.kind === "slots", "a pending handshake is stored in a slot");
@@ -36,10 +36,10 @@ function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flo
   const member = i32.sub(local.get(to), i32.const(routine.unit.shapes.firstOf(process)));
   return eachSlotWith(routine, scope.state, plan, message, (at, position) => {
     const content = decode(routine, plan, message, at);
-    const ways = handlers.map((handler, way) => {
+    const alternatives = handlers.map((handler, handlerIndex) => {
       scope.names.set(handler.receives!.sender.id, fromLocal(message.from, from));
       scope.names.set(handler.receives!.content.id, content.value);
-      return when(i32.eq(local.get(chosen), i32.const(way)), receive(handler, receiver, flow));
+      return when(i32.eq(local.get(chosen), i32.const(handlerIndex)), receive(handler, receiver, flow));
     });
     return [
       local.set(from, fieldOfCode(load(at), plan.from)),
@@ -51,7 +51,7 @@ function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flo
         handlers.length > 1
           ? flow.choices!.choose(chosen, i32.const(handlers.length))
           : local.set(chosen, i32.const(0)),
-        ways,
+        alternatives,
       ]),
     ];
   });
@@ -60,7 +60,7 @@ function offerTo({ message, process, handlers }: Takers, scope: Scope, flow: Flo
 function receive(handler: Action, scope: Scope, flow: Flow): Code {
   const { conditions, guard, bound, body } = handler;
   const [leave, cut] = [new Label("taken"), new Label("cut")];
-  const seen = scope.trial ? [] : see(scope.routine.unit, ({ actions }) => actions.get(handler));
+  const seen = scope.trial ? [] : setMark(scope.routine.unit, ({ actions }) => actions.get(handler));
   const required = [...conditions.map(({ condition }) => condition), ...conjunctsOf(guard)];
   return [
     required.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), flow.blocked)),

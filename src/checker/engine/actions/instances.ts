@@ -34,7 +34,7 @@ import {
 import { eachOf } from "../values/enumeration.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
-import { isWorthRepeating } from "./sizes.ts";
+import { shouldUnroll } from "./sizes.ts";
 
 /** The position of an instance's envelope in its network. */
 export type Origin =
@@ -65,7 +65,7 @@ export function eachInstance(action: Action, scope: Scope, visitor: Visitor, onl
   if (!kind) return instancesOf(action, scope, visitor);
   const { routine } = scope;
   const first = routine.unit.shapes.firstOf(kind);
-  if (isWorthRepeating(action, kind.members.length)) {
+  if (shouldUnroll(action, kind.members.length)) {
     return kind.members.map((_name, at) => {
       const own = instancesOf(action, { ...scope, self: i32.const(first + at), selfNumber: first + at }, visitor);
       return only ? when(i32.or(i32.ltS(only, i32.const(0)), i32.eq(only, i32.const(first + at))), own) : own;
@@ -82,14 +82,14 @@ export function eachInstance(action: Action, scope: Scope, visitor: Visitor, onl
 
 function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
   const { routine } = scope;
-  const { early, late } = planGuards(action, isFree(action, scope));
+  const { early, late } = planGuards(action, isInfallible(action, scope));
   const refused = new Label("refused");
   const bare: Instance = { forged: false };
   const failed: Code = [visitor.failed(bare), jump(refused)];
   const each = (): Code => {
     if (action.receives) return eachDelivery(action, late, scope, visitor);
-    if (action.befalls) return eachBefallen(action, late, scope, visitor);
-    return judge(action, late, bare, scope, visitor);
+    if (action.affectedMessages) return eachFaultTarget(action, late, scope, visitor);
+    return checkInstance(action, late, bare, scope, visitor);
   };
   return block(refused, [
     routine.trying(() => early.map((formula) => jumpIf(i32.eqz(holds(formula, scope)), refused)), failed),
@@ -100,7 +100,7 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
 }
 
 /** Whether enumerating the parameters and messages cannot fail. */
-function isFree({ parameters, receives }: Action, scope: Scope): boolean {
+function isInfallible({ parameters, receives }: Action, scope: Scope): boolean {
   if (parameters.some(({ domain }) => canFail(domain))) return false;
   return !receives || !mayForge(receives.message, scope) || canForgeAll(scope.routine, receives.message);
 }
@@ -111,7 +111,7 @@ function isFree({ parameters, receives }: Action, scope: Scope): boolean {
  */
 export function planGuards(
   { parameters, receives, conditions, guard }: Action,
-  isFree = false,
+  isInfallible = false,
 ): {
   readonly early: readonly Expr[];
   readonly late: readonly Expr[];
@@ -124,7 +124,7 @@ export function planGuards(
   const first = conjuncts.findIndex((formula) => mentions(formula, own));
   const leading = first < 0 ? conjuncts.length : first;
   const behind = conjuncts.slice(leading);
-  const failing = isFree && !hiddenLate.some(canFail) ? behind.findIndex(canFail) : 0;
+  const failing = isInfallible && !hiddenLate.some(canFail) ? behind.findIndex(canFail) : 0;
   const movable = behind.slice(0, failing < 0 ? behind.length : failing).filter((formula) => !mentions(formula, own));
   return {
     early: [...hidden.filter((formula) => !mentions(formula, own)), ...conjuncts.slice(0, leading), ...movable],
@@ -132,7 +132,13 @@ export function planGuards(
   };
 }
 
-function judge(action: Action, late: readonly Expr[], instance: Instance, scope: Scope, visitor: Visitor): Code {
+function checkInstance(
+  action: Action,
+  late: readonly Expr[],
+  instance: Instance,
+  scope: Scope,
+  visitor: Visitor,
+): Code {
   const { routine } = scope;
   const skip = new Label("skip");
   const { bound } = action;
@@ -146,11 +152,11 @@ function judge(action: Action, late: readonly Expr[], instance: Instance, scope:
           ],
           [visitor.failed(instance), jump(skip)],
         );
-  return block(skip, [test, settle(action, scope), visitor.ready(instance, scope)]);
+  return block(skip, [test, materializeParameters(action, scope), visitor.ready(instance, scope)]);
 }
 
 /** Materializes the parameters that have not been needed in memory so far. */
-function settle({ parameters }: Action, { names }: Scope): Code {
+function materializeParameters({ parameters }: Action, { names }: Scope): Code {
   return parameters.map(({ local: name }) => {
     const value = names.get(name.id);
     if (value?.form !== "stored" || value.before.length === 0) return [];
@@ -168,7 +174,7 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
   const deliver = (from: Value, received: Value, instance: Instance): Code => {
     scope.names.set(sender.id, from);
     scope.names.set(content.id, received);
-    return judge(action, late, instance, scope, visitor);
+    return checkInstance(action, late, instance, scope, visitor);
   };
   const inFlight = eachEnvelopeTo(message, self, scope, deliver);
   if (!mayForge(message, scope)) return inFlight;
@@ -201,7 +207,11 @@ function eachEnvelopeTo(
         origin: { kind: "slot", plan, position, at },
       });
       return when(i32.eq(fieldOfCode(first, plan.to), self), [
-        when(isNext(plan, at, position), [local.set(from, fieldOfCode(first, plan.from)), content.before, inner]),
+        when(isDeliverable(plan, at, position), [
+          local.set(from, fieldOfCode(first, plan.from)),
+          content.before,
+          inner,
+        ]),
       ]);
     });
   }
@@ -247,7 +257,7 @@ function eachEnvelopeTo(
 }
 
 /** Whether a slot is deliverable: the first of its equal envelopes or, on a FIFO network, the head of its channel. */
-function isNext(plan: SlotsPlan, at: Address, position: Code): Code {
+function isDeliverable(plan: SlotsPlan, at: Address, position: Code): Code {
   const { discipline } = plan.network;
   if (discipline === "set") return i32.const(1);
   const before = i32.load(i32.sub(at.base, i32.const(4 * plan.width)), at.offset);
@@ -256,11 +266,11 @@ function isNext(plan: SlotsPlan, at: Address, position: Code): Code {
     const other = i32.shrU(i32.xor(i32.load(at.base, at.offset), before), shift);
     return i32.or(i32.eqz(position), i32.ne(other, i32.const(0)));
   }
-  return i32.or(i32.eqz(position), isOther(plan, at));
+  return i32.or(i32.eqz(position), differsFromPrevious(plan, at));
 }
 
 /** Whether a slot's code differs from the previous slot's. */
-function isOther(plan: SlotsPlan, at: Address): Code {
+function differsFromPrevious(plan: SlotsPlan, at: Address): Code {
   const base = i32.sub(at.base, i32.const(4 * plan.width));
   return Array.from({ length: plan.width }, (_none, cell) =>
     i32.ne(i32.load(at.base, at.offset + 4 * cell), i32.load(base, at.offset + 4 * cell)),
@@ -268,10 +278,10 @@ function isOther(plan: SlotsPlan, at: Address): Code {
 }
 
 /** Visits each distinct envelope that can be lost or duplicated. */
-function eachBefallen(action: Action, late: readonly Expr[], scope: Scope, visitor: Visitor): Code {
+function eachFaultTarget(action: Action, late: readonly Expr[], scope: Scope, visitor: Visitor): Code {
   const { routine } = scope;
-  const befalls = action.befalls ?? [];
-  const visit = (origin: Origin): Code => judge(action, late, { forged: false, origin }, scope, visitor);
+  const befalls = action.affectedMessages ?? [];
+  const visit = (origin: Origin): Code => checkInstance(action, late, { forged: false, origin }, scope, visitor);
   return routine.unit.plan.networks.map((plan): Code => {
     const messages = plan.messages.filter((message) => befalls.includes(message));
     if (messages.length === 0) return [];
@@ -282,7 +292,7 @@ function eachBefallen(action: Action, late: readonly Expr[], scope: Scope, visit
           .map((message) => i32.eq(tag, i32.const(tagBits(plan, message))))
           .reduce((sum, same) => i32.or(sum, same));
         const distinct =
-          plan.network.discipline === "set" ? i32.const(1) : i32.or(i32.eqz(position), isOther(plan, at));
+          plan.network.discipline === "set" ? i32.const(1) : i32.or(i32.eqz(position), differsFromPrevious(plan, at));
         return when(i32.and(wanted, distinct), visit({ kind: "slot", plan, position, at }));
       });
     }

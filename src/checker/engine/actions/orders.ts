@@ -2,7 +2,7 @@
  * Enumerates the orders in which rows are run to test whether the order matters: all permutations or, if there are too
  * many, the given order and its reverse.
  */
-import { mostComparedRows, type OrderProof } from "../../../language/ir/index.ts";
+import { maxComparedIterations, type OrderProof } from "../../../language/ir/index.ts";
 import type { Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
@@ -11,7 +11,7 @@ import { block, jump, jumpIf, Label, loop } from "../wasm/structure.ts";
 /** Maps a position to the index of the row at that position. */
 export type RowAt = (position: Code) => Code;
 
-export const asTheyCome: RowAt = (position) => position;
+export const identityOrder: RowAt = (position) => position;
 
 /** Runs `body` for each order. Order 0 is the given one. `rows` is repeatable code for the number of rows. */
 export function eachOrder(
@@ -26,7 +26,7 @@ export function eachOrder(
       body((position) => select(i32.sub(last, position), position, number), number),
     );
   }
-  const list = routine.temporary(mostComparedRows);
+  const list = routine.temporary(maxComparedIterations);
   const [number, rest, other, row] = [routine.local(), routine.local(), routine.local(), routine.local()];
   const cell = (position: Code): Code => i32.add(list.base, i32.shl(position, i32.const(2)));
   const rowAt: RowAt = (position) => i32.load(cell(position), list.offset);

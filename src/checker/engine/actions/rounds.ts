@@ -20,14 +20,14 @@ import { variableAt } from "../expressions/access.ts";
 import { eachForger } from "../expressions/sent.ts";
 import { contentType } from "../layout/plan.ts";
 import { channelAt, contentCount, contentFromOrdinal, endOrdinal, planOf } from "../network/envelopes.ts";
-import { isProper } from "../values/enumeration.ts";
+import { isValidOrdinal } from "../values/enumeration.ts";
 import { equalValues } from "../values/equality.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jumpIf, Label, when } from "../wasm/structure.ts";
 import { hasChoices } from "./choices.ts";
 import { compareOrders } from "./commute.ts";
 import type { Flow } from "./flow.ts";
-import { asTheyCome, type RowAt } from "./orders.ts";
+import { identityOrder, type RowAt } from "./orders.ts";
 import { execute } from "./statements.ts";
 
 /** `scope` refers to the working copy of the state. */
@@ -47,13 +47,13 @@ export function runRound(action: Action, scope: Scope, flow: Flow): Code {
       const row = routine.local();
       return [
         local.set(row, rowAt(position)),
-        memberInRow(kinds, row, scope, (kind, member) => takePart(kind, rounds, member, inner)),
+        memberInRow(kinds, row, scope, (kind, member) => runParticipant(kind, rounds, member, inner)),
       ];
     });
   const proof = proofOfRound(action, routine.unit.model);
   const chooses = hasChoices({ ...action, body: [] }, routine.unit.model);
   const check = proof === "text" ? [] : compareOrders(scope, flow, { run, count: i32.const(members), proof, chooses });
-  return [clear, check, run(asTheyCome, flow)];
+  return [clear, check, run(identityOrder, flow)];
 }
 
 /** Runs `body` for the process type of member number `row`. Members are numbered consecutively across `kinds`. */
@@ -78,7 +78,7 @@ function memberInRow(
 }
 
 /** Generates one process's part: all its handlers for this round whose guards hold, in declaration order. */
-function takePart(kind: ProcessKind, rounds: readonly RoundHandler[], scope: Scope, flow: Flow): Code {
+function runParticipant(kind: ProcessKind, rounds: readonly RoundHandler[], scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const handlers = rounds.filter(({ process }) => process === kind);
   const past: Scope = { ...scope, state: scope.past, changes: false };
@@ -137,21 +137,21 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
   const width = shapes.cells(type.value);
   const receiver = endOrdinal(routine, message.to, self);
   const { before, at } = channelAt(routine, past.state, message, i32.const(0), receiver);
-  const place = routine.temporary(Math.max(1, cells));
+  const buffer = routine.temporary(Math.max(1, cells));
   const held = routine.local();
-  const copied = [before, copyCells(place, at, cells)];
+  const copied = [before, copyCells(buffer, at, cells)];
   const forged = eachForger(message, past, (from) => {
     const { choices } = flow;
     assert(choices, "forging needs a choice stack");
     const [answer, row] = [routine.local(), routine.local()];
-    const option: Address = { base: local.get(row), offset: place.offset };
+    const option: Address = { base: local.get(row), offset: buffer.offset };
     const made = contentFromOrdinal(routine, message, answer);
     const inside = offsetBy(option, 4);
     const dense = shapes.isDense(content);
     return [
       local.set(
         row,
-        i32.add(place.base, i32.mul(endOrdinal(routine, message.from, cellOf(from)), i32.const(4 * width))),
+        i32.add(buffer.base, i32.mul(endOrdinal(routine, message.from, cellOf(from)), i32.const(4 * width))),
       ),
       choices.choose(answer, i32.const(contentCount(routine, message) + 1)),
       when(
@@ -160,7 +160,7 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
           local.set(answer, i32.sub(local.get(answer), i32.const(1))),
           made.before,
           // Skip ordinals that encode no valid content, because the interpreter does not enumerate them.
-          dense ? [] : jumpIf(i32.eqz(isProper(routine, made.value)), flow.blocked),
+          dense ? [] : jumpIf(i32.eqz(isValidOrdinal(routine, made.value)), flow.blocked),
           put(option, i32.const(1)),
           write(routine, inside, made.value),
         ],
@@ -169,9 +169,9 @@ function inboxOf(message: Message, past: Scope, flow: Flow): { readonly before: 
     ];
   });
   assert(planOf(routine, message).kind === "channels", "only round messages have inboxes");
-  if (cells !== 1) return { before: [copied, forged], value: stored(type, place) };
+  if (cells !== 1) return { before: [copied, forged], value: stored(type, buffer) };
   return {
-    before: [copied, forged, local.set(held, i32.load(place.base, place.offset))],
+    before: [copied, forged, local.set(held, i32.load(buffer.base, buffer.offset))],
     value: scalar(type, local.get(held), true),
   };
 }

@@ -5,11 +5,11 @@ import type { Binder, Expr } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { countedLoop, hold, scalar, stored } from "../code/values.ts";
-import { eachAssignment, mostAssignments } from "../expressions/comprehensions.ts";
+import { eachAssignment, maxAssignments } from "../expressions/comprehensions.ts";
 import { convertInto } from "../values/conversion.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
-import { asTheyCome, type RowAt } from "./orders.ts";
+import { identityOrder, type RowAt } from "./orders.ts";
 
 interface Rows {
   readonly collect: Code;
@@ -23,7 +23,7 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
   const { routine } = scope;
   const { shapes } = routine.unit;
   const [next, total] = [routine.local(), routine.local()];
-  let made: { values: readonly Value[]; cells: number; memory: Address; most: number } | undefined;
+  let made: { values: readonly Value[]; cells: number; memory: Address; maxRows: number } | undefined;
   const collecting = eachAssignment(binders, where, scope, () => {
     const values = binders.map(({ local: name }) => {
       const value = scope.names.get(name.id);
@@ -31,10 +31,10 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
       return value;
     });
     const cells = values.reduce((sum, value) => sum + shapes.cells(value.type), 0);
-    const possible = mostAssignments(binders, scope);
-    const most = Math.min(routine.unit.plan.room.rows, possible);
-    const memory = routine.temporary(Math.max(1, cells * most));
-    made = { values, cells, memory, most };
+    const possible = maxAssignments(binders, scope);
+    const maxRows = Math.min(routine.unit.plan.capacities.rows, possible);
+    const memory = routine.temporary(Math.max(1, cells * maxRows));
+    made = { values, cells, memory, maxRows };
     let offset = memory.offset;
     const write = values.map((value) => {
       const code = convertInto(routine, { base: local.get(next), offset }, value, value.type);
@@ -42,28 +42,28 @@ export function rowsOf(binders: readonly Binder[], where: Expr | undefined, scop
       return code;
     });
     return [
-      possible > most ? when(i32.geS(local.get(total), i32.const(most)), routine.needRoom("rows")) : [],
+      possible > maxRows ? when(i32.geS(local.get(total), i32.const(maxRows)), routine.capacityOverflow("rows")) : [],
       write,
       local.set(next, i32.add(local.get(next), i32.const(4 * cells))),
       local.set(total, i32.add(local.get(total), i32.const(1))),
     ];
   });
   const start = made?.memory.base ?? i32.const(0);
-  const each = (body: () => Code, rowAt = asTheyCome): Code => {
+  const each = (body: () => Code, rowAt = identityOrder): Code => {
     if (!made) return [];
     const { values, cells, memory } = made;
     const row = routine.local();
     return countedLoop(routine, i32.const(0), local.get(total), (position) => {
       let offset = memory.offset;
       const bind = values.map((value, at) => {
-        const place = { base: local.get(row), offset };
+        const address = { base: local.get(row), offset };
         offset += 4 * shapes.cells(value.type);
         const id = binders[at]?.local.id ?? 0;
         if (!shapes.isScalar(value.type)) {
-          scope.names.set(id, stored(value.type, place));
+          scope.names.set(id, stored(value.type, address));
           return [];
         }
-        const held = hold(routine, scalar(value.type, i32.load(place.base, place.offset)));
+        const held = hold(routine, scalar(value.type, i32.load(address.base, address.offset)));
         scope.names.set(id, held.value);
         return held.before;
       });

@@ -4,19 +4,19 @@ import type { Scope } from "../code/routine.ts";
 import { touchNetwork } from "../code/touched.ts";
 import { clearCells } from "../code/values.ts";
 import { contentType } from "../layout/plan.ts";
-import { doubleSlot, hasRoom, takeFromSlot } from "../network/changes.ts";
+import { duplicateSlot, hasCapacity, takeFromSlot } from "../network/changes.ts";
 import { bitAt, channelAt, planOf } from "../network/envelopes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label } from "../wasm/structure.ts";
 import { Choices, hasChoices } from "./choices.ts";
 import type { Flow } from "./flow.ts";
-import { shakeHands } from "./handshake.ts";
+import { completeHandshake } from "./handshake.ts";
 import type { Instance, Origin } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 import { execute } from "./statements.ts";
 
 /** The code for each stage and outcome of a branch. */
-interface Endings {
+interface BranchHooks {
   /** Runs before each branch, to make the working copy equal to the previous state. */
   readonly start: Code;
   readonly completed: Code;
@@ -27,7 +27,7 @@ interface Endings {
 }
 
 /** `scope` refers to the working copy, and its `past` to the state before the step. */
-export function runInstance(action: Action, instance: Instance, scope: Scope, endings: () => Endings): Code {
+export function runInstance(action: Action, instance: Instance, scope: Scope, makeHooks: () => BranchHooks): Code {
   const { routine } = scope;
   const { model } = routine.unit;
   const choices = hasChoices(action, model) ? new Choices(routine) : undefined;
@@ -41,36 +41,36 @@ export function runInstance(action: Action, instance: Instance, scope: Scope, en
         action.rounds ? runRound(action, scope, flow) : [],
         execute(action.body, scope, flow),
       ]),
-      shakeHands(action, scope, flow),
+      completeHandshake(action, scope, flow),
     ],
     jump(failed),
   );
-  const ends = endings();
-  const way: Code = [
-    ends.start,
+  const hooks = makeHooks();
+  const branch: Code = [
+    hooks.start,
     block(done, [
       block(failed, [
-        block(cut, [block(blocked, [body, ends.completed, jump(done)]), jump(done)]),
-        ends.cut,
+        block(cut, [block(blocked, [body, hooks.completed, jump(done)]), jump(done)]),
+        hooks.cut,
         jump(done),
       ]),
-      ends.failed,
+      hooks.failed,
     ]),
-    ends.end,
+    hooks.end,
   ];
-  return choices ? choices.everyWay(way) : way;
+  return choices ? choices.forEachBranch(branch) : branch;
 }
 
 /** Receives, loses or duplicates the envelope, before the body runs. */
 function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): Code {
   const { routine } = scope;
   const network = networkOf(origin, scope);
-  const doubles = action.kind === "duplication";
+  const duplicates = action.kind === "duplication";
   if (network.discipline === "set" && action.kind !== "loss") return [];
   touchNetwork(routine, network);
   switch (origin.kind) {
     case "slot": {
-      if (!doubles) return takeFromSlot(scope, origin.plan, origin.position);
+      if (!duplicates) return takeFromSlot(scope, origin.plan, origin.position);
       const [message] = origin.plan.messages;
       if (!message) return [];
       // Only the envelope's code is needed, because the capacity check depends on its sender and receiver alone.
@@ -81,11 +81,11 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
         to: i32.const(0),
         content: { form: "stored", type: contentType(message), before: [], at: origin.at, changes: false },
       } as const;
-      const room = hasRoom(scope, { envelope: bare, before: [], cells: [cell] }, network.slack);
+      const fits = hasCapacity(scope, { envelope: bare, before: [], cells: [cell] }, network.slack);
       return [
         local.set(cell, i32.load(origin.at.base, origin.at.offset)),
-        room ? jumpIf(i32.eqz(room), flow.blocked) : [],
-        doubleSlot(scope, origin.plan, origin.position, flow.blocked),
+        fits ? jumpIf(i32.eqz(fits), flow.blocked) : [],
+        duplicateSlot(scope, origin.plan, origin.position, flow.blocked),
       ];
     }
     case "bit": {
@@ -94,7 +94,7 @@ function useEnvelope(action: Action, origin: Origin, scope: Scope, flow: Flow): 
       return i32.store(at.base, i32.and(i32.load(at.base, at.offset), others), at.offset);
     }
     case "channel": {
-      if (doubles) return [];
+      if (duplicates) return [];
       const { before, at } = channelAt(routine, scope.state, origin.message, origin.from, origin.to);
       return [before, clearCells(at, 1 + routine.unit.shapes.cells(contentType(origin.message)))];
     }

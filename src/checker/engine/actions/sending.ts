@@ -9,7 +9,14 @@ import { touchNetwork } from "../code/touched.ts";
 import { cellOf, hold, keep, scalar, stored } from "../code/values.ts";
 import { isByzantine } from "../expressions/sent.ts";
 import { contentType } from "../layout/plan.ts";
-import { hasRoom, inFlight, insert, isThere, type Parcel, parcelOf } from "../network/changes.ts";
+import {
+  containsEnvelope,
+  type EncodedEnvelope,
+  encodeEnvelope,
+  hasCapacity,
+  inFlight,
+  insert,
+} from "../network/changes.ts";
 import { planOf } from "../network/envelopes.ts";
 import { check, convertInto } from "../values/conversion.ts";
 import { eachItem } from "../values/items.ts";
@@ -35,28 +42,28 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
     };
     return to.value.type.kind === "process" ? honest(to.value) : eachItem(routine, to.value, honest);
   };
-  const parcel = (receiver: Value): Parcel => {
+  const encodeFor = (receiver: Value): EncodedEnvelope => {
     const sender = cellOf(from.value);
-    return parcelOf(routine, { message, from: sender, to: cellOf(receiver), content: content.value });
+    return encodeEnvelope(routine, { message, from: sender, to: cellOf(receiver), content: content.value });
   };
   const before = [content.before, from.before, to.before];
   if (network.overflow === "drop" && !network.each && network.capacity !== undefined)
-    return [before, sendOrDrop(network.capacity, each, parcel, scope, flow)];
+    return [before, sendOrDrop(network.capacity, each, encodeFor, scope, flow)];
   return [
     before,
     each((receiver) => {
-      const item = parcel(receiver);
-      const room = hasRoom(scope, item);
+      const item = encodeFor(receiver);
+      const available = hasCapacity(scope, item);
       const put = insert(scope, item, flow.blocked);
-      if (!room) return [item.before, put];
-      if (network.overflow === "drop") return [item.before, when(room, put)];
+      if (!available) return [item.before, put];
+      if (network.overflow === "drop") return [item.before, when(available, put)];
       const full =
         network.overflow === "block"
           ? jump(flow.blocked)
           : network.overflow === "bound"
             ? jump(flow.cut)
             : routine.fail();
-      return [item.before, when(i32.eqz(room), full), put];
+      return [item.before, when(i32.eqz(available), full), put];
     }),
   ];
 }
@@ -68,33 +75,35 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
 function sendOrDrop(
   capacity: number,
   each: (body: (receiver: Value) => Code) => Code,
-  parcel: (receiver: Value) => Parcel,
+  encodeFor: (receiver: Value) => EncodedEnvelope,
   scope: Scope,
   flow: Flow,
 ): Code {
   const { routine } = scope;
   const { choices } = flow;
   assert(choices, "dropping needs a choice stack");
-  const [left, room, answer] = [routine.local(), routine.local(), routine.local()];
-  const takesRoom = (item: Parcel): Code =>
-    planOf(routine, item.envelope.message).network.discipline === "set" ? i32.eqz(isThere(scope, item)) : i32.const(1);
+  const [left, available, answer] = [routine.local(), routine.local(), routine.local()];
+  const needsSlot = (item: EncodedEnvelope): Code =>
+    planOf(routine, item.envelope.message).network.discipline === "set"
+      ? i32.eqz(containsEnvelope(scope, item))
+      : i32.const(1);
   let space: Code = i32.const(0);
   const counting = each((receiver) => {
-    const item = parcel(receiver);
+    const item = encodeFor(receiver);
     space = i32.sub(i32.const(capacity), inFlight(scope, item, true));
-    return [item.before, local.set(left, i32.add(local.get(left), takesRoom(item)))];
+    return [item.before, local.set(left, i32.add(local.get(left), needsSlot(item)))];
   });
   const sending = each((receiver) => {
-    const item = parcel(receiver);
+    const item = encodeFor(receiver);
     const put = insert(scope, item, flow.blocked);
-    const keepIt = [put, local.set(room, i32.sub(local.get(room), i32.const(1)))];
+    const keepIt = [put, local.set(available, i32.sub(local.get(available), i32.const(1)))];
     return [
       item.before,
-      when(takesRoom(item), [
+      when(needsSlot(item), [
         when(
-          i32.geS(local.get(room), local.get(left)),
+          i32.geS(local.get(available), local.get(left)),
           keepIt,
-          when(i32.gtS(local.get(room), i32.const(0)), [
+          when(i32.gtS(local.get(available), i32.const(0)), [
             choices.choose(answer, i32.const(2)),
             when(i32.eqz(local.get(answer)), keepIt),
           ]),
@@ -103,12 +112,12 @@ function sendOrDrop(
       ]),
     ];
   });
-  const none = i32.gtS(i32.const(0), local.get(room));
+  const none = i32.gtS(i32.const(0), local.get(available));
   return [
     local.set(left, i32.const(0)),
     counting,
-    local.set(room, space),
-    when(none, local.set(room, i32.const(0))),
+    local.set(available, space),
+    when(none, local.set(available, i32.const(0))),
     sending,
   ];
 }

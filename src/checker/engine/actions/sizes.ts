@@ -5,10 +5,10 @@
 import { type Action, conjunctsOf, type Define, type Expr, partsOf, type Stmt } from "../../../language/ir/index.ts";
 
 /** The unrolling budget, in IR nodes over all members. */
-const mostNodes = 1600;
+const maxNodes = 1600;
 
-export function isWorthRepeating(action: Action, members: number): boolean {
-  return members === 1 || members * sizeOfAction(action) <= mostNodes;
+export function shouldUnroll(action: Action, members: number): boolean {
+  return members === 1 || members * sizeOfAction(action) <= maxNodes;
 }
 
 const defines = new WeakMap<Define, number>();

@@ -19,7 +19,7 @@ import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
 import { statementsChoose } from "./choices.ts";
 import { compareOrders } from "./commute.ts";
-import { see } from "./coverage-marks.ts";
+import { setMark } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
 import type { RowAt } from "./orders.ts";
 import { rowsOf } from "./rows.ts";
@@ -135,10 +135,12 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
   const { shapes } = routine.unit;
   const { binders, where } = statement;
   assert(flow.choices, "a pick needs a choice stack");
-  const [ways, chosen, at] = [routine.local(), routine.local(), routine.local()];
+  const [candidates, chosen, at] = [routine.local(), routine.local(), routine.local()];
   const found = new Label("picked");
-  const counting = eachAssignment(binders, where, scope, () => local.set(ways, i32.add(local.get(ways), i32.const(1))));
-  let picked: { value: Value; place?: Address; index?: number; name: number }[] = [];
+  const counting = eachAssignment(binders, where, scope, () =>
+    local.set(candidates, i32.add(local.get(candidates), i32.const(1))),
+  );
+  let picked: { value: Value; address?: Address; index?: number; name: number }[] = [];
   const searching = eachAssignment(binders, where, scope, () => {
     picked = binders.map(({ local: name }) => {
       const value = scope.names.get(name.id);
@@ -146,10 +148,10 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
       if (shapes.isScalar(value.type)) return { value, index: routine.local(), name: name.id };
       return { value, place: routine.temporary(shapes.cells(value.type)), name: name.id };
     });
-    const take = picked.map(({ value, place, index }) =>
+    const take = picked.map(({ value, address, index }) =>
       index !== undefined
         ? local.set(index, cellOf(value))
-        : convertInto(routine, place ?? routine.at(0), value, value.type),
+        : convertInto(routine, address ?? routine.at(0), value, value.type),
     );
     return [
       when(i32.eq(local.get(at), local.get(chosen)), [take, jump(found)]),
@@ -158,20 +160,20 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
   });
   const none = jump(flow.blocked);
   if (picked.length === 0) return [searching, none];
-  for (const { value, place, index, name } of picked) {
+  for (const { value, address, index, name } of picked) {
     scope.names.set(
       name,
-      index !== undefined ? fromLocal(value.type, index) : stored(value.type, place ?? offsetBy(routine.at(0), 0)),
+      index !== undefined ? fromLocal(value.type, index) : stored(value.type, address ?? offsetBy(routine.at(0), 0)),
     );
   }
   return [
     when(i32.eqz(flow.choices.isKnown), [
-      local.set(ways, i32.const(0)),
+      local.set(candidates, i32.const(0)),
       counting,
-      jumpIf(i32.eqz(local.get(ways)), flow.blocked),
-      scope.trial || flow.trial ? [] : seePick(statement, ways, routine),
+      jumpIf(i32.eqz(local.get(candidates)), flow.blocked),
+      scope.trial || flow.trial ? [] : markPick(statement, candidates, routine),
     ]),
-    flow.choices.choose(chosen, local.get(ways)),
+    flow.choices.choose(chosen, local.get(candidates)),
     local.set(at, i32.const(0)),
     block(found, searching),
     execute(statement.body, scope, flow),
@@ -179,8 +181,8 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
 }
 
 /** Sets the coverage marks for a `pick`: that it had a candidate, and that it had several. */
-function seePick(statement: Extract<Stmt, { kind: "pick" }>, ways: number, { unit }: Routine): Code {
-  const several = see(unit, ({ picks }) => picks.get(statement)?.several);
-  const reached = see(unit, ({ picks }) => picks.get(statement)?.reached);
-  return reached.length === 0 ? [] : [reached, when(i32.gtS(local.get(ways), i32.const(1)), several)];
+function markPick(statement: Extract<Stmt, { kind: "pick" }>, candidates: number, { unit }: Routine): Code {
+  const several = setMark(unit, ({ picks }) => picks.get(statement)?.several);
+  const reached = setMark(unit, ({ picks }) => picks.get(statement)?.reached);
+  return reached.length === 0 ? [] : [reached, when(i32.gtS(local.get(candidates), i32.const(1)), several)];
 }

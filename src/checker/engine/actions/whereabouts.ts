@@ -13,57 +13,57 @@ import { when } from "../wasm/structure.ts";
 import { planGuards } from "./instances.ts";
 
 /** A requirement that a variable has a particular value. */
-interface Place {
+interface RequiredValue {
   readonly variable: Variable;
   readonly value: number;
 }
 
 /** An action and the index of its function. */
-interface Compiled {
+interface CompiledAction {
   readonly action: Action;
   readonly index: number;
 }
 
 /** With fewer actions keyed on one variable, testing each guard is cheaper than building the bitmap. */
-const fewActions = 12;
-const mostPlaces = 2 ** 16;
+const minDispatchActions = 12;
+const maxDispatchValues = 2 ** 16;
 
 /** Generates calls, in order, to all actions that may be enabled in `state`. */
-export function callActions(routine: Routine, actions: readonly Compiled[], state: Code): Code {
-  const places = new Map(actions.map(({ action }) => [action, placeOf(action)]));
-  const noted = new Map<Variable, Notes>();
-  for (const place of places.values()) {
-    const waiting = [...places.values()].filter((other) => other?.variable === place?.variable);
-    if (place && waiting.length >= fewActions && !noted.has(place.variable))
-      noted.set(place.variable, new Notes(routine, place.variable, state));
+export function callActions(routine: Routine, actions: readonly CompiledAction[], state: Code): Code {
+  const requiredValues = new Map(actions.map(({ action }) => [action, requiredValueOf(action)]));
+  const bitmaps = new Map<Variable, ValueBitmap>();
+  for (const required of requiredValues.values()) {
+    const waiting = [...requiredValues.values()].filter((other) => other?.variable === required?.variable);
+    if (required && waiting.length >= minDispatchActions && !bitmaps.has(required.variable))
+      bitmaps.set(required.variable, new ValueBitmap(routine, required.variable, state));
   }
   const code: Code[] = [];
-  let run: { readonly notes: Notes; readonly word: number; mask: number; readonly calls: Code[] } | undefined;
+  let run: { readonly bitmap: ValueBitmap; readonly word: number; mask: number; readonly calls: Code[] } | undefined;
   const end = (): void => {
-    if (run) code.push(when(i32.and(run.notes.word(run.word), i32.const(run.mask)), run.calls));
+    if (run) code.push(when(i32.and(run.bitmap.word(run.word), i32.const(run.mask)), run.calls));
     run = undefined;
   };
   for (const { action, index } of actions) {
-    const place = places.get(action);
-    const notes = place && noted.get(place.variable);
-    if (!notes) {
+    const required = requiredValues.get(action);
+    const bitmap = required && bitmaps.get(required.variable);
+    if (!bitmap) {
       end();
       code.push(call(index));
       continue;
     }
-    const { word, bit } = notes.bitOf(place.value);
-    if (run?.notes !== notes || run.word !== word) end();
-    run ??= { notes, word, mask: 0, calls: [] };
+    const { word, bit } = bitmap.bitOf(required.value);
+    if (run?.bitmap !== bitmap || run.word !== word) end();
+    run ??= { bitmap, word, mask: 0, calls: [] };
     run.mask |= 1 << bit;
-    run.calls.push(when(i32.and(notes.word(word), i32.const(1 << bit)), call(index)));
+    run.calls.push(when(i32.and(bitmap.word(word), i32.const(1 << bit)), call(index)));
   }
   end();
-  const all = [...noted.values()];
-  return [all.map((notes) => notes.note()), code, all.map((notes) => notes.forget())];
+  const all = [...bitmaps.values()];
+  return [all.map((bitmap) => bitmap.fill()), code, all.map((bitmap) => bitmap.clear())];
 }
 
 /** A bitmap in memory with one bit per value of a variable, set if the variable has that value for some member. */
-class Notes {
+class ValueBitmap {
   readonly #routine: Routine;
   readonly #variable: Variable;
   readonly #state: Code;
@@ -86,7 +86,7 @@ class Notes {
 
   word = (word: number): Code => i32.load(i32.const(this.#bits), 4 * word);
 
-  note(): Code {
+  fill(): Code {
     const at = this.#routine.local();
     return this.#each((value) => [
       local.set(at, value),
@@ -98,7 +98,7 @@ class Notes {
     ]);
   }
 
-  forget = (): Code => this.#each((value) => i32.store(wordAt(value), i32.const(0), this.#bits));
+  clear = (): Code => this.#each((value) => i32.store(wordAt(value), i32.const(0), this.#bits));
 
   /** Runs `body` with the variable's value for each member, offset to start at 0. */
   #each(body: (value: Code) => Code): Code {
@@ -129,20 +129,20 @@ function valuesOf({ type }: Variable): { readonly low: number; readonly count: n
 }
 
 /** Finds a required variable value that the action tests before anything that could fail. */
-function placeOf(action: Action): Place | undefined {
+function requiredValueOf(action: Action): RequiredValue | undefined {
   for (const formula of planGuards(action).early) {
-    const place = placeIn(formula);
-    if (place) return place;
+    const required = requiredValueIn(formula);
+    if (required) return required;
     if (canFail(formula)) return undefined;
   }
   return undefined;
 }
 
-function placeIn(formula: Expr): Place | undefined {
-  if (formula.kind === "is") return placed(formula.operand, formula.caseIndex);
+function requiredValueIn(formula: Expr): RequiredValue | undefined {
+  if (formula.kind === "is") return asRequiredValue(formula.operand, formula.caseIndex);
   if (formula.kind !== "compare" || formula.operator !== "=") return undefined;
   const { left, right } = formula;
-  return placed(left, constantOf(right)) ?? placed(right, constantOf(left));
+  return asRequiredValue(left, constantOf(right)) ?? asRequiredValue(right, constantOf(left));
 }
 
 /** Returns the first cell of a constant expression, if it is one. */
@@ -151,9 +151,9 @@ function constantOf(expr: Expr): number | undefined {
   return expr.kind === "construct" && expr.arguments.length === 0 ? expr.caseIndex : undefined;
 }
 
-function placed(read: Expr, value: number | undefined): Place | undefined {
+function asRequiredValue(read: Expr, value: number | undefined): RequiredValue | undefined {
   if (value === undefined || read.kind !== "read" || (read.owner && read.owner.kind !== "self")) return undefined;
   const { variable } = read;
   const { low, count } = valuesOf(variable);
-  return value >= low && value < low + count && count <= mostPlaces ? { variable, value } : undefined;
+  return value >= low && value < low + count && count <= maxDispatchValues ? { variable, value } : undefined;
 }

@@ -87,9 +87,9 @@ export interface CompileOptions {
   /** The sets of symmetric members. If present, successors are reduced by symmetry. */
   readonly sorts?: readonly Sort[];
   /** Whether to report the permutation that produced each representative. */
-  readonly tellsRenaming?: boolean;
+  readonly reportsRenaming?: boolean;
   /** The maximum number of cached results per property. If absent, nothing is memoized. */
-  readonly remembered?: number;
+  readonly maxMemoEntries?: number;
   /** Whether full states are compared instead of fingerprints. */
   readonly exact?: boolean;
   /** Whether to record coverage marks. */
@@ -152,7 +152,7 @@ export interface CompiledModel {
    */
   readonly properties: ReadonlyMap<number, number>;
   /** For each checked refinement, where the images of the last step are stored. */
-  readonly images: ReadonlyMap<number, ImagePlace>;
+  readonly images: ReadonlyMap<number, ImageBuffer>;
   /**
    * With `sorts`, either this or `orbits` is present. This one replaces a successor with its orbit's representative.
    */
@@ -164,7 +164,7 @@ export interface CompiledModel {
 }
 
 /** Two adjacent images in the private area: of the states before and after a step. */
-export interface ImagePlace {
+export interface ImageBuffer {
   readonly offset: number;
   /** The abstract model's layout, in which images are packed. */
   readonly layout: Layout;
@@ -190,10 +190,10 @@ export interface Representatives {
    * representatives.
    */
   readonly gaveUp: number | undefined;
-  readonly renaming?: ToldRenaming;
+  readonly renaming?: ReportedRenaming;
 }
 
-export interface ToldRenaming {
+export interface ReportedRenaming {
   /**
    * The address of the permutation: one word per member, holding the number of its image. Entries for fixed members may
    * be left unwritten.

@@ -6,7 +6,7 @@
 import type { Message, Variable } from "../../../language/ir/index.ts";
 import { cellsOfNetwork, cellsOfVariable, type NetworkPlan, type Plan, type SlotsPlan } from "../layout/plan.ts";
 
-export class Reads {
+export class ReadSet {
   readonly #plan: Plan;
   /** The mask of the bits read, by cell. */
   readonly #cells = new Map<number, number>();
@@ -40,7 +40,7 @@ export class Reads {
   }
 
   /** Merges another read set for the same state. */
-  add(others: Reads): void {
+  add(others: ReadSet): void {
     for (const [cell, bits] of others.#cells) this.#addBits(cell, bits);
     for (const [network, messages] of others.#inSlots) for (const each of messages) this.addMessage(each, network);
     if (others.everything) this.everything = true;

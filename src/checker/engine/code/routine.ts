@@ -7,13 +7,13 @@
 import { assert } from "../../../base/source/index.ts";
 import type { Action, CoverageMarks, Expr, Message, Model, Variable } from "../../../language/ir/index.ts";
 import type { Plan } from "../layout/plan.ts";
-import { type RoomFor, roomNumber } from "../layout/room.ts";
+import { type CapacityName, capacityId } from "../layout/room.ts";
 import type { Shapes } from "../layout/shapes.ts";
 import { type Code, call, global, i32, type ValueType } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
 import { block, jump, Label, resolve } from "../wasm/structure.ts";
 import type { Runtime } from "./compiled-model.ts";
-import type { Reads } from "./reads.ts";
+import type { ReadSet } from "./reads.ts";
 import type { Address, Value } from "./representation.ts";
 
 /** The write set of an action's code (see `touched.ts`). */
@@ -23,7 +23,7 @@ export interface Touched {
 }
 
 /** The coverage marks and their location. */
-interface MarkPlace {
+interface MarkBuffer {
   readonly marks: CoverageMarks;
   /** The byte offset in the private area. */
   readonly offset: number;
@@ -37,7 +37,7 @@ export interface DefinitionFunction {
   /** The address at which the function leaves its result. */
   readonly answer: Address;
   readonly fails: boolean;
-  readonly reads: { readonly state: Reads; readonly past: Reads };
+  readonly reads: { readonly state: ReadSet; readonly past: ReadSet };
 }
 
 /** State shared by all functions of a compiled model. */
@@ -57,9 +57,9 @@ export interface Compilation {
    */
   readonly someCompletes: (actions: readonly Action[], process: Expr | undefined, scope: Scope) => Code;
   /** The maximum number of cached results per property, or undefined if memoization is off. */
-  readonly remembered: number | undefined;
+  readonly maxMemoEntries: number | undefined;
   /** Absent if coverage is not recorded. */
-  readonly marks?: MarkPlace;
+  readonly marks?: MarkBuffer;
   /** An i64 global: the number of branches cut off. */
   readonly cut: number;
   /** With symmetry reduction: an i32 global, nonzero once a quantifier's body has failed for some symmetric member. */
@@ -107,7 +107,7 @@ export class Routine {
   /** Whether the function can fail outside any `trying` block. */
   fails = false;
   /** The read set of each state, keyed by the code for its address. Undefined if reads are not being recorded. */
-  reads: ReadonlyMap<Code, Reads> | undefined;
+  reads: ReadonlyMap<Code, ReadSet> | undefined;
 
   constructor(unit: Compilation, builder: FunctionBuilder) {
     this.unit = unit;
@@ -124,7 +124,7 @@ export class Routine {
   }
 
   /** Returns the read set for the state at this address, if reads are being recorded. */
-  readsOf(state: Code): Reads | undefined {
+  readsOf(state: Code): ReadSet | undefined {
     const reads = this.reads?.get(state);
     assert(reads || !this.reads, "every state that is read has a read set");
     return reads;
@@ -141,19 +141,19 @@ export class Routine {
   /** Generates a failure, such as a missing key or an out-of-range value. Each call creates a new site. */
   fail(): Code {
     const { runtime, sites } = this.unit;
-    return [global.set(runtime.site, i32.const(sites.take())), this.failAgain()];
+    return [global.set(runtime.site, i32.const(sites.take())), this.propagateFailure()];
   }
 
   /** Propagates the failure of a called function, which has already set the site. */
-  failAgain(): Code {
+  propagateFailure(): Code {
     if (this.#failing === this.#outermost) this.fails = true;
     return jump(this.#failing);
   }
 
   /** Generates a capacity overflow. It ends the branch and invalidates all results so far. */
-  needRoom(name: RoomFor): Code {
+  capacityOverflow(name: CapacityName): Code {
     const { runtime, model } = this.unit;
-    return [call(runtime.crowded, i32.const(roomNumber(model, name))), this.fail()];
+    return [call(runtime.crowded, i32.const(capacityId(model, name))), this.fail()];
   }
 
   /** Generates `body` with a failure handler: `failed` runs if it fails. */

@@ -50,8 +50,8 @@ export function restore(routine: Routine, touched: Touched, to: Code, from: Code
   const [some] = touched.own;
   if (!some?.process) return code;
   assert(self, "per-process variables need `self`");
-  const place = plan.variables.get(some);
-  assert(place, "every variable has a layout");
+  const location = plan.variables.get(some);
+  assert(location, "every variable has a layout");
   const distance = routine.local();
   const own = [...touched.own].flatMap((variable) => {
     const start = plan.variables.get(variable)?.cell ?? 0;
@@ -60,7 +60,7 @@ export function restore(routine: Routine, touched: Touched, to: Code, from: Code
   const member = i32.sub(self, i32.const(shapes.firstOf(some.process)));
   return [
     code,
-    local.set(distance, i32.mul(member, i32.const(4 * place.stride))),
+    local.set(distance, i32.mul(member, i32.const(4 * location.stride))),
     runsOf(own).map(({ first, count }) =>
       copyCells(
         { base: i32.add(to, local.get(distance)), offset: 4 * first },

@@ -84,11 +84,11 @@ export function part(routine: Routine, value: Value, type: Type, offset: number)
 }
 
 /** Copies and comparisons of up to this many cells are unrolled. */
-const fewCells = 96;
+const maxUnrolledCells = 96;
 
 export function copyCells(to: Address, from: Address, cells: number): Code {
   if (cells === 0) return [];
-  if (cells > fewCells) return memory.copy(addressCode(to), addressCode(from), i32.const(4 * cells));
+  if (cells > maxUnrolledCells) return memory.copy(addressCode(to), addressCode(from), i32.const(4 * cells));
   const code: Code[] = [];
   let cell = 0;
   for (; cell + 4 <= cells; cell += 4)
@@ -103,7 +103,7 @@ export function copyCells(to: Address, from: Address, cells: number): Code {
 
 export function clearCells(to: Address, cells: number): Code {
   if (cells === 0) return [];
-  if (cells > fewCells) return memory.fill(addressCode(to), i32.const(0), i32.const(4 * cells));
+  if (cells > maxUnrolledCells) return memory.fill(addressCode(to), i32.const(0), i32.const(4 * cells));
   const code: Code[] = [];
   let cell = 0;
   for (; cell + 1 < cells; cell += 2) code.push(i64.store(to.base, i64.const(0), to.offset + 4 * cell));
@@ -115,7 +115,7 @@ export function clearCells(to: Address, cells: number): Code {
 export function sameCells(routine: Routine, left: Address, right: Address, cells: number): Code {
   if (cells === 0) return i32.const(1);
   if (cells === 1) return i32.eq(load(left), load(right));
-  if (cells <= fewCells) {
+  if (cells <= maxUnrolledCells) {
     const parts: Code[] = [];
     let cell = 0;
     for (; cell + 1 < cells; cell += 2) {

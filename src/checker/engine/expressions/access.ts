@@ -22,30 +22,30 @@ export function variableAt(
 ): { readonly before: Code; readonly at: Address } {
   const { routine } = scope;
   const { plan, shapes } = routine.unit;
-  const place = plan.variables.get(variable);
-  assert(place, "every variable has a layout");
+  const location = plan.variables.get(variable);
+  assert(location, "every variable has a layout");
   const reads = routine.readsOf(scope.state);
   if (!owner || !variable.process) {
     reads?.addVariable(variable);
-    return { before: [], at: { base: scope.state, offset: 4 * place.cell } };
+    return { before: [], at: { base: scope.state, offset: 4 * location.cell } };
   }
   const first = shapes.firstOf(variable.process);
   if (owner.form === "scalar" && owner.constant !== undefined) {
     reads?.addVariable(variable, owner.constant - first);
     return {
       before: [],
-      at: { base: scope.state, offset: 4 * (place.cell + (owner.constant - first) * place.stride) },
+      at: { base: scope.state, offset: 4 * (location.cell + (owner.constant - first) * location.stride) },
     };
   }
   reads?.addVariable(variable);
   const base = routine.local();
   const distance = i32.mul(
     first === 0 ? cellOf(owner) : i32.sub(cellOf(owner), i32.const(first)),
-    i32.const(4 * place.stride),
+    i32.const(4 * location.stride),
   );
   return {
     before: local.set(base, i32.add(scope.state, distance)),
-    at: { base: local.get(base), offset: 4 * place.cell },
+    at: { base: local.get(base), offset: 4 * location.cell },
   };
 }
 
@@ -166,7 +166,7 @@ export function readSlice(expr: Extract<Expr, { kind: "slice" }>, scope: Scope):
   const { type } = sequence.value;
   if (type.kind === "never") return sequence.value;
   assert(type.kind === "seq", "only sequences can be sliced");
-  const [start, end, most] = [routine.local(), routine.local(), routine.local()];
+  const [start, end, limit] = [routine.local(), routine.local(), routine.local()];
   const low = evaluate(expr.low, scope);
   const high = evaluate(expr.high, scope);
   const bounds: Code = [
@@ -177,8 +177,8 @@ export function readSlice(expr: Extract<Expr, { kind: "slice" }>, scope: Scope):
     local.set(end, select(tagOf(sequence.value), local.get(end), i32.gtS(local.get(end), tagOf(sequence.value)))),
     // Clamp far-out bounds, so that they neither overflow nor address invalid memory.
     local.set(end, select(i32.const(0), local.get(end), i32.ltS(local.get(end), i32.const(0)))),
-    local.set(most, i32.add(tagOf(sequence.value), i32.const(1))),
-    local.set(start, select(local.get(most), local.get(start), i32.gtS(local.get(start), local.get(most)))),
+    local.set(limit, i32.add(tagOf(sequence.value), i32.const(1))),
+    local.set(start, select(local.get(limit), local.get(start), i32.gtS(local.get(start), local.get(limit)))),
     // From here on, `end` holds the number of items.
     local.set(end, i32.add(i32.sub(local.get(end), local.get(start)), i32.const(1))),
     local.set(end, select(i32.const(0), local.get(end), i32.ltS(local.get(end), i32.const(0)))),
@@ -222,7 +222,7 @@ export function withChanges(expr: Extract<Expr, { kind: "with" }>, scope: Scope)
 }
 
 /** Returns the address of the part at `path` in a stored value. The code fails if the part does not exist. */
-export function placeOf(
+export function addressOfPath(
   whole: Extract<Value, { form: "stored" }>,
   path: readonly PathStep[],
   scope: Scope,
@@ -276,6 +276,6 @@ export function writePath(
   value: Value,
   scope: Scope,
 ): Code {
-  const { before, type, at } = placeOf(whole, path, scope);
+  const { before, type, at } = addressOfPath(whole, path, scope);
   return [before, convertInto(scope.routine, at, value, type)];
 }

@@ -28,8 +28,8 @@ export function branches(scope: Scope, values: readonly Value[], choose: (codes:
 }
 
 /** Whether an expression cannot fail and is cheaper to evaluate unconditionally than a mispredicted branch. */
-export const isAtHand = (expr: Expr): boolean =>
-  ["literal", "member", "local", "construct"].includes(expr.kind) && partsOf(expr).every(isAtHand);
+export const isTrivial = (expr: Expr): boolean =>
+  ["literal", "member", "local", "construct"].includes(expr.kind) && partsOf(expr).every(isTrivial);
 
 export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Value {
   const held = hold(scope.routine, evaluate(expr.subject, scope));
@@ -38,7 +38,7 @@ export function match(expr: Extract<Expr, { kind: "match" }>, scope: Scope): Val
     return evaluate(arm.body, scope);
   });
   const type = values.map((value) => value.type).reduce(joinTypes);
-  const isTable = expr.arms.every(({ body, binds }) => isAtHand(body) && !binds.some(Boolean));
+  const isTable = expr.arms.every(({ body, binds }) => isTrivial(body) && !binds.some(Boolean));
   if (!isTable || !scope.routine.unit.shapes.isScalar(type))
     return branches(scope, values, (codes) => [held.before, selectArm(expr.arms, held.value, codes)]);
   const cells = values.map((value) => cellOf(convert(scope.routine, value, type)));

@@ -9,7 +9,7 @@ import { after, cellOf, clearCells, constant, hold, load, part, put, scalar, sto
 import { isWide, joinTypes, type SetType, type Shapes } from "../layout/shapes.ts";
 import { absolute, combineBits, sumWithin } from "../values/arithmetic.ts";
 import { convert, convertInto, fits } from "../values/conversion.ts";
-import { boundsOf, clamped, fromWide, mostCell, wideOf } from "../values/integers.ts";
+import { boundsOf, clamped, fromWide, maxCell, wideOf } from "../values/integers.ts";
 import { eachItem, sizeCode } from "../values/items.ts";
 import { insertSorted, positionOf, removeAt } from "../values/lists.ts";
 import { tagOf } from "../values/ordinals.ts";
@@ -52,8 +52,8 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
       const held = hold(routine, first);
       const { item } = held.value.type.kind === "set" ? held.value.type : { item: undefined };
       const { low, high } = item?.kind === "int" ? item : { low: 0, high: 0 };
-      const most = item ? shapes.space(item) : 0;
-      const times = (bound: number): number => (bound === 0 ? 0 : bound * most);
+      const maxCount = item ? shapes.space(item) : 0;
+      const times = (bound: number): number => (bound === 0 ? 0 : bound * maxCount);
       const sum = sumWithin(routine, { low: Math.min(0, times(low)), high: Math.max(0, times(high)) });
       return after([held.before, sum.start, eachItem(routine, held.value, sum.add)], sum.value);
     }
@@ -103,7 +103,7 @@ export function builtin(expr: BuiltinCall, scope: Scope): Value {
 
 function largest(type: Type, { routine }: Scope): number {
   const { shapes } = routine.unit;
-  if (type.kind === "set") return Math.min(type.max ?? mostCell, shapes.space(type.item), mostCell);
+  if (type.kind === "set") return Math.min(type.max ?? maxCell, shapes.space(type.item), maxCell);
   if (type.kind === "map") return shapes.space(type.key);
   return type.kind === "seq" || type.kind === "bag" ? type.max : 0;
 }
@@ -237,15 +237,15 @@ function indexOf(sequence: Value, item: Value, { routine }: Scope): Value {
   const [list, held] = [hold(routine, sequence), hold(routine, item)];
   const test = fits(routine, held.value, type.item);
   const same = hold(routine, convert(routine, held.value, type.item));
-  const place = routine.local();
+  const position = routine.local();
   return scalar({ kind: "int", low: 1, high: Math.max(1, type.max) }, [
     list.before,
     held.before,
     test ? when(i32.eqz(test), routine.fail()) : [],
     same.before,
-    local.set(place, i32.add(positionOf(routine, list.value, type.item, same.value), i32.const(1))),
-    when(i32.eqz(local.get(place)), routine.fail()),
-    local.get(place),
+    local.set(position, i32.add(positionOf(routine, list.value, type.item, same.value), i32.const(1))),
+    when(i32.eqz(local.get(position)), routine.fail()),
+    local.get(position),
   ]);
 }
 
@@ -300,7 +300,7 @@ function add(collection: Value, item: Value, scope: Scope): Value {
   assert(type.kind === "set" || type.kind === "seq" || type.kind === "bag", "items are added only to collections");
   const inner = joinTypes(type.item, item.type);
   if (type.kind === "set") {
-    const max = mostItems(type, inner, shapes);
+    const max = maxItemsOf(type, inner, shapes);
     const wide: SetType = max === undefined ? { kind: "set", item: inner } : { kind: "set", item: inner, max: max + 1 };
     return withItem(routine, convert(routine, collection, wide), convert(routine, item, inner));
   }
@@ -317,7 +317,7 @@ function add(collection: Value, item: Value, scope: Scope): Value {
 }
 
 /** Returns an upper bound on the size of a set, if one is known or its representation needs one. */
-function mostItems(type: SetType, inner: Type, shapes: Shapes): number | undefined {
+function maxItemsOf(type: SetType, inner: Type, shapes: Shapes): number | undefined {
   if (type.item.kind === "never") return 0;
   if (type.max !== undefined) return type.max;
   const form = shapes.setForm({ kind: "set", item: inner });

@@ -12,7 +12,7 @@ import { after, cellOf, clearCells, constant, hold, keep, load, put, scalar, sto
 import { sumWithin } from "../values/arithmetic.ts";
 import { convert, convertInto, fits } from "../values/conversion.ts";
 import { eachOf } from "../values/enumeration.ts";
-import { boundsOf, eachInteger, mostCell } from "../values/integers.ts";
+import { boundsOf, eachInteger, maxCell } from "../values/integers.ts";
 import { eachItem } from "../values/items.ts";
 import { equality } from "../values/lists.ts";
 import { rank } from "../values/ordinals.ts";
@@ -21,7 +21,7 @@ import { withItem } from "../values/sets.ts";
 import { eachSubset } from "../values/subsets.ts";
 import { type Code, i32, local, select } from "../wasm/instructions.ts";
 import { block, jump, Label, when } from "../wasm/structure.ts";
-import { isAtHand } from "./branching.ts";
+import { isTrivial } from "./branching.ts";
 
 /**
  * Generates a loop over a domain's items in order. Types, ranges and subsets are enumerated without building a set.
@@ -81,14 +81,14 @@ export function eachAssignment(
 }
 
 /** Returns an upper bound on the number of assignments, or Infinity if none is known. */
-export function mostAssignments(binders: readonly Binder[], scope: Scope): number {
+export function maxAssignments(binders: readonly Binder[], scope: Scope): number {
   const { shapes } = scope.routine.unit;
   return binders.reduce((product, { domain, local: name }) => {
     const { type } = domain;
     if (type.kind === "seq" || type.kind === "bag") return product * type.max;
     const item = scope.names.get(name.id)?.type ?? name.type;
-    const most = type.kind === "set" ? (type.max ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY;
-    return product * Math.min(most, shapes.space(item));
+    const maxCount = type.kind === "set" ? (type.max ?? Number.POSITIVE_INFINITY) : Number.POSITIVE_INFINITY;
+    return product * Math.min(maxCount, shapes.space(item));
   }, 1);
 }
 
@@ -99,8 +99,8 @@ export function aggregate(expr: Extract<Expr, { kind: "aggregate" }>, scope: Sco
     const one = constant({ kind: "int", low: 1, high: 1 }, 1);
     const value = expr.value && expr.operator === "sum" ? evaluate(expr.value, scope) : one;
     // A loop that counted past one cell's range would not finish in practice.
-    const most = Math.min(mostAssignments(expr.binders, scope), expr.operator === "sum" ? Infinity : mostCell);
-    const times = (bound: number): number => (bound === 0 ? 0 : bound * most);
+    const maxCount = Math.min(maxAssignments(expr.binders, scope), expr.operator === "sum" ? Infinity : maxCell);
+    const times = (bound: number): number => (bound === 0 ? 0 : bound * maxCount);
     const { low, high } = boundsOf(value);
     sum = sumWithin(routine, { low: Math.min(0, times(low)), high: Math.max(0, times(high)) });
     return sum.add(value);
@@ -117,13 +117,13 @@ export function setOf(expr: Extract<Expr, { kind: "setOf" }>, scope: Scope): Val
     const ifWanted = (add: Code): Code => (isWanted ? when(isWanted, add) : add);
     const value = evaluate(expr.value, scope);
     let type: Extract<Type, { kind: "set" }> = { kind: "set", item: value.type };
-    const most = mostAssignments(expr.binders, scope);
-    if (Number.isFinite(most)) type = { ...type, max: most };
+    const maxCount = maxAssignments(expr.binders, scope);
+    if (Number.isFinite(maxCount)) type = { ...type, max: maxCount };
     if (shapes.isScalar(type) && shapes.setForm(type).kind === "bits") {
       const mask = routine.local();
       made = { type, mask };
       const added = cellOf(withItem(routine, scalar(type, local.get(mask), true), value));
-      if (isWanted && isAtHand(expr.value)) return local.set(mask, select(added, local.get(mask), isWanted));
+      if (isWanted && isTrivial(expr.value)) return local.set(mask, select(added, local.get(mask), isWanted));
       return ifWanted(local.set(mask, added));
     }
     const at = routine.temporary(shapes.cells(type));
@@ -232,8 +232,8 @@ export function sequenceOf(expr: Extract<Expr, { kind: "sequenceOf" }>, scope: S
   let made: { type: Extract<Type, { kind: "seq" }>; at: Address } | undefined;
   const code = eachAssignment(expr.binders, expr.where, scope, () => {
     const value = evaluate(expr.value, scope);
-    const most = mostAssignments(expr.binders, scope);
-    const type = { kind: "seq", item: value.type, max: Number.isFinite(most) ? most : unknownLength } as const;
+    const maxCount = maxAssignments(expr.binders, scope);
+    const type = { kind: "seq", item: value.type, max: Number.isFinite(maxCount) ? maxCount : unknownLength } as const;
     const at = routine.temporary(shapes.cells(type));
     made = { type, at };
     const held = hold(routine, value);
@@ -241,7 +241,9 @@ export function sequenceOf(expr: Extract<Expr, { kind: "sequenceOf" }>, scope: S
     const cells = shapes.cells(value.type);
     return [
       held.before,
-      Number.isFinite(most) ? [] : when(i32.geS(load(at), i32.const(unknownLength)), routine.needRoom("items")),
+      Number.isFinite(maxCount)
+        ? []
+        : when(i32.geS(load(at), i32.const(unknownLength)), routine.capacityOverflow("items")),
       local.set(base, i32.add(at.base, i32.mul(load(at), i32.const(4 * cells)))),
       convertInto(routine, { base: local.get(base), offset: at.offset + 4 }, held.value, value.type),
       put(at, i32.add(load(at), i32.const(1))),

@@ -67,7 +67,7 @@ export function record(expr: Extract<Expr, { kind: "record" }>, scope: Scope): V
   return stored(type, at, [before, writes]);
 }
 
-export function inRow(kind: "tuple" | "sequence", items: readonly Expr[], scope: Scope): Value {
+export function tupleOrSequence(kind: "tuple" | "sequence", items: readonly Expr[], scope: Scope): Value {
   const { routine } = scope;
   const { shapes } = routine.unit;
   const held = items.map((item) => hold(routine, evaluate(item, scope)));

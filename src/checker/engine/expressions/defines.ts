@@ -7,7 +7,7 @@ import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { after, cellOf, hold } from "../code/values.ts";
-import { callRemembered } from "../remembered/definitions.ts";
+import { callMemoized } from "../remembered/definitions.ts";
 import { asParameter } from "../values/conversion.ts";
 import type { Code } from "../wasm/instructions.ts";
 
@@ -15,7 +15,7 @@ type Application = Extract<Expr, { kind: "apply" }>;
 
 export function applyDefine(expr: Application, scope: Scope): Value {
   const { before, inner, known } = enterDefine(expr, scope);
-  return after(before, callRemembered(expr.define, inner, known) ?? evaluate(expr.define.body, inner));
+  return after(before, callMemoized(expr.define, inner, known) ?? evaluate(expr.define.body, inner));
 }
 
 /**

@@ -4,7 +4,7 @@ import { evaluate } from "../code/evaluate.ts";
 import { addressCode, offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { after, cellOf, clearCells, constant, hold, load, put, scalar, stored, zero } from "../code/values.ts";
-import { isWide, mostBits, type SetType } from "../layout/shapes.ts";
+import { isWide, maxBits, type SetType } from "../layout/shapes.ts";
 import { eachOf } from "../values/enumeration.ts";
 import { eachInteger, rangeType } from "../values/integers.ts";
 import { addItem } from "../values/set-items.ts";
@@ -12,19 +12,19 @@ import { i32, memory } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 
 /** A set with more cells than this is filled with a single `memory.fill`. */
-const manyCells = 32;
+const maxUnrolledFill = 32;
 
 /** Builds the set of all values of a type. */
 export function domain(of: Type, { routine }: Scope): Value {
   const { shapes } = routine.unit;
-  const most = cardinality(of);
-  if (most > mostBits) {
+  const valueCount = cardinality(of);
+  if (valueCount > maxBits) {
     // Too many values to enumerate. This is a model error, as in the interpreter.
     const none = zero(routine, { kind: "set", item: of, max: 1 });
     return after(routine.fail(), none);
   }
   const bits: SetType = { kind: "set", item: of };
-  const type: SetType = shapes.setForm(bits).kind === "bits" ? bits : { ...bits, max: most };
+  const type: SetType = shapes.setForm(bits).kind === "bits" ? bits : { ...bits, max: valueCount };
   const form = shapes.setForm(type);
   if (form.kind !== "bits") {
     const at = routine.temporary(form.cells);
@@ -43,7 +43,7 @@ export function domain(of: Type, { routine }: Scope): Value {
   if (form.cells === 1) return constant(type, word(0));
   const at = routine.temporary(form.cells);
   const last = form.cells - 1;
-  if (form.cells > manyCells) {
+  if (form.cells > maxUnrolledFill) {
     const full = memory.fill(addressCode(at), i32.const(255), i32.const(4 * last));
     return stored(type, at, [full, put(offsetBy(at, 4 * last), i32.const(word(last)))]);
   }

@@ -22,7 +22,7 @@ import { branches, caseField, match } from "./branching.ts";
 import { builtin } from "./builtins.ts";
 import { compare, setOperation } from "./comparisons.ts";
 import { aggregate, chooseWitness, mapOf, sequenceOf, setOf } from "./comprehensions.ts";
-import { bagOf, construct, inRow, record, setOfItems } from "./construction.ts";
+import { bagOf, construct, record, setOfItems, tupleOrSequence } from "./construction.ts";
 import { applyDefine } from "./defines.ts";
 import { domain, range } from "./domains.ts";
 import { lookUpItem } from "./lookup.ts";
@@ -58,7 +58,7 @@ export function evaluateForm(expr: Expr, scope: Scope): Value {
       return record(expr, scope);
     case "tuple":
     case "sequence":
-      return inRow(expr.kind, expr.items, scope);
+      return tupleOrSequence(expr.kind, expr.items, scope);
     case "set":
       return expr.type.kind === "bag" ? bagOf(expr.items, scope) : setOfItems(expr.items, scope);
     case "domain":

@@ -26,22 +26,23 @@ type Quantifier = Extract<Expr, { kind: "quantifier" }>;
 export function quantify(expr: Quantifier, scope: Scope): Code {
   const { routine } = scope;
   const { orderShows } = routine.unit;
-  if (orderShows === undefined || routine.asking === "some" || !mayShowOrder(expr)) return askSome(expr, scope);
-  if (routine.asking === "all") return askAll(expr, scope);
+  if (orderShows === undefined || routine.asking === "some" || !mayDependOnOrder(expr))
+    return quantifyShortCircuit(expr, scope);
+  if (routine.asking === "all") return quantifyExhaustively(expr, scope);
   routine.asking = "all";
-  const all = routine.trying(() => drop(askAll(expr, scope)), global.set(orderShows, i32.const(1)));
+  const all = routine.trying(() => drop(quantifyExhaustively(expr, scope)), global.set(orderShows, i32.const(1)));
   routine.asking = "some";
-  const some = askSome(expr, scope);
+  const some = quantifyShortCircuit(expr, scope);
   routine.asking = undefined;
   return [all, some];
 }
 
-const mayShowOrder = ({ binders, body }: Quantifier): boolean =>
+const mayDependOnOrder = ({ binders, body }: Quantifier): boolean =>
   binders.some(({ local: { type } }) => hasInterchangeable(type)) &&
   (canFail(body) || binders.some(({ domain }) => canFail(domain)));
 
 /** Evaluates a quantifier without short-circuiting. */
-function askAll({ binders, body, quantifier }: Quantifier, scope: Scope): Code {
+function quantifyExhaustively({ binders, body, quantifier }: Quantifier, scope: Scope): Code {
   const { routine } = scope;
   const result = routine.local();
   const combine = quantifier === "exists" ? i32.or : i32.and;
@@ -60,7 +61,7 @@ function askAll({ binders, body, quantifier }: Quantifier, scope: Scope): Code {
   return [local.set(result, i32.const(quantifier === "exists" ? 0 : 1)), search, local.get(result)];
 }
 
-function askSome(expr: Quantifier, scope: Scope): Code {
+function quantifyShortCircuit(expr: Quantifier, scope: Scope): Code {
   const { routine } = scope;
   const { binders } = expr;
   const exists = expr.quantifier === "exists";

@@ -106,7 +106,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
   const plan = planOf(routine, message);
   routine.readsOf(scope.state)?.addMessage(message, plan);
   const type = contentType(message);
-  const alike = (content: Value): Code =>
+  const matches = (content: Value): Code =>
     message.fields.reduceRight<Code>((rest, field, at) => {
       const value = fields[at];
       if (!value) return rest;
@@ -135,7 +135,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
         to ? i32.eq(fieldOfCode(first, plan.to), cellOf(to)) : i32.const(1),
       ].reduce((sum, test) => i32.and(sum, test));
       const content = decode(routine, plan, message, at);
-      return when(ends, [content.before, when(alike(content.value), yes)]);
+      return when(ends, [content.before, when(matches(content.value), yes)]);
     });
   }
   const within = (end: Message["from"], given: Value | undefined, body: (member: Value) => Code): Code => {
@@ -157,7 +157,7 @@ function searchNetwork(wanted: Pattern, scope: Scope): Code {
         const content: Value = routine.unit.shapes.isScalar(type)
           ? scalar(type, i32.load(inside.base, inside.offset), true)
           : stored(type, inside);
-        return [before, when(i32.load(at.base, at.offset), when(alike(content), yes))];
+        return [before, when(i32.load(at.base, at.offset), when(matches(content), yes))];
       }
       return eachOrdinal(wanted, scope, 0, i32.const(0), (ordinal) => {
         const index = routine.local();

@@ -8,7 +8,7 @@ import type { Abstraction, Message, Model, Property, Type } from "../../../langu
 import type { Leaf } from "./leaves.ts";
 import { PlainCells, type PlainValue } from "./plain-values.ts";
 import { type CodeField, contentType, makePlan, type NetworkPlan, type Plan, type SlotsPlan } from "./plan.ts";
-import { type Crowded, roomInOrder } from "./room.ts";
+import { type CapacityOverflow, capacityList } from "./room.ts";
 
 interface PlainEnvelope {
   readonly message: Message;
@@ -47,7 +47,7 @@ export interface Layout {
    */
   readonly slots: readonly (number | undefined)[];
   /** Packs a state, or reports an overflow if a network has too few slots for its envelopes. */
-  encode(state: PlainState): Uint32Array | Crowded;
+  encode(state: PlainState): Uint32Array | CapacityOverflow;
   decode(words: Uint32Array): PlainState;
   /** Returns a value's ordinal within its type, which is also its row in a map and its bit in a set. */
   ordinal(type: Type, value: PlainValue): number;
@@ -69,7 +69,7 @@ export function layOut(model: Model, options: LayoutOptions = {}): Layout {
     wordCount: plan.wordCount,
     slots: [
       ...plan.networks.map((network) => (network.kind === "slots" && network.guessed ? network.slots : undefined)),
-      ...roomInOrder(plan.room),
+      ...capacityList(plan.capacities),
     ],
     encode: (state) => codec.encode(state),
     decode: (words) => codec.decode(words),
@@ -85,7 +85,7 @@ export function layOut(model: Model, options: LayoutOptions = {}): Layout {
  * so values of the same type have the same representation in both.
  */
 export function layOutAbstraction({ plan }: Layout, { model }: Abstraction): Layout {
-  return layOut(model, { slots: roomInOrder(plan.room) });
+  return layOut(model, { slots: capacityList(plan.capacities) });
 }
 
 /**
@@ -105,29 +105,29 @@ export function imageWords(
 }
 
 /** No model that can be checked in practice needs a larger capacity. */
-const mostSlots = 2 ** 28;
+const maxSlots = 2 ** 28;
 
 /** The capacities that earlier attempts with each model turned out to need. */
 const needed = new WeakMap<Model, Layout["slots"]>();
 
 /** Runs `attempt` with the model's layout. After each overflow, doubles that capacity and retries. */
-export async function withEnoughRoom<Result extends object>(
+export async function withSufficientCapacity<Result extends object>(
   model: Model,
-  attempt: (layout: Layout) => Promise<Result | Crowded>,
-): Promise<Exclude<Result, Crowded>> {
+  attempt: (layout: Layout) => Promise<Result | CapacityOverflow>,
+): Promise<Exclude<Result, CapacityOverflow>> {
   let layout = layOut(model, { slots: needed.get(model) });
   for (;;) {
     const result = await attempt(layout);
-    if (!("crowded" in result)) return result as Exclude<Result, Crowded>;
-    layout = withMoreRoom(layout, result.crowded);
+    if (!("crowded" in result)) return result as Exclude<Result, CapacityOverflow>;
+    layout = withDoubledCapacity(layout, result.crowded);
     needed.set(model, layout.slots);
   }
 }
 
-export function withMoreRoom(layout: Layout, crowded: number): Layout {
+export function withDoubledCapacity(layout: Layout, crowded: number): Layout {
   const slots = layout.slots.map((count, at) => (at === crowded && count !== undefined ? count * 2 : count));
   assert(
-    slots.every((count) => (count ?? 0) <= mostSlots),
+    slots.every((count) => (count ?? 0) <= maxSlots),
     "capacities stay within the maximum",
   );
   return layOut(layout.model, { slots });
@@ -144,13 +144,13 @@ class Codec {
     this.#model = plan.shapes.model;
   }
 
-  encode(state: PlainState): Uint32Array | Crowded {
+  encode(state: PlainState): Uint32Array | CapacityOverflow {
     const cells = new Int32Array(this.#plan.cellCount);
     for (const [position, variable] of this.#model.variables.entries()) {
-      const place = this.#plan.variables.get(variable);
-      assert(place, "every variable has a layout");
+      const location = this.#plan.variables.get(variable);
+      assert(location, "every variable has a layout");
       for (const [member, value] of (state.variables[position] ?? []).entries()) {
-        this.#plain.write(variable.type, value, cells, place.cell + member * place.stride);
+        this.#plain.write(variable.type, value, cells, location.cell + member * location.stride);
       }
     }
     for (const network of this.#plan.networks) {
@@ -172,11 +172,11 @@ class Codec {
       cells[cell] = (((words[word] ?? 0) >>> shift) & mask(bits)) + low;
     }
     const variables = this.#model.variables.map((variable) => {
-      const place = this.#plan.variables.get(variable);
-      assert(place, "every variable has a layout");
+      const location = this.#plan.variables.get(variable);
+      assert(location, "every variable has a layout");
       const members = variable.process?.members.length ?? 1;
       return Array.from({ length: members }, (_none, member) =>
-        this.#plain.read(variable.type, cells, place.cell + member * place.stride),
+        this.#plain.read(variable.type, cells, location.cell + member * location.stride),
       );
     });
     return { variables, networks: this.#plan.networks.map((network) => this.#readNetwork(network, cells)) };
@@ -191,7 +191,9 @@ class Codec {
           const types = message.fields.map((field) => field.type);
           const channel = end(message.from, from) * shapes.space(message.to) + end(message.to, to);
           const ordinal =
-            (plan.first.get(message) ?? 0) + channel * shapes.product(types) + this.#plain.mixed(types, fields);
+            (plan.first.get(message) ?? 0) +
+            channel * shapes.product(types) +
+            this.#plain.rankMixedRadix(types, fields);
           const cell = plan.cell + (ordinal >>> 5);
           cells[cell] = (cells[cell] ?? 0) | (1 << (ordinal & 31));
         }
@@ -228,7 +230,7 @@ class Codec {
     put(plan.to, this.#plain.memberIndex(message.to, to));
     const content = new Int32Array(this.#plan.shapes.cells(contentType(message)) + 1);
     this.#plain.write(contentType(message), fields, content, 0);
-    for (const leaf of plan.codes.get(message)?.leaves ?? []) put(leaf.place, leafValue(leaf, content[leaf.cell] ?? 0));
+    for (const leaf of plan.codes.get(message)?.leaves ?? []) put(leaf.field, leafValue(leaf, content[leaf.cell] ?? 0));
     return code;
   }
 
@@ -249,7 +251,7 @@ class Codec {
               message,
               from: name(message.from, Math.floor(channel / tos)),
               to: name(message.to, channel % tos),
-              fields: this.#plain.unmixed(types, at % contents),
+              fields: this.#plain.unrankMixedRadix(types, at % contents),
             });
           }
         }
@@ -278,8 +280,8 @@ class Codec {
           assert(message, "the slot's tag names a message");
           const content = new Int32Array(shapes.cells(contentType(message)) + 1);
           for (const leaf of plan.codes.get(message)?.leaves ?? []) {
-            if (leaf.present !== undefined) content[leaf.cell] = (content[leaf.cell] ?? 0) + get(leaf.place);
-            else content[leaf.cell] = get(leaf.place) + leaf.low;
+            if (leaf.present !== undefined) content[leaf.cell] = (content[leaf.cell] ?? 0) + get(leaf.field);
+            else content[leaf.cell] = get(leaf.field) + leaf.low;
           }
           envelopes.push({
             message,

@@ -32,12 +32,12 @@ export function occupancyOf({ model, plan }: Layout): {
   });
   return {
     variables: model.variables.map((variable) => {
-      const place = plan.variables.get(variable);
-      assert(place, "every variable has a layout");
+      const location = plan.variables.get(variable);
+      assert(location, "every variable has a layout");
       const cells = plan.shapes.cells(variable.type);
       const members = variable.process?.members.length ?? 1;
       return occupancy(
-        Array.from({ length: members }, (_none, member) => ({ cell: place.cell + member * place.stride, cells })),
+        Array.from({ length: members }, (_none, member) => ({ cell: location.cell + member * location.stride, cells })),
       );
     }),
     networks: plan.networks.map((network) => occupancy([{ cell: network.cell, cells: cellsOf(network) }])),

@@ -264,19 +264,19 @@ export class PlainCells {
         const given = value as PlainCase;
         let base = 0;
         for (let at = 0; at < given.case; at++) base += shapes.product(typesOfCase(type, at));
-        return base + this.mixed(typesOfCase(type, given.case), given.arguments);
+        return base + this.rankMixedRadix(typesOfCase(type, given.case), given.arguments);
       }
       case "record": {
         const sorted = sortedFields(type.fields);
-        return this.mixed(
+        return this.rankMixedRadix(
           sorted.map((field) => field.type),
           sorted.map((field) => partAt(value as List, type.fields.indexOf(field))),
         );
       }
       case "tuple":
-        return this.mixed(type.items, value as List);
+        return this.rankMixedRadix(type.items, value as List);
       case "map":
-        return this.mixed(new Array<Type>((value as List).length).fill(type.value), value as List);
+        return this.rankMixedRadix(new Array<Type>((value as List).length).fill(type.value), value as List);
       case "set":
         return (value as List).reduce((mask: number, item) => mask + 2 ** this.rank(type.item, item), 0);
       case "seq":
@@ -297,11 +297,11 @@ export class PlainCells {
     }
   }
 
-  mixed(types: readonly Type[], values: List): number {
+  rankMixedRadix(types: readonly Type[], values: List): number {
     return types.reduce((sum, type, at) => sum * this.#shapes.space(type) + this.rank(type, partAt(values, at)), 0);
   }
 
-  unmixed(types: readonly Type[], ordinal: number): PlainValue[] {
+  unrankMixedRadix(types: readonly Type[], ordinal: number): PlainValue[] {
     let rest = ordinal;
     const values: PlainValue[] = [];
     for (const type of [...types].reverse()) {
@@ -336,23 +336,23 @@ export class PlainCells {
         for (let at = 0; at < cases; at++) {
           const types = typesOfCase(type, at);
           const size = shapes.product(types);
-          if (rest < size) return { case: at, arguments: this.unmixed(types, rest) };
+          if (rest < size) return { case: at, arguments: this.unrankMixedRadix(types, rest) };
           rest -= size;
         }
         throw new InternalError("case ordinal out of range");
       }
       case "record": {
         const sorted = sortedFields(type.fields);
-        const values = this.unmixed(
+        const values = this.unrankMixedRadix(
           sorted.map((field) => field.type),
           ordinal,
         );
         return type.fields.map((field) => partAt(values, sorted.indexOf(field)));
       }
       case "tuple":
-        return this.unmixed(type.items, ordinal);
+        return this.unrankMixedRadix(type.items, ordinal);
       case "map":
-        return this.unmixed(new Array<Type>(shapes.space(type.key)).fill(type.value), ordinal);
+        return this.unrankMixedRadix(new Array<Type>(shapes.space(type.key)).fill(type.value), ordinal);
       case "set": {
         const items: PlainValue[] = [];
         for (let at = 0, rest = ordinal; rest > 0; at++, rest = Math.floor(rest / 2)) {

@@ -15,10 +15,10 @@
 import { assert } from "../../../base/source/index.ts";
 import type { Message, Model, Network, Type, Variable } from "../../../language/ir/index.ts";
 import { bitsFor, type Leaf, leavesOf } from "./leaves.ts";
-import { makeRoom, type Room } from "./room.ts";
+import { type Capacities, makeCapacities } from "./room.ts";
 import { Shapes } from "./shapes.ts";
 
-interface VariablePlace {
+interface VariableLocation {
   /** The first cell of the variable, for the first member. */
   readonly cell: number;
   /** The distance between consecutive members, in cells. */
@@ -42,7 +42,7 @@ export interface CodeField {
 }
 
 interface MessageCode {
-  readonly leaves: readonly (Leaf & { readonly place: CodeField })[];
+  readonly leaves: readonly (Leaf & { readonly field: CodeField })[];
 }
 
 /**
@@ -104,8 +104,8 @@ export type NetworkPlan = SlotsPlan | BitsPlan | ChannelsPlan;
 
 export interface Plan {
   readonly shapes: Shapes;
-  readonly room: Room;
-  readonly variables: ReadonlyMap<Variable, VariablePlace>;
+  readonly capacities: Capacities;
+  readonly variables: ReadonlyMap<Variable, VariableLocation>;
   readonly networks: readonly NetworkPlan[];
   readonly cellCount: number;
   readonly wordCount: number;
@@ -123,14 +123,14 @@ export function contentType(message: Message): Extract<Type, { kind: "record" }>
   return type;
 }
 
-const mostEnvelopeBits = 2048;
+const maxEnvelopeBits = 2048;
 const guessedSlots = 8;
-const mostCertainSlots = 16;
+const maxCertainSlots = 16;
 
 export function makePlan(model: Model, slots: readonly (number | undefined)[] = []): Plan {
-  const room = makeRoom(model, slots);
-  const shapes = new Shapes(model, room.items);
-  const variables = new Map<Variable, VariablePlace>();
+  const capacities = makeCapacities(model, slots);
+  const shapes = new Shapes(model, capacities.items);
+  const variables = new Map<Variable, VariableLocation>();
   let next = 0;
   const leaves: Leaf[] = [];
   const addLeaves = (type: Type, cell: number): void => {
@@ -165,7 +165,7 @@ export function makePlan(model: Model, slots: readonly (number | undefined)[] = 
   });
   const bits = pack(leaves);
   const wordCount = Math.max(1, 1 + Math.max(-1, ...bits.map(({ word }) => word)));
-  return { shapes, room, variables, networks, cellCount: next, wordCount, bits };
+  return { shapes, capacities, variables, networks, cellCount: next, wordCount, bits };
 }
 
 /** Returns the cells of a variable: for a per-process variable, those of one member. */
@@ -223,7 +223,7 @@ function planNetwork(shapes: Shapes, network: Network, cell: number, given: numb
       first.set(message, count);
       count += ends(message) * shapes.product(message.fields.map((field) => field.type));
     }
-    if (count <= mostEnvelopeBits) {
+    if (count <= maxEnvelopeBits) {
       const type = { kind: "set", item: { kind: "int", low: 0, high: count - 1 } } as const;
       return { kind: "bits", network, messages, cell, type, first, count };
     }
@@ -231,11 +231,11 @@ function planNetwork(shapes: Shapes, network: Network, cell: number, given: numb
   const { capacity, slack } = network;
   const channels =
     network.discipline === "fifo"
-      ? messages.reduce((most, message) => Math.max(most, ends(message)), 0) * (messages.length > 1 ? 2 : 1)
+      ? messages.reduce((max, message) => Math.max(max, ends(message)), 0) * (messages.length > 1 ? 2 : 1)
       : messages.reduce((sum, message) => sum + ends(message), 0);
   const certain =
     capacity === undefined ? Number.POSITIVE_INFINITY : (network.each ? capacity * channels : capacity) + slack;
-  const guessed = network.each || certain > mostCertainSlots * 4;
+  const guessed = network.each || certain > maxCertainSlots * 4;
   const count = given ?? (guessed ? Math.min(certain, guessedSlots) : certain);
   return { kind: "slots", network, messages, cell, slots: count, guessed, ...planCodes(shapes, network, messages) };
 }
@@ -279,7 +279,7 @@ function planCodes(shapes: Shapes, network: Network, messages: readonly Message[
       }
       const shift = (cell === 0 ? capacity : 32) - at - leaf.bits;
       at += leaf.bits;
-      return { ...leaf, place: { cell, shift, bits: leaf.bits } };
+      return { ...leaf, field: { cell, shift, bits: leaf.bits } };
     });
     used[cell] = 32;
     codes.set(message, { leaves: placed });

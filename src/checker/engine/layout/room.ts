@@ -7,7 +7,7 @@
 import type { Model } from "../../../language/ir/index.ts";
 
 /** The initial capacities. */
-const first = {
+const initialCapacities = {
   /** The number of choice points in one branch. */
   choices: 128,
   /** The number of assignments that a loop collects before it starts. */
@@ -18,25 +18,25 @@ const first = {
   items: 64,
 } as const;
 
-export type RoomFor = keyof typeof first;
-export type Room = Readonly<Record<RoomFor, number>>;
+export type CapacityName = keyof typeof initialCapacities;
+export type Capacities = Readonly<Record<CapacityName, number>>;
 
 /** Reports that the capacity with this id overflowed. The model must be laid out again with a larger one. */
-export interface Crowded {
+export interface CapacityOverflow {
   readonly kind: "crowded";
   readonly crowded: number;
 }
 
-const names = Object.keys(first) as RoomFor[];
+const names = Object.keys(initialCapacities) as CapacityName[];
 
 /** `given` holds overrides, by capacity id. */
-export function makeRoom(model: Model, given: readonly (number | undefined)[]): Room {
-  const entries = names.map((name, at) => [name, given[model.networks.length + at] ?? first[name]]);
-  return Object.fromEntries(entries) as Room;
+export function makeCapacities(model: Model, given: readonly (number | undefined)[]): Capacities {
+  const entries = names.map((name, at) => [name, given[model.networks.length + at] ?? initialCapacities[name]]);
+  return Object.fromEntries(entries) as Capacities;
 }
 
 /** Returns the capacities in id order, without the networks. */
-export const roomInOrder = (room: Room): readonly number[] => names.map((name) => room[name]);
+export const capacityList = (capacities: Capacities): readonly number[] => names.map((name) => capacities[name]);
 
 /** Returns the id of a capacity. */
-export const roomNumber = (model: Model, name: RoomFor): number => model.networks.length + names.indexOf(name);
+export const capacityId = (model: Model, name: CapacityName): number => model.networks.length + names.indexOf(name);

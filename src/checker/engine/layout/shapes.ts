@@ -23,13 +23,13 @@ export type SetType = Extract<Type, { kind: "set" }>;
 /**
  * The maximum number of item ordinals for a set to be a bitset. It is also the maximum number of values to enumerate.
  */
-export const mostBits = 2 ** 20;
+export const maxBits = 2 ** 20;
 /** A set with at most this many item ordinals is always a bitset, however small its maximum size. */
-const fewBits = 64;
+const alwaysBitsLimit = 64;
 /** The maximum size of a set in row form. */
-const mostInRow = 64;
+const maxRowItems = 64;
 /** Types with more values than this have no ordinals. */
-const mostOrdinals = 2 ** 31;
+const maxOrdinals = 2 ** 31;
 
 /**
  * The three representations of a set:
@@ -144,12 +144,12 @@ export class Shapes {
 
   setForm(type: SetType): SetForm {
     const bits = this.space(type.item);
-    if (type.max !== undefined && type.max <= mostInRow && bits > fewBits && Number.isFinite(bits)) {
+    if (type.max !== undefined && type.max <= maxRowItems && bits > alwaysBitsLimit && Number.isFinite(bits)) {
       const width = Math.ceil(Math.log2(bits + 1));
       // Use at least two cells, because a one-cell set is assumed to be a bitset.
       if (type.max * width < bits) return { kind: "row", max: type.max, bits, cells: Math.max(2, type.max) };
     }
-    if (bits <= mostBits) return { kind: "bits", bits, cells: Math.max(1, Math.ceil(bits / 32)) };
+    if (bits <= maxBits) return { kind: "bits", bits, cells: Math.max(1, Math.ceil(bits / 32)) };
     const max = Math.min(type.max ?? this.guessedItems, 2 ** 20);
     const itemCells = this.cells(type.item);
     return { kind: "list", max, itemCells, cells: 1 + max * itemCells };
@@ -160,7 +160,7 @@ export class Shapes {
     let space = this.#spaces.get(type);
     if (space === undefined) {
       space = this.#countOrdinals(type);
-      if (space > mostOrdinals) space = Number.POSITIVE_INFINITY;
+      if (space > maxOrdinals) space = Number.POSITIVE_INFINITY;
       this.#spaces.set(type, space);
     }
     return space;
@@ -320,17 +320,17 @@ export class Shapes {
 
   /** Returns a record field's offset in cells, and its type. */
   fieldOffset(type: Extract<Type, { kind: "record" }>, name: string): { readonly offset: number; readonly type: Type } {
-    let places = this.#fields.get(type);
-    if (!places) {
-      places = new Map();
+    let offsets = this.#fields.get(type);
+    if (!offsets) {
+      offsets = new Map();
       let offset = 0;
       for (const field of sortedFields(type.fields)) {
-        places.set(field.name, { offset, type: field.type });
+        offsets.set(field.name, { offset, type: field.type });
         offset += this.cells(field.type);
       }
-      this.#fields.set(type, places);
+      this.#fields.set(type, offsets);
     }
-    const found = places.get(name);
+    const found = offsets.get(name);
     if (!found) throw assertNever(`the record has a field ${name}`);
     return found;
   }
@@ -356,7 +356,7 @@ export function joinTypes(a: Type, b: Type): Type {
   if (a.kind === "option" && b.kind === "option") return { kind: "option", item: joinTypes(a.item, b.item) };
   if (a.kind === "set" && b.kind === "set") {
     const item = joinTypes(a.item, b.item);
-    const max = mostOf(a, b, Math.max);
+    const max = combineMaxSizes(a, b, Math.max);
     return max === undefined ? { kind: "set", item } : { kind: "set", item, max };
   }
   if (a.kind === "map" && b.kind === "map")
@@ -369,7 +369,7 @@ export function joinTypes(a: Type, b: Type): Type {
 }
 
 /** Combines the maximum sizes of two sets. An empty set's is 0. */
-export function mostOf(a: SetType, b: SetType, combine: (a: number, b: number) => number): number | undefined {
+export function combineMaxSizes(a: SetType, b: SetType, combine: (a: number, b: number) => number): number | undefined {
   const left = a.item.kind === "never" ? 0 : a.max;
   const right = b.item.kind === "never" ? 0 : b.max;
   return left === undefined || right === undefined ? undefined : combine(left, right);

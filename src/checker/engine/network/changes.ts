@@ -24,14 +24,14 @@ import {
 import { canMatch, someSlotMatches } from "./matching.ts";
 
 /** An envelope, encoded for its network. */
-export interface Parcel {
+export interface EncodedEnvelope {
   readonly envelope: Envelope;
   readonly before: Code;
   /** Locals that hold the cells of the code or, for a bitset network, the bit index. */
   readonly cells: readonly number[];
 }
 
-export function parcelOf(routine: Routine, envelope: Envelope): Parcel {
+export function encodeEnvelope(routine: Routine, envelope: Envelope): EncodedEnvelope {
   const plan = planOf(routine, envelope.message);
   if (plan.kind === "slots") return { envelope, ...encode(routine, plan, envelope) };
   if (plan.kind === "channels") return { envelope, before: [], cells: [] };
@@ -49,7 +49,7 @@ export function parcelOf(routine: Routine, envelope: Envelope): Parcel {
 }
 
 /** Tests whether the envelope is already in its network. */
-export function isThere(scope: Scope, { envelope, cells }: Parcel): Code {
+export function containsEnvelope(scope: Scope, { envelope, cells }: EncodedEnvelope): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
   if (plan.kind === "bits") {
@@ -76,7 +76,7 @@ function sameCode(plan: SlotsPlan, at: Address, cells: readonly number[]): Code 
  * Counts the envelopes that use up the capacity: all of them or, with `each`, those of the same message and channel (on
  * a FIFO network, of the same channel).
  */
-export function inFlight(scope: Scope, { envelope, cells }: Parcel, all = false): Code {
+export function inFlight(scope: Scope, { envelope, cells }: EncodedEnvelope, all = false): Code {
   const { routine } = scope;
   const plan = planOf(routine, envelope.message);
   const { network } = plan;
@@ -128,23 +128,23 @@ export function inFlight(scope: Scope, { envelope, cells }: Parcel, all = false)
 }
 
 /** Tests whether one more such envelope fits. Returns undefined if it always does. */
-export function hasRoom(scope: Scope, parcel: Parcel, slack = 0): Code | undefined {
+export function hasCapacity(scope: Scope, encoded: EncodedEnvelope, slack = 0): Code | undefined {
   const { routine } = scope;
-  const plan = planOf(routine, parcel.envelope.message);
+  const plan = planOf(routine, encoded.envelope.message);
   const { capacity, discipline, each } = plan.network;
   if (capacity === undefined || discipline === "synchronous") return undefined;
   const last = capacity + slack - 1;
-  const room =
+  const fits =
     plan.kind === "slots" && !each && last < plan.slots
       ? i32.eq(i32.load(scope.state, 4 * (plan.cell + last * plan.width)), i32.const(plan.empty))
-      : i32.ltS(inFlight(scope, parcel), i32.const(capacity + slack));
-  return discipline === "set" ? when(isThere(scope, parcel), i32.const(1), room, "i32") : room;
+      : i32.ltS(inFlight(scope, encoded), i32.const(capacity + slack));
+  return discipline === "set" ? when(containsEnvelope(scope, encoded), i32.const(1), fits, "i32") : fits;
 }
 
 /** Inserts an envelope. Jumps to `crowded` if an estimated slot count overflows. */
-export function insert(scope: Scope, parcel: Parcel, crowded: Label): Code {
+export function insert(scope: Scope, encoded: EncodedEnvelope, crowded: Label): Code {
   const { routine } = scope;
-  const { envelope, cells } = parcel;
+  const { envelope, cells } = encoded;
   const plan = planOf(routine, envelope.message);
   if (plan.kind === "bits") {
     const { at, bit } = bitAt(routine, scope, plan, local.get(cells[0] ?? 0));
@@ -158,7 +158,7 @@ export function insert(scope: Scope, parcel: Parcel, crowded: Label): Code {
     plan.network.discipline === "unordered" && plan.width === 1
       ? [guard, insertOneCell(scope, plan, cells[0] ?? 0)]
       : [guard, insertByShifting(scope, plan, cells)];
-  return plan.network.discipline === "set" ? when(i32.eqz(isThere(scope, parcel)), putIn) : putIn;
+  return plan.network.discipline === "set" ? when(i32.eqz(containsEnvelope(scope, encoded)), putIn) : putIn;
 }
 
 /** A branch-free sorted insertion: each slot keeps the smaller of its own code and the carried one. */
@@ -283,7 +283,7 @@ export function takeFromSlot({ routine, state }: Scope, plan: SlotsPlan, positio
 }
 
 /** Inserts a copy of a slot's envelope directly after it. */
-export function doubleSlot({ routine, state }: Scope, plan: SlotsPlan, position: Code, crowded: Label): Code {
+export function duplicateSlot({ routine, state }: Scope, plan: SlotsPlan, position: Code, crowded: Label): Code {
   const base = routine.local();
   const at: Address = { base: local.get(base), offset: 4 * plan.cell };
   const width = 4 * plan.width;

@@ -11,7 +11,7 @@ import type { Routine, Scope } from "../code/routine.ts";
 import { clearCells, countedLoop, part, put, scalar, stored } from "../code/values.ts";
 import type { Leaf } from "../layout/leaves.ts";
 import { type BitsPlan, type CodeField, contentType, type NetworkPlan, type SlotsPlan } from "../layout/plan.ts";
-import { isProper } from "../values/enumeration.ts";
+import { isValidOrdinal } from "../values/enumeration.ts";
 import { rank, unrankInto } from "../values/ordinals.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
@@ -72,7 +72,7 @@ export function encode(
   if (tag !== 0 || plan.width === 0) parts[0]?.push(i32.const(tag));
   add(plan.from, from);
   add(plan.to, to);
-  for (const leaf of plan.codes.get(message)?.leaves ?? []) add(leaf.place, leafBits(leaf, content));
+  for (const leaf of plan.codes.get(message)?.leaves ?? []) add(leaf.field, leafBits(leaf, content));
   const cells = parts.map(() => routine.local());
   const before = parts.map((codes, at) =>
     local.set(cells[at] ?? 0, codes.length === 0 ? i32.const(0) : codes.reduce((sum, code) => i32.or(sum, code))),
@@ -96,7 +96,7 @@ export function decode(
   for (const leaf of leaves) {
     covered.add(leaf.cell);
     const code =
-      leaf.present === undefined && leaf.low !== 0 ? i32.add(read(leaf.place), i32.const(leaf.low)) : read(leaf.place);
+      leaf.present === undefined && leaf.low !== 0 ? i32.add(read(leaf.field), i32.const(leaf.low)) : read(leaf.field);
     const sum = sums.get(leaf.cell);
     sums.set(leaf.cell, sum ? i32.add(sum, code) : code);
   }
@@ -173,7 +173,7 @@ export function eachContent(routine: Routine, message: Message, body: (content: 
     const { before, value } = contentFromOrdinal(routine, message, rest);
     const inner = body(value);
     const dense = shapes.isDense(contentType(message));
-    return [local.set(rest, ordinal), before, dense ? inner : when(isProper(routine, value), inner)];
+    return [local.set(rest, ordinal), before, dense ? inner : when(isValidOrdinal(routine, value), inner)];
   });
 }
 
@@ -235,7 +235,7 @@ export function eachSlot(
 }
 
 /** Networks with fewer slots are scanned linearly. */
-const slotsToSearch = 8;
+const minSlotsForBinarySearch = 8;
 
 /**
  * Runs `body` for every slot that holds a given message. Except on a FIFO network these slots are contiguous, and the
@@ -251,7 +251,7 @@ export function eachSlotWith(
   const wanted = i32.const(tagBits(plan, message));
   const isWanted = (at: Address): Code =>
     i32.eq(i32.and(i32.load(at.base, at.offset), i32.const(maskOfFields([plan.tag]))), wanted);
-  if (plan.network.discipline === "fifo" || plan.slots < slotsToSearch)
+  if (plan.network.discipline === "fifo" || plan.slots < minSlotsForBinarySearch)
     return eachSlot(routine, state, plan, (at, position) => when(isWanted(at), body(at, position)));
   const [base, position] = [routine.local(), routine.local()];
   const [again, done] = [new Label("slots"), new Label("no more slots")];

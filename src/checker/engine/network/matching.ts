@@ -9,9 +9,9 @@ import { contentType, type SlotsPlan } from "../layout/plan.ts";
 import { type Code, call, i32, local, v128 } from "../wasm/instructions.ts";
 import { leafBits, maskOfFields, placed, tagBits } from "./envelopes.ts";
 
-const mostSlots = 256;
+const maxSlots = 256;
 
-export const canMatch = ({ width, slots }: SlotsPlan): boolean => width === 1 && slots >= 4 && slots <= mostSlots;
+export const canMatch = ({ width, slots }: SlotsPlan): boolean => width === 1 && slots >= 4 && slots <= maxSlots;
 
 /**
  * Tests whether some slot equals `pattern` in the bits of `mask`. An empty slot never matches, because its tag belongs
@@ -57,12 +57,15 @@ export function knownBits(
     const { offset } = shapes.fieldOffset(contentType(message), name);
     return (plan.codes.get(message)?.leaves ?? [])
       .filter(({ cell }) => offset <= cell && cell < offset + shapes.cells(type))
-      .map((leaf) => ({ place: leaf.place, bits: leafBits(leaf, value, offset) }));
+      .map((leaf) => ({ place: leaf.field, bits: leafBits(leaf, value, offset) }));
   });
   const ends = [...(from ? [{ place: plan.from, bits: from }] : []), ...(to ? [{ place: plan.to, bits: to }] : [])];
-  const known = [...ends, ...leaves].filter(({ place }) => place.bits > 0);
+  const known = [...ends, ...leaves].filter(({ place: field }) => field.bits > 0);
   return [
-    maskOfFields([plan.tag, ...known.map(({ place }) => place)]),
-    known.reduce((code, { place, bits }) => i32.or(code, placed(bits, place)), i32.const(tagBits(plan, message))),
+    maskOfFields([plan.tag, ...known.map(({ place: field }) => field)]),
+    known.reduce(
+      (code, { place: field, bits }) => i32.or(code, placed(bits, field)),
+      i32.const(tagBits(plan, message)),
+    ),
   ];
 }

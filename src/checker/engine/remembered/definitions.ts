@@ -5,33 +5,33 @@
  */
 import { cardinality, type Define, type Expr, partsOf, type Type } from "../../../language/ir/index.ts";
 import { evaluate } from "../code/evaluate.ts";
-import { Reads } from "../code/reads.ts";
+import { ReadSet } from "../code/reads.ts";
 import { addressCode, type Value } from "../code/representation.ts";
 import { type DefinitionFunction, Routine, type Scope } from "../code/routine.ts";
 import { cellOf, load, put, scalar, stored } from "../code/values.ts";
 import { type Code, call, drop, i32, local, ret, unreachable } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
-import { openMemory } from "./memory.ts";
+import { createCache } from "./memory.ts";
 
 /** The minimum estimated cost for memoization. Cheaper definitions are almost as fast to recompute as to look up. */
-const leastCost = 10_000;
+const minCost = 10_000;
 /** The maximum key length. Looking up a longer key takes more time than most evaluations. */
-const mostWords = 128;
+const maxWords = 128;
 /** The cache size for each definition. Results this expensive are worth the memory. */
-const mostBytes = 2 ** 22;
+const maxBytes = 2 ** 22;
 
 /**
  * Compiles a memoized call of a definition with the held arguments `known`. Returns undefined if the definition should
  * be inlined instead.
  */
-export function callRemembered(define: Define, scope: Scope, known: readonly Value[]): Value | undefined {
+export function callMemoized(define: Define, scope: Scope, known: readonly Value[]): Value | undefined {
   const { routine, past, state, self, selfNumber } = scope;
-  const { remembered, shapes, definitions } = routine.unit;
+  const { maxMemoEntries, shapes, definitions } = routine.unit;
   if (
-    remembered === undefined ||
+    maxMemoEntries === undefined ||
     scope.inboxes ||
     !shapes.isScalar(define.body.type) ||
-    costOf(define.body) < leastCost
+    costOf(define.body) < minCost
   )
     return undefined;
   const name = [
@@ -41,7 +41,7 @@ export function callRemembered(define: Define, scope: Scope, known: readonly Val
     selfNumber,
     ...known.map(({ type, form }) => `${form} ${shapes.key(type)}`),
   ].join();
-  if (!definitions.has(name)) definitions.set(name, defineFunction(define, scope, known, remembered));
+  if (!definitions.has(name)) definitions.set(name, defineFunction(define, scope, known, maxMemoEntries));
   const called = definitions.get(name);
   if (!called) return undefined;
   routine.readsOf(state)?.add(called.reads.state);
@@ -49,7 +49,7 @@ export function callRemembered(define: Define, scope: Scope, known: readonly Val
   const given = known.map((value) => (value.form === "scalar" ? value.code : addressCode(value.at)));
   const hasFailed = call(called.index, state, past, self ?? i32.const(0), ...given);
   return scalar(called.type, [
-    called.fails ? when(hasFailed, routine.failAgain()) : drop(hasFailed),
+    called.fails ? when(hasFailed, routine.propagateFailure()) : drop(hasFailed),
     load(called.answer),
   ]);
 }
@@ -58,7 +58,7 @@ function defineFunction(
   { name, body, parameters }: Define,
   outside: Scope,
   known: readonly Value[],
-  most: number,
+  maxEntries: number,
 ): DefinitionFunction | undefined {
   const { unit, asking } = outside.routine;
   const { shapes, plan, module } = unit;
@@ -70,7 +70,7 @@ function defineFunction(
   const given = known.map(({ type, form }, at) =>
     form === "scalar" ? scalar(type, local.get(3 + at), true) : stored(type, { base: local.get(3 + at), offset: 0 }),
   );
-  const reads = { state: new Reads(plan), past: new Reads(plan) };
+  const reads = { state: new ReadSet(plan), past: new ReadSet(plan) };
   const all = [
     [state, reads.state],
     [past, reads.past],
@@ -93,14 +93,14 @@ function defineFunction(
   const envelopes = all.flatMap(([at, { inSlots }]) =>
     [...inSlots].map(([network, messages]) => ({ state: at, plan: network, messages })),
   );
-  const hasKey = words.length <= mostWords && !all.some(([, { everything }]) => everything);
-  const cache = hasKey ? openMemory(routine, { words, envelopes }, { bytes: mostBytes, most }, 4) : undefined;
+  const hasKey = words.length <= maxWords && !all.some(([, { everything }]) => everything);
+  const cache = hasKey ? createCache(routine, { words, envelopes }, { bytes: maxBytes, maxEntries }, 4) : undefined;
   const answer = routine.temporary(1);
   routine.finish(
     [
-      cache?.lookUp([put(answer, load(cache.notes)), ret(i32.const(0))]) ?? [],
+      cache?.lookUp([put(answer, load(cache.value)), ret(i32.const(0))]) ?? [],
       put(answer, cellOf(value)),
-      cache ? [cache.enter, put(cache.notes, load(answer))] : [],
+      cache ? [cache.enter, put(cache.value, load(answer))] : [],
       i32.const(0),
     ],
     ret(i32.const(1)),

@@ -25,59 +25,59 @@ export interface Key {
   readonly envelopes: readonly Envelopes[];
 }
 
-export interface MemorySize {
+export interface CacheSize {
   /** The maximum size of the table, in bytes. */
   readonly bytes: number;
   /** The maximum number of entries. */
-  readonly most: number;
+  readonly maxEntries: number;
 }
 
 /** Bounds on the number of entries. A cache below the minimum would rarely hit. */
-export const mostKeys = 2 ** 15;
-const leastKeys = 2 ** 6;
+export const maxCacheEntries = 2 ** 15;
+const minCacheEntries = 2 ** 6;
 
 /**
  * `lookUp(onHit)` probes the cache and runs `onHit` if the key is present. `enter` stores that key, and may run in any
  * later code.
  */
-export interface Memory {
-  readonly lookUp: (know: Code) => Code;
+export interface MemoCache {
+  readonly lookUp: (onHit: Code) => Code;
   readonly enter: Code;
   /** The address of the entry's value, valid after `lookUp`. */
-  readonly notes: Address;
+  readonly value: Address;
 }
 
 /**
  * Allocates a cache with `valueBytes` bytes per value. Returns undefined if keys are so long that too few entries would
  * fit.
  */
-export function openMemory(
+export function createCache(
   routine: Routine,
   { words, envelopes }: Key,
-  { bytes: mostBytes, most }: MemorySize,
-  noteBytes = 0,
-): Memory | undefined {
+  { bytes: maxBytes, maxEntries }: CacheSize,
+  valueBytes = 0,
+): MemoCache | undefined {
   const { runtime, area } = routine.unit;
   const longest = envelopes.reduce((sum, { plan }) => sum + plan.slots * plan.width + 1, 0);
   // The marker is 1 plus the length of the envelope part, so 0 means an unused entry.
-  const bytes = 4 * (1 + words.length + longest) + noteBytes;
-  let bits = Math.log2(mostKeys);
-  while (bytes * 2 ** bits > mostBytes) bits -= 1;
-  if (2 ** bits < leastKeys) return undefined;
-  bits = Math.min(bits, Math.floor(Math.log2(most)));
+  const bytes = 4 * (1 + words.length + longest) + valueBytes;
+  let bits = Math.log2(maxCacheEntries);
+  while (bytes * 2 ** bits > maxBytes) bits -= 1;
+  if (2 ** bits < minCacheEntries) return undefined;
+  bits = Math.min(bits, Math.floor(Math.log2(maxEntries)));
   const table = runtime.frame + area.take(bytes * 2 ** bits);
-  const [hash, place] = [routine.local(), routine.local()];
+  const [hash, entry] = [routine.local(), routine.local()];
   const held = words.map(() => routine.local());
   const list = longest > 0 ? listOf(routine, envelopes, longest, hash) : undefined;
   const mark = list ? i32.add(i32.const(1), list.count) : i32.const(1);
   const at = (word: number): number => table + 4 * (1 + word);
-  const inPlace = (word: number): Code => i32.load(local.get(place), at(word));
-  const listInPlace: Address = { base: local.get(place), offset: at(words.length) };
-  const differences = held.map((word, index) => i32.xor(local.get(word), inPlace(index)));
-  const isMarked = i32.xor(i32.load(local.get(place), table), mark);
-  const isKnown = i32.eqz([isMarked, ...differences].reduce((sum, difference) => i32.or(sum, difference)));
+  const storedWord = (word: number): Code => i32.load(local.get(entry), at(word));
+  const storedList: Address = { base: local.get(entry), offset: at(words.length) };
+  const differences = held.map((word, index) => i32.xor(local.get(word), storedWord(index)));
+  const isMarked = i32.xor(i32.load(local.get(entry), table), mark);
+  const isHit = i32.eqz([isMarked, ...differences].reduce((sum, difference) => i32.or(sum, difference)));
   return {
-    lookUp: (know) => [
+    lookUp: (onHit) => [
       held.map((word, index) => local.set(word, words[index] ?? [])),
       local.set(
         hash,
@@ -87,32 +87,32 @@ export function openMemory(
       ),
       list?.gather ?? [],
       // Use the high bits of the hash, which depend on all input bits.
-      local.set(place, bits === 0 ? i32.const(0) : i32.shrU(local.get(hash), i32.const(32 - bits))),
-      local.set(place, i32.mul(local.get(place), i32.const(bytes))),
-      when(isKnown, list ? when(list.isAt(listInPlace), know) : know),
+      local.set(entry, bits === 0 ? i32.const(0) : i32.shrU(local.get(hash), i32.const(32 - bits))),
+      local.set(entry, i32.mul(local.get(entry), i32.const(bytes))),
+      when(isHit, list ? when(list.isAt(storedList), onHit) : onHit),
     ],
     enter: [
-      i32.store(local.get(place), mark, table),
-      held.map((word, index) => i32.store(local.get(place), local.get(word), at(index))),
-      list?.copyTo(listInPlace) ?? [],
+      i32.store(local.get(entry), mark, table),
+      held.map((word, index) => i32.store(local.get(entry), local.get(word), at(index))),
+      list?.copyTo(storedList) ?? [],
     ],
-    notes: { base: local.get(place), offset: at(words.length + longest) },
+    value: { base: local.get(entry), offset: at(words.length + longest) },
   };
 }
 
 /** A pseudorandom odd multiplier for each word of a key. */
 const factorOf = (index: number): number => (Math.imul(index + 1, 0x9e3779b1) ^ Math.imul(index + 7, 0x85ebca6a)) | 1;
 
-interface List {
+interface EnvelopeBuffer {
   /** Fills the buffer and mixes its contents into the hash. */
   readonly gather: Code;
   readonly count: Code;
-  readonly isAt: (place: Address) => Code;
-  readonly copyTo: (place: Address) => Code;
+  readonly isAt: (entry: Address) => Code;
+  readonly copyTo: (entry: Address) => Code;
 }
 
 /** Gathers the cells of the relevant envelopes into a contiguous buffer. */
-function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: number, hash: number): List {
+function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: number, hash: number): EnvelopeBuffer {
   const list = routine.temporary(longest);
   // The buffer's length in bytes.
   const length = routine.local();
@@ -126,16 +126,16 @@ function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: numb
   ];
   const gather = envelopes.map(({ state, plan, messages }) => {
     const all = plan.messages.every((message) => messages.has(message));
-    const parts = (place: Address): Code =>
-      Array.from({ length: plan.width }, (_none, cell) => add(i32.load(place.base, place.offset + 4 * cell)));
-    const tag = (place: Address): Code =>
-      i32.and(i32.load(place.base, place.offset), i32.const(maskOfFields([plan.tag])));
-    const isMeant = (place: Address): Code =>
+    const parts = (entry: Address): Code =>
+      Array.from({ length: plan.width }, (_none, cell) => add(i32.load(entry.base, entry.offset + 4 * cell)));
+    const tag = (entry: Address): Code =>
+      i32.and(i32.load(entry.base, entry.offset), i32.const(maskOfFields([plan.tag])));
+    const isRelevant = (entry: Address): Code =>
       [...messages]
-        .map((message) => i32.eq(tag(place), i32.const(tagBits(plan, message))))
+        .map((message) => i32.eq(tag(entry), i32.const(tagBits(plan, message))))
         .reduce((some, test) => i32.or(some, test));
     return [
-      eachSlot(routine, state, plan, (place) => (all ? parts(place) : when(isMeant(place), parts(place)))),
+      eachSlot(routine, state, plan, (entry) => (all ? parts(entry) : when(isRelevant(entry), parts(entry)))),
       // A separator between the envelopes of different states.
       add(i32.const(plan.empty)),
     ];
@@ -160,8 +160,8 @@ function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: numb
   return {
     gather: [local.set(length, i32.const(0)), gather],
     count: local.get(length),
-    isAt: (place) => {
-      const other = behind(place);
+    isAt: (entry) => {
+      const other = behind(entry);
       const differs = i32.xor(gathered, i32.load(other.base, other.offset));
       return [
         local.set(same, i32.const(0)),
@@ -169,8 +169,8 @@ function listOf(routine: Routine, envelopes: readonly Envelopes[], longest: numb
         i32.eqz(local.get(same)),
       ];
     },
-    copyTo: (place) => {
-      const to = behind(place);
+    copyTo: (entry) => {
+      const to = behind(entry);
       return each(i32.store(to.base, gathered, to.offset));
     },
   };

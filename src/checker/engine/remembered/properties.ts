@@ -4,16 +4,16 @@
  * reported.
  */
 import type { Runtime } from "../code/compiled-model.ts";
-import { Reads } from "../code/reads.ts";
+import { ReadSet } from "../code/reads.ts";
 import type { Routine, Scope } from "../code/routine.ts";
 import { type Code, global, i32, ret } from "../wasm/instructions.ts";
-import { openMemory } from "./memory.ts";
+import { createCache } from "./memory.ts";
 
 /** The cache size for each property. Larger tables do not stay in the CPU caches. */
-const mostBytes = 2 ** 18;
+const maxBytes = 2 ** 18;
 
 /** A state that a property reads: the addresses of its cells and of its packed words. */
-interface Seen {
+interface StateRef {
   readonly cells: Code;
   readonly words: Code;
 }
@@ -22,7 +22,7 @@ interface Seen {
 export const statesOfStep = (
   { parent, tail }: Runtime,
   { past, state }: Pick<Scope, "past" | "state">,
-): readonly Seen[] => [
+): readonly StateRef[] => [
   { cells: past, words: global.get(parent) },
   { cells: state, words: global.get(tail) },
 ];
@@ -31,20 +31,20 @@ export const statesOfStep = (
  * Wraps a property's code in a cache. The code must return from the function whenever it reports something.
  * `maxEntries` is the cache size, or undefined for no cache.
  */
-export function remembering(
+export function memoize(
   routine: Routine,
-  states: readonly Seen[],
-  most: number | undefined,
+  states: readonly StateRef[],
+  maxEntries: number | undefined,
   body: () => Code,
 ): Code {
-  if (most === undefined) return body();
-  const reads = new Map(states.map(({ cells }) => [cells, new Reads(routine.unit.plan)]));
+  if (maxEntries === undefined) return body();
+  const reads = new Map(states.map(({ cells }) => [cells, new ReadSet(routine.unit.plan)]));
   routine.reads = reads;
   const code = body();
   routine.reads = undefined;
   if ([...reads.values()].some(({ everything }) => everything)) return code;
   const read = states.map((state) => ({ ...state, reads: reads.get(state.cells)! }));
-  const memory = openMemory(
+  const cache = createCache(
     routine,
     {
       words: read.flatMap(({ words, reads: { words: masks } }) =>
@@ -54,7 +54,7 @@ export function remembering(
         [...inSlots].map(([plan, messages]) => ({ state: cells, plan, messages })),
       ),
     },
-    { bytes: mostBytes, most },
+    { bytes: maxBytes, maxEntries },
   );
-  return memory ? [memory.lookUp(ret()), code, memory.enter] : code;
+  return cache ? [cache.lookUp(ret()), code, cache.enter] : code;
 }

@@ -7,7 +7,7 @@ import { type Code, call, drop, global, i32, ret } from "../wasm/instructions.ts
 import type { ModuleBuilder } from "../wasm/module.ts";
 import { whenSame } from "./fingerprint.ts";
 
-export interface AnnotationPlaces {
+export interface AnnotationAddresses {
   /** The address of the output buffer, in which annotations are in step order. */
   readonly start: number;
   /** The number of words per annotation. */
@@ -17,8 +17,8 @@ export interface AnnotationPlaces {
   readonly names: readonly string[];
 }
 
-export interface Annotating {
-  readonly places: AnnotationPlaces;
+export interface AnnotationCode {
+  readonly addresses: AnnotationAddresses;
   /** Annotates the step to the successor at `tail`, and replaces that successor with its representative. */
   readonly step: Code;
   /** Annotates a step that a bound cut off. */
@@ -35,7 +35,7 @@ export function defineAnnotations(
   { representatives, mapped, orderShows, unpack, nextOffset, layout }: CompiledModel,
   imageWords: number,
   take: (bytes: number) => number,
-): Annotating | undefined {
+): AnnotationCode | undefined {
   if (!representatives?.renaming || mapped === undefined) return undefined;
   const { list, names, apply } = representatives.renaming;
   const width = names.length + imageWords;
@@ -45,10 +45,10 @@ export function defineAnnotations(
   };
   exported("represent", [call(unpack, global.get(tail)), call(representatives.index)]);
   exported("rename", [call(unpack, global.get(tail)), call(apply)]);
-  const doubts = [orderShows, representatives.gaveUp].flatMap((flag) => (flag === undefined ? [] : [global.get(flag)]));
+  const flags = [orderShows, representatives.gaveUp].flatMap((flag) => (flag === undefined ? [] : [global.get(flag)]));
   exported(
     "namesMatter",
-    doubts.reduce((some, one) => i32.or(some, one), i32.const(0)),
+    flags.reduce((some, one) => i32.or(some, one), i32.const(0)),
     ["i32"],
   );
 
@@ -67,7 +67,7 @@ export function defineAnnotations(
     call(mapped, i32.const(frame + nextOffset), i32.add(global.get(end), i32.const(4 * names.length))),
   );
   return {
-    places: { start: take(4 * width), width, list, names },
+    addresses: { start: take(4 * width), width, list, names },
     step: annotate([images, call(represent.index)]),
     cut: annotate([]),
   };

@@ -43,7 +43,7 @@ const ordinalOffset = 8;
 const positionOffset = 12;
 
 /** The addresses of the batch records and of the filter of recent fingerprints. */
-interface BatchPlaces {
+interface BatchAddresses {
   readonly records: number;
   readonly recent: number | undefined;
 }
@@ -69,13 +69,13 @@ export function joinBatch(
   builder: FunctionBuilder,
   runtime: DeclaredRuntime,
   stride: number,
-  places: BatchPlaces,
+  addresses: BatchAddresses,
   fingerprint: number,
   ordinal: Code,
 ): Code {
   const { functions, globals, tail } = runtime;
   const record = builder.local("i32");
-  const { recent } = places;
+  const { recent } = addresses;
   return [
     recent === undefined
       ? nothing
@@ -85,9 +85,9 @@ export function joinBatch(
           i64.store(local.get(record), local.get(fingerprint), recent),
         ],
     local.set(record, global.get(globals.batch)),
-    i64.store(local.get(record), local.get(fingerprint), places.records),
-    i32.store(local.get(record), ordinal, places.records + ordinalOffset),
-    i32.store(local.get(record), global.get(globals.position), places.records + positionOffset),
+    i64.store(local.get(record), local.get(fingerprint), addresses.records),
+    i32.store(local.get(record), ordinal, addresses.records + ordinalOffset),
+    i32.store(local.get(record), global.get(globals.position), addresses.records + positionOffset),
     global.set(tail, i32.add(global.get(tail), i32.const(stride))),
     local.set(record, i32.add(local.get(record), i32.const(recordBytes))),
     global.set(globals.batch, local.get(record)),
@@ -100,7 +100,7 @@ export function flushBody(
   flush: FunctionBuilder,
   runtime: DeclaredRuntime,
   stride: number,
-  places: BatchPlaces,
+  addresses: BatchAddresses,
   outputEnd: number,
 ): Code {
   const { globals, imports } = runtime;
@@ -117,13 +117,13 @@ export function flushBody(
     local.set(from, global.get(globals.out)),
     local.set(to, local.get(from)),
     when(i32.eqz(global.get(globals.halted)), [
-      imports.warm < 0 ? nothing : warmUp(runtime, places.records, record, end, recordBytes),
+      imports.warm < 0 ? nothing : prefetch(runtime, addresses.records, record, end, recordBytes),
       loop([
         when(
-          isNew(runtime, i64.load(local.get(record), places.records), local.get(from)),
+          isNew(runtime, i64.load(local.get(record), addresses.records), local.get(from)),
           keepNew(flush, runtime, stride, { from, to, fresh, position }, [
-            i32.load(local.get(record), places.records + positionOffset),
-            i32.load(local.get(record), places.records + ordinalOffset),
+            i32.load(local.get(record), addresses.records + positionOffset),
+            i32.load(local.get(record), addresses.records + ordinalOffset),
           ]),
         ),
         plus(from, stride),
@@ -140,7 +140,7 @@ export function flushBody(
  * The locals of a flush: the current candidate's address, the address for the next new state, the number of new states,
  * and a scratch position.
  */
-interface Flushed {
+interface FlushLocals {
   readonly from: number;
   readonly to: number;
   readonly fresh: number;
@@ -152,7 +152,7 @@ export function keepNew(
   flush: FunctionBuilder,
   { globals }: DeclaredRuntime,
   stride: number,
-  { from, to, fresh, position }: Flushed,
+  { from, to, fresh, position }: FlushLocals,
   [before, ordinal]: readonly [position: Code, ordinal: Code],
 ): Code {
   return [
@@ -190,7 +190,7 @@ function isNew({ functions, globals, imports }: DeclaredRuntime, fingerprint: Co
  * Prefetches the home lines of the batch by loading them and ignoring the values. These loads run in parallel, whereas
  * each lookup would wait for the previous one.
  */
-export function warmUp(
+export function prefetch(
   { imports, globals }: DeclaredRuntime,
   records: number,
   record: number,

@@ -32,7 +32,7 @@ export function defineExactLookup(
   stored: number,
 ): Code {
   const { imports, globals } = runtime;
-  const place = lookUp.local("i32");
+  const slot = lookUp.local("i32");
   const number = lookUp.local("i32");
   const end = lookUp.local("i32");
   const word = lookUp.local("i32");
@@ -55,14 +55,14 @@ export function defineExactLookup(
     ]),
   ];
   return [
-    local.set(place, call(imports.seek, high, i32.const(0))),
+    local.set(slot, call(imports.seek, high, i32.const(0))),
     block(
       loop([
-        local.set(number, call(imports.low, local.get(place))),
+        local.set(number, call(imports.low, local.get(slot))),
         brIf(i32.eqz(local.get(number)), 1),
         local.set(end, addressOf(local.get(number))),
         block(isSame),
-        local.set(place, call(imports.seek, high, i32.add(local.get(place), i32.const(8)))),
+        local.set(slot, call(imports.seek, high, i32.add(local.get(slot), i32.const(8)))),
         br(0),
       ]),
     ),
@@ -78,7 +78,7 @@ export function defineExactLookup(
     ]),
     global.set(globals.stored, local.get(number)),
     memory.copy(local.get(end), local.get(1), i32.const(stride)),
-    call(imports.put, local.get(place), high, local.get(number)),
+    call(imports.put, local.get(slot), high, local.get(number)),
     i32.const(1),
   ];
 }

@@ -10,7 +10,7 @@ import type { FunctionBuilder } from "../wasm/module.ts";
 const spread = 0x9e3779b97f4a7c15n; // odd, derived from the golden ratio
 
 /** The inputs of the fingerprint computation. */
-interface FingerprintPlaces {
+interface FingerprintInputs {
   /** The global that holds the address of the state's words. */
   readonly tail: number;
   /** The global that holds the address of the parent's words. */
@@ -26,7 +26,7 @@ interface FingerprintPlaces {
 }
 
 /** Generates () → (), which sets `sums` for the state at `parent`. */
-export function defineSums(builder: FunctionBuilder, { parent, sums, keys, wordCount }: FingerprintPlaces): Code {
+export function defineSums(builder: FunctionBuilder, { parent, sums, keys, wordCount }: FingerprintInputs): Code {
   const address = builder.local("i32");
   const word = builder.local("i64");
   const values = [builder.local("i64"), builder.local("i64")] as const;
@@ -44,18 +44,18 @@ export function defineSums(builder: FunctionBuilder, { parent, sums, keys, wordC
  */
 export function fingerprintCode(
   builder: FunctionBuilder,
-  places: FingerprintPlaces,
+  inputs: FingerprintInputs,
   first: number,
   action: Code | undefined,
   stay: Code = [],
 ): Code {
-  const { tail, parent, sums, keys, wordCount, touched, mask = -1n } = places;
+  const { tail, parent, sums, keys, wordCount, touched, mask = -1n } = inputs;
   const address = builder.local("i32");
   const before = builder.local("i32");
   const word = builder.local("i64");
   const second = builder.local("i64");
   const all = [
-    action === undefined ? [] : whenSame(places, stay),
+    action === undefined ? [] : whenSame(inputs, stay),
     sumOfWords(address, word, [first, second], keys, wordCount),
   ];
   const differences = (words: readonly number[]): Code => [
@@ -81,7 +81,7 @@ export function fingerprintCode(
 
 /** Runs `stay` if the state at `tail` equals its parent. Many steps change nothing. */
 export function whenSame(
-  { tail, parent, wordCount }: Pick<FingerprintPlaces, "tail" | "parent" | "wordCount">,
+  { tail, parent, wordCount }: Pick<FingerprintInputs, "tail" | "parent" | "wordCount">,
   stay: Code,
 ): Code {
   if (stay.length === 0) return stay;
@@ -114,7 +114,8 @@ export function spreadCode(value: number, mask = -1n): Code {
 }
 
 /** Whether updating the sums for the touched words is cheaper than hashing all words. */
-export const isWorthIt = (touched: readonly number[], wordCount: number): boolean => touched.length * 2 <= wordCount;
+export const isIncrementalCheaper = (touched: readonly number[], wordCount: number): boolean =>
+  touched.length * 2 <= wordCount;
 
 /** Dispatches on the action to the code for the words that it touches. Actions that touch the same words share code. */
 function byAction(
@@ -125,7 +126,7 @@ function byAction(
   differences: (words: readonly number[]) => Code,
 ): Code {
   const groups = new Map<string, readonly number[]>();
-  for (const words of touched) if (isWorthIt(words, wordCount)) groups.set(words.join(), words);
+  for (const words of touched) if (isIncrementalCheaper(words, wordCount)) groups.set(words.join(), words);
   if (groups.size === 0) return all;
   const names = [...groups.keys()];
   const depths = touched.map((words) => (groups.has(words.join()) ? names.indexOf(words.join()) : names.length));

@@ -33,22 +33,22 @@ export interface GraphTable {
 }
 
 const entryBytes = 16;
-const load = 0.7;
+const maxLoadFactor = 0.7;
 
-export const graphTableCapacity = (states: number): number => Math.ceil(states / load) + 63;
+export const graphTableCapacity = (states: number): number => Math.ceil(states / maxLoadFactor) + 63;
 
 /** Returns the size in bytes of a table for this many states. */
 export const graphTableBytes = (states: number): number => (graphTableCapacity(states) + 1) * entryBytes;
 
 /** Computes the address of a fingerprint's home entry. */
 export function homeIn({ table, capacity }: GraphTable, fingerprint: Code): Code {
-  const place = i64.shrU(i64.mul(i64.shrU(fingerprint, i64.const(32)), i64.const(capacity)), i64.const(32));
-  return i32.add(i32.shl(i32.wrap(place), i32.const(4)), i32.const(table));
+  const index = i64.shrU(i64.mul(i64.shrU(fingerprint, i64.const(32)), i64.const(capacity)), i64.const(32));
+  return i32.add(i32.shl(i32.wrap(index), i32.const(4)), i32.const(table));
 }
 
 /** Generates (fingerprint, words, enter) → the state's number, or 0 if it is absent and `enter` is 0. */
-export function defineGraphProbe(probe: FunctionBuilder, places: GraphTable): void {
-  const { table, capacity, stride, stored, count } = places;
+export function defineGraphProbe(probe: FunctionBuilder, graphTable: GraphTable): void {
+  const { table, capacity, stride, stored, count } = graphTable;
   const address = probe.local("i32");
   const seen = probe.local("i64");
   const word = probe.local("i32");
@@ -74,7 +74,7 @@ export function defineGraphProbe(probe: FunctionBuilder, places: GraphTable): vo
           ),
         ];
   probe.body = [
-    local.set(address, homeIn(places, fingerprint)),
+    local.set(address, homeIn(graphTable, fingerprint)),
     loop([
       local.set(seen, i64.load(local.get(address))),
       when(i64.eqz(local.get(seen)), [

@@ -33,8 +33,8 @@ import {
 } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";
 import { pageBytes } from "../wasm/platform.ts";
-import { type Annotating, type AnnotationPlaces, defineAnnotations } from "./annotations.ts";
-import { defineSums, fingerprintCode, isWorthIt } from "./fingerprint.ts";
+import { type AnnotationAddresses, type AnnotationCode, defineAnnotations } from "./annotations.ts";
+import { defineSums, fingerprintCode, isIncrementalCheaper } from "./fingerprint.ts";
 import { Fringe } from "./fringe.ts";
 import { defineGraphProbe, type GraphTable, graphTableBytes, graphTableCapacity, homeIn } from "./graph-table.ts";
 
@@ -55,7 +55,7 @@ export interface GraphOptions {
 }
 
 /** Byte addresses in the instance's memory. */
-export interface GraphPlaces {
+export interface GraphAddresses {
   readonly keys: number;
   readonly input: number;
   readonly inputBytes: number;
@@ -63,7 +63,7 @@ export interface GraphPlaces {
   readonly steps: number;
   readonly starts: number;
   readonly atoms: number;
-  readonly annotations: AnnotationPlaces | undefined;
+  readonly annotations: AnnotationAddresses | undefined;
   /** The range that holds the recent fingerprints and the table. Zeroing it forgets all states. */
   readonly known: { readonly from: number; readonly to: number };
   readonly pages: number;
@@ -85,11 +85,11 @@ const recentEntries = 1 << 14;
 const batchSize = 128;
 const entryBytes = 16;
 /** The maximum number of states per call of `run`, and of steps between two drains. */
-const statesAtOnce = 2048;
-const stepsAtOnce = 1 << 15;
+const statesPerRun = 2048;
+const stepsPerDrain = 1 << 15;
 
 /** Computes a fingerprint's byte offset in the cache of recent fingerprints. */
-const recentPlace = (fingerprint: Code): Code =>
+const recentOffset = (fingerprint: Code): Code =>
   i32.shl(i32.and(i32.wrap(fingerprint), i32.const(recentEntries - 1)), i32.const(4));
 
 const advance = (index: number, by: number): Code => global.set(index, i32.add(global.get(index), i32.const(by)));
@@ -103,7 +103,7 @@ export class GraphWriter {
   readonly #fringe: Fringe;
   readonly #globals;
   readonly #functions;
-  #annotating: Annotating | undefined;
+  #annotationCode: AnnotationCode | undefined;
   #end = graphFrame;
 
   constructor(module: ModuleBuilder, runtime: Runtime, label: number, drain: number, options: GraphOptions) {
@@ -139,7 +139,12 @@ export class GraphWriter {
     return start;
   }
 
-  define(compiled: CompiledModel, emit: FunctionBuilder, cutStep: FunctionBuilder, fail: FunctionBuilder): GraphPlaces {
+  define(
+    compiled: CompiledModel,
+    emit: FunctionBuilder,
+    cutStep: FunctionBuilder,
+    fail: FunctionBuilder,
+  ): GraphAddresses {
     const { states, exact, shift, classes } = this.#options;
     const { wordCount } = compiled.layout;
     const stride = wordCount * 4;
@@ -148,24 +153,24 @@ export class GraphWriter {
     const keys = this.#take(keyCount(wordCount) * 8);
     // Prefetching reads eight records at a time, so it may read past the end of the batch.
     const records = this.#take((batchSize + 8) * recordBytes);
-    const input = this.#take(statesAtOnce * stride);
-    const output = this.#take((statesAtOnce * 4 + batchSize) * stride);
-    const outputEnd = output + statesAtOnce * 4 * stride;
-    const steps = this.#take((stepsAtOnce + batchSize) * (shift === undefined ? 8 : 4));
-    const stepsEnd = steps + stepsAtOnce * (shift === undefined ? 8 : 4);
-    const starts = this.#take(statesAtOnce * 4);
+    const input = this.#take(statesPerRun * stride);
+    const output = this.#take((statesPerRun * 4 + batchSize) * stride);
+    const outputEnd = output + statesPerRun * 4 * stride;
+    const steps = this.#take((stepsPerDrain + batchSize) * (shift === undefined ? 8 : 4));
+    const stepsEnd = steps + stepsPerDrain * (shift === undefined ? 8 : 4);
+    const starts = this.#take(statesPerRun * 4);
     const ends = imageWords(this.#options, compiled.layout);
     const atomWords = ends.at(-1) ?? 0;
-    const forSteps = (bytes: number) => this.#take((stepsAtOnce + batchSize) * bytes);
-    this.#annotating = defineAnnotations(this.#module, this.#runtime, compiled, atomWords - ends[0]!, forSteps);
-    const atoms = this.#take(statesAtOnce * 4 * atomWords + 8);
+    const forSteps = (bytes: number) => this.#take((stepsPerDrain + batchSize) * bytes);
+    this.#annotationCode = defineAnnotations(this.#module, this.#runtime, compiled, atomWords - ends[0]!, forSteps);
+    const atoms = this.#take(statesPerRun * 4 * atomWords + 8);
     const recent = this.#take(recentEntries * entryBytes);
-    const room = states + statesAtOnce * 4 + batchSize;
+    const maxStates = states + statesPerRun * 4 + batchSize;
     const table: GraphTable = {
-      table: this.#take(graphTableBytes(room)),
-      capacity: graphTableCapacity(room),
+      table: this.#take(graphTableBytes(maxStates)),
+      capacity: graphTableCapacity(maxStates),
       stride,
-      stored: exact ? this.#take((room + 1) * stride) : undefined,
+      stored: exact ? this.#take((maxStates + 1) * stride) : undefined,
       count: this.#globals.count,
     };
     const hashed = {
@@ -185,11 +190,11 @@ export class GraphWriter {
     this.#defineFind(hashed);
     this.#defineEnter(stride);
     this.#defineRun(compiled, stride, { records, atomWords });
-    const places = { keys, input, inputBytes: statesAtOnce * stride, output, steps, starts, atoms };
+    const addresses = { keys, input, inputBytes: statesPerRun * stride, output, steps, starts, atoms };
     return {
-      ...places,
-      annotations: this.#annotating?.places,
-      known: { from: recent, to: table.table + graphTableBytes(room) },
+      ...addresses,
+      annotations: this.#annotationCode?.addresses,
+      known: { from: recent, to: table.table + graphTableBytes(maxStates) },
       pages: Math.ceil(this.#end / pageBytes) + 1,
       tables: compiled.tables,
     };
@@ -209,7 +214,7 @@ export class GraphWriter {
   }
 
   #cut(records: number): Code {
-    return [this.#annotating?.cut ?? nothing, this.#record(records, i64.const(0), i32.const(0))];
+    return [this.#annotationCode?.cut ?? nothing, this.#record(records, i64.const(0), i32.const(0))];
   }
 
   #defineEmit(
@@ -221,15 +226,15 @@ export class GraphWriter {
     recent: number,
   ): void {
     const fingerprint = emit.local("i64");
-    const place = emit.local("i32");
+    const cacheOffset = emit.local("i32");
     emit.body = [
       this.#fringe.leave(compiled, emit, stride, this.#cut(records)),
-      this.#annotating?.step ?? nothing,
+      this.#annotationCode?.step ?? nothing,
       // A representative may differ from the parent in any word.
-      fingerprintCode(emit, hashed, fingerprint, this.#annotating ? undefined : local.get(0)),
-      local.set(place, recentPlace(local.get(fingerprint))),
-      when(i64.eq(i64.load(local.get(place), recent), local.get(fingerprint)), [
-        this.#record(records, i64.const(0), i32.load(local.get(place), recent + 8)),
+      fingerprintCode(emit, hashed, fingerprint, this.#annotationCode ? undefined : local.get(0)),
+      local.set(cacheOffset, recentOffset(local.get(fingerprint))),
+      when(i64.eq(i64.load(local.get(cacheOffset), recent), local.get(fingerprint)), [
+        this.#record(records, i64.const(0), i32.load(local.get(cacheOffset), recent + 8)),
         ret(),
       ]),
       advance(this.#runtime.tail, stride),
@@ -259,7 +264,7 @@ export class GraphWriter {
     const fingerprint = flush.local("i64");
     const plus = (index: number, by: number): Code => local.set(index, i32.add(local.get(index), i32.const(by)));
     const recordLabel = i32.load(local.get(record), records + labelOffset);
-    const tell: Code =
+    const writeStep: Code =
       shift === undefined
         ? [i32.store(global.get(stepTail), local.get(number)), i32.store(global.get(stepTail), recordLabel, 4)]
         : i32.store(global.get(stepTail), i32.or(i32.shl(local.get(number), i32.const(shift)), recordLabel));
@@ -294,7 +299,7 @@ export class GraphWriter {
             plus(to, stride),
           ]),
           plus(from, stride),
-          local.set(before, recentPlace(local.get(fingerprint))),
+          local.set(before, recentOffset(local.get(fingerprint))),
           i64.store(local.get(before), local.get(fingerprint), recent),
           i32.store(local.get(before), local.get(number), recent + 8),
         ]),
@@ -305,7 +310,7 @@ export class GraphWriter {
             i32.store(global.get(startTail), global.get(stepTail)),
             global.set(startTail, i32.add(global.get(startTail), i32.const(4))),
           ],
-          [tell, global.set(stepTail, i32.add(global.get(stepTail), i32.const(shift === undefined ? 8 : 4)))],
+          [writeStep, global.set(stepTail, i32.add(global.get(stepTail), i32.const(shift === undefined ? 8 : 4)))],
         ),
         plus(record, recordBytes),
         brIf(i32.ltU(local.get(record), global.get(batch)), 0),
@@ -353,7 +358,7 @@ export class GraphWriter {
   #defineRun(
     compiled: CompiledModel,
     stride: number,
-    places: { readonly records: number; readonly atomWords: number },
+    addresses: { readonly records: number; readonly atomWords: number },
   ): void {
     const { run, flush, sums } = this.#functions;
     const { atomTail, failed } = this.#globals;
@@ -366,7 +371,7 @@ export class GraphWriter {
           global.set(parent, local.get(0)),
           call(compiled.unpack, local.get(0)),
           this.#fringe.enter(compiled, cells),
-          this.#record(places.records, i64.const(0), i32.const(0), i32.const(nextState)),
+          this.#record(addresses.records, i64.const(0), i32.const(0), i32.const(nextState)),
           compiled.atoms === undefined
             ? nothing
             : [
@@ -375,9 +380,11 @@ export class GraphWriter {
                   call(flush.index),
                   ret(local.get(0)),
                 ]),
-                advance(atomTail, 4 * places.atomWords),
+                advance(atomTail, 4 * addresses.atomWords),
               ],
-          compiled.touched.some((words) => isWorthIt(words, compiled.layout.wordCount)) ? call(sums.index) : nothing,
+          compiled.touched.some((words) => isIncrementalCheaper(words, compiled.layout.wordCount))
+            ? call(sums.index)
+            : nothing,
           call(compiled.expand),
           local.set(0, i32.add(local.get(0), i32.const(stride))),
           br(0),

@@ -43,7 +43,7 @@ const step = (address: number, by: number): Code => local.set(address, i32.add(l
 /**
  * Computes a five-bit mask of the slots that hold the fingerprint, in the line whose address is in the local `address`.
  */
-function placesOf(address: number, fingerprint: Code, pattern: number): Code {
+function matchMask(address: number, fingerprint: Code, pattern: number): Code {
   const pair = (offset: number): Code =>
     v128.bitmask64(v128.equal64(v128.load(local.get(address), offset), local.get(pattern)));
   const last = i64.eq(i64.load(local.get(address), lastOffset), fingerprint);
@@ -56,22 +56,22 @@ function placesOf(address: number, fingerprint: Code, pattern: number): Code {
  */
 export function defineNumber(module: ModuleBuilder): FunctionBuilder {
   const number = module.function("number", ["i64", "i32"], ["i32"], true);
-  const [address, places, found] = [number.local("i32"), number.local("i32"), number.local("i32")];
+  const [address, matches, found] = [number.local("i32"), number.local("i32"), number.local("i32")];
   const [pattern, seen] = [number.local("v128"), number.local("i64")];
   const [fingerprint, fresh] = [local.get(0), local.get(1)];
-  const known = (place: Code): Code =>
+  const known = (slot: Code): Code =>
     loop([
-      local.set(found, i32.atomicLoad(i32.add(local.get(address), i32.shl(place, i32.const(2))), numbersOffset)),
+      local.set(found, i32.atomicLoad(i32.add(local.get(address), i32.shl(slot, i32.const(2))), numbersOffset)),
       brIf(i32.eqz(local.get(found)), 0),
       ret(local.get(found)),
     ]);
-  const take = (place: number): Code => [
-    local.set(seen, i64.load(local.get(address), 8 * place)),
+  const take = (slot: number): Code => [
+    local.set(seen, i64.load(local.get(address), 8 * slot)),
     when(i64.eqz(local.get(seen)), [
-      local.set(seen, i64.atomicCompareExchange(local.get(address), i64.const(0), fingerprint, 8 * place)),
-      when(i64.eqz(local.get(seen)), [i32.store(local.get(address), fresh, numbersOffset + 4 * place), ret(fresh)]),
+      local.set(seen, i64.atomicCompareExchange(local.get(address), i64.const(0), fingerprint, 8 * slot)),
+      when(i64.eqz(local.get(seen)), [i32.store(local.get(address), fresh, numbersOffset + 4 * slot), ret(fresh)]),
     ]),
-    when(i64.eq(local.get(seen), fingerprint), known(i32.const(place))),
+    when(i64.eq(local.get(seen), fingerprint), known(i32.const(slot))),
   ];
   number.body = [
     local.set(address, homeOf(highHalf(fingerprint))),
@@ -79,11 +79,11 @@ export function defineNumber(module: ModuleBuilder): FunctionBuilder {
     loop([
       // Check whether the line is full (which is permanent) before reading its contents.
       local.set(seen, i64.atomicLoad(local.get(address), lastOffset)),
-      local.set(places, placesOf(address, fingerprint, pattern)),
-      when(local.get(places), known(i32.ctz(local.get(places)))),
+      local.set(matches, matchMask(address, fingerprint, pattern)),
+      when(local.get(matches), known(i32.ctz(local.get(matches)))),
       when(i64.eqz(local.get(seen)), [
         when(i32.eqz(fresh), ret(i32.const(0))),
-        Array.from({ length: numbersInLine }, (_none, place) => take(place)),
+        Array.from({ length: numbersInLine }, (_none, slot) => take(slot)),
       ]),
       step(address, lineBytes),
       br(0),
@@ -100,7 +100,7 @@ export function defineNumber(module: ModuleBuilder): FunctionBuilder {
  */
 export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuilder): void {
   const resize = module.function("resize", ["i32"], [], true);
-  const [last, first, position, end, place] = [
+  const [last, first, position, end, slot] = [
     resize.local("i32"),
     resize.local("i32"),
     resize.local("i32"),
@@ -110,7 +110,7 @@ export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuil
   const base = i32.const(entriesAddress);
   const zero = v128.splat64(i64.const(0));
   const quarters = [0, 16, 32, 48];
-  const putAside: Code = [
+  const moveToScratch: Code = [
     local.set(position, local.get(first)),
     local.set(end, i32.const(scratchAddress)),
     loop([
@@ -124,18 +124,18 @@ export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuil
       brIf(i32.leU(local.get(position), local.get(last)), 0),
     ]),
   ];
-  const fingerprint = i64.load(i32.add(local.get(position), i32.shl(local.get(place), i32.const(3))));
-  const itsNumber = i32.load(i32.add(local.get(position), i32.shl(local.get(place), i32.const(2))), numbersOffset);
-  const enterAgain: Code = [
+  const fingerprint = i64.load(i32.add(local.get(position), i32.shl(local.get(slot), i32.const(3))));
+  const itsNumber = i32.load(i32.add(local.get(position), i32.shl(local.get(slot), i32.const(2))), numbersOffset);
+  const reinsert: Code = [
     local.set(position, i32.const(scratchAddress)),
     loop([
-      local.set(place, i32.const(0)),
+      local.set(slot, i32.const(0)),
       block(
         loop([
           brIf(i64.eqz(fingerprint), 1),
           local.set(first, call(number.index, fingerprint, itsNumber)),
-          step(place, 1),
-          brIf(i32.ltU(local.get(place), i32.const(numbersInLine)), 0),
+          step(slot, 1),
+          brIf(i32.ltU(local.get(slot), i32.const(numbersInLine)), 0),
         ]),
       ),
       step(position, lineBytes),
@@ -161,9 +161,9 @@ export function defineNumberedResize(module: ModuleBuilder, number: FunctionBuil
             br(0),
           ]),
         ),
-        putAside,
+        moveToScratch,
         local.set(last, i32.sub(local.get(first), i32.const(lineBytes))),
-        enterAgain,
+        reinsert,
         br(0),
       ]),
     ),

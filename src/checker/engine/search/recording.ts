@@ -8,11 +8,11 @@ import type { CompiledModel } from "../code/compiled-model.ts";
 import { imageWords } from "../layout/layout.ts";
 import { brIf, type Code, call, global, i32, i64, local, loop, nothing, ret, when } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
-import { endBatch, keepNew, warmUp } from "./batch.ts";
+import { endBatch, keepNew, prefetch } from "./batch.ts";
 import type { DeclaredRuntime, RecordingOptions, RecordingRuntime } from "./declared-runtime.ts";
 
 /** The byte addresses of the recording buffers in the instance's memory. */
-export interface RecordingPlaces {
+export interface RecordingAddresses {
   readonly steps: number;
   /** For each state, the index in `steps` of its first step. */
   readonly starts: number;
@@ -35,21 +35,21 @@ const positionOffset = 20;
 const nextState = -1;
 const initialState = -2;
 
-export const recordedBatch = 128;
+export const recordingBatchSize = 128;
 /**
  * The size of the cache of recent fingerprints and their numbers. A larger one would not fit in the nearest CPU cache.
  */
 const recentEntries = 1 << 12;
 /** The maximum numbers of steps and states between two drains. */
-const stepsAtOnce = 1 << 15;
-const startsAtOnce = 1 << 12;
+const stepsPerDrain = 1 << 15;
+const statesPerDrain = 1 << 12;
 
-const recentPlace = (fingerprint: Code): Code =>
+const recentOffset = (fingerprint: Code): Code =>
   i32.shl(i32.and(i32.wrap(fingerprint), i32.const(recentEntries - 1)), i32.const(4));
 
 /** Generates the parts of the runtime that differ when the graph is recorded. */
 export class Recorder {
-  readonly places: RecordingPlaces;
+  readonly addresses: RecordingAddresses;
   readonly #runtime: DeclaredRuntime;
   readonly #recording: RecordingRuntime;
   readonly #options: RecordingOptions;
@@ -73,13 +73,13 @@ export class Recorder {
     this.#compiled = compiled;
     this.#stride = 4 * compiled.layout.wordCount;
     this.#atomWords = imageWords(options, compiled.layout).at(-1) ?? 0;
-    this.#records = take(recordedBatch * recordBytes);
+    this.#records = take(recordingBatchSize * recordBytes);
     this.#recent = take(recentEntries * 16);
-    this.places = {
-      steps: take(4 * (stepsAtOnce + recordedBatch)),
-      starts: take(4 * (startsAtOnce + recordedBatch)),
+    this.addresses = {
+      steps: take(4 * (stepsPerDrain + recordingBatchSize)),
+      starts: take(4 * (statesPerDrain + recordingBatchSize)),
       // Atoms are written immediately, so they run ahead of `starts` by up to one batch.
-      atoms: take(4 * this.#atomWords * (startsAtOnce + 2 * recordedBatch)),
+      atoms: take(4 * this.#atomWords * (statesPerDrain + 2 * recordingBatchSize)),
       atomWords: this.#atomWords,
     };
   }
@@ -117,7 +117,7 @@ export class Recorder {
     const [records, recent] = [this.#records, this.#recent];
     const at = builder.local("i32");
     return [
-      local.set(at, recentPlace(local.get(fingerprint))),
+      local.set(at, recentOffset(local.get(fingerprint))),
       when(i64.eq(i64.load(local.get(at), recent), local.get(fingerprint)), [
         this.#add(label, i32.load(local.get(at), recent + 8)),
         ret(),
@@ -130,7 +130,7 @@ export class Recorder {
       global.set(tail, i32.add(global.get(tail), i32.const(this.#stride))),
       local.set(at, i32.add(local.get(at), i32.const(recordBytes))),
       global.set(globals.batch, local.get(at)),
-      when(i32.geU(local.get(at), i32.const(recordedBatch * recordBytes)), call(functions.flush.index)),
+      when(i32.geU(local.get(at), i32.const(recordingBatchSize * recordBytes)), call(functions.flush.index)),
     ];
   }
 
@@ -143,7 +143,10 @@ export class Recorder {
       i32.store(at, label, this.#records + labelOffset),
       i32.store(at, number, this.#records + numberOffset),
       global.set(globals.batch, i32.add(at, i32.const(recordBytes))),
-      when(i32.geU(global.get(globals.batch), i32.const(recordedBatch * recordBytes)), call(functions.flush.index)),
+      when(
+        i32.geU(global.get(globals.batch), i32.const(recordingBatchSize * recordBytes)),
+        call(functions.flush.index),
+      ),
     ];
   }
 
@@ -175,7 +178,7 @@ export class Recorder {
         ]),
       ]),
       plus(from, stride),
-      local.set(position, recentPlace(local.get(fingerprint))),
+      local.set(position, recentOffset(local.get(fingerprint))),
       i64.store(local.get(position), local.get(fingerprint), recent),
       i32.store(local.get(position), local.get(number), recent + 8),
     ];
@@ -185,7 +188,7 @@ export class Recorder {
       local.set(from, global.get(globals.out)),
       local.set(to, local.get(from)),
       when(i32.eqz(global.get(globals.halted)), [
-        warmUp(this.#runtime, records, record, end, recordBytes),
+        prefetch(this.#runtime, records, record, end, recordBytes),
         loop([
           local.set(fingerprint, i64.load(local.get(record), records)),
           local.set(number, i32.load(local.get(record), records + numberOffset)),
@@ -212,7 +215,7 @@ export class Recorder {
       when(i32.eq(local.get(label), i32.const(nextState)), [
         i32.store(
           global.get(startTail),
-          i32.shrU(i32.sub(global.get(stepTail), i32.const(this.places.steps)), i32.const(2)),
+          i32.shrU(i32.sub(global.get(stepTail), i32.const(this.addresses.steps)), i32.const(2)),
         ),
         advance(startTail),
       ]),
@@ -221,11 +224,11 @@ export class Recorder {
 
   #isFull(to: number, outputEnd: number): Code {
     const { stepTail, startTail } = this.#recording;
-    const { steps, starts } = this.places;
+    const { steps, starts } = this.addresses;
     return [
-      i32.gtU(i32.add(local.get(to), i32.const(recordedBatch * this.#stride)), i32.const(outputEnd)),
-      i32.geU(global.get(stepTail), i32.const(steps + 4 * stepsAtOnce)),
-      i32.geU(global.get(startTail), i32.const(starts + 4 * startsAtOnce)),
+      i32.gtU(i32.add(local.get(to), i32.const(recordingBatchSize * this.#stride)), i32.const(outputEnd)),
+      i32.geU(global.get(stepTail), i32.const(steps + 4 * stepsPerDrain)),
+      i32.geU(global.get(startTail), i32.const(starts + 4 * statesPerDrain)),
     ].reduce((left, right) => i32.or(left, right));
   }
 }

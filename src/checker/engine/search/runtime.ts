@@ -32,15 +32,15 @@ import { pageBytes } from "../wasm/platform.ts";
 import { batchSize, flushBody, joinBatch, lookUpBody, recentEntries, recordBytes } from "./batch.ts";
 import { type DeclaredRuntime, frameAddress, type RuntimeOptions } from "./declared-runtime.ts";
 import { defineExactLookup } from "./exact.ts";
-import { defineSums, fingerprintCode, isWorthIt, spreadCode, whenSame } from "./fingerprint.ts";
-import { Recorder, type RecordingPlaces, recordedBatch } from "./recording.ts";
+import { defineSums, fingerprintCode, isIncrementalCheaper, spreadCode, whenSame } from "./fingerprint.ts";
+import { Recorder, type RecordingAddresses, recordingBatchSize } from "./recording.ts";
 
 /** The bits of `mode`. */
 export const checking = 1;
 export const expanding = 2;
 
 /** Byte addresses in an instance's memory. */
-export interface Places {
+export interface SearchAddresses {
   /** The private area of the compiled model. */
   readonly frame: number;
   readonly keys: number;
@@ -52,14 +52,18 @@ export interface Places {
   readonly chunkBytes: number;
   /** With `exact`: where full states are stored. */
   readonly stored: number;
-  readonly recording?: RecordingPlaces;
+  readonly recording?: RecordingAddresses;
   readonly pages: number;
   /** Data that must be copied to the private area before any function is called. */
   readonly tables: CompiledModel["tables"];
 }
 
 /** Generates the bodies of the declared functions, and returns the memory map. */
-export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel, options: RuntimeOptions): Places {
+export function defineRuntime(
+  runtime: DeclaredRuntime,
+  compiled: CompiledModel,
+  options: RuntimeOptions,
+): SearchAddresses {
   const { functions, globals, tail, parent } = runtime;
   const stride = compiled.layout.wordCount * 4;
   assert(stride > 0, "a state has at least one word");
@@ -77,28 +81,28 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
   const { recording } = runtime;
   const recorder =
     recording && options.recording && new Recorder(runtime, recording, options.recording, compiled, take);
-  const batch = recorder ? recordedBatch : batchSize;
+  const batch = recorder ? recordingBatchSize : batchSize;
   const records = take(recorder ? 0 : batch * recordBytes);
   const input = take(chunkBytes);
   const output = take(chunkBytes + batch * stride);
   // Two LEB128 numbers of at most 5 bytes each per new state.
   const log = take((chunkBytes / stride + batch) * 10);
   const recent = options.exact || recorder ? undefined : take(recentEntries * 8);
-  const places = { records, recent };
+  const batchAddresses = { records, recent };
   const stored = take(0);
 
   const { wordCount } = compiled.layout;
   const { touched } = compiled;
   const hashed = { tail, parent, sums: globals.sums, keys, wordCount, touched, mask: options.fingerprintMask };
   functions.sums.body = defineSums(functions.sums, hashed);
-  const isWhole = !representatives && !orbits;
-  const needsSums = isWhole && touched.some((words) => isWorthIt(words, wordCount));
+  const isUnreduced = !representatives && !orbits;
+  const needsSums = isUnreduced && touched.some((words) => isIncrementalCheaper(words, wordCount));
   const join: Join = (builder, action, ordinal) => {
     const fingerprint = builder.local("i64");
     // A successor that equals its parent has already been visited. Only a recording search needs to see the step.
     const stay = recorder || action === undefined ? nothing : ret();
     return [
-      isWhole ? nothing : whenSame(hashed, stay),
+      isUnreduced ? nothing : whenSame(hashed, stay),
       representatives ? call(representatives.index) : nothing,
       orbits
         ? [
@@ -106,10 +110,16 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
             spreadCode(fingerprint, options.fingerprintMask),
           ]
         : // A representative may differ from the parent in any word.
-          fingerprintCode(builder, hashed, fingerprint, representatives ? undefined : action, isWhole ? stay : nothing),
+          fingerprintCode(
+            builder,
+            hashed,
+            fingerprint,
+            representatives ? undefined : action,
+            isUnreduced ? stay : nothing,
+          ),
       recorder
         ? recorder.join(builder, fingerprint, ordinal, action !== undefined)
-        : joinBatch(builder, runtime, stride, places, fingerprint, ordinal),
+        : joinBatch(builder, runtime, stride, batchAddresses, fingerprint, ordinal),
     ];
   };
   functions.emit.body = emitBody(functions.emit, runtime, compiled, join, recorder?.outside() ?? nothing);
@@ -123,7 +133,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
     : nothing;
   functions.offer.body = [
     global.set(globals.transitions, i64.add(global.get(globals.transitions), i64.const(1))),
-    isWhole ? nothing : call(compiled.unpack, global.get(tail)),
+    isUnreduced ? nothing : call(compiled.unpack, global.get(tail)),
     join(functions.offer, undefined, local.get(0)),
   ];
   functions.lookUp.body = options.exact
@@ -133,7 +143,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
       : lookUpBody(runtime);
   functions.flush.body =
     recorder?.flush(functions.flush, output + chunkBytes) ??
-    flushBody(functions.flush, runtime, stride, places, output + chunkBytes);
+    flushBody(functions.flush, runtime, stride, batchAddresses, output + chunkBytes);
   functions.run.body = [
     block(
       loop([
@@ -176,7 +186,7 @@ export function defineRuntime(runtime: DeclaredRuntime, compiled: CompiledModel,
     log,
     chunkBytes,
     stored,
-    recording: recorder?.places,
+    recording: recorder?.addresses,
     pages: Math.ceil(end / pageBytes),
     tables: compiled.tables,
   };

@@ -31,7 +31,7 @@ import {
   slackLines,
 } from "./table-layout.ts";
 
-const stretchBytes = 8192;
+const segmentBytes = 8192;
 /** A hint caches a recently used home line and the address up to which all slots from there are occupied. */
 const hintCount = 256;
 const hintBytes = 8;
@@ -50,7 +50,7 @@ export function defineResize(module: ModuleBuilder): void {
     i64.store(i32.const(linesAddress), i64.extendU(i32.shrU(local.get(0), i32.const(3)))),
     memory.fill(i32.const(scratchAddress), i32.const(0), i32.const(hintCount * hintBytes)),
     loop([
-      local.set(first, i32.sub(local.get(end), i32.const(stretchBytes))),
+      local.set(first, i32.sub(local.get(end), i32.const(segmentBytes))),
       when(i32.ltU(local.get(first), base), local.set(first, base)),
       block(
         loop([
@@ -60,8 +60,8 @@ export function defineResize(module: ModuleBuilder): void {
           br(0),
         ]),
       ),
-      putAside(resize, first, end, aside),
-      enterAgain(resize, aside),
+      moveToScratch(resize, first, end, aside),
+      reinsert(resize, aside),
       local.set(end, local.get(first)),
       brIf(i32.ne(local.get(end), base), 0),
     ]),
@@ -72,7 +72,7 @@ export function defineResize(module: ModuleBuilder): void {
  * Empties a segment and copies its entries, without gaps, to scratch space. Sets the local `aside` to the end of the
  * copy.
  */
-function putAside(resize: FunctionBuilder, first: number, end: number, aside: number): Code {
+function moveToScratch(resize: FunctionBuilder, first: number, end: number, aside: number): Code {
   const [position, entry] = [resize.local("i32"), resize.local("i64")];
   const bytes = i32.sub(local.get(end), local.get(first));
   const isEntry = i64.ne(local.get(entry), i64.const(0));
@@ -91,7 +91,7 @@ function putAside(resize: FunctionBuilder, first: number, end: number, aside: nu
   ];
 }
 
-function enterAgain(resize: FunctionBuilder, aside: number): Code {
+function reinsert(resize: FunctionBuilder, aside: number): Code {
   const [position, entry] = [resize.local("i32"), resize.local("i64")];
   const [home, hint, address] = [resize.local("i32"), resize.local("i32"), resize.local("i32")];
   const line = i32.divU(local.get(home), i32.const(lineBytes));

@@ -32,7 +32,7 @@ const inLine = { plain: lineBytes / plainBytes, numbered: numbersInLine } as con
 /** The number of extra lines after the last home line. */
 export const slackLines = (slackEntries * plainBytes) / lineBytes;
 /** The maximum size of a WebAssembly memory: 4 GiB. */
-export const mostPages = 65536;
+export const maxPages = 65536;
 
 /** Returns the size in bytes of `capacity` home slots. */
 export const tableBytes = (capacity: number, kind: EntryKind): number => (capacity / inLine[kind]) * lineBytes;

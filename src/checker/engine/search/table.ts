@@ -16,7 +16,7 @@ import {
   homeOf,
   lineBytes,
   linesAddress,
-  mostPages,
+  maxPages,
   numbersInLine,
   plainBytes,
   probe,
@@ -51,7 +51,7 @@ export const warmCount = 8;
 
 export function tableModule(kind: EntryKind = "plain"): Uint8Array<ArrayBuffer> {
   const module = new ModuleBuilder();
-  module.importMemory({ module: "table", name: "memory", initial: 1, maximum: mostPages, shared: true });
+  module.importMemory({ module: "table", name: "memory", initial: 1, maximum: maxPages, shared: true });
   if (kind === "plain") definePlain(module);
   else defineNumberedResize(module, defineNumber(module));
   defineWarm(module);

@@ -11,7 +11,7 @@ import { cellOf, countedLoop, hold, part, scalar } from "../code/values.ts";
 import { contentType } from "../layout/plan.ts";
 import { isWide, sortedFields } from "../layout/shapes.ts";
 import type { Envelope } from "../network/envelopes.ts";
-import { isProper } from "../values/enumeration.ts";
+import { isValidOrdinal } from "../values/enumeration.ts";
 import { eachItem } from "../values/items.ts";
 import { caseParts, tagOf, tupleParts, unrank } from "../values/ordinals.ts";
 import { type Code, call, global, i32, i64, local } from "../wasm/instructions.ts";
@@ -19,7 +19,7 @@ import { when } from "../wasm/structure.ts";
 import { eachInBits, eachInChannels, eachInSlots, valueAt } from "./images.ts";
 import type { Members } from "./members.ts";
 
-export interface Palette {
+export interface Colouring {
   readonly members: Members;
   /** An i32 global: the address of the current colours, 8 bytes per member. */
   readonly level: number;
@@ -30,15 +30,15 @@ export interface Palette {
 }
 
 /** Generates one refinement round over the state at `state`. It updates the colours in place. */
-export function roundCode(routine: Routine, palette: Palette, state: number): Code {
-  const { members, sums, level } = palette;
+export function roundCode(routine: Routine, colouring: Colouring, state: number): Code {
+  const { members, sums, level } = colouring;
   const { plan, model, shapes } = routine.unit;
-  const painter = new Painter(routine, palette);
+  const hasher = new ColourHasher(routine, colouring);
   const code: Code[] = [];
   for (const variable of model.variables) {
     if (variable.process || members.mentioned(variable.type).length === 0) continue;
     const at = { base: i32.const(0), offset: state + 4 * (plan.variables.get(variable)?.cell ?? 0) };
-    code.push(painter.entry(variable.id, [valueAt(routine, variable.type, at)]));
+    code.push(hasher.entry(variable.id, [valueAt(routine, variable.type, at)]));
   }
   for (const kind of model.processes) {
     const own = model.variables.filter(({ process }) => process === kind);
@@ -52,7 +52,7 @@ export function roundCode(routine: Routine, palette: Palette, state: number): Co
       countedLoop(routine, i32.const(0), i32.const(kind.members.length), (member) => [
         local.set(base, i32.mul(member, i32.const(stride))),
         local.set(self, i32.add(member, i32.const(shapes.firstOf(kind)))),
-        painter.entry(seen[0]!.id, [
+        hasher.entry(seen[0]!.id, [
           scalar(type, local.get(self), true),
           ...seen.map((variable) =>
             valueAt(routine, variable.type, {
@@ -69,31 +69,31 @@ export function roundCode(routine: Routine, palette: Palette, state: number): Co
     if (types.every((type) => members.mentioned(type).length === 0)) continue;
     const position = routine.local();
     const isFifo = network.network.discipline === "fifo";
-    const paint = ({ message, from, to, content }: Envelope): Code => {
+    const hashEnvelope = ({ message, from, to, content }: Envelope): Code => {
       const parts = [scalar(message.from, from, true), scalar(message.to, to, true), content];
       // On a FIFO network, an envelope's position in its channel is significant too.
-      const place: readonly Value[] = isFifo
-        ? [scalar({ kind: "int", low: 0, high: 0 }, painter.placeInChannel(from, to, position), false)]
+      const partIndex: readonly Value[] = isFifo
+        ? [scalar({ kind: "int", low: 0, high: 0 }, hasher.positionInChannel(from, to, position), false)]
         : [];
-      return painter.entry(model.variables.length + message.id, [...place, ...parts]);
+      return hasher.entry(model.variables.length + message.id, [...partIndex, ...parts]);
     };
     const from = i32.const(state);
     if (network.kind === "slots")
-      code.push(local.set(position, i32.const(0)), eachInSlots(routine, network, from, paint));
-    else if (network.kind === "bits") code.push(eachInBits(routine, network, from, paint));
-    else code.push(eachInChannels(routine, network, from, paint));
+      code.push(local.set(position, i32.const(0)), eachInSlots(routine, network, from, hashEnvelope));
+    else if (network.kind === "bits") code.push(eachInBits(routine, network, from, hashEnvelope));
+    else code.push(eachInChannels(routine, network, from, hashEnvelope));
   }
   const at = routine.local();
-  const renew = members.numbered.map(({ first, count: size }) =>
+  const update = members.numbered.map(({ first, count: size }) =>
     countedLoop(routine, i32.const(first), i32.const(first + size), (member) => [
       local.set(at, i32.add(global.get(level), i32.shl(member, i32.const(3)))),
       i64.store(
         local.get(at),
-        call(palette.mix, i64.load(local.get(at)), i64.load(i32.shl(member, i32.const(3)), sums)),
+        call(colouring.mix, i64.load(local.get(at)), i64.load(i32.shl(member, i32.const(3)), sums)),
       ),
     ]),
   );
-  return [[...members.numbered].map(({ first, count: size }) => clearSums(routine, sums, first, size)), code, renew];
+  return [[...members.numbered].map(({ first, count: size }) => clearSums(routine, sums, first, size)), code, update];
 }
 
 const clearSums = (routine: Routine, sums: number, first: number, size: number): Code =>
@@ -101,13 +101,13 @@ const clearSums = (routine: Routine, sums: number, first: number, size: number):
     i64.store(i32.shl(member, i32.const(3)), i64.const(0), sums),
   );
 
-class Painter {
+class ColourHasher {
   readonly #routine: Routine;
-  readonly #palette: Palette;
+  readonly #colouring: Colouring;
 
-  constructor(routine: Routine, palette: Palette) {
+  constructor(routine: Routine, colouring: Colouring) {
     this.#routine = routine;
-    this.#palette = palette;
+    this.#colouring = colouring;
   }
 
   /** Hashes a group of related values, and adds the hash to every member that any of them mentions. */
@@ -117,8 +117,8 @@ class Painter {
     return [
       held.map(({ before }) => before),
       local.set(hash, i64.const(name + 1)),
-      held.map(({ value }) => this.#stir(value, hash)),
-      held.map(({ value }, at) => this.#tell(value, hash, at + 1)),
+      held.map(({ value }) => this.#hashValue(value, hash)),
+      held.map(({ value }, at) => this.#distribute(value, hash, at + 1)),
     ];
   }
 
@@ -126,7 +126,7 @@ class Painter {
    * Computes an envelope's position in its channel, using the fact that a channel's slots are contiguous. The local
    * `position` keeps the previous channel in its high bits.
    */
-  placeInChannel(from: Code, to: Code, position: number): Code {
+  positionInChannel(from: Code, to: Code, position: number): Code {
     const channel = this.#routine.local();
     const { memberCount } = this.#routine.unit.shapes;
     return [
@@ -148,28 +148,28 @@ class Painter {
   }
 
   #mixInto(hash: number, code: Code): Code {
-    return local.set(hash, call(this.#palette.mix, local.get(hash), code));
+    return local.set(hash, call(this.#colouring.mix, local.get(hash), code));
   }
 
   #mentions(type: Type): boolean {
-    return this.#palette.members.mentioned(type).length > 0;
+    return this.#colouring.members.mentioned(type).length > 0;
   }
 
   /** Mixes a held value into `hash`, representing members by their colours. */
-  #stir(value: Value, hash: number): Code {
+  #hashValue(value: Value, hash: number): Code {
     const routine = this.#routine;
     const { shapes } = routine.unit;
     const { type } = value;
     const cells = shapes.cells(type);
     if (cells === 0) return [];
-    if (!this.#mentions(type)) return this.#stirCells(value, hash, cells);
+    if (!this.#mentions(type)) return this.#hashCells(value, hash, cells);
     switch (type.kind) {
       case "process":
       case "symmetric":
         return this.#mixInto(hash, this.#colourOf(value));
       case "record":
       case "tuple":
-        return this.#partsOf(value).map((item) => this.#stir(item, hash));
+        return this.#partsOf(value).map((item) => this.#hashValue(item, hash));
       case "option":
       case "variant": {
         const cases = type.kind === "option" ? [0, 1] : [...type.cases.keys()];
@@ -180,7 +180,7 @@ class Painter {
             if (parts.length === 0) return [];
             return when(
               i32.eq(tagOf(value), i32.const(at)),
-              parts.map((item) => this.#stir(item, hash)),
+              parts.map((item) => this.#hashValue(item, hash)),
             );
           }),
         ];
@@ -200,7 +200,7 @@ class Painter {
           local.set(sum, i64.const(0)),
           eachItem(routine, value, (item) => [
             local.set(own, i64.const(1)),
-            this.#stir(item, own),
+            this.#hashValue(item, own),
             local.set(sum, i64.add(local.get(sum), local.get(own))),
           ]),
           this.#mixInto(hash, local.get(sum)),
@@ -209,14 +209,14 @@ class Painter {
       case "seq":
         return [
           this.#mixInto(hash, i64.extendU(tagOf(value))),
-          eachItem(routine, value, (item) => this.#stir(item, hash)),
+          eachItem(routine, value, (item) => this.#hashValue(item, hash)),
         ];
       default:
-        return this.#stirCells(value, hash, cells);
+        return this.#hashCells(value, hash, cells);
     }
   }
 
-  #stirCells(value: Value, hash: number, cells: number): Code {
+  #hashCells(value: Value, hash: number, cells: number): Code {
     const routine = this.#routine;
     if (value.form === "scalar") return this.#mixInto(hash, i64.extendU(value.code));
     const { at } = value;
@@ -230,18 +230,21 @@ class Painter {
   }
 
   /** Adds `context`, combined with the member's position in the value, to every member that a held value mentions. */
-  #tell(value: Value, context: number, place: number): Code {
+  #distribute(value: Value, context: number, partIndex: number): Code {
     const routine = this.#routine;
     const { type } = value;
     if (!this.#mentions(type)) return [];
     const inner = routine.local("i64");
     const enter = (code: Code): Code =>
-      local.set(inner, call(this.#palette.mix, call(this.#palette.mix, local.get(context), i64.const(place)), code));
-    const all = (parts: readonly Value[]): Code => parts.map((item, at) => this.#tell(item, inner, at + 1));
+      local.set(
+        inner,
+        call(this.#colouring.mix, call(this.#colouring.mix, local.get(context), i64.const(partIndex)), code),
+      );
+    const all = (parts: readonly Value[]): Code => parts.map((item, at) => this.#distribute(item, inner, at + 1));
     switch (type.kind) {
       case "process":
       case "symmetric":
-        return this.#add(value, call(this.#palette.mix, local.get(context), i64.const(place)));
+        return this.#add(value, call(this.#colouring.mix, local.get(context), i64.const(partIndex)));
       case "record":
       case "tuple":
         return [enter(i64.const(0)), all(this.#partsOf(value))];
@@ -257,17 +260,17 @@ class Painter {
       case "map":
         return this.#eachRow(value, type, (row, key, item) => [
           enter(local.get(row)),
-          this.#tell(key, inner, 1),
-          this.#tell(item, inner, 2),
+          this.#distribute(key, inner, 1),
+          this.#distribute(item, inner, 2),
         ]);
       case "set":
       case "bag": {
         const own = routine.local("i64");
         return eachItem(routine, value, (item) => [
           local.set(own, i64.const(1)),
-          this.#stir(item, own),
+          this.#hashValue(item, own),
           enter(local.get(own)),
-          this.#tell(item, inner, 1),
+          this.#distribute(item, inner, 1),
         ]);
       }
       case "seq": {
@@ -277,9 +280,9 @@ class Painter {
           eachItem(routine, value, (item) => [
             local.set(index, i64.add(local.get(index), i64.const(1))),
             local.set(own, local.get(index)),
-            this.#stir(item, own),
+            this.#hashValue(item, own),
             enter(local.get(own)),
-            this.#tell(item, inner, 1),
+            this.#distribute(item, inner, 1),
           ]),
         ];
       }
@@ -294,7 +297,7 @@ class Painter {
    */
   #add(value: Value, code: Code): Code {
     const at = this.#routine.local();
-    const { members, sums } = this.#palette;
+    const { members, sums } = this.#colouring;
     const { type } = value;
     if (type.kind !== "process" && type.kind !== "symmetric") return [];
     const offset = sums + 8 * (members.offsetOf(type) ?? 0);
@@ -305,7 +308,7 @@ class Painter {
   }
 
   #colourOf(value: Value): Code {
-    const { members, level } = this.#palette;
+    const { members, level } = this.#colouring;
     const { type } = value;
     const offset = type.kind === "process" || type.kind === "symmetric" ? (members.offsetOf(type) ?? 0) : 0;
     return i64.load(i32.add(global.get(level), i32.shl(cellOf(value), i32.const(3))), 8 * offset);
@@ -345,11 +348,11 @@ class Painter {
           : local.set(base, i32.add(value.at.base, i32.mul(ordinal, i32.const(4 * shapes.cells(type.value))))),
         item.before,
         local.set(row, i64.const(1)),
-        this.#mentions(type.key) ? this.#stir(key.value, row) : this.#mixInto(row, i64.extendU(ordinal)),
-        this.#stir(item.value, row),
+        this.#mentions(type.key) ? this.#hashValue(key.value, row) : this.#mixInto(row, i64.extendU(ordinal)),
+        this.#hashValue(item.value, row),
         body(row, key.value, item.value),
       ];
-      return [key.before, shapes.isDense(type.key) ? visit : when(isProper(routine, key.value), visit)];
+      return [key.before, shapes.isDense(type.key) ? visit : when(isValidOrdinal(routine, key.value), visit)];
     });
   }
 }

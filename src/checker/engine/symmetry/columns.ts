@@ -13,7 +13,7 @@ import { sortedFields } from "../layout/shapes.ts";
 import type { Members, Mention } from "./members.ts";
 
 /** A bit field in a packed word. */
-export interface Piece {
+export interface RowField {
   readonly word: number;
   readonly shift: number;
   readonly bits: number;
@@ -22,7 +22,7 @@ export interface Piece {
 export interface Table {
   readonly sort: Sort;
   /** For each member, the bit fields of its row. All rows have the same column order. */
-  readonly rows: readonly (readonly Piece[])[];
+  readonly rows: readonly (readonly RowField[])[];
 }
 
 export interface Tables {
@@ -32,7 +32,7 @@ export interface Tables {
 }
 
 /** Larger sets are not analysed bit by bit. */
-const mostBits = 4096;
+const maxBits = 4096;
 
 export function tablesOf(model: Model, plan: Plan, members: Members): Tables {
   return new Columns(model, plan, members).find();
@@ -44,8 +44,8 @@ class Columns {
   readonly #members: Members;
   readonly #plain: PlainCells;
   readonly #entangled = new Set<Sort>();
-  readonly #pieces = new Map<number, Piece>();
-  readonly #rows = new Map<Sort, Map<number, { readonly name: string; readonly piece: Piece }[]>>();
+  readonly #pieces = new Map<number, RowField>();
+  readonly #rows = new Map<Sort, Map<number, { readonly name: string; readonly piece: RowField }[]>>();
 
   constructor(model: Model, plan: Plan, members: Members) {
     this.#model = model;
@@ -89,14 +89,14 @@ class Columns {
    * Assigns a bit field to the row of the member on its access path. If the path mentions several members, their sorts
    * are entangled.
    */
-  #enter(piece: Piece | undefined, mentions: readonly Mention[], name: string): void {
+  #enter(piece: RowField | undefined, mentions: readonly Mention[], name: string): void {
     if (!piece || mentions.length === 0) return;
     const [mention] = mentions;
     if (mentions.length > 1 || !mention) {
       for (const { sort } of mentions) this.#entangled.add(sort);
       return;
     }
-    const rows = this.#rows.get(mention.sort) ?? new Map<number, { name: string; piece: Piece }[]>();
+    const rows = this.#rows.get(mention.sort) ?? new Map<number, { name: string; piece: RowField }[]>();
     this.#rows.set(mention.sort, rows);
     const row = rows.get(mention.member) ?? [];
     rows.set(mention.member, row);
@@ -144,14 +144,14 @@ class Columns {
             this.#entangle(type, mentions);
             return;
           }
-          const place = `${name}[${inner.pattern}]`;
-          this.#visit(type.value, cell + key * cells, [...mentions, ...inner.mentions], place);
+          const column = `${name}[${inner.pattern}]`;
+          this.#visit(type.value, cell + key * cells, [...mentions, ...inner.mentions], column);
         }
         return;
       }
       case "set": {
         const form = shapes.setForm(type);
-        if (form.kind !== "bits" || form.bits > mostBits) {
+        if (form.kind !== "bits" || form.bits > maxBits) {
           this.#entangle(type, mentions);
           return;
         }
@@ -192,7 +192,7 @@ class Columns {
     const first = plan.first.get(message) ?? 0;
     this.#eachChannel(message, (channel, ends, name) => {
       for (let content = 0; content < contents; content++) {
-        const inner = this.#members.within(whole, this.#plain.unmixed(types, content));
+        const inner = this.#members.within(whole, this.#plain.unrankMixedRadix(types, content));
         if (!inner) {
           this.#entangle(whole, ends);
           return;

@@ -19,7 +19,7 @@ import { type ImageSums, keysOfCodes, pairBytes } from "./image-sums.ts";
 import { envelopeImage, inSlot } from "./images.ts";
 
 /** The addresses of the cells of the state being expanded and of its successor. */
-export interface States {
+export interface StateAddresses {
   readonly past: number;
   readonly next: number;
 }
@@ -36,7 +36,7 @@ export function defineEnvelopeSums(
   unit: Compilation,
   sums: ImageSums,
   plan: SlotsPlan,
-  { past, next }: States,
+  { past, next }: StateAddresses,
   mix: number,
 ): EnvelopeSums {
   const { module, area, runtime } = unit;
@@ -69,11 +69,11 @@ function defineAdjust(unit: Compilation, sums: ImageSums, plan: SlotsPlan, mix: 
     unit,
     unit.module.function(`changes of network ${plan.network.id}`, new Array(5).fill("i32"), ["i32"]),
   );
-  const [keys, past, next, found, room] = [0, 1, 2, 3, 4];
+  const [keys, past, next, found, buffer] = [0, 1, 2, 3, 4];
   const [old, fresh] = [routine.local(), routine.local()];
   const change = (base: Code, step: typeof v128.add64): Code => [
-    addRecord(routine, sums, local.get(room), local.get(found), call(recordOf, base, local.get(keys)), step),
-    local.set(found, local.get(room)),
+    addRecord(routine, sums, local.get(buffer), local.get(found), call(recordOf, base, local.get(keys)), step),
+    local.set(found, local.get(buffer)),
   ];
   const [ahead, behind] = [routine.local(), routine.local()];
   const [merge, done] = [new Label("merge"), new Label("merged")];
@@ -187,7 +187,7 @@ function defineRecordOfCode(unit: Compilation, sums: ImageSums, plan: SlotsPlan,
   );
   const find = new Routine(unit, module.function(name, ["i32", "i32"], ["i32"]));
   const cells = Array.from({ length: plan.width }, (_none, index) => i32.load(local.get(0), 4 * (plan.cell + index)));
-  find.finish([sums.remembered(find, cells, images.builder.index, local.get(1), local.get(0))]);
+  find.finish([sums.memoized(find, cells, images.builder.index, local.get(1), local.get(0))]);
   return find.builder.index;
 }
 

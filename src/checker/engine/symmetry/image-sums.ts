@@ -18,7 +18,7 @@ import { addressCode } from "../code/representation.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
-import { mostKeys, openMemory } from "../remembered/memory.ts";
+import { createCache, maxCacheEntries } from "../remembered/memory.ts";
 import { type Code, call, i32, i64, local, memory } from "../wasm/instructions.ts";
 import { block, jump, Label } from "../wasm/structure.ts";
 import type { Renaming } from "./images.ts";
@@ -26,7 +26,7 @@ import type { Members } from "./members.ts";
 import { renamingsOf } from "./renamings.ts";
 
 /** The size of the record cache for one part. */
-const mostBytes = 2 ** 22;
+const maxBytes = 2 ** 22;
 
 /** The size of a pair of sums. */
 export const pairBytes = 16;
@@ -105,8 +105,8 @@ export class ImageSums {
     const word = routine.local("i64");
     const sums = [0, 1, 2, 3].map(() => routine.local("i64"));
     const keysOf = (at: number): readonly number[] => [
-      keyOffset(at, 0) + choosing(plan.wordCount),
-      keyOffset(at, 1) + choosing(plan.wordCount),
+      keyOffset(at, 0) + selectionKeysOffset(plan.wordCount),
+      keyOffset(at, 1) + selectionKeysOffset(plan.wordCount),
       keyOffset(at, 0),
       keyOffset(at, 1),
     ];
@@ -136,11 +136,11 @@ export class ImageSums {
    * Generates a cached lookup that leaves the address of the record for the key `words`. On a miss it calls the
    * function `compute` to fill in the record.
    */
-  remembered(routine: Routine, words: readonly Code[], compute: number, ...more: readonly Code[]): Code {
-    const size = { bytes: mostBytes, most: this.#unit.remembered ?? mostKeys };
-    const cache = openMemory(routine, { words, envelopes: [] }, size, this.recordBytes);
+  memoized(routine: Routine, words: readonly Code[], compute: number, ...more: readonly Code[]): Code {
+    const size = { bytes: maxBytes, maxEntries: this.#unit.maxMemoEntries ?? maxCacheEntries };
+    const cache = createCache(routine, { words, envelopes: [] }, size, this.recordBytes);
     assert(cache, "the cache can hold a minimum number of records");
-    const record = addressCode(cache.notes);
+    const record = addressCode(cache.value);
     const done = new Label("remembered");
     return [block(done, [cache.lookUp(jump(done)), cache.enter, call(compute, record, ...more)]), record];
   }
@@ -165,16 +165,18 @@ export class ImageSums {
 }
 
 /** The byte offset of the selection keys, two per word. */
-const choosing = (wordCount: number): number => 8 * keyCount(wordCount);
+const selectionKeysOffset = (wordCount: number): number => 8 * keyCount(wordCount);
 
 /** The byte offsets of the keys that hash an envelope's code: one for each of the four sums, and two per cell. */
 export function keysOfCodes({ width }: SlotsPlan, wordCount: number) {
-  const start = choosing(wordCount) + keyOffset(wordCount, 0);
+  const start = selectionKeysOffset(wordCount) + keyOffset(wordCount, 0);
   const cells = start + 4 * 8;
   return { streams: [0, 1, 2, 3].map((at) => start + 8 * at), cells, end: cells + keyOffset(width, 0) };
 }
 
 /** The total number of keys, given the networks with sorted slots. */
 export const orbitKeyCount = (wordCount: number, sorted: readonly SlotsPlan[]): number =>
-  Math.max(choosing(wordCount) + keyOffset(wordCount, 0), ...sorted.map((plan) => keysOfCodes(plan, wordCount).end)) /
-  8;
+  Math.max(
+    selectionKeysOffset(wordCount) + keyOffset(wordCount, 0),
+    ...sorted.map((plan) => keysOfCodes(plan, wordCount).end),
+  ) / 8;

@@ -11,7 +11,7 @@ import type { Routine, Scope } from "../code/routine.ts";
 import { cellOf, clearCells, copyCells, countedLoop, hold, part, put, scalar, stored, write } from "../code/values.ts";
 import { type BitsPlan, type ChannelsPlan, contentType, type NetworkPlan, type SlotsPlan } from "../layout/plan.ts";
 import { sortedFields } from "../layout/shapes.ts";
-import { insert, parcelOf } from "../network/changes.ts";
+import { encodeEnvelope, insert } from "../network/changes.ts";
 import {
   channelAt,
   contentFromOrdinal,
@@ -23,7 +23,7 @@ import {
   maskOfFields,
   tagBits,
 } from "../network/envelopes.ts";
-import { eachOf, isProper } from "../values/enumeration.ts";
+import { eachOf, isValidOrdinal } from "../values/enumeration.ts";
 import { eachItem } from "../values/items.ts";
 import { insertSorted } from "../values/lists.ts";
 import { caseParts, rank, tagOf, tupleParts, unrank } from "../values/ordinals.ts";
@@ -103,16 +103,19 @@ export function writeMember(
 ): Code {
   const { plan, shapes } = routine.unit;
   const changing = renamedOf(routine, renaming.members, kind);
-  const [source, goal] = [routine.local(), routine.local()];
+  const [source, destination] = [routine.local(), routine.local()];
   const first = shapes.firstOf(kind);
   const stride = 4 * (plan.variables.get(changing[0]!)?.stride ?? 0);
   return [
     local.set(source, i32.mul(member, i32.const(stride))),
-    local.set(goal, i32.mul(i32.sub(imageOf(renaming, member, first), i32.const(first)), i32.const(stride))),
+    local.set(destination, i32.mul(i32.sub(imageOf(renaming, member, first), i32.const(first)), i32.const(stride))),
     changing.map((variable) => {
       const at = 4 * (plan.variables.get(variable)?.cell ?? 0);
       const value = hold(routine, valueAt(routine, variable.type, { base: local.get(source), offset: from + at }));
-      return [value.before, writeImage(routine, renaming, value.value, { base: local.get(goal), offset: to + at })];
+      return [
+        value.before,
+        writeImage(routine, renaming, value.value, { base: local.get(destination), offset: to + at }),
+      ];
     }),
   ];
 }
@@ -180,15 +183,15 @@ function writeImage(routine: Routine, renaming: Renaming, value: Value, to: Addr
         }),
       ];
     case "seq": {
-      const goal = routine.local();
+      const destination = routine.local();
       const width = 4 * shapes.cells(type.item);
       return [
         clearCells(to, cells),
         put(to, tagOf(value)),
-        local.set(goal, to.base),
+        local.set(destination, to.base),
         eachItem(routine, value, (item) => [
-          writeImage(routine, renaming, item, { base: local.get(goal), offset: to.offset + 4 }),
-          local.set(goal, i32.add(local.get(goal), i32.const(width))),
+          writeImage(routine, renaming, item, { base: local.get(destination), offset: to.offset + 4 }),
+          local.set(destination, i32.add(local.get(destination), i32.const(width))),
         ]),
       ];
     }
@@ -232,21 +235,21 @@ function writeMap(
   const rows = shapes.space(type.key);
   if (rows === 1) return writeImage(routine, renaming, part(routine, value, type.value, 0), to);
   assert(value.form === "stored", "a multi-cell value is in memory");
-  const [source, goal] = [routine.local(), routine.local()];
+  const [source, destination] = [routine.local(), routine.local()];
   const isMoved = renaming.members.mentioned(type.key).length > 0;
   return countedLoop(routine, i32.const(0), i32.const(rows), (ordinal) => {
     const key = hold(routine, unrank(routine, type.key, ordinal));
     const image = imageValue(routine, renaming, key.value);
-    const find = [image.before, local.set(goal, rank(routine, image.value))];
-    const moving = shapes.isDense(type.key) ? find : when(isProper(routine, key.value), find);
+    const find = [image.before, local.set(destination, rank(routine, image.value))];
+    const moving = shapes.isDense(type.key) ? find : when(isValidOrdinal(routine, key.value), find);
     const row = hold(routine, valueAt(routine, type.value, { base: local.get(source), offset: value.at.offset }));
     return [
-      local.set(goal, ordinal),
+      local.set(destination, ordinal),
       isMoved ? [key.before, moving] : [],
       local.set(source, i32.add(value.at.base, i32.mul(ordinal, i32.const(4 * cells)))),
-      local.set(goal, i32.add(to.base, i32.mul(local.get(goal), i32.const(4 * cells)))),
+      local.set(destination, i32.add(to.base, i32.mul(local.get(destination), i32.const(4 * cells)))),
       row.before,
-      writeImage(routine, renaming, row.value, { base: local.get(goal), offset: to.offset }),
+      writeImage(routine, renaming, row.value, { base: local.get(destination), offset: to.offset }),
     ];
   });
 }
@@ -275,9 +278,9 @@ export function writeNetwork(routine: Routine, renaming: Renaming, plan: Network
   /** Inserts the image of an envelope, whose parts are held, into the new network. */
   const putIn = (envelope: Envelope): Code => {
     const image = envelopeImage(routine, renaming, envelope);
-    const parcel = parcelOf(routine, image.envelope);
+    const encoded = encodeEnvelope(routine, image.envelope);
     const enough = new Label("enough");
-    return [image.before, parcel.before, block(enough, insert(into, parcel, enough))];
+    return [image.before, encoded.before, block(enough, insert(into, encoded, enough))];
   };
   switch (plan.kind) {
     case "slots":

@@ -9,7 +9,7 @@ import type { PlainCase, PlainValue } from "../layout/plain-values.ts";
 import type { Shapes } from "../layout/shapes.ts";
 
 /** A sort, whose members have the numbers `first`, `first + 1`, … */
-export interface Numbered {
+export interface NumberedSort {
   readonly sort: Sort;
   readonly first: number;
   readonly count: number;
@@ -22,7 +22,7 @@ export interface Mention {
 }
 
 export class Members {
-  readonly numbered: readonly Numbered[];
+  readonly numbered: readonly NumberedSort[];
   /** The number of processes plus the number of members of the symmetric types that are renamed. */
   readonly count: number;
   readonly #byName = new Map<string, Mention>();
@@ -41,7 +41,7 @@ export class Members {
   }
 
   /** The ranges of members that are actually permuted, which exclude each sort's `followed` members. */
-  get renamed(): readonly Numbered[] {
+  get renamed(): readonly NumberedSort[] {
     return this.numbered.map(({ sort, first, count }) => {
       const { followed = 0 } = sort;
       return { sort, first: first + followed, count: count - followed };

@@ -11,13 +11,13 @@ import { masksOf } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { cellsOfNetwork } from "../layout/plan.ts";
 import { type Code, call, global, i32, i64, local, select, v128 } from "../wasm/instructions.ts";
-import { defineEnvelopeSums, type States } from "./envelope-sums.ts";
+import { defineEnvelopeSums, type StateAddresses } from "./envelope-sums.ts";
 import { ImageSums, orbitKeyCount, pairBytes } from "./image-sums.ts";
 import type { Members } from "./members.ts";
 import { defineMix } from "./mix.ts";
 import { type Part, renamedParts } from "./parts.ts";
 
-export function defineOrbitFingerprint(unit: Compilation, members: Members, { past, next }: States) {
+export function defineOrbitFingerprint(unit: Compilation, members: Members, { past, next }: StateAddresses) {
   const { module, plan, runtime } = unit;
   const sums = new ImageSums(unit, members);
   const routine = new Routine(unit, module.function("orbit", ["i32"], ["i64"]));
@@ -60,7 +60,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
     ...parts.flatMap(({ cells }) => [...cells]),
     ...sorted.flatMap((network) => cellsOfNetwork(plan, network)),
   ]);
-  const still = masksOf(plan, new Set(plan.bits.map(({ cell }) => cell).filter((cell) => !moving.has(cell))));
+  const fixedBits = masksOf(plan, new Set(plan.bits.map(({ cell }) => cell).filter((cell) => !moving.has(cell))));
   const key = (index: number, sum: number): Code => i64.load(local.get(0), keyOffset(index, sum));
   routine.finish([
     records.map((record, index) => local.set(addresses[index]!, call(record, local.get(0)))),
@@ -71,7 +71,7 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
     ),
     [first, second].map((sum, half) => local.set(sum, i64.add(halves(vector)[half]!, key(plan.wordCount, half)))),
     local.set(tail, global.get(runtime.tail)),
-    [...still].map(([index, mask]) => [
+    [...fixedBits].map(([index, mask]) => [
       local.set(word, i64.extendU(i32.and(i32.load(local.get(tail), 4 * index), i32.const(mask)))),
       [first, second].map((sum, half) =>
         local.set(sum, i64.add(local.get(sum), i64.mul(local.get(word), key(index, half)))),
@@ -89,11 +89,13 @@ export function defineOrbitFingerprint(unit: Compilation, members: Members, { pa
 /** Generates (keys: i32) → i32, which returns the address of the record for one part of the successor at `tail`. */
 function defineRecord(unit: Compilation, sums: ImageSums, part: Part, state: number): number {
   const { module, plan, runtime } = unit;
-  const images = sums.define(part.name, part.goal, (routine) => part.write(routine, sums.renaming, state, sums.image));
+  const images = sums.define(part.name, part.destination, (routine) =>
+    part.write(routine, sums.renaming, state, sums.image),
+  );
   const routine = new Routine(unit, module.function(part.name, ["i32"], ["i32"]));
   const words = [...masksOf(plan, part.cells)].map(([word, mask]) =>
     i32.and(i32.load(global.get(runtime.tail), 4 * word), i32.const(mask)),
   );
-  routine.finish(sums.remembered(routine, words, images, local.get(0)));
+  routine.finish(sums.memoized(routine, words, images, local.get(0)));
   return routine.builder.index;
 }

@@ -14,7 +14,7 @@ export interface Part {
   readonly name: string;
   readonly cells: ReadonlySet<number>;
   /** The cells in which its images can lie. Parts that can be swapped have the same set. */
-  readonly goal: ReadonlySet<number>;
+  readonly destination: ReadonlySet<number>;
   /** Writes the part's image into a state whose `destination` cells are otherwise empty. */
   readonly write: (routine: Routine, renaming: Renaming, from: number, to: number) => Code;
 }
@@ -30,27 +30,27 @@ export function renamedParts(routine: Routine, members: Members, spare: number):
   const { plan, model } = routine.unit;
   const parts: Part[] = [];
   const globals = new Set(globalsOf(routine, members).flatMap((variable) => cellsOfVariable(plan, variable, 0)));
-  if (globals.size > 0) parts.push({ name: "variables", cells: globals, goal: globals, write: writeGlobals });
+  if (globals.size > 0) parts.push({ name: "variables", cells: globals, destination: globals, write: writeGlobals });
   for (const kind of model.processes) {
     const variables = renamedOf(routine, members, kind);
     if (variables.length === 0) continue;
     const rows = kind.members.map((_name, member) =>
       variables.flatMap((variable) => cellsOfVariable(plan, variable, member)),
     );
-    const goal = new Set(rows.flat());
+    const destination = new Set(rows.flat());
     for (const [member, cells] of rows.entries())
       parts.push({
         name: kind.members[member] ?? "",
         cells: new Set(cells),
-        goal,
+        destination,
         write: (into, renaming, from, to) => writeMember(into, renaming, kind, i32.const(member), from, to),
       });
   }
   const networks = plan.networks.filter((network) => isRenamed(members, network));
   const sorted = networks.filter((network) => network.kind === "slots" && network.network.discipline !== "fifo");
   for (const network of networks) if (!sorted.includes(network)) parts.push(...networkParts(plan, network, spare));
-  const isThere = ({ cells }: Part): boolean => plan.bits.some(({ cell, bits }) => bits > 0 && cells.has(cell));
-  return { parts: parts.filter(isThere), sorted: sorted as readonly SlotsPlan[] };
+  const hasBits = ({ cells }: Part): boolean => plan.bits.some(({ cell, bits }) => bits > 0 && cells.has(cell));
+  return { parts: parts.filter(hasBits), sorted: sorted as readonly SlotsPlan[] };
 }
 
 /**
@@ -60,16 +60,16 @@ export function renamedParts(routine: Routine, members: Members, spare: number):
 function networkParts(plan: Plan, network: NetworkPlan, spare: number): readonly Part[] {
   const name = `network ${network.network.id}`;
   const all = cellsOfNetwork(plan, network);
-  const goal = new Set(all);
+  const destination = new Set(all);
   if (network.kind !== "bits") {
     const write: Part["write"] = (routine, renaming, from, to) =>
       writeNetwork(routine, renaming, network, i32.const(from), i32.const(to));
-    return [{ name, cells: goal, goal, write }];
+    return [{ name, cells: destination, destination, write }];
   }
   return all.map((cell) => ({
     name: `${name} ${cell - network.cell}`,
     cells: new Set([cell]),
-    goal,
+    destination,
     write: (routine, renaming, from, to) => [
       clearCells({ base: i32.const(0), offset: spare + 4 * network.cell }, all.length),
       copyCells({ base: i32.const(0), offset: spare + 4 * cell }, { base: i32.const(0), offset: from + 4 * cell }, 1),

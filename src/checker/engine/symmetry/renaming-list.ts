@@ -3,7 +3,7 @@
  * from state to state.
  */
 import type { Sort } from "../../../language/ir/index.ts";
-import type { ToldRenaming } from "../code/compiled-model.ts";
+import type { ReportedRenaming } from "../code/compiled-model.ts";
 import { packWords } from "../code/packing.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { type Code, global, i32, unreachable } from "../wasm/instructions.ts";
@@ -22,7 +22,7 @@ export class RenamingList implements Renaming {
   }
 
   /** Records that member `from` maps to member `to`. Both are indices among the sort's permuted members. */
-  note(sort: Sort, from: Code, to: Code): Code {
+  record(sort: Sort, from: Code, to: Code): Code {
     const { first } = this.members.renamed.find((one) => one.sort === sort)!;
     return i32.store(i32.shl(from, i32.const(2)), i32.add(to, i32.const(first)), this.list + 4 * first);
   }
@@ -31,13 +31,13 @@ export class RenamingList implements Renaming {
   copy({ members, list }: Renaming): Code {
     return members.renamed.map(({ sort, first, count }) =>
       Array.from({ length: count }, (_none, at) =>
-        this.note(sort, i32.const(at), i32.sub(i32.load(i32.const(list), 4 * (first + at)), i32.const(first))),
+        this.record(sort, i32.const(at), i32.sub(i32.load(i32.const(list), 4 * (first + at)), i32.const(first))),
       ),
     );
   }
 
   /** `state` is the address of the successor's cells. */
-  define(state: number): ToldRenaming {
+  define(state: number): ReportedRenaming {
     const { module, plan, runtime, area } = this.#unit;
     const image = runtime.frame + area.take(4 * plan.cellCount);
     const routine = new Routine(this.#unit, module.function("image under the list"));

@@ -11,15 +11,15 @@ const factorial = (count: number): number => (count < 2 ? 1 : count * factorial(
 export function renamingsOf({ numbered, count }: Members): readonly (readonly number[])[] {
   let renamings: readonly (readonly number[])[] = [Array.from({ length: count }, (_none, member) => member)];
   for (const { first, count: size } of numbered) {
-    const orders = ordersOf(Array.from({ length: size }, (_none, member) => first + member));
+    const permutations = permutationsOf(Array.from({ length: size }, (_none, member) => first + member));
     renamings = renamings.flatMap((renaming) =>
-      orders.map((order) => renaming.map((image, member) => order[member - first] ?? image)),
+      permutations.map((order) => renaming.map((image, member) => order[member - first] ?? image)),
     );
   }
   return renamings;
 }
 
-function ordersOf(items: readonly number[]): readonly (readonly number[])[] {
+function permutationsOf(items: readonly number[]): readonly (readonly number[])[] {
   if (items.length === 0) return [[]];
-  return items.flatMap((item, at) => ordersOf(items.toSpliced(at, 1)).map((rest) => [item, ...rest]));
+  return items.flatMap((item, at) => permutationsOf(items.toSpliced(at, 1)).map((rest) => [item, ...rest]));
 }

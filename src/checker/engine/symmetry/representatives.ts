@@ -11,7 +11,7 @@ import type { CompiledModel, CompileOptions, Representatives } from "../code/com
 import type { Compilation } from "../code/routine.ts";
 import { call, global, i32 } from "../wasm/instructions.ts";
 import { type Tables, tablesOf } from "./columns.ts";
-import type { States } from "./envelope-sums.ts";
+import type { StateAddresses } from "./envelope-sums.ts";
 import { Members } from "./members.ts";
 import { defineOrbitFingerprint } from "./orbit-fingerprint.ts";
 import { RenamingList } from "./renaming-list.ts";
@@ -20,24 +20,24 @@ import { bytesOfKeys, defineRowSorting } from "./rows.ts";
 import { defineSearch } from "./search.ts";
 
 /** With more renamings than this, searching for a representative is faster than summing over all images. */
-const mostRenamings = 120;
+const maxRenamings = 120;
 
 export interface Orbits extends Pick<CompiledModel, "representatives" | "orbits" | "tables"> {
   /** i32 globals that must be reset to 0 whenever a new state is expanded. */
   readonly known: readonly number[];
 }
 
-export function defineOrbits(unit: Compilation, options: CompileOptions, states: States): Orbits {
+export function defineOrbits(unit: Compilation, options: CompileOptions, states: StateAddresses): Orbits {
   const { model, plan, shapes } = unit;
-  const { sorts = [], exact, tellsRenaming } = options;
+  const { sorts = [], exact, reportsRenaming } = options;
   const members = new Members(shapes, sorts);
   const found = tablesOf(model, plan, members);
-  if (!exact && !tellsRenaming && found.entangled.length > 0 && renamingCount(members) <= mostRenamings)
+  if (!exact && !reportsRenaming && found.entangled.length > 0 && renamingCount(members) <= maxRenamings)
     return defineOrbitFingerprint(unit, members, states);
-  const told = tellsRenaming ? new RenamingList(unit, members) : undefined;
+  const renamingList = reportsRenaming ? new RenamingList(unit, members) : undefined;
   const representatives = {
-    ...defineRepresentatives(unit, found, states.next, told),
-    renaming: told?.define(states.next),
+    ...defineRepresentatives(unit, found, states.next, renamingList),
+    renaming: renamingList?.define(states.next),
   };
   return { representatives, known: [], tables: [] };
 }
@@ -47,7 +47,7 @@ function defineRepresentatives(
   unit: Compilation,
   { tables, entangled }: Tables,
   state: number,
-  told: RenamingList | undefined,
+  renamingList: RenamingList | undefined,
 ): Representatives {
   const { module, area, runtime, shapes } = unit;
   const searched = new Members(shapes, entangled);
@@ -55,12 +55,17 @@ function defineRepresentatives(
   const keys = runtime.frame + area.take(bytesOfKeys(tables));
   const sorting = tables.map((table) => {
     const builder = module.function(`sort ${table.sort.name}`, ["i32"]);
-    defineRowSorting(builder, table, keys, told && ((from, to) => told.note(table.sort, from, i32.const(to))));
+    defineRowSorting(
+      builder,
+      table,
+      keys,
+      renamingList && ((from, to) => renamingList.record(table.sort, from, i32.const(to))),
+    );
     return builder.index;
   });
   const builder = module.function("symmetry");
   builder.body = [
-    search ? [call(search.index), told?.copy({ members: searched, list: search.list }) ?? []] : [],
+    search ? [call(search.index), renamingList?.copy({ members: searched, list: search.list }) ?? []] : [],
     sorting.map((index) => call(index, global.get(runtime.tail))),
   ];
   return { index: builder.index, gaveUp: search?.gaveUp };

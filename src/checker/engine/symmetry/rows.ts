@@ -7,11 +7,11 @@
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import type { FunctionBuilder } from "../wasm/module.ts";
 import { block, jump, jumpIf, Label, loop, resolve, when } from "../wasm/structure.ts";
-import type { Piece, Table } from "./columns.ts";
+import type { RowField, Table } from "./columns.ts";
 
 /** A field of a row, and its position in the row's key. */
 interface Digit {
-  readonly piece: Piece;
+  readonly piece: RowField;
   readonly key: number;
   readonly shift: number;
 }
@@ -61,21 +61,21 @@ function keysOf({ rows, sort: { followed } }: Table): Keys {
   const joined = joinNeighbours(rows.slice(followed));
   let key = 0;
   let used = 0;
-  const places = (joined[0] ?? []).map(({ bits }) => {
+  const positions = (joined[0] ?? []).map(({ bits }) => {
     if (used + bits > 32) {
       key += 1;
       used = 0;
     }
-    const place = { key, shift: used };
+    const position = { key, shift: used };
     used += bits;
-    return place;
+    return position;
   });
-  const digits = joined.map((row) => row.map((piece, at) => ({ piece, ...(places[at] ?? { key: 0, shift: 0 }) })));
-  return { width: places.length === 0 ? 0 : key + 1, digits };
+  const digits = joined.map((row) => row.map((piece, at) => ({ piece, ...(positions[at] ?? { key: 0, shift: 0 }) })));
+  return { width: positions.length === 0 ? 0 : key + 1, digits };
 }
 
-function joinNeighbours(rows: readonly (readonly Piece[])[]): readonly (readonly Piece[])[] {
-  const result: Piece[][] = rows.map(() => []);
+function joinNeighbours(rows: readonly (readonly RowField[])[]): readonly (readonly RowField[])[] {
+  const result: RowField[][] = rows.map(() => []);
   for (let at = 0; at < (rows[0]?.length ?? 0); at++) {
     const follows = rows.every((row, member) => {
       const [last, next] = [result[member]?.at(-1), row[at]];
@@ -132,7 +132,7 @@ function scatter(digits: readonly (readonly Digit[])[], width: number, keys: num
 /** An insertion sort of the keys. `changed` runs if any key moved. */
 function sort(builder: FunctionBuilder, count: number, width: number, keys: number, changed: Code): Code {
   const bytes = 4 * width;
-  const [at, place, isChanged] = [builder.local("i32"), builder.local("i32"), builder.local("i32")];
+  const [at, position, isChanged] = [builder.local("i32"), builder.local("i32"), builder.local("i32")];
   const carried = Array.from({ length: width }, () => builder.local("i32"));
   const [next, found, search, done] = [new Label("next"), new Label("found"), new Label("search"), new Label("done")];
   const at0 = (index: number, offset: number): Code => i32.load(local.get(index), keys + offset);
@@ -140,7 +140,7 @@ function sort(builder: FunctionBuilder, count: number, width: number, keys: numb
   const isLess = (): Code => {
     let code: Code = i32.const(0);
     for (const [word, value] of [...carried.entries()].reverse()) {
-      const other = at0(place, 4 * word - bytes);
+      const other = at0(position, 4 * word - bytes);
       const own = local.get(value);
       code = word === width - 1 ? i32.ltU(own, other) : when(i32.eq(own, other), code, i32.ltU(own, other), "i32");
     }
@@ -153,20 +153,22 @@ function sort(builder: FunctionBuilder, count: number, width: number, keys: numb
       loop(next, [
         jumpIf(i32.geU(local.get(at), i32.const(count * bytes)), done),
         carried.map((value, word) => local.set(value, at0(at, 4 * word))),
-        local.set(place, local.get(at)),
+        local.set(position, local.get(at)),
         local.set(at, i32.add(local.get(at), i32.const(bytes))),
         jumpIf(i32.eqz(isLess()), next),
         local.set(isChanged, i32.const(1)),
         block(
           found,
           loop(search, [
-            carried.map((_value, word) => i32.store(local.get(place), at0(place, 4 * word - bytes), keys + 4 * word)),
-            local.set(place, i32.sub(local.get(place), i32.const(bytes))),
-            jumpIf(i32.eqz(local.get(place)), found),
+            carried.map((_value, word) =>
+              i32.store(local.get(position), at0(position, 4 * word - bytes), keys + 4 * word),
+            ),
+            local.set(position, i32.sub(local.get(position), i32.const(bytes))),
+            jumpIf(i32.eqz(local.get(position)), found),
             jumpIf(isLess(), search),
           ]),
         ),
-        carried.map((value, word) => i32.store(local.get(place), local.get(value), keys + 4 * word)),
+        carried.map((value, word) => i32.store(local.get(position), local.get(value), keys + 4 * word)),
         jump(next),
       ]),
     ),

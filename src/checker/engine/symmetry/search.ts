@@ -9,13 +9,13 @@ import { type Compilation, Routine } from "../code/routine.ts";
 import { countedLoop, sameCells } from "../code/values.ts";
 import { type Code, call, global, i32, i64, local, memory, ret } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
-import { type Palette, roundCode } from "./colours.ts";
+import { type Colouring, roundCode } from "./colours.ts";
 import { writeStateImage } from "./images.ts";
-import type { Members, Numbered } from "./members.ts";
+import type { Members, NumberedSort } from "./members.ts";
 import { defineMix } from "./mix.ts";
 
 /** The maximum number of images to compare. Beyond it, the result is some image, which may not be canonical. */
-const mostImages = 5040;
+const maxImages = 5040;
 
 const marked = 0x6d61726b;
 
@@ -29,14 +29,14 @@ interface CompiledSearch {
 
 /** `state` is the address of the successor's cells. */
 export function defineSearch(unit: Compilation, members: Members, state: number): CompiledSearch {
-  return new Search(unit, members, state).define();
+  return new CanonicalSearch(unit, members, state).define();
 }
 
-class Search {
+class CanonicalSearch {
   readonly #unit: Compilation;
   readonly #members: Members;
   readonly #state: number;
-  readonly #palette: Palette;
+  readonly #colouring: Colouring;
   /**
    * The size in bytes of one level of the search tree:
    *
@@ -68,7 +68,7 @@ class Search {
     const { module, area, plan, runtime } = unit;
     const take = (bytes: number): number => runtime.frame + area.take(bytes);
     const renamed = members.renamed.reduce((sum, { count: size }) => sum + size, 0);
-    this.#palette = {
+    this.#colouring = {
       members,
       level: module.global("i32"),
       sums: take(8 * members.count),
@@ -119,7 +119,7 @@ class Search {
     return [
       global.set(this.#leaves, i32.const(0)),
       global.set(this.#backTo, i32.const(0)),
-      global.set(this.#palette.level, i32.const(this.#levels)),
+      global.set(this.#colouring.level, i32.const(this.#levels)),
       countedLoop(routine, i32.const(0), i32.const(members.count), (member) => [
         i32.store(i32.shl(member, i32.const(2)), member, this.#list),
         i32.store(i32.shl(member, i32.const(2)), member, this.#twins),
@@ -144,7 +144,7 @@ class Search {
   /** Generates () → (), which runs refinement rounds until the number of colours stops growing. */
   #defineRefine(): number {
     const round = this.#routine("round");
-    round.finish(roundCode(round, this.#palette, this.#state), [0x00]);
+    round.finish(roundCode(round, this.#colouring, this.#state), [0x00]);
     const routine = this.#routine("refine");
     const [before, after] = [routine.local(), routine.local()];
     const again = new Label("again");
@@ -166,7 +166,7 @@ class Search {
     return this.members.renamed.reduce((sum, { count: size }) => sum + size, 0);
   }
 
-  #colour(member: Code, level: Code = global.get(this.#palette.level)): Code {
+  #colour(member: Code, level: Code = global.get(this.#colouring.level)): Code {
     return i64.load(i32.add(level, i32.shl(member, i32.const(3))));
   }
 
@@ -189,10 +189,10 @@ class Search {
    * Fills `twins`: for each member, the first member of the same colour with which it can be swapped without changing
    * the state.
    */
-  #findTwins(routine: Routine, { first, count: size }: Numbered, image: number): Code {
+  #findTwins(routine: Routine, { first, count: size }: NumberedSort, image: number): Code {
     const at = (member: Code): Code => i32.shl(member, i32.const(2));
     const { cellCount } = this.#unit.plan;
-    const place = (offset: number) => ({ base: i32.const(0), offset });
+    const addressAt = (offset: number) => ({ base: i32.const(0), offset });
     return countedLoop(routine, i32.const(first), i32.const(first + size), (member) => {
       const found = new Label("found");
       return block(
@@ -206,7 +206,7 @@ class Search {
               call(image),
               i32.store(at(member), member, this.#list),
               i32.store(at(other), other, this.#list),
-              when(sameCells(routine, place(this.#image), place(this.#state), cellCount), [
+              when(sameCells(routine, addressAt(this.#image), addressAt(this.#state), cellCount), [
                 i32.store(at(member), other, this.#twins),
                 jump(found),
               ]),
@@ -265,7 +265,7 @@ class Search {
           i32.sub(local.get(0), i32.const(this.#levels)),
         ),
       ]),
-      when(i32.and(i32.eqz(local.get(less)), i32.eq(local.get(at), i32.const(words))), this.#goBack(at)),
+      when(i32.and(i32.eqz(local.get(less)), i32.eq(local.get(at), i32.const(words))), this.#backtrack(at)),
       global.set(this.#leaves, i32.add(global.get(this.#leaves), i32.const(1))),
     ]);
     return routine.builder.index;
@@ -275,18 +275,18 @@ class Search {
    * Automorphism pruning. Two paths led to the same image, so from the level at which they diverge, one subtree is a
    * renaming of the other. The rest of the later subtree can be skipped.
    */
-  #goBack(level: number): Code {
+  #backtrack(level: number): Code {
     const member = 8 * this.members.count;
-    const parted = new Label("parted");
+    const diverged = new Label("parted");
     const same = new Label("same");
     const distance = this.#bestLevels - this.#levels;
     return [
       local.set(level, i32.const(this.#levels)),
       block(
-        parted,
+        diverged,
         loop(same, [
-          jumpIf(i32.geU(local.get(level), local.get(0)), parted),
-          jumpIf(i32.ne(i32.load(local.get(level), member), i32.load(local.get(level), member + distance)), parted),
+          jumpIf(i32.geU(local.get(level), local.get(0)), diverged),
+          jumpIf(i32.ne(i32.load(local.get(level), member), i32.load(local.get(level), member + distance)), diverged),
           local.set(level, i32.add(local.get(level), i32.const(this.#stride))),
           jump(same),
         ]),
@@ -338,7 +338,7 @@ class Search {
               local.set(isSkipped, i32.const(1)),
             ),
           ),
-          when(i32.geU(global.get(this.#leaves), i32.const(mostImages)), [
+          when(i32.geU(global.get(this.#leaves), i32.const(maxImages)), [
             global.set(this.#gaveUp, i32.const(1)),
             ret(),
           ]),
@@ -347,9 +347,9 @@ class Search {
             memory.copy(below, local.get(0), i32.const(size)),
             i64.store(
               i32.add(below, i32.shl(member, i32.const(3))),
-              call(this.#palette.mix, local.get(best), i64.const(marked)),
+              call(this.#colouring.mix, local.get(best), i64.const(marked)),
             ),
-            global.set(this.#palette.level, below),
+            global.set(this.#colouring.level, below),
             call(refine),
             call(routine.builder.index, below),
             when(global.get(this.#backTo), [

@@ -16,9 +16,9 @@ import {
   constantInteger,
   fromWide,
   isBetween,
-  leastCell,
-  mostCell,
-  mostInteger,
+  maxCell,
+  maxInteger,
+  minCell,
   wideOf,
   withinIntegers,
 } from "./integers.ts";
@@ -52,14 +52,14 @@ function fold(operator: ArithmeticOperator, left: Value, right: Value): number |
   const [a, b] = [left.constant, right.constant];
   if (a === undefined || b === undefined || operator === "div" || operator === "mod") return undefined;
   const result = plain[operator](a, b);
-  return Math.abs(result) <= mostInteger ? result + 0 : undefined;
+  return Math.abs(result) <= maxInteger ? result + 0 : undefined;
 }
 
 /** Leaves an i64 on the stack, and fails if it is outside the integer range. */
 function checkedInteger(routine: Routine, code: Code): Code {
   const wide = routine.local("i64");
-  const distance = i64.add(local.get(wide), i64.const(mostInteger));
-  const tooLarge = i64.gtU(distance, i64.const(2n * BigInt(mostInteger)));
+  const distance = i64.add(local.get(wide), i64.const(maxInteger));
+  const tooLarge = i64.gtU(distance, i64.const(2n * BigInt(maxInteger)));
   return [local.set(wide, code), when(tooLarge, routine.fail()), local.get(wide)];
 }
 
@@ -74,7 +74,7 @@ function multiply(routine: Routine, left: Value, right: Value, isCertain: boolea
   return [
     local.set(x, wideOf(left)),
     local.set(y, wideOf(right)),
-    when(f64.gt(f64.abs(product), f64.const(mostInteger)), routine.fail()),
+    when(f64.gt(f64.abs(product), f64.const(maxInteger)), routine.fail()),
     i64.mul(local.get(x), local.get(y)),
   ];
 }
@@ -84,7 +84,7 @@ function divide(routine: Routine, operator: "div" | "mod", left: Value, right: V
   const [a, b] = [boundsOf(left), boundsOf(right)];
   const largest = Math.max(Math.abs(b.low), Math.abs(b.high));
   // The quotient is computed from the dividend minus the remainder, which must also fit in 32 bits.
-  const isNarrow = !isWide(a) && largest <= mostCell && a.low - Math.max(1, largest) >= leastCell;
+  const isNarrow = !isWide(a) && largest <= maxCell && a.low - Math.max(1, largest) >= minCell;
   if (!isNarrow) return divideWide(routine, operator, left, right, type);
   const x = hold(routine, left);
   const y = hold(routine, right);

@@ -270,7 +270,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
           clearCells(at, cells),
           local.set(source, i32.const(0)),
           eachItem(routine, whole, (key) => {
-            const place = { base: local.get(row), offset: at.offset };
+            const destination = { base: local.get(row), offset: at.offset };
             assert(whole.form === "stored", "a map is in memory");
             const address = { base: local.get(source), offset: whole.at.offset };
             const item: Value = shapes.isScalar(from.value)
@@ -285,7 +285,7 @@ export function convertInto(routine: Routine, at: Address, value: Value, type: T
                 row,
                 i32.add(at.base, i32.mul(rank(routine, convert(routine, key, type.key)), i32.const(4 * width))),
               ),
-              convertInto(routine, place, item, type.value),
+              convertInto(routine, destination, item, type.value),
             ];
           }),
         ];

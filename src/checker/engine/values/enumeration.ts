@@ -22,14 +22,14 @@ import {
   write,
   zero,
 } from "../code/values.ts";
-import { mostBits, type Shapes, sortedFields } from "../layout/shapes.ts";
+import { maxBits, type Shapes, sortedFields } from "../layout/shapes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, loop, when } from "../wasm/structure.ts";
 import { caseParts, rank, tagOf, tupleParts, unrank } from "./ordinals.ts";
 import { addItem, eachInSet } from "./set-items.ts";
 
 /** The maximum number of stacks to enumerate, including those that encode no value. */
-const mostStacks = 2 ** 26;
+const maxStacks = 2 ** 26;
 
 type Collection = Extract<Type, { kind: "set" | "seq" | "bag" }>;
 
@@ -37,17 +37,17 @@ type Collection = Extract<Type, { kind: "set" | "seq" | "bag" }>;
  * Whether generated code handles enumerating a type: either it can do so, or the type has so many values that a model
  * error is the correct result.
  */
-export function canGoThrough(shapes: Shapes, type: Type): boolean {
-  if (cardinality(type) > mostBits || shapes.space(type) <= mostBits) return true;
+export function canEnumerate(shapes: Shapes, type: Type): boolean {
+  if (cardinality(type) > maxBits || shapes.space(type) <= maxBits) return true;
   switch (type.kind) {
     case "record":
-      return type.fields.every((field) => canGoThrough(shapes, field.type));
+      return type.fields.every((field) => canEnumerate(shapes, field.type));
     case "tuple":
-      return type.items.every((item) => canGoThrough(shapes, item));
+      return type.items.every((item) => canEnumerate(shapes, item));
     case "set":
     case "seq":
     case "bag":
-      return stacks(shapes, type) <= mostStacks;
+      return stacks(shapes, type) <= maxStacks;
     default:
       return false;
   }
@@ -55,7 +55,7 @@ export function canGoThrough(shapes: Shapes, type: Type): boolean {
 
 function stacks(shapes: Shapes, type: Collection): number {
   const items = shapes.space(type.item);
-  return items > mostBits ? Infinity : cardinality({ ...type, item: { kind: "int", low: 0, high: items - 1 } });
+  return items > maxBits ? Infinity : cardinality({ ...type, item: { kind: "int", low: 0, high: items - 1 } });
 }
 
 /** Runs `body` for every value of a type. */
@@ -63,8 +63,8 @@ export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code
   const { shapes } = routine.unit;
   const space = shapes.space(type);
   // Too many values to enumerate. This is a model error, as in the interpreter.
-  if (cardinality(type) > mostBits) return [routine.fail(), body(zero(routine, type))];
-  if (space > mostBits) return eachSparse(routine, type, body);
+  if (cardinality(type) > maxBits) return [routine.fail(), body(zero(routine, type))];
+  if (space > maxBits) return eachSparse(routine, type, body);
   if (space === 0) return [];
   if (space === 1 && shapes.isScalar(type) && type.kind === "process") {
     return body(constant(type, shapes.segments(type)[0]?.first ?? 0));
@@ -76,7 +76,7 @@ export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code
       value.form === "scalar" && value.code === ordinal ? { ...value, repeatable: true } : value,
     );
     const inner = body(held.value);
-    return [held.before, shapes.isDense(type) ? inner : when(isProper(routine, held.value), inner)];
+    return [held.before, shapes.isDense(type) ? inner : when(isValidOrdinal(routine, held.value), inner)];
   });
 }
 
@@ -84,12 +84,12 @@ export function eachOf(routine: Routine, type: Type, body: (item: Value) => Code
  * Tests whether the ordinal that `value` was unranked from encodes a value. Bags and size-limited sets have ordinals
  * that do not.
  */
-export function isProper(routine: Routine, value: Value): Code {
+export function isValidOrdinal(routine: Routine, value: Value): Code {
   const { shapes } = routine.unit;
   const { type } = value;
   if (shapes.isDense(type)) return i32.const(1);
   const all = (parts: readonly Value[]): Code =>
-    parts.reduce<Code>((sum, item) => i32.and(sum, isProper(routine, item)), i32.const(1));
+    parts.reduce<Code>((sum, item) => i32.and(sum, isValidOrdinal(routine, item)), i32.const(1));
   const held = hold(routine, value);
   const whole = held.value;
   const test = (): Code => {
@@ -99,7 +99,7 @@ export function isProper(routine: Routine, value: Value): Code {
         if (shapes.isDense(type.item)) return few;
         const fine = routine.local();
         const each = eachInSet(routine, whole, (item) =>
-          local.set(fine, i32.and(local.get(fine), isProper(routine, item))),
+          local.set(fine, i32.and(local.get(fine), isValidOrdinal(routine, item))),
         );
         return [local.set(fine, few), each, local.get(fine)];
       }
@@ -147,7 +147,7 @@ export function isProper(routine: Routine, value: Value): Code {
               : stored(type.item, { base: local.get(base), offset: whole.at.offset + 4 });
             return [
               local.set(base, i32.add(whole.at.base, i32.mul(index, i32.const(4 * itemCells)))),
-              local.set(fine, i32.and(local.get(fine), isProper(routine, item))),
+              local.set(fine, i32.and(local.get(fine), isValidOrdinal(routine, item))),
               type.kind === "bag"
                 ? [
                     local.set(current, rank(routine, item)),
@@ -194,14 +194,14 @@ const valueAt = (routine: Routine, type: Type, at: Address): Value =>
 function eachStack(routine: Routine, type: Collection, body: (item: Value) => Code): Code {
   const { shapes } = routine.unit;
   const items = shapes.space(type.item);
-  const most = items === 0 ? 0 : type.kind === "set" ? Math.min(type.max ?? items, items) : type.max;
-  const stack = routine.temporary(most + 1);
+  const maxSize = items === 0 ? 0 : type.kind === "set" ? Math.min(type.max ?? items, items) : type.max;
+  const stack = routine.temporary(maxSize + 1);
   const [size, top, at] = [routine.local(), routine.local(), routine.temporary(Math.max(1, shapes.cells(type)))];
   const entry = (index: Code): Address => ({
     base: i32.add(stack.base, i32.shl(index, i32.const(2))),
     offset: stack.offset,
   });
-  const uppermost = entry(i32.sub(local.get(size), i32.const(1)));
+  const topEntry = entry(i32.sub(local.get(size), i32.const(1)));
   const push = (ordinal: Code): Code => [
     put(entry(local.get(size)), ordinal),
     local.set(size, i32.add(local.get(size), i32.const(1))),
@@ -210,10 +210,10 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
   /** Increments the top entry, or pops it and carries into the entry below. */
   const carry = loop(next, [
     jumpIf(i32.eqz(local.get(size)), done),
-    local.set(top, i32.add(load(uppermost), i32.const(1))),
+    local.set(top, i32.add(load(topEntry), i32.const(1))),
     local.set(size, i32.sub(local.get(size), i32.const(1))),
     type.kind === "set"
-      ? when(local.get(size), jumpIf(i32.eq(load(uppermost), local.get(top)), next))
+      ? when(local.get(size), jumpIf(i32.eq(load(topEntry), local.get(top)), next))
       : jumpIf(i32.eq(local.get(top), i32.const(items)), next),
     // For a set, the enumeration ends when the bottom (largest) entry overflows.
     jumpIf(i32.eq(local.get(top), i32.const(items)), done),
@@ -230,7 +230,7 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
         build(routine, type, at, (index) => load(entry(index)), local.get(size), fine),
         fine === undefined ? inner : when(local.get(fine), inner),
         block(grown, [
-          when(i32.ltS(local.get(size), i32.const(most)), grow(type, local.get(size), uppermost, push, grown)),
+          when(i32.ltS(local.get(size), i32.const(maxSize)), grow(type, local.get(size), topEntry, push, grown)),
           carry,
         ]),
         jump(again),
@@ -240,12 +240,12 @@ function eachStack(routine: Routine, type: Collection, body: (item: Value) => Co
 }
 
 /** Extends the stack with the smallest valid entry and jumps to `grown`. Falls through if there is none. */
-function grow(type: Collection, size: Code, uppermost: Address, push: (ordinal: Code) => Code, grown: Label): Code {
+function grow(type: Collection, size: Code, topEntry: Address, push: (ordinal: Code) => Code, grown: Label): Code {
   const least = [push(i32.const(0)), jump(grown)];
   if (type.kind === "seq") return least;
   // A set's entries are strictly decreasing, so none can follow 0. A bag's are non-decreasing.
-  if (type.kind === "set") return when(i32.eqz(size), least, when(load(uppermost), least));
-  return when(i32.eqz(size), least, [push(load(uppermost)), jump(grown)]);
+  if (type.kind === "set") return when(i32.eqz(size), least, when(load(topEntry), least));
+  return when(i32.eqz(size), least, [push(load(topEntry)), jump(grown)]);
 }
 
 /**
@@ -262,9 +262,9 @@ function build(
   const { shapes } = routine.unit;
   const [found, base] = [routine.local(), routine.local()];
   const width = 4 * shapes.cells(type.item);
-  const place = { base: local.get(base), offset: at.offset + 4 };
+  const destination = { base: local.get(base), offset: at.offset + 4 };
   const item = hold(routine, unrank(routine, type.item, local.get(found)));
-  const enter = type.kind === "set" ? addItem(routine, at, type, item.value) : write(routine, place, item.value);
+  const enter = type.kind === "set" ? addItem(routine, at, type, item.value) : write(routine, destination, item.value);
   return [
     clearCells(at, shapes.cells(type)),
     type.kind === "set" ? [] : put(at, size),
@@ -273,7 +273,7 @@ function build(
       local.set(found, ordinal(index)),
       local.set(base, i32.add(at.base, i32.mul(index, i32.const(width)))),
       item.before,
-      fine === undefined ? [] : local.set(fine, i32.and(local.get(fine), isProper(routine, item.value))),
+      fine === undefined ? [] : local.set(fine, i32.and(local.get(fine), isValidOrdinal(routine, item.value))),
       enter,
     ]),
   ];

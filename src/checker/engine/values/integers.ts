@@ -15,10 +15,10 @@ import { when } from "../wasm/structure.ts";
 
 export type Bounds = Extract<Type, { kind: "int" }>;
 
-export const leastCell = -(2 ** 31);
-export const mostCell = 2 ** 31 - 1;
+export const minCell = -(2 ** 31);
+export const maxCell = 2 ** 31 - 1;
 /** The largest integer. The smallest is its negation. */
-export const mostInteger = Number.MAX_SAFE_INTEGER;
+export const maxInteger = Number.MAX_SAFE_INTEGER;
 
 export function boundsOf(value: Value): Bounds {
   if (value.type.kind === "int") return value.type;
@@ -29,8 +29,8 @@ export function boundsOf(value: Value): Bounds {
 /** Clamps bounds to the integer range. */
 export const withinIntegers = ({ low, high }: { readonly low: number; readonly high: number }): Bounds => ({
   kind: "int",
-  low: Math.max(low, -mostInteger),
-  high: Math.min(high, mostInteger),
+  low: Math.max(low, -maxInteger),
+  high: Math.min(high, maxInteger),
 });
 
 export function constantInteger(routine: Routine, value: number): Value {
@@ -59,9 +59,9 @@ export function fromWide(routine: Routine, type: Type, code: Code): Value {
 export function clamped(routine: Routine, value: Value): Code {
   if (!isWide(value.type)) return cellOf(value);
   const wide = routine.local("i64");
-  const least = select(local.get(wide), i64.const(leastCell), i64.gtS(local.get(wide), i64.const(leastCell)));
-  const most = select(local.get(wide), i64.const(mostCell), i64.ltS(local.get(wide), i64.const(mostCell)));
-  return [local.set(wide, wideOf(value)), local.set(wide, least), i32.wrap(most)];
+  const atLeastMin = select(local.get(wide), i64.const(minCell), i64.gtS(local.get(wide), i64.const(minCell)));
+  const atMostMax = select(local.get(wide), i64.const(maxCell), i64.ltS(local.get(wide), i64.const(maxCell)));
+  return [local.set(wide, wideOf(value)), local.set(wide, atLeastMin), i32.wrap(atMostMax)];
 }
 
 /** Tests whether a held integer is in `low..high`, whose ends may be infinite. Returns undefined if it always is. */
@@ -90,14 +90,14 @@ export function compareIntegers(how: Comparison, left: Value, right: Value): Cod
 }
 
 /** Computes an integer's offset from its type's lower bound. The offset must be below 2³². */
-export function fromLeast(value: Value): Code {
+export function offsetFromLow(value: Value): Code {
   const { low } = boundsOf(value);
   if (isWide(value.type)) return i32.wrap(i64.sub(wideOf(value), i64.const(low)));
   return low === 0 ? cellOf(value) : i32.sub(cellOf(value), i32.const(low));
 }
 
 /** Adds an unsigned offset to the type's lower bound. */
-export const plusLeast = (type: Bounds, distance: Code): Code => i64.add(i64.extendU(distance), i64.const(type.low));
+export const addLow = (type: Bounds, distance: Code): Code => i64.add(i64.extendU(distance), i64.const(type.low));
 
 /** Converts an integer to another type whose range contains it. */
 export function asInteger(routine: Routine, value: Value, type: Type): Value {
@@ -107,7 +107,7 @@ export function asInteger(routine: Routine, value: Value, type: Type): Value {
 }
 
 /** The maximum size of a range to enumerate. As in the interpreter, a larger one is a model error. */
-const mostInRange = 2 ** 20;
+const maxRangeSize = 2 ** 20;
 
 /** Returns the type of the integers between two held integers. */
 export const rangeType = (low: Value, high: Value): Bounds => {
@@ -119,8 +119,8 @@ export const rangeType = (low: Value, high: Value): Bounds => {
 export function eachInteger(routine: Routine, low: Value, high: Value, body: (item: Value) => Code): Code {
   const type = rangeType(low, high);
   const possible = type.high - type.low + 1;
-  const isNarrow = !isWide(low.type) && !isWide(high.type) && type.high < mostCell;
-  if (isNarrow && possible <= mostInRange) {
+  const isNarrow = !isWide(low.type) && !isWide(high.type) && type.high < maxCell;
+  if (isNarrow && possible <= maxRangeSize) {
     return countedLoop(routine, cellOf(low), i32.add(cellOf(high), i32.const(1)), (number) =>
       body(scalar(type, number, true)),
     );
@@ -129,7 +129,7 @@ export function eachInteger(routine: Routine, low: Value, high: Value, body: (it
   const none = i64.ltS(local.get(size), i64.const(0));
   return [
     local.set(size, i64.add(i64.sub(wideOf(high), wideOf(low)), i64.const(1))),
-    when(i64.gtS(local.get(size), i64.const(mostInRange)), routine.fail()),
+    when(i64.gtS(local.get(size), i64.const(maxRangeSize)), routine.fail()),
     countedLoop(routine, i32.const(0), select(i32.const(0), i32.wrap(local.get(size)), none), (index) => {
       const item = hold(routine, fromWide(routine, type, i64.add(wideOf(low), i64.extendU(index))));
       return [item.before, body(item.value)];

@@ -42,28 +42,28 @@ export function insertSorted(
 ): Code {
   const cells = routine.unit.shapes.cells(type);
   const width = 4 * cells;
-  const [place, end, order] = [routine.local(), routine.local(), routine.local()];
+  const [cursor, end, order] = [routine.local(), routine.local(), routine.local()];
   const [search, found, done] = [new Label("search"), new Label("found"), new Label("done")];
-  const here: Address = { base: local.get(place), offset: at.offset + 4 };
+  const here: Address = { base: local.get(cursor), offset: at.offset + 4 };
   return block(done, [
-    local.set(place, at.base),
+    local.set(cursor, at.base),
     local.set(end, i32.add(at.base, i32.mul(load(at), i32.const(width)))),
     block(
       found,
       loop(search, [
-        jumpIf(i32.eq(local.get(place), local.get(end)), found),
+        jumpIf(i32.eq(local.get(cursor), local.get(end)), found),
         local.set(order, compareOrder(routine, itemAt(routine, type, here), item)),
         repeats ? [] : jumpIf(i32.eqz(local.get(order)), done),
         jumpIf(repeats ? i32.geS(local.get(order), i32.const(0)) : i32.gtS(local.get(order), i32.const(0)), found),
-        local.set(place, i32.add(local.get(place), i32.const(width))),
+        local.set(cursor, i32.add(local.get(cursor), i32.const(width))),
         cells === 0 ? jump(found) : jump(search),
       ]),
     ),
     // A list can be full only if its capacity was estimated.
-    when(i32.geS(load(at), i32.const(max)), routine.needRoom("items")),
+    when(i32.geS(load(at), i32.const(max)), routine.capacityOverflow("items")),
     cells === 0
       ? []
-      : memory.copy(addressCode(offsetBy(here, width)), addressCode(here), i32.sub(local.get(end), local.get(place))),
+      : memory.copy(addressCode(offsetBy(here, width)), addressCode(here), i32.sub(local.get(end), local.get(cursor))),
     write(routine, here, item),
     put(at, i32.add(load(at), i32.const(1))),
   ]);
@@ -102,14 +102,14 @@ export function positionOf(routine: Routine, list: Value, type: Type, item: Valu
 export function removeAt(routine: Routine, at: Address, type: Type, position: Code): Code {
   const cells = routine.unit.shapes.cells(type);
   const width = 4 * cells;
-  const [place, end] = [routine.local(), routine.local()];
-  const here: Address = { base: local.get(place), offset: at.offset + 4 };
+  const [cursor, end] = [routine.local(), routine.local()];
+  const here: Address = { base: local.get(cursor), offset: at.offset + 4 };
   if (cells === 0) return put(at, i32.sub(load(at), i32.const(1)));
   return [
-    local.set(place, i32.add(at.base, i32.mul(position, i32.const(width)))),
+    local.set(cursor, i32.add(at.base, i32.mul(position, i32.const(width)))),
     put(at, i32.sub(load(at), i32.const(1))),
     local.set(end, i32.add(at.base, i32.mul(load(at), i32.const(width)))),
-    memory.copy(addressCode(here), addressCode(offsetBy(here, width)), i32.sub(local.get(end), local.get(place))),
+    memory.copy(addressCode(here), addressCode(offsetBy(here, width)), i32.sub(local.get(end), local.get(cursor))),
     clearCells({ base: local.get(end), offset: at.offset + 4 }, cells),
   ];
 }
@@ -127,9 +127,9 @@ export function eachListed(routine: Routine, collection: Value, item: Type, body
   return countedLoop(routine, i32.const(0), tagOf(collection), (index) => {
     const base = routine.local();
     const start = local.set(base, i32.add(at.base, i32.mul(index, i32.const(4 * cells))));
-    const place = { base: local.get(base), offset: at.offset + 4 };
-    if (!shapes.isScalar(item)) return [start, body(stored(item, place, [], collection.changes))];
-    const held = hold(routine, scalar(item, i32.load(place.base, place.offset)));
+    const cursor = { base: local.get(base), offset: at.offset + 4 };
+    if (!shapes.isScalar(item)) return [start, body(stored(item, cursor, [], collection.changes))];
+    const held = hold(routine, scalar(item, i32.load(cursor.base, cursor.offset)));
     return [start, held.before, body(held.value)];
   });
 }

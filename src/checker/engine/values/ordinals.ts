@@ -11,7 +11,7 @@ import { cellOf, clearCells, hold, part, put, scalar, stored } from "../code/val
 import { isWide, sortedFields } from "../layout/shapes.ts";
 import { type Code, i32, i64, local } from "../wasm/instructions.ts";
 import { block, jump, jumpIf, Label, when } from "../wasm/structure.ts";
-import { fromLeast, plusLeast } from "./integers.ts";
+import { addLow, offsetFromLow } from "./integers.ts";
 
 /** Computes the ordinal of a value. */
 export function rank(routine: Routine, value: Value): Code {
@@ -24,7 +24,7 @@ export function rank(routine: Routine, value: Value): Code {
     case "set":
       return cellOf(value);
     case "int":
-      return fromLeast(value);
+      return offsetFromLow(value);
     case "process":
       return rankMember(routine, value);
     case "never":
@@ -43,10 +43,10 @@ export function rank(routine: Routine, value: Value): Code {
           offset += shapes.cells(field.type);
           return item;
         });
-        return mixed(routine, parts);
+        return rankMixedRadix(routine, parts);
       }
       case "tuple":
-        return mixed(routine, tupleParts(routine, whole));
+        return rankMixedRadix(routine, tupleParts(routine, whole));
       case "option": {
         if (shapes.space(type.item) === 0) return i32.const(0);
         const payload = rank(routine, part(routine, whole, type.item, 1));
@@ -57,7 +57,7 @@ export function rank(routine: Routine, value: Value): Code {
         let code: Code = i32.const(0);
         const cases = type.cases.map(({ fields }, at) => {
           const parts = caseParts(routine, whole, at);
-          const ordinal = i32.add(mixed(routine, parts), i32.const(base));
+          const ordinal = i32.add(rankMixedRadix(routine, parts), i32.const(base));
           base += shapes.product(fields.map((field) => field.type));
           return ordinal;
         });
@@ -125,7 +125,7 @@ export function caseParts(routine: Routine, whole: Value, at: number): readonly 
 }
 
 /** Ranks several parts as a mixed-radix number, with the first part most significant. */
-function mixed(routine: Routine, parts: readonly Value[]): Code {
+function rankMixedRadix(routine: Routine, parts: readonly Value[]): Code {
   const { shapes } = routine.unit;
   let code: Code | undefined;
   for (const item of parts) {
@@ -205,7 +205,7 @@ export function unrankInto(routine: Routine, type: Type, at: Address, rest: numb
   if (simple) return put(at, simple);
   switch (type.kind) {
     case "int":
-      return i64.store(at.base, plusLeast(type, local.get(rest)), at.offset);
+      return i64.store(at.base, addLow(type, local.get(rest)), at.offset);
     case "record":
       return unrankAll(
         routine,

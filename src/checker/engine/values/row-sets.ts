@@ -25,11 +25,11 @@ export function addToRow(routine: Routine, at: Address, max: number, ordinal: Co
   const [carried, found, greater] = [routine.local(), routine.local(), routine.local()];
   const known = anyOf(max, (cell) => i32.eq(load(offsetBy(at, 4 * cell)), local.get(carried)));
   const steps = Array.from({ length: max }, (_none, cell) => {
-    const place = offsetBy(at, 4 * cell);
+    const address = offsetBy(at, 4 * cell);
     return [
-      local.set(found, load(place)),
+      local.set(found, load(address)),
       local.set(greater, i32.gtU(local.get(carried), local.get(found))),
-      put(place, select(local.get(carried), local.get(found), local.get(greater))),
+      put(address, select(local.get(carried), local.get(found), local.get(greater))),
       local.set(carried, select(local.get(found), local.get(carried), local.get(greater))),
     ];
   });

@@ -25,8 +25,8 @@ export function addItem(routine: Routine, at: Address, type: SetType, item: Valu
   if (form.kind === "row") return addToRow(routine, at, form.max, rank(routine, item));
   if (form.cells === 1) return put(at, i32.or(load(at), bit(rank(routine, item))));
   const ordinal = routine.local();
-  const place = { base: i32.add(at.base, wordOf(local.get(ordinal))), offset: at.offset };
-  return [local.set(ordinal, rank(routine, item)), put(place, i32.or(load(place), bit(local.get(ordinal))))];
+  const address = { base: i32.add(at.base, wordOf(local.get(ordinal))), offset: at.offset };
+  return [local.set(ordinal, rank(routine, item)), put(address, i32.or(load(address), bit(local.get(ordinal))))];
 }
 
 /** Runs `body` for every item of a held set, in order. See `eachItem` for `lazy`. */

@@ -5,7 +5,7 @@ import type { Type } from "../../../language/ir/index.ts";
 import type { Address, Value } from "../code/representation.ts";
 import type { Routine } from "../code/routine.ts";
 import { cellOf, clearCells, countedLoop, hold, load, put, scalar, stored, write } from "../code/values.ts";
-import { joinTypes, mostOf, type SetType } from "../layout/shapes.ts";
+import { combineMaxSizes, joinTypes, type SetType } from "../layout/shapes.ts";
 import { type Code, i32, local } from "../wasm/instructions.ts";
 import { when } from "../wasm/structure.ts";
 import { convert, fits } from "./conversion.ts";
@@ -18,7 +18,7 @@ import { addItem, bit, wordOf } from "./set-items.ts";
 type Bag = Extract<Type, { kind: "bag" }>;
 
 /** Bitsets with more cells than this are combined in a loop instead of unrolled code. */
-const manyCells = 32;
+const maxUnrolledCells = 32;
 
 /** Returns the set with an item added. The item must have exactly the set's item type. */
 export function withItem(routine: Routine, set: Value, item: Value): Value {
@@ -51,25 +51,25 @@ export function withoutItem(routine: Routine, set: Value, item: Value): Value {
     return scalar(type, [held.before, code]);
   }
   const copy = copyOf(routine, set);
-  let taking: Code;
+  let removal: Code;
   if (form.kind === "list") {
     const position = routine.local();
     const found = hold(routine, goal());
-    taking = [
+    removal = [
       found.before,
       local.set(position, positionOf(routine, stored(type, copy.at), type.item, found.value)),
       when(i32.geS(local.get(position), i32.const(0)), removeAt(routine, copy.at, type.item, local.get(position))),
     ];
-  } else if (form.kind === "row") taking = removeFromRow(routine, copy.at, form.max, rank(routine, goal()));
+  } else if (form.kind === "row") removal = removeFromRow(routine, copy.at, form.max, rank(routine, goal()));
   else {
     const ordinal = routine.local();
-    const place = { base: i32.add(copy.at.base, wordOf(local.get(ordinal))), offset: copy.at.offset };
-    taking = [
+    const address = { base: i32.add(copy.at.base, wordOf(local.get(ordinal))), offset: copy.at.offset };
+    removal = [
       local.set(ordinal, rank(routine, goal())),
-      put(place, i32.and(load(place), i32.xor(bit(local.get(ordinal)), i32.const(-1)))),
+      put(address, i32.and(load(address), i32.xor(bit(local.get(ordinal)), i32.const(-1)))),
     ];
   }
-  return stored(type, copy.at, [copy.before, held.before, fit ? when(fit, taking) : taking]);
+  return stored(type, copy.at, [copy.before, held.before, fit ? when(fit, removal) : removal]);
 }
 
 /** Tests whether a collection contains an item. */
@@ -120,9 +120,9 @@ export function combineSets(
   const [a, b] = [left.type, right.type];
   const joined = joinTypes(a, b);
   assert(joined.kind === "set", "the join of two set types is a set type");
-  const most = operator === "union" ? mostOf(a, b, (x, y) => x + y) : a.max;
+  const maxSize = operator === "union" ? combineMaxSizes(a, b, (x, y) => x + y) : a.max;
   const wide: SetType =
-    most === undefined ? { kind: "set", item: joined.item } : { kind: "set", item: joined.item, max: most };
+    maxSize === undefined ? { kind: "set", item: joined.item } : { kind: "set", item: joined.item, max: maxSize };
   if (shapes.setForm(wide).kind !== "bits") return combineLists(routine, operator, left, right, joined);
   const type: SetType = { kind: "set", item: joined.item };
   const one = convert(routine, left, type);
@@ -144,7 +144,7 @@ export function combineSets(
   assert(x.value.form === "stored" && y.value.form === "stored", "a multi-cell value is in memory");
   const at = routine.temporary(shapes.cells(type));
   const [p, q] = [x.value.at, y.value.at];
-  if (shapes.cells(type) > manyCells) {
+  if (shapes.cells(type) > maxUnrolledCells) {
     const combining = countedLoop(routine, i32.const(0), i32.const(shapes.cells(type)), (index) => {
       const moved = ({ base, offset }: Address): Address => ({
         base: i32.add(base, i32.shl(index, i32.const(2))),
@@ -194,8 +194,8 @@ function combineLists(
   else
     before.push(
       eachItem(routine, x.value, (item) => {
-        const there = hasItem(routine, y.value, item);
-        return when(operator === "intersect" ? there : i32.eqz(there), add(item));
+        const isPresent = hasItem(routine, y.value, item);
+        return when(operator === "intersect" ? isPresent : i32.eqz(isPresent), add(item));
       }),
     );
   return stored(type, at, before);
@@ -260,9 +260,9 @@ export function combineBags(
       clearCells(seen, shapes.cells(wide)),
       eachItem(routine, x.value, (one) => {
         const nth = multiplicity(routine, stored(wide, seen), one);
-        const there = i32.ltS(nth, multiplicity(routine, y.value, one));
+        const isPresent = i32.ltS(nth, multiplicity(routine, y.value, one));
         return [
-          when(operator === "intersect" ? there : i32.eqz(there), insert(one)),
+          when(operator === "intersect" ? isPresent : i32.eqz(isPresent), insert(one)),
           insertSorted(routine, seen, wide.max, item, one, true),
         ];
       }),

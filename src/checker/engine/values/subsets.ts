@@ -10,7 +10,7 @@ import { eachItem, sizeCode } from "./items.ts";
 import { addItem } from "./set-items.ts";
 
 /** Taking the subsets of a larger set is a model error. */
-const mostItems = 20;
+const maxItems = 20;
 
 /** Runs `body` for every subset of a held set. */
 export function eachSubset(set: Value, { routine }: Scope, body: (subset: Value) => Code): Code {
@@ -18,8 +18,8 @@ export function eachSubset(set: Value, { routine }: Scope, body: (subset: Value)
   const { type } = set;
   assert(type.kind === "set", "the value is a set");
   const form = shapes.setForm(type);
-  const most = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits);
-  const tooMany = most > mostItems ? when(i32.gtU(sizeCode(routine, set), i32.const(mostItems)), routine.fail()) : [];
+  const maxSize = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits);
+  const tooMany = maxSize > maxItems ? when(i32.gtU(sizeCode(routine, set), i32.const(maxItems)), routine.fail()) : [];
   if (form.kind === "bits" && form.cells === 1) {
     const subset = routine.local();
     const again = new Label("subsets");
@@ -53,8 +53,8 @@ export function subsetsOf(set: Value, scope: Scope): Value {
   assert(type.kind === "set", "the value is a set");
   const { shapes } = routine.unit;
   const form = shapes.setForm(type);
-  const most = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits, mostItems);
-  const result: SetType = { kind: "set", item: type, max: 2 ** most };
+  const maxSize = Math.min(type.max ?? Number.POSITIVE_INFINITY, form.kind === "list" ? form.max : form.bits, maxItems);
+  const result: SetType = { kind: "set", item: type, max: 2 ** maxSize };
   const { cells } = shapes.setForm(result);
   const at = routine.temporary(cells);
   const code = [

@@ -18,8 +18,8 @@ export class ByteWriter {
     return this.#bytes.slice(0, this.#length);
   }
 
-  #grow(least: number): void {
-    const larger = new Uint8Array(Math.max(2 * this.#bytes.length, least));
+  #grow(minLength: number): void {
+    const larger = new Uint8Array(Math.max(2 * this.#bytes.length, minLength));
     larger.set(this.#bytes);
     this.#bytes = larger;
   }

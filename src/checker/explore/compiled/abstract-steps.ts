@@ -9,19 +9,19 @@ export type AbstractAnswer = "allowed" | "refused" | { readonly crowded: number 
 export class AbstractSteps {
   readonly #probe: Probe;
   readonly #wordCount: number;
-  readonly #most: number;
-  readonly #followers = new Map<Key, ReadonlySet<Key>>();
+  readonly #maxCached: number;
+  readonly #successors = new Map<Key, ReadonlySet<Key>>();
   #found = new Set<Key>();
   #crowded: number | undefined;
 
   /** `maxCached` limits the number of cached successor sets. The cache is cleared when it is full. */
-  constructor(assembly: ProbeAssembly, most = Number.POSITIVE_INFINITY) {
-    this.#most = most;
+  constructor(assembly: ProbeAssembly, maxCached = Number.POSITIVE_INFINITY) {
+    this.#maxCached = maxCached;
     this.#wordCount = assembly.wordCount;
     this.#probe = openProbe(assembly, {
       emit: () => void this.#found.add(keyOf(this.#probe.successor)),
-      crowded: (room) => {
-        this.#crowded ??= room;
+      crowded: (capacityId) => {
+        this.#crowded ??= capacityId;
       },
     });
   }
@@ -30,17 +30,17 @@ export class AbstractSteps {
   allows(images: Uint32Array): AbstractAnswer {
     const before = images.subarray(0, this.#wordCount);
     const key = keyOf(before);
-    let followers = this.#followers.get(key);
-    if (!followers) {
+    let successors = this.#successors.get(key);
+    if (!successors) {
       this.#found = new Set();
       this.#probe.load(before);
       this.#probe.expand();
       if (this.#crowded !== undefined) return { crowded: this.#crowded };
-      followers = this.#found;
-      if (this.#followers.size >= this.#most) this.#followers.clear();
-      this.#followers.set(key, followers);
+      successors = this.#found;
+      if (this.#successors.size >= this.#maxCached) this.#successors.clear();
+      this.#successors.set(key, successors);
     }
-    return followers.has(keyOf(images.subarray(this.#wordCount))) ? "allowed" : "refused";
+    return successors.has(keyOf(images.subarray(this.#wordCount))) ? "allowed" : "refused";
   }
 }
 

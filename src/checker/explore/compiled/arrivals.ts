@@ -20,7 +20,7 @@ interface Level {
   readonly first: number;
 }
 
-export class Arrivals implements Predecessors {
+export class PredecessorLog implements Predecessors {
   readonly #blocks: Uint8Array[] = [];
   readonly #reserve: (bytes: number) => boolean;
   readonly #levels: Level[] = [];

@@ -37,12 +37,12 @@ const names = [
   "orderShows",
 ] as const;
 type Name = (typeof names)[number];
-const place = Object.fromEntries(names.map((name, at) => [name, at])) as Record<Name, number>;
+const slotOf = Object.fromEntries(names.map((name, at) => [name, at])) as Record<Name, number>;
 
 /** The number of int32 slots reserved for the control block. Other data in the same buffer follows them. */
 export const controlInts = 16;
 
-export class Control {
+export class ControlBlock {
   readonly ints: Int32Array<SharedArrayBuffer>;
 
   constructor(shared: SharedArrayBuffer) {
@@ -50,16 +50,16 @@ export class Control {
   }
 
   get(name: Name): number {
-    return Atomics.load(this.ints, place[name]);
+    return Atomics.load(this.ints, slotOf[name]);
   }
 
   set(name: Name, value: number): void {
-    Atomics.store(this.ints, place[name], value);
+    Atomics.store(this.ints, slotOf[name], value);
   }
 
   /** Adds atomically and returns the previous value. */
   add(name: Name, value: number): number {
-    return Atomics.add(this.ints, place[name], value);
+    return Atomics.add(this.ints, slotOf[name], value);
   }
 
   /** Takes 64 KiB pages from the memory budget. Returns false, and takes nothing, if too few are left. */
@@ -75,26 +75,26 @@ export class Control {
 
   /** Runs `work` while holding the lock, a futex-style mutex. */
   locked<T>(work: () => T): T {
-    let before = Atomics.compareExchange(this.ints, place.lock, 0, 1);
+    let before = Atomics.compareExchange(this.ints, slotOf.lock, 0, 1);
     while (before !== 0) {
-      if (before === 2 || Atomics.compareExchange(this.ints, place.lock, 1, 2) !== 0)
-        Atomics.wait(this.ints, place.lock, 2);
-      before = Atomics.compareExchange(this.ints, place.lock, 0, 2);
+      if (before === 2 || Atomics.compareExchange(this.ints, slotOf.lock, 1, 2) !== 0)
+        Atomics.wait(this.ints, slotOf.lock, 2);
+      before = Atomics.compareExchange(this.ints, slotOf.lock, 0, 2);
     }
     try {
       return work();
     } finally {
-      if (Atomics.exchange(this.ints, place.lock, 0) === 2) Atomics.notify(this.ints, place.lock, 1);
+      if (Atomics.exchange(this.ints, slotOf.lock, 0) === 2) Atomics.notify(this.ints, slotOf.lock, 1);
     }
   }
 
   /** Blocks until `generation` differs from `before`. */
   awaitGeneration(before: number): void {
-    while (this.get("generation") === before) Atomics.wait(this.ints, place.generation, before);
+    while (this.get("generation") === before) Atomics.wait(this.ints, slotOf.generation, before);
   }
 
   nextGeneration(): void {
     this.add("generation", 1);
-    Atomics.notify(this.ints, place.generation);
+    Atomics.notify(this.ints, slotOf.generation);
   }
 }

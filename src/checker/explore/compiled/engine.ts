@@ -1,7 +1,7 @@
 /** The inputs and results of a search over a compiled model. */
 
 import { assert } from "../../../base/source/index.ts";
-import type { Assembly, Crowded } from "../../engine/index.ts";
+import type { Assembly, CapacityOverflow } from "../../engine/index.ts";
 import type { BuiltGraph } from "../liveness/index.ts";
 import { overOrbits } from "../search/orbits.ts";
 import type { Outcome } from "../search/outcome.ts";
@@ -14,7 +14,7 @@ import type { SearchTask } from "./parallel-expander.ts";
 /** A compiled model, with conversions between interpreter states and packed words. */
 export interface Engine<State> {
   readonly assembly: Assembly;
-  encode(state: State): Uint32Array | Crowded;
+  encode(state: State): Uint32Array | CapacityOverflow;
   /** Unpacks a state. Required for searches with symmetry reduction. */
   readonly decode?: (words: Uint32Array) => State;
 }
@@ -31,7 +31,7 @@ export interface CompiledSearchOptions extends SearchOptions {
   /** The minimum number of states in a level for it to be expanded in parallel. */
   readonly spreadFrom?: number;
   /** The maximum size of one visited table, in pages. For tests. */
-  readonly mostTablePages?: number;
+  readonly maxTablePages?: number;
 }
 
 export interface Resources {
@@ -58,13 +58,13 @@ export type CompiledOutcome<State, Step, Label, Failure> =
       /** The state graph that the engine recorded. Present only if the search was complete. */
       readonly graph?: BuiltGraph<State>;
     }
-  | Crowded;
+  | CapacityOverflow;
 
 /**
  * Returns the state machine that the engine actually searches: the quotient by symmetry if the engine computes
  * representatives, otherwise `machine` itself.
  */
-export function reduced<State, Step extends Edge<State>, Label, Failure>(
+export function withSymmetryReduction<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { assembly, encode, decode }: Engine<State>,
   explorer: Explorer,

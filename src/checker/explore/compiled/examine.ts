@@ -5,14 +5,14 @@
  */
 
 import { InternalError } from "../../../base/source/index.ts";
-import type { Crowded } from "../../engine/index.ts";
+import type { CapacityOverflow } from "../../engine/index.ts";
 import type { Findings } from "../search/findings.ts";
 import { type Arrival, type Predecessors, pathOf } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
 import type { Engine } from "./engine.ts";
 import type { Event } from "./explorer.ts";
 
-export interface Sighting {
+export interface LevelEvent {
   readonly event: Event;
   /** The level of the state in which the event occurred. */
   readonly level: number;
@@ -25,7 +25,7 @@ export interface Levels extends Predecessors {
 }
 
 /** An event to confirm, with the state in which it occurred, either while checking that state or while expanding it. */
-interface Subject {
+interface LocatedEvent {
   readonly event: Event;
   readonly number: number;
   readonly arrival: Arrival;
@@ -38,23 +38,23 @@ interface Subject {
   readonly ordinal: number;
 }
 
-export function examine<State, Step extends Edge<State>, Label, Failure>(
+export function confirmEvents<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   engine: Pick<Engine<State>, "encode">,
   findings: Findings<State, Step, Label, Failure>,
   arrivals: Levels,
-  sightings: readonly Sighting[],
+  events: readonly LevelEvent[],
   deadlock: boolean,
 ): void {
-  const subjects = sightings.map(({ event, level }): Subject => {
+  const located = events.map(({ event, level }): LocatedEvent => {
     const number = arrivals.number(level, event.position);
     const arrival = arrivals.arrival(number);
     if (event.expanding) return { event, number, arrival, depth: level, parent: number, ordinal: -1 };
     return { event, number, arrival, depth: level, parent: arrival.parent ?? -1, ordinal: arrival.ordinal };
   });
-  subjects.sort((left, right) => left.parent - right.parent || left.ordinal - right.ordinal);
+  located.sort((left, right) => left.parent - right.parent || left.ordinal - right.ordinal);
   const examined = new Set<number>();
-  for (const { event, number, arrival, depth } of subjects) {
+  for (const { event, number, arrival, depth } of located) {
     const { states } = pathOf(machine, arrivals, arrival);
     const state = states[states.length - 1]!;
     requireSame(engine.encode(state), event, depth);
@@ -124,7 +124,7 @@ function expand<State, Step extends Edge<State>, Label, Failure>(
   return findings.seen > before;
 }
 
-function requireSame(words: Uint32Array | Crowded, event: Event, depth: number): void {
+function requireSame(words: Uint32Array | CapacityOverflow, event: Event, depth: number): void {
   const isSame =
     "length" in words && words.length === event.words.length && words.every((word, at) => word === event.words[at]);
   if (!isSame) throw new InternalError(`the engine and the interpreter disagree about a state of depth ${depth}`);

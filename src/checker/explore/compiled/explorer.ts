@@ -6,7 +6,7 @@ import {
   type Assembly,
   checking,
   expanding,
-  mostPages,
+  maxPages,
   type Notice,
   notices,
   randomKeys,
@@ -14,7 +14,7 @@ import {
 } from "../../engine/index.ts";
 import type { RecordedPiece } from "../liveness/index.ts";
 import { AbstractSteps } from "./abstract-steps.ts";
-import type { Control } from "./control.ts";
+import type { ControlBlock } from "./control.ts";
 import { Frontier, type StateNumbers } from "./frontier.ts";
 import { type LevelShare, ShareWriter } from "./share.ts";
 import { VisitedTable } from "./visited-table.ts";
@@ -26,8 +26,8 @@ export interface Executable {
   readonly table: WebAssembly.Module;
   readonly seed: number;
   /** The maximum size of one table's memory, in pages. Below 4 GiB only in tests. */
-  readonly mostTablePages: number;
-  readonly mostChunks: number;
+  readonly maxTablePages: number;
+  readonly maxChunks: number;
 }
 
 /** The memory that all workers share. */
@@ -69,7 +69,7 @@ export class Explorer {
    */
   onSteps: ((piece: RecordedPiece, states: number) => void) | undefined;
   readonly #share: ShareWriter;
-  readonly #control: Control;
+  readonly #control: ControlBlock;
   readonly #assembly: Assembly;
   readonly #exports: SearchExports;
   #view: Uint8Array;
@@ -77,18 +77,18 @@ export class Explorer {
   readonly #stopAtViolation: boolean;
   #target: 0 | 1 = 0;
   /** Set once a state has violated a property. The remaining states of the level are then checked but not expanded. */
-  #isOver = false;
+  #foundViolation = false;
   #at = 0;
   #end = 0;
   #events: Event[] = [];
   /** Keys of the events already recorded, so that each is recorded once (a failure: once per failure site). */
-  readonly #known = new Set<string>();
+  readonly #recordedEvents = new Set<string>();
   /** The abstract model of each refinement, by property index. */
   readonly #abstract: ReadonlyMap<number, AbstractSteps>;
 
-  constructor(program: Executable, shared: SharedMemory, control: Control, stopAtViolation: boolean) {
+  constructor(program: Executable, shared: SharedMemory, control: ControlBlock, stopAtViolation: boolean) {
     const { assembly } = program;
-    const { places } = assembly;
+    const { addresses } = assembly;
     this.#control = control;
     this.#share = new ShareWriter(control);
     this.#assembly = assembly;
@@ -100,13 +100,13 @@ export class Explorer {
       control,
       program.table,
       shared.tables,
-      program.mostTablePages,
+      program.maxTablePages,
       assembly.recorded ? "numbered" : "plain",
     );
-    this.frontier = new Frontier(control, shared.frontier, places.chunkBytes, program.mostChunks);
+    this.frontier = new Frontier(control, shared.frontier, addresses.chunkBytes, program.maxChunks);
     this.#memory = new WebAssembly.Memory({
-      initial: places.pages,
-      maximum: places.pages + pagesToKeep(assembly, control),
+      initial: addresses.pages,
+      maximum: addresses.pages + reserveExactPages(assembly, control),
     });
     const instance = new WebAssembly.Instance(program.search, {
       search: {
@@ -118,11 +118,11 @@ export class Explorer {
       ...this.table.imports(assembly.tables),
     });
     this.#exports = instance.exports as unknown as SearchExports;
-    const keys = randomKeys(places.keyCount, program.seed);
+    const keys = randomKeys(addresses.keyCount, program.seed);
     this.#view = new Uint8Array(this.#memory.buffer);
-    this.#bytes.set(new Uint8Array(keys.buffer), places.keys);
-    for (const { offset, values } of places.tables)
-      this.#bytes.set(new Uint8Array(Uint32Array.from(values).buffer), places.frame + offset);
+    this.#bytes.set(new Uint8Array(keys.buffer), addresses.keys);
+    for (const { offset, values } of addresses.tables)
+      this.#bytes.set(new Uint8Array(Uint32Array.from(values).buffer), addresses.frame + offset);
     this.#reset();
   }
 
@@ -154,8 +154,8 @@ export class Explorer {
   }
 
   /** The bytes used to store full states in exact mode. */
-  get keptBytes(): number {
-    return this.#assembly.exact ? this.#memory.buffer.byteLength - this.#assembly.places.stored : 0;
+  get exactStateBytes(): number {
+    return this.#assembly.exact ? this.#memory.buffer.byteLength - this.#assembly.addresses.stored : 0;
   }
 
   /** Resets the position counters for a new level. New states go to queue `target`. */
@@ -217,7 +217,7 @@ export class Explorer {
   claim(queue: 0 | 1): boolean {
     const chunk = this.frontier.claim(queue);
     if (!chunk) return false;
-    const { input } = this.#assembly.places;
+    const { input } = this.#assembly.addresses;
     this.frontier.read(chunk, this.#bytes.subarray(input));
     this.frontier.release(chunk);
     if (this.#assembly.recorded && !this.onSteps)
@@ -231,10 +231,10 @@ export class Explorer {
    * Checks up to `states` states of the claimed chunk, and also expands them if `expand` is set. Returns false when the
    * chunk is finished or the instance has halted.
    */
-  explore(expand: boolean, states = statesInPiece): boolean {
+  explore(expand: boolean, states = defaultStatesPerCall): boolean {
     const { mode, run } = this.#exports;
     if (this.#at >= this.#end || this.halted) return false;
-    mode.value = expand && !this.#isOver ? checking | expanding : checking;
+    mode.value = expand && !this.#foundViolation ? checking | expanding : checking;
     const piece = states * this.#assembly.wordCount * 4;
     this.#at = run(this.#at, Math.min(this.#end, this.#at + piece));
     return this.#at < this.#end && !this.halted;
@@ -246,17 +246,17 @@ export class Explorer {
     do {
       while (this.explore(false)) {}
     } while (this.claim(queue));
-    this.#tellOfSymmetry();
+    this.#publishSymmetryFlags();
   }
 
   /** Flushes the buffered output at the end of a level. */
   finishLevel(): void {
     this.#exports.flush();
     this.#drain();
-    this.#tellOfSymmetry();
+    this.#publishSymmetryFlags();
   }
 
-  #tellOfSymmetry(): void {
+  #publishSymmetryFlags(): void {
     if (this.#exports.gaveUp?.value) this.#control.set("approximate", 1);
     if (this.#exports.orderShows?.value) this.#control.set("orderShows", 1);
   }
@@ -269,7 +269,7 @@ export class Explorer {
 
   #reset(): void {
     const { out, tail, logTail, stepTail, startTail, atomTail } = this.#exports;
-    const { output, log, recording } = this.#assembly.places;
+    const { output, log, recording } = this.#assembly.addresses;
     out.value = output;
     tail.value = output;
     logTail.value = log;
@@ -288,30 +288,30 @@ export class Explorer {
       return;
     }
     const name = `${kind} ${id} ${isExpanding} ${notice.startsWith("failed") ? site.value : ""}`;
-    if (this.#known.has(name)) return;
-    this.#known.add(name);
+    if (this.#recordedEvents.has(name)) return;
+    this.#recordedEvents.add(name);
     const start = parent.value;
     const words = new Uint32Array(this.#bytes.slice(start, start + this.#assembly.wordCount * 4).buffer);
     this.#events.push({ notice, id, expanding: isExpanding, position: position.value, words });
     if (notice === "crowded") halted.value = 1;
     else if (this.#stopAtViolation && !isExpanding && notice !== "reached") {
-      this.#isOver = true;
+      this.#foundViolation = true;
       mode.value = checking;
     }
   }
 
   /** Checks that the abstract model allows a step whose abstract state changed. */
   #compare(property: number): void {
-    const { address, abstract, roomFrom } = this.#assembly.images.get(property)!;
+    const { address, abstract, capacityIdOffset } = this.#assembly.images.get(property)!;
     const images = new Uint32Array(this.#bytes.buffer, address, 2 * abstract.wordCount);
     const answer = this.#abstract.get(property)!.allows(images);
     if (answer === "refused") this.#notice(notices.indexOf("violated"), property);
-    else if (answer !== "allowed") this.#notice(notices.indexOf("crowded"), roomFrom + answer.crowded);
+    else if (answer !== "allowed") this.#notice(notices.indexOf("crowded"), capacityIdOffset + answer.crowded);
   }
 
   #pressure(): void {
     const { room, halted, fullTables } = this.#exports;
-    const taken = this.table.takeRoom();
+    const taken = this.table.acquireQuota();
     if (taken === 0) halted.value = 1;
     room.value += taken;
     fullTables.value = this.table.fullTables;
@@ -319,7 +319,7 @@ export class Explorer {
 
   #drain(): void {
     const { out, logTail, halted } = this.#exports;
-    const { output, log } = this.#assembly.places;
+    const { output, log } = this.#assembly.addresses;
     const count = (out.value - output) / (4 * this.#assembly.wordCount);
     const { first: next, stride } = this.numbers;
     const numbers = { first: next - count * stride, stride };
@@ -335,13 +335,13 @@ export class Explorer {
 
   #record(): void {
     const { stepTail, startTail, atomTail, fresh } = this.#exports;
-    const places = this.#assembly.places.recording;
-    if (!places || !stepTail || !startTail || !atomTail) return;
+    const addresses = this.#assembly.addresses.recording;
+    if (!addresses || !stepTail || !startTail || !atomTail) return;
     const words = (from: number, to: number) => new Uint32Array(this.#bytes.buffer, from, (to - from) / 4);
     const piece = {
-      steps: words(places.steps, stepTail.value),
-      starts: words(places.starts, startTail.value),
-      atoms: words(places.atoms, atomTail.value),
+      steps: words(addresses.steps, stepTail.value),
+      starts: words(addresses.starts, startTail.value),
+      atoms: words(addresses.atoms, atomTail.value),
     };
     if (this.onSteps) this.onSteps(piece, Number(fresh.value));
     else this.#share.add(piece);
@@ -349,14 +349,14 @@ export class Explorer {
 }
 
 /** The default number of states that one call of `explore` processes. */
-const statesInPiece = 256;
+const defaultStatesPerCall = 256;
 
 /**
  * Reserves pages for exact mode, which stores full states in the instance's memory. It takes half of the remaining
  * budget.
  */
-function pagesToKeep({ exact, places }: Assembly, control: Control): number {
+function reserveExactPages({ exact, addresses }: Assembly, control: ControlBlock): number {
   if (!exact) return 0;
-  const half = Math.min(mostPages - places.pages, Math.floor(control.get("pagesLeft") / 2));
+  const half = Math.min(maxPages - addresses.pages, Math.floor(control.get("pagesLeft") / 2));
   return control.reserve(half) ? half : 0;
 }

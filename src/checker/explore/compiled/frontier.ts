@@ -12,8 +12,8 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { mostPages, pageBytes } from "../../engine/index.ts";
-import { type Control, controlInts } from "./control.ts";
+import { maxPages, pageBytes } from "../../engine/index.ts";
+import { type ControlBlock, controlInts } from "./control.ts";
 
 /** The number of chunks by which a memory grows at a time. */
 const growth = 16;
@@ -33,27 +33,27 @@ interface Chunk extends StateNumbers {
 }
 
 /** The number of int32 slots that the queues need. */
-export const frontierInts = (mostChunks: number): number => 4 + (1 + 2 * entryInts) * mostChunks;
+export const frontierInts = (maxChunks: number): number => 4 + (1 + 2 * entryInts) * maxChunks;
 
 export class Frontier {
-  readonly #control: Control;
+  readonly #control: ControlBlock;
   readonly #ints: Int32Array;
   readonly #memories: readonly WebAssembly.Memory[];
   readonly #views: Uint8Array[];
   readonly #chunkPages: number;
   readonly #chunkBytes: number;
   readonly #chunksInMemory: number;
-  readonly #mostChunks: number;
+  readonly #maxChunks: number;
 
-  constructor(control: Control, memories: readonly WebAssembly.Memory[], chunkBytes: number, mostChunks: number) {
+  constructor(control: ControlBlock, memories: readonly WebAssembly.Memory[], chunkBytes: number, maxChunks: number) {
     this.#control = control;
     this.#ints = control.ints.subarray(controlInts);
     this.#memories = memories;
     this.#views = memories.map((memory) => new Uint8Array(memory.buffer));
     this.#chunkBytes = chunkBytes;
     this.#chunkPages = chunkBytes / pageBytes;
-    this.#chunksInMemory = Math.floor(mostPages / this.#chunkPages);
-    this.#mostChunks = mostChunks;
+    this.#chunksInMemory = Math.floor(maxPages / this.#chunkPages);
+    this.#maxChunks = maxChunks;
   }
 
   /** Copies `bytes` into a free chunk and appends it to the queue. Returns false if memory is exhausted. */
@@ -97,7 +97,7 @@ export class Frontier {
       return this.#ints[4 + free - 1];
     }
     const number = this.#control.get("chunks");
-    if (number >= this.#mostChunks) return undefined;
+    if (number >= this.#maxChunks) return undefined;
     if (number % growth === 0 && !this.#grow(number)) return undefined;
     this.#control.set("chunks", number + 1);
     return number;
@@ -107,7 +107,7 @@ export class Frontier {
     const memory = this.#memories[Math.floor(number / this.#chunksInMemory)];
     if (!memory || !this.#control.reserve(growth * this.#chunkPages)) return false;
     const end = ((number % this.#chunksInMemory) + growth) * this.#chunkPages;
-    const missing = Math.min(end, mostPages) - memory.buffer.byteLength / pageBytes;
+    const missing = Math.min(end, maxPages) - memory.buffer.byteLength / pageBytes;
     try {
       if (missing > 0) memory.grow(missing);
       return true;
@@ -130,7 +130,7 @@ export class Frontier {
   }
 
   #entry(queue: 0 | 1, at: number): number {
-    return 4 + this.#mostChunks * (1 + queue * entryInts) + at * entryInts;
+    return 4 + this.#maxChunks * (1 + queue * entryInts) + at * entryInts;
   }
 
   #chunk(queue: 0 | 1, at: number): Chunk {

@@ -5,7 +5,7 @@
 import type { Limit } from "../search/outcome.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
-import type { Control } from "./control.ts";
+import type { ControlBlock } from "./control.ts";
 import type { Counts, Event } from "./explorer.ts";
 import type { StateNumbers } from "./frontier.ts";
 import type { Preparation } from "./prepare.ts";
@@ -54,7 +54,7 @@ export class ParallelExpander {
   readonly #size: number;
   readonly #start: StartWorkerFor<SearchTask>;
   readonly #assignment: Omit<Assignment, "tally">;
-  readonly #control: Control;
+  readonly #control: ControlBlock;
   /** Started on first use, because most searches never have a level that is large enough. */
   #pool: WorkerPool<ExpandRequest, Report> | undefined;
   readonly #tallies: Float64Array[] = [];
@@ -66,7 +66,7 @@ export class ParallelExpander {
     size: number,
     start: StartWorkerFor<SearchTask>,
     assignment: Omit<Assignment, "tally">,
-    control: Control,
+    control: ControlBlock,
   ) {
     this.#size = size;
     this.#start = start;

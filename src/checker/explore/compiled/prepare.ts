@@ -1,6 +1,6 @@
 /** Compiles the WebAssembly modules of a search and allocates the memory that its workers share. */
-import { type Assembly, mostPages, pageBytes } from "../../engine/index.ts";
-import { Control, controlInts } from "./control.ts";
+import { type Assembly, maxPages, pageBytes } from "../../engine/index.ts";
+import { ControlBlock, controlInts } from "./control.ts";
 import type { Executable, SharedMemory } from "./explorer.ts";
 import { frontierInts } from "./frontier.ts";
 
@@ -12,19 +12,19 @@ export interface Preparation {
 export interface PrepareOptions {
   readonly memoryBytes: number;
   readonly seed: number;
-  readonly mostTablePages?: number;
+  readonly maxTablePages?: number;
 }
 
 export function prepare(assembly: Assembly, options: PrepareOptions): Preparation {
   const pages = Math.max(1, Math.floor(options.memoryBytes / pageBytes));
-  const chunkPages = assembly.places.chunkBytes / pageBytes;
-  const frontierCount = Math.min(8, Math.ceil(pages / mostPages));
-  const mostChunks = Math.min(Math.floor(mostPages / chunkPages) * frontierCount, Math.ceil(pages / chunkPages) + 64);
+  const chunkPages = assembly.addresses.chunkBytes / pageBytes;
+  const frontierCount = Math.min(8, Math.ceil(pages / maxPages));
+  const maxChunks = Math.min(Math.floor(maxPages / chunkPages) * frontierCount, Math.ceil(pages / chunkPages) + 64);
   const shared: SharedMemory = {
-    control: new SharedArrayBuffer((controlInts + frontierInts(mostChunks)) * 4),
+    control: new SharedArrayBuffer((controlInts + frontierInts(maxChunks)) * 4),
     ...reserve(frontierCount, assembly.tables),
   };
-  const control = new Control(shared.control);
+  const control = new ControlBlock(shared.control);
   control.set("pagesLeft", Math.min(pages, 2 ** 30));
   control.set("active", 1);
   const program: Executable = {
@@ -32,8 +32,8 @@ export function prepare(assembly: Assembly, options: PrepareOptions): Preparatio
     search: new WebAssembly.Module(assembly.search),
     table: new WebAssembly.Module(assembly.table),
     seed: options.seed,
-    mostTablePages: options.mostTablePages ?? mostPages,
-    mostChunks,
+    maxTablePages: options.maxTablePages ?? maxPages,
+    maxChunks,
   };
   return { program, shared };
 }
@@ -52,5 +52,5 @@ function reserve(frontierCount: number, tableCount: number): Omit<SharedMemory, 
 }
 
 function memories(count: number, initial: number): WebAssembly.Memory[] {
-  return Array.from({ length: count }, () => new WebAssembly.Memory({ initial, maximum: mostPages, shared: true }));
+  return Array.from({ length: count }, () => new WebAssembly.Memory({ initial, maximum: maxPages, shared: true }));
 }

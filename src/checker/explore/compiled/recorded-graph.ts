@@ -4,7 +4,7 @@
  */
 
 import { type BuiltGraph, Recording } from "../liveness/index.ts";
-import type { Control } from "./control.ts";
+import type { ControlBlock } from "./control.ts";
 import type { Engine } from "./engine.ts";
 import type { Explorer } from "./explorer.ts";
 import { Renumbering } from "./renumbering.ts";
@@ -19,13 +19,13 @@ export class RecordedGraph<State> {
   /** The workers' shares of the last level, until they are merged into the graph. */
   #shares: readonly LevelShare[] = [];
 
-  constructor(engine: Engine<State>, explorer: Explorer, control: Control) {
+  constructor(engine: Engine<State>, explorer: Explorer, control: ControlBlock) {
     this.#engine = engine;
     this.#explorer = explorer;
-    const { recorded, places } = engine.assembly;
-    if (!recorded || !places.recording) return;
+    const { recorded, addresses } = engine.assembly;
+    if (!recorded || !addresses.recording) return;
     const recording = new Recording(
-      { ...recorded, ...places.recording },
+      { ...recorded, ...addresses.recording },
       (pages) => control.reserve(pages),
       (pages) => control.add("pagesLeft", pages),
     );
@@ -34,31 +34,31 @@ export class RecordedGraph<State> {
   }
 
   /** Prepares for a parallel level. Returns the lowest state number that workers may assign. */
-  shareOut(): number {
-    const { recorded, places } = this.#engine.assembly;
+  beginParallelLevel(): number {
+    const { recorded, addresses } = this.#engine.assembly;
     const { first } = this.#explorer.numbers;
-    if (recorded && places.recording)
-      this.#renumbering ??= new Renumbering(first - 1, recorded.shift, places.recording.atomWords);
+    if (recorded && addresses.recording)
+      this.#renumbering ??= new Renumbering(first - 1, recorded.shift, addresses.recording.atomWords);
     this.#explorer.onSteps = undefined;
     return first;
   }
 
   /** Call after a level has been fully expanded, with the shares that the workers recorded. */
-  finishLevel(ofTeam: readonly LevelShare[]): void {
+  finishLevel(workerShares: readonly LevelShare[]): void {
     if (!this.#renumbering) return;
-    this.catchUp();
-    this.#shares = [this.#explorer.takeShare(), ...ofTeam];
+    this.mergePendingLevel();
+    this.#shares = [this.#explorer.takeShare(), ...workerShares];
     this.#explorer.numbers = { first: numbersEndOf(this.#shares), stride: 1 };
   }
 
   /** Merges the last level into the graph. Best called while the workers expand the next level. */
-  catchUp(): void {
+  mergePendingLevel(): void {
     const [recording, renumbering, shares] = [this.#recording, this.#renumbering, this.#shares];
     if (!recording || !renumbering || shares.length === 0) return;
     this.#shares = [];
-    if (shares.every(({ isWhole }) => isWhole))
-      recording.append(shares, numbersEndOf(shares), (room, before) => renumbering.write(shares, room, before));
-    else recording.giveUp();
+    if (shares.every(({ isComplete }) => isComplete))
+      recording.append(shares, numbersEndOf(shares), (into, before) => renumbering.write(shares, into, before));
+    else recording.abandon();
   }
 
   /**
@@ -66,7 +66,7 @@ export class RecordedGraph<State> {
    */
   finish(initial: readonly State[]): BuiltGraph<State> | undefined {
     if (!this.#recording || this.#explorer.atomFailed) return undefined;
-    this.catchUp();
+    this.mergePendingLevel();
     const numberOf = (state: State): number | undefined => {
       const words = this.#engine.encode(state);
       const given = "crowded" in words ? 0 : this.#explorer.numberOf(words);

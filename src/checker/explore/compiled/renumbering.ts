@@ -37,13 +37,13 @@ export class Renumbering {
       this.#final = new Uint32Array(Math.ceil(1.5 * end));
       this.#final.set(known);
     }
-    const places = this.#placesIn(shares, into.starts.length);
+    const locations = this.#locateRows(shares, into.starts.length);
     const [final, shift, words] = [this.#final, this.#shift, this.#atomWords];
     const mask = 2 ** shift - 1;
     let [count, written] = [this.count, 0];
     for (let state = 0; state < into.starts.length; state++) {
-      const { steps, starts, atoms } = shares[places[2 * state] as number] as LevelShare;
-      const row = places[2 * state + 1] as number;
+      const { steps, starts, atoms } = shares[locations[2 * state] as number] as LevelShare;
+      const row = locations[2 * state + 1] as number;
       const last = row + 1 < starts.length ? (starts[row + 1] as number) : steps.length;
       into.starts[state] = before + written;
       for (let word = 0; word < words; word++) into.atoms[state * words + word] = atoms[row * words + word] as number;
@@ -58,18 +58,18 @@ export class Renumbering {
   }
 
   /** Returns a pair (share index, row in that share) for each state of the level, in final order. */
-  #placesIn(shares: readonly LevelShare[], size: number): Uint32Array {
-    const places = new Uint32Array(2 * size);
-    const least = this.count - size + 1;
+  #locateRows(shares: readonly LevelShare[], size: number): Uint32Array {
+    const locations = new Uint32Array(2 * size);
+    const firstNumber = this.count - size + 1;
     for (const [share, { chunks }] of shares.entries()) {
       let row = 0;
       for (const { first, stride, count } of chunks)
         for (let at = 0; at < count; at++) {
-          const state = (this.#final[first + at * stride] as number) - least;
-          places[2 * state] = share;
-          places[2 * state + 1] = row++;
+          const state = (this.#final[first + at * stride] as number) - firstNumber;
+          locations[2 * state] = share;
+          locations[2 * state + 1] = row++;
         }
     }
-    return places;
+    return locations;
   }
 }

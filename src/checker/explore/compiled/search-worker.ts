@@ -1,5 +1,5 @@
 /** The worker side of `ParallelExpander`. Each worker has its own `Explorer`. */
-import { Control } from "./control.ts";
+import { ControlBlock } from "./control.ts";
 import { Explorer } from "./explorer.ts";
 import { type Assignment, type ExpandRequest, type Report, writeTally } from "./parallel-expander.ts";
 
@@ -10,7 +10,7 @@ export function createSearchHandler({
   stopAtViolation,
   tally,
 }: Assignment): (request: ExpandRequest) => Report {
-  const control = new Control(shared.control);
+  const control = new ControlBlock(shared.control);
   const explorer = new Explorer(program, shared, control, stopAtViolation);
   const counts = new Float64Array(tally);
   return ({ queue, numbers }) => {

@@ -7,26 +7,32 @@
  * the search fails with an internal error instead of a verdict.
  */
 
-import { assert, isLackOfMemory } from "../../../base/source/index.ts";
+import { assert, isOutOfMemoryError } from "../../../base/source/index.ts";
 import { pageBytes } from "../../engine/index.ts";
 import { Findings } from "../search/findings.ts";
-import type { Figures, Limit } from "../search/outcome.ts";
+import type { Limit, SearchStatistics } from "../search/outcome.ts";
 import type { Progress } from "../search/search.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
-import { Ended, inStretches, type Stretches, untilItEnds } from "../search/stretches.ts";
-import { Arrivals } from "./arrivals.ts";
-import { Control } from "./control.ts";
-import { type CompiledOutcome, type CompiledSearchOptions, type Engine, type Resources, reduced } from "./engine.ts";
-import { examine, type Sighting } from "./examine.ts";
+import { Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/stretches.ts";
+import { PredecessorLog } from "./arrivals.ts";
+import { ControlBlock } from "./control.ts";
+import {
+  type CompiledOutcome,
+  type CompiledSearchOptions,
+  type Engine,
+  type Resources,
+  withSymmetryReduction,
+} from "./engine.ts";
+import { confirmEvents, type LevelEvent } from "./examine.ts";
 import { type Counts, type Event, Explorer } from "./explorer.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
 import { prepare } from "./prepare.ts";
 import { RecordedGraph } from "./recorded-graph.ts";
 
 const millisecondsBetweenPauses = 100;
-const millisecondsOfPiece = 20;
-const mostInPiece = 1024;
-const defaultSpreadFrom = 20_000;
+const sliceMilliseconds = 20;
+const maxStatesPerSlice = 1024;
+const defaultParallelThreshold = 20_000;
 
 export async function searchCompiled<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
@@ -35,16 +41,18 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   progress?: Progress,
 ): Promise<CompiledOutcome<State, Step, Label, Failure>> {
   // A single instance would already exceed the memory budget.
-  if (engine.assembly.places.pages * pageBytes > options.memoryBytes) return withNothing(machine, options, "memory");
-  const { endable = untilItEnds } = options;
+  if (engine.assembly.addresses.pages * pageBytes > options.memoryBytes)
+    return emptyOutcome(machine, options, "memory");
+  const { cancellable = runToCompletion } = options;
   const started = options.now();
-  const begin = (its: CompiledSearchOptions) => new CompiledSearch(machine, engine, its, progress, started);
+  const begin = (searchOptions: CompiledSearchOptions) =>
+    new CompiledSearch(machine, engine, searchOptions, progress, started);
   let search: ReturnType<typeof begin>;
   try {
-    search = endable(() => begin(options));
+    search = cancellable(() => begin(options));
   } catch (error) {
-    if (error instanceof Ended) return withNothing(machine, options, error.limit);
-    if (isLackOfMemory(error)) return withNothing(machine, options, "memory");
+    if (error instanceof Cancelled) return emptyOutcome(machine, options, error.limit);
+    if (isOutOfMemoryError(error)) return emptyOutcome(machine, options, "memory");
     throw error;
   }
   const result = await search.run();
@@ -57,18 +65,18 @@ export async function searchCompiled<State, Step extends Edge<State>, Label, Fai
   const second = await begin(alone).run();
   assert(second !== "again", "a single-worker search never has to be repeated");
   if (second.kind === "crowded" || second.outcome.kind !== "inconclusive") return second;
-  return { ...second, outcome: { ...second.outcome, found: search.noticed } };
+  return { ...second, outcome: { ...second.outcome, found: search.detectedProblems } };
 }
 
 /** Returns the inconclusive outcome of a search that hit a limit before it started. */
-function withNothing<State, Step extends Edge<State>, Label, Failure>(
+function emptyOutcome<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
   { only }: CompiledSearchOptions,
   limit: Limit,
 ): CompiledOutcome<State, Step, Label, Failure> {
-  const figures = { states: 0, transitions: 0, depth: 0, cut: 0, constrained: 0, queue: 0, seconds: 0 };
-  const nowhere = new Arrivals(() => false);
-  const outcome = new Findings(machine, only).outcome(nowhere, figures, limit, false);
+  const statisticsSoFar = { states: 0, transitions: 0, depth: 0, cut: 0, constrained: 0, queue: 0, seconds: 0 };
+  const emptyLog = new PredecessorLog(() => false);
+  const outcome = new Findings(machine, only).outcome(emptyLog, statisticsSoFar, limit, false);
   return { kind: "done", outcome, resources: { bytesPerState: 0, collision: 0 }, marks: new Uint8Array() };
 }
 
@@ -79,23 +87,23 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   readonly #options: CompiledSearchOptions;
   readonly #progress: Progress | undefined;
   readonly #findings: Findings<State, Step, Label, Failure>;
-  readonly #control: Control;
+  readonly #control: ControlBlock;
   readonly #explorer: Explorer;
-  readonly #arrivals: Arrivals;
+  readonly #predecessors: PredecessorLog;
   readonly #parallel: ParallelExpander | undefined;
   readonly #recorded: RecordedGraph<State>;
   #initial: readonly State[] = [];
   /** The events to confirm, each with its level. */
-  readonly #sightings: Sighting[] = [];
+  readonly #events: LevelEvent[] = [];
   #paused: number;
   #depth = 0;
   /** The number of initial states that fail the constraints. */
   #constrained = 0;
   #crowded: number | undefined;
   /** The number of states to expand between two clock checks. Adapts to the model's speed. */
-  #piece = 16;
+  #statesPerSlice = 16;
   /** The number of states found before the current level was expanded. */
-  #known = 0;
+  #statesBeforeLevel = 0;
 
   constructor(
     machine: Searchable<State, Step, Label, Failure>,
@@ -110,14 +118,14 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     this.started = started;
     this.#paused = options.now();
     const { program, shared } = prepare(engine.assembly, options);
-    this.#control = new Control(shared.control);
+    this.#control = new ControlBlock(shared.control);
     const stopAtViolation = !options.continueAfterViolation;
     this.#explorer = new Explorer(program, shared, this.#control, stopAtViolation);
-    this.#machine = reduced(machine, engine, this.#explorer);
+    this.#machine = withSymmetryReduction(machine, engine, this.#explorer);
     this.#findings = new Findings(this.#machine, options.only);
     if (!this.#explorer.table.start()) this.#control.set("exhausted", 1);
-    this.#arrivals = new Arrivals((bytes) => this.#control.reserveBytes(bytes));
-    this.#explorer.onLog = (bytes) => this.#arrivals.append(bytes);
+    this.#predecessors = new PredecessorLog((bytes) => this.#control.reserveBytes(bytes));
+    this.#explorer.onLog = (bytes) => this.#predecessors.append(bytes);
     const { workers, startWorker } = options;
     this.#recorded = new RecordedGraph(engine, this.#explorer, this.#control);
     if (workers > 1 && startWorker && !engine.assembly.exact) {
@@ -134,12 +142,12 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
    * repeat the search.
    */
   async run(): Promise<CompiledOutcome<State, Step, Label, Failure> | "again"> {
-    const { endable = untilItEnds } = this.#options;
+    const { cancellable = runToCompletion } = this.#options;
     try {
-      return await inStretches(this.#run(), endable);
+      return await runInSlices(this.#run(), cancellable);
     } catch (error) {
-      if (error instanceof Ended) return this.#abandoned(error.limit);
-      if (isLackOfMemory(error)) return this.#abandoned("memory");
+      if (error instanceof Cancelled) return this.#cancelledOutcome(error.limit);
+      if (isOutOfMemoryError(error)) return this.#cancelledOutcome("memory");
       throw error;
     } finally {
       await this.#parallel?.terminate();
@@ -147,8 +155,8 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   /** Describes the problems detected so far. Their traces may not be available. */
-  get noticed(): readonly string[] {
-    const names = this.#sightings.map(({ event: { notice, id } }) => {
+  get detectedProblems(): readonly string[] {
+    const names = this.#events.map(({ event: { notice, id } }) => {
       if (notice === "deadlock") return "a deadlock";
       const isOfProperty = notice === "violated" || notice === "failed property";
       return (isOfProperty ? this.#machine.properties[id]?.name : undefined) ?? "a model error";
@@ -160,49 +168,49 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
    * The outcome of a search that was cancelled in the middle of an operation. Only the engine's counters can still be
    * trusted.
    */
-  #abandoned(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
-    const { noticed } = this;
-    const statistics = this.#figures(0);
+  #cancelledOutcome(limit: Limit): CompiledOutcome<State, Step, Label, Failure> {
+    const { detectedProblems } = this;
+    const statistics = this.#statisticsSoFar(0);
     const properties = this.#findings.verdicts(false);
-    const found = noticed.length > 0 ? { found: noticed } : {};
+    const found = detectedProblems.length > 0 ? { found: detectedProblems } : {};
     const outcome = { kind: "inconclusive", limit, statistics, properties, ...found } as const;
     return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks };
   }
 
-  *#run(): Stretches<CompiledOutcome<State, Step, Label, Failure> | "again"> {
+  *#run(): SlicedWork<CompiledOutcome<State, Step, Label, Failure> | "again"> {
     const { continueAfterViolation, maxStates, maxDepth } = this.#options;
     let size = this.#start();
     for (let queue: 0 | 1 = 0; size > 0; queue = queue === 0 ? 1 : 0) {
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
       this.#depth += 1;
-      const before = this.#figures(size);
-      this.#known = before.states;
+      const before = this.#statisticsSoFar(size);
+      this.#statesBeforeLevel = before.states;
       const limit: Limit | undefined =
         maxStates !== undefined && before.states >= maxStates
           ? "states"
           : maxDepth !== undefined && this.#depth >= maxDepth
             ? "depth"
             : undefined;
-      if (limit || (this.#isBad && !continueAfterViolation)) {
+      if (limit || (this.#hasProblems && !continueAfterViolation)) {
         this.#check(queue, this.#depth);
         return this.#finish(limit, before);
       }
       const reached = yield* this.#expandLevel(queue, size);
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-      if (this.#parallel?.isUsed && this.#isBad) return "again";
-      const found = this.#sightings.some(({ event, level }) => level === this.#depth && !event.expanding);
+      if (this.#parallel?.isUsed && this.#hasProblems) return "again";
+      const found = this.#events.some(({ event, level }) => level === this.#depth && !event.expanding);
       if (found && !continueAfterViolation) return this.#finish(undefined, before);
       const states = this.#states;
       if (reached) {
         if (reached !== "interrupted") this.#checkRest(queue);
         const waiting = states - before.states;
-        return this.#finish(reached, { ...this.#figures(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
+        return this.#finish(reached, { ...this.#statisticsSoFar(waiting), depth: this.#depth + (waiting > 0 ? 1 : 0) });
       }
       this.#recorded.finishLevel(this.#parallel?.takeShares() ?? []);
       this.#explorer.frontier.clear(queue);
       size = states - before.states;
     }
-    return this.#finish(undefined, this.#figures(0));
+    return this.#finish(undefined, this.#statisticsSoFar(0));
   }
 
   /** Inserts the initial states, which the interpreter computes and checks. Returns the size of the first level. */
@@ -210,7 +218,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const { states, failures } = this.#machine.initial((count) => this.#options.show?.(`${count} initial states`));
     this.#initial = states;
     const initialKeys = new Set<string>();
-    this.#arrivals.startLevel(0);
+    this.#predecessors.startLevel(0);
     this.#explorer.startLevel(0);
     for (const failure of failures) this.#findings.fail(failure, 1, undefined);
     for (const [ordinal, state] of states.entries()) {
@@ -230,39 +238,40 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return this.#crowded === undefined ? this.#states : 1;
   }
 
-  *#expandLevel(queue: 0 | 1, size: number): Stretches<Limit | undefined> {
-    const { spreadFrom = defaultSpreadFrom } = this.#options;
+  *#expandLevel(queue: 0 | 1, size: number): SlicedWork<Limit | undefined> {
+    const { spreadFrom = defaultParallelThreshold } = this.#options;
     const target = queue === 0 ? 1 : 0;
     const parallel = this.#parallel;
     if (parallel && size >= spreadFrom) {
       // The predecessor log is not kept once a level runs in parallel.
       this.#explorer.onLog = undefined;
       const meanwhile = (idle: Promise<unknown>) => {
-        this.#recorded.catchUp();
+        this.#recorded.mergePendingLevel();
         return this.#pause(idle);
       };
-      const limit = yield () => parallel.expand(queue, this.#recorded.shareOut(), meanwhile);
-      this.#note(parallel.takeEvents());
+      const limit = yield () => parallel.expand(queue, this.#recorded.beginParallelLevel(), meanwhile);
+      this.#recordEvents(parallel.takeEvents());
       return limit as Limit | undefined;
     }
-    this.#arrivals.startLevel(this.#states);
+    this.#predecessors.startLevel(this.#states);
     this.#explorer.startLevel(target);
     const limit = yield* this.#expandHere(queue);
     this.#explorer.finishLevel();
-    this.#note(this.#explorer.takeEvents());
+    this.#recordEvents(this.#explorer.takeEvents());
     return limit ?? (this.#explorer.halted ? "memory" : undefined);
   }
 
-  *#expandHere(queue: 0 | 1): Stretches<Limit | undefined> {
+  *#expandHere(queue: 0 | 1): SlicedWork<Limit | undefined> {
     const { now } = this.#options;
     while (this.#explorer.claim(queue)) {
       for (;;) {
         const started = now();
-        if (!this.#explorer.explore(true, this.#piece)) break;
+        if (!this.#explorer.explore(true, this.#statesPerSlice)) break;
         // Expanding a state can take a microsecond or a minute. Adapt the slice size to stay responsive in both cases.
         const elapsed = now() - started;
-        if (elapsed > millisecondsOfPiece) this.#piece = Math.max(1, this.#piece >> 2);
-        else if (elapsed < millisecondsOfPiece / 4) this.#piece = Math.min(mostInPiece, this.#piece << 1);
+        if (elapsed > sliceMilliseconds) this.#statesPerSlice = Math.max(1, this.#statesPerSlice >> 2);
+        else if (elapsed < sliceMilliseconds / 4)
+          this.#statesPerSlice = Math.min(maxStatesPerSlice, this.#statesPerSlice << 1);
         const limit = yield* this.#pauseWhenDue();
         if (limit) return limit;
       }
@@ -273,7 +282,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     return undefined;
   }
 
-  *#pauseWhenDue(): Stretches<Limit | undefined> {
+  *#pauseWhenDue(): SlicedWork<Limit | undefined> {
     if (this.#options.now() - this.#paused < millisecondsBetweenPauses) return undefined;
     return (yield () => this.#pause(undefined)) as Limit | undefined;
   }
@@ -286,71 +295,74 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
     const { maxTime, now, sleep } = this.#options;
     if (idle && sleep) await Promise.race([idle, sleep(millisecondsBetweenPauses)]);
     if (maxTime !== undefined && now() - this.started >= maxTime * 1000) return "time";
-    const answer = await this.#progress?.(this.#figures(this.#states - this.#known));
+    const answer = await this.#progress?.(this.#statisticsSoFar(this.#states - this.#statesBeforeLevel));
     this.#paused = now();
     return answer === "stop" ? "interrupted" : undefined;
   }
 
-  #note(events: readonly Event[]): void {
+  #recordEvents(events: readonly Event[]): void {
     for (const event of events) {
       if (event.notice === "crowded") this.#crowded ??= event.id;
       else if (event.notice === "reached") this.#findings.reach(event.id);
       else if (event.notice !== "deadlock" || this.#options.deadlock !== false) {
-        this.#sightings.push({ event, level: this.#depth });
+        this.#events.push({ event, level: this.#depth });
       }
     }
   }
 
-  get #isBad(): boolean {
-    return this.#findings.any || this.#sightings.length > 0;
+  get #hasProblems(): boolean {
+    return this.#findings.any || this.#events.length > 0;
   }
 
   /** Checks the states of a level that will not be expanded. */
   #check(queue: 0 | 1, level: number): void {
     this.#explorer.startLevel(queue);
     this.#explorer.checkRest(queue);
-    this.#noteAt(level);
+    this.#recordEventsAt(level);
   }
 
   /** After a limit is reached, checks the rest of the current level and the states found so far in the next. */
   #checkRest(queue: 0 | 1): void {
     this.#explorer.checkRest(queue);
-    this.#noteAt(this.#depth);
+    this.#recordEventsAt(this.#depth);
     this.#check(queue === 0 ? 1 : 0, this.#depth + 1);
   }
 
-  #noteAt(level: number): void {
+  #recordEventsAt(level: number): void {
     const depth = this.#depth;
     this.#depth = level;
-    this.#note(this.#explorer.takeEvents());
+    this.#recordEvents(this.#explorer.takeEvents());
     this.#depth = depth;
   }
 
-  #finish(limit: Limit | undefined, figures: Figures): CompiledOutcome<State, Step, Label, Failure> | "again" {
+  #finish(
+    limit: Limit | undefined,
+    statisticsSoFar: SearchStatistics,
+  ): CompiledOutcome<State, Step, Label, Failure> | "again" {
     const { continueAfterViolation = false } = this.#options;
     if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
-    if (this.#parallel?.isUsed && this.#isBad) return "again";
-    examine(
+    if (this.#parallel?.isUsed && this.#hasProblems) return "again";
+    confirmEvents(
       this.#machine,
       this.#engine,
       this.#findings,
-      this.#arrivals,
-      this.#sightings,
+      this.#predecessors,
+      this.#events,
       this.#options.deadlock !== false,
     );
     const isComplete = limit === undefined && (continueAfterViolation || !this.#findings.any);
     if (isComplete) this.#findings.finish(this.#depth);
-    const statistics = { ...figures, seconds: this.#seconds };
+    const statistics = { ...statisticsSoFar, seconds: this.#seconds };
     const ended =
       this.#findings.any && !continueAfterViolation && (limit === "states" || limit === "depth") ? undefined : limit;
-    const outcome = this.#findings.outcome(this.#arrivals, statistics, ended, continueAfterViolation);
+    const outcome = this.#findings.outcome(this.#predecessors, statistics, ended, continueAfterViolation);
     const graph = isComplete ? this.#recorded.finish(this.#initial) : undefined;
     return { kind: "done", outcome, resources: this.#resources(), marks: this.#marks, ...(graph ? { graph } : {}) };
   }
 
   #resources(): Resources {
     const states = this.#states;
-    const bytes = this.#explorer.table.bytes + this.#arrivals.bytes + this.#explorer.keptBytes;
+    const bytes = this.#explorer.table.bytes + this.#predecessors.bytes + this.#explorer.exactStateBytes;
     const pairs = states * (states - 1);
     return {
       bytesPerState: states === 0 ? 0 : bytes / states,
@@ -382,7 +394,7 @@ class CompiledSearch<State, Step extends Edge<State>, Label, Failure> {
   }
 
   /** `waiting` is the number of states that have been discovered but not expanded. */
-  #figures(waiting: number): Figures {
+  #statisticsSoFar(waiting: number): SearchStatistics {
     const constrained = this.#sum("constrained") + this.#constrained;
     return {
       states: this.#states,

@@ -3,7 +3,7 @@
  * Shares are double-buffered in shared memory, so a buffer is reused two levels later.
  */
 import type { RecordedPiece } from "../liveness/index.ts";
-import type { Control } from "./control.ts";
+import type { ControlBlock } from "./control.ts";
 import type { StateNumbers } from "./frontier.ts";
 
 export interface LevelShare extends RecordedPiece {
@@ -12,7 +12,7 @@ export interface LevelShare extends RecordedPiece {
   /** An exclusive upper bound on the numbers that this worker has assigned. */
   readonly numbersEnd: number;
   /** False if memory ran out or an atom failed to evaluate. */
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 export const numbersEndOf = (shares: readonly LevelShare[]): number =>
@@ -21,15 +21,15 @@ export const numbersEndOf = (shares: readonly LevelShare[]): number =>
 type Column = keyof RecordedPiece;
 
 export class ShareWriter {
-  readonly #control: Control;
-  #room: Record<Column, Uint32Array> = { steps: none, starts: none, atoms: none };
+  readonly #control: ControlBlock;
+  #buffers: Record<Column, Uint32Array> = { steps: none, starts: none, atoms: none };
   /** The buffers of the previous share, which the main thread may still be reading. */
-  #taken = { ...this.#room };
+  #previousBuffers = { ...this.#buffers };
   #used = { steps: 0, starts: 0, atoms: 0 };
   #chunks: LevelShare["chunks"][number][] = [];
   #isLost = false;
 
-  constructor(control: Control) {
+  constructor(control: ControlBlock) {
     this.#control = control;
   }
 
@@ -49,7 +49,7 @@ export class ShareWriter {
 
   /** Returns the current share. It stays valid until the first `add` after the next `take`. */
   take(numbersEnd: number, atomFailed: boolean): LevelShare {
-    const part = (name: Column) => this.#room[name].subarray(0, this.#used[name]);
+    const part = (name: Column) => this.#buffers[name].subarray(0, this.#used[name]);
     const share = {
       steps: part("steps"),
       starts: part("starts"),
@@ -59,21 +59,21 @@ export class ShareWriter {
     };
     this.#used = { steps: 0, starts: 0, atoms: 0 };
     this.#chunks = [];
-    [this.#room, this.#taken] = [this.#taken, this.#room];
-    return { ...share, isWhole: !this.#isLost && !atomFailed };
+    [this.#buffers, this.#previousBuffers] = [this.#previousBuffers, this.#buffers];
+    return { ...share, isComplete: !this.#isLost && !atomFailed };
   }
 
   #append(name: Column, words: Uint32Array): void {
-    const [before, used] = [this.#room[name], this.#used[name]];
+    const [before, used] = [this.#buffers[name], this.#used[name]];
     const end = used + words.length;
     const isFull = end > before.length;
     this.#isLost ||= isFull && !this.#control.reserveBytes(8 * end - before.byteLength);
     if (this.#isLost) return;
     if (isFull) {
-      this.#room[name] = new Uint32Array(new SharedArrayBuffer(8 * end));
-      this.#room[name].set(before.subarray(0, used));
+      this.#buffers[name] = new Uint32Array(new SharedArrayBuffer(8 * end));
+      this.#buffers[name].set(before.subarray(0, used));
     }
-    this.#room[name].set(words, used);
+    this.#buffers[name].set(words, used);
     this.#used[name] = end;
   }
 }

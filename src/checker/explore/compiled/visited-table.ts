@@ -6,7 +6,7 @@
 import { assert } from "../../../base/source/index.ts";
 import {
   type EntryKind,
-  mostPages,
+  maxPages,
   pageBytes,
   type TableExports,
   tableBytes,
@@ -14,26 +14,26 @@ import {
   tablePages,
   wholeLines,
 } from "../../engine/index.ts";
-import type { Control } from "./control.ts";
+import type { ControlBlock } from "./control.ts";
 
 /** The maximum load factor: entries per home slot. */
-const load = 0.75;
-const smallest = 1 << 15;
+const maxLoadFactor = 0.75;
+const minCapacity = 1 << 15;
 /** The number of insertions that a worker reserves at a time. */
-const share = 4096;
+const insertionQuota = 4096;
 
 export class VisitedTable {
-  readonly #control: Control;
+  readonly #control: ControlBlock;
   readonly #memories: readonly WebAssembly.Memory[];
   readonly #instances: readonly TableExports[];
-  readonly #mostPages: number;
+  readonly #maxPages: number;
   readonly #kind: EntryKind;
 
   constructor(
-    control: Control,
+    control: ControlBlock,
     module: WebAssembly.Module,
     memories: readonly WebAssembly.Memory[],
-    most = mostPages,
+    maxTablePages = maxPages,
     kind: EntryKind = "plain",
   ) {
     this.#kind = kind;
@@ -42,7 +42,7 @@ export class VisitedTable {
     this.#instances = memories.map(
       (memory) => new WebAssembly.Instance(module, { table: { memory } }).exports as unknown as TableExports,
     );
-    this.#mostPages = most;
+    this.#maxPages = maxTablePages;
   }
 
   /**
@@ -86,13 +86,13 @@ export class VisitedTable {
    * Reserves insertions for the caller and returns how many. If none are left, blocks until the table has grown.
    * Returns 0 if memory is exhausted.
    */
-  takeRoom(): number {
+  acquireQuota(): number {
     for (;;) {
       const before = this.#control.get("generation");
       const taken = this.#control.locked(() => {
         const room = this.#control.get("room");
         if (room > 0) {
-          const part = Math.min(share, room);
+          const part = Math.min(insertionQuota, room);
           this.#control.set("room", room - part);
           return part;
         }
@@ -118,14 +118,14 @@ export class VisitedTable {
     const memory = this.#memories[current];
     if (!instance || !memory) return false;
     const before = instance.capacity();
-    const roomiest = tableCapacity(this.#mostPages, this.#kind);
+    const maxCapacity = tableCapacity(this.#maxPages, this.#kind);
     for (const factor of before < 1 << 21 ? [4, 2, 1.4, 1.2] : [1.5, 1.3, 1.12]) {
-      const capacity = wholeLines(Math.max(smallest, Math.min(roomiest, before * factor)), this.#kind);
+      const capacity = wholeLines(Math.max(minCapacity, Math.min(maxCapacity, before * factor)), this.#kind);
       // Growing by less than 5% is not worth a rehash.
       if (capacity < before * 1.05) break;
-      if (!this.#reach(memory, capacity, before)) continue;
+      if (!this.#growMemory(memory, capacity, before)) continue;
       instance.resize(capacity);
-      this.#control.add("room", Math.floor(capacity * load) - Math.floor(before * load));
+      this.#control.add("room", Math.floor(capacity * maxLoadFactor) - Math.floor(before * maxLoadFactor));
       return true;
     }
     if (current + 1 >= this.#instances.length || before === 0) return false;
@@ -133,7 +133,7 @@ export class VisitedTable {
     return this.#grow();
   }
 
-  #reach(memory: WebAssembly.Memory, capacity: number, before: number): boolean {
+  #growMemory(memory: WebAssembly.Memory, capacity: number, before: number): boolean {
     const touched = Math.ceil(tableBytes(capacity - before, this.#kind) / pageBytes);
     const missing = tablePages(capacity, this.#kind) - memory.buffer.byteLength / pageBytes;
     assert(capacity > before, "a table never shrinks");

@@ -3,38 +3,38 @@
  * abstract state (the image) follows the atoms. The engine expands each distinct image once and labels its steps.
  */
 import { type GraphImage, openProbe, type Probe } from "../../engine/index.ts";
-import { NumberedRows } from "../search/numbered-rows.ts";
+import { RowInterner } from "../search/numbered-rows.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { AbstractBehaviour } from "./refined-graph.ts";
 
-interface Known {
+interface ImageFairness {
   readonly enabled: Set<number>;
   /** The fairness conditions that a step takes, by the step's target image. */
   readonly taken: Map<number, Set<number>>;
 }
 
 export class AbstractEngine implements AbstractBehaviour {
-  readonly #images: NumberedRows;
-  readonly #ofValuations: readonly number[];
-  readonly #ofAnnotations: readonly number[];
+  readonly #images: RowInterner;
+  readonly #imageByValuation: readonly number[];
+  readonly #imageByAnnotation: readonly number[];
   /** Indexed by image. The images of the graph's states have the lowest numbers. */
-  readonly #known: Known[] = [];
+  readonly #fairnessByImage: ImageFairness[] = [];
   /** The id of a capacity that overflowed in a step of the abstract model, if any. */
   crowded: number | undefined;
 
   /** `first` is the offset in a valuation at which the images of all refinements start. */
   constructor({ valuations, orbits }: StateGraph, { from, to, abstract }: GraphImage, first: number) {
-    const images = new NumberedRows(to - from);
+    const images = new RowInterner(to - from);
     this.#images = images;
-    this.#ofValuations = valuations.map((row) => images.numberOf(row, from));
+    this.#imageByValuation = valuations.map((row) => images.numberOf(row, from));
     const count = images.size;
-    this.#ofAnnotations = Array.from({ length: orbits?.annotations.rows.size ?? 0 }, (_none, annotation) =>
+    this.#imageByAnnotation = Array.from({ length: orbits?.annotations.rows.size ?? 0 }, (_none, annotation) =>
       images.numberOf(orbits!.annotations.images(annotation), from - first),
     );
     const probe: Probe = openProbe(abstract, {
       emit: () => this.#step(probe),
       cutStep: () => {
-        for (const at of probe.label()?.fair ?? []) this.#known.at(-1)?.enabled.add(at);
+        for (const at of probe.label()?.fair ?? []) this.#fairnessByImage.at(-1)?.enabled.add(at);
       },
       crowded: (id) => {
         this.crowded ??= id;
@@ -42,35 +42,35 @@ export class AbstractEngine implements AbstractBehaviour {
     });
     // Expand eagerly, while the caller can still recompile with larger capacities.
     for (let image = 0; image < count; image++) {
-      this.#known.push({ enabled: new Set(), taken: new Map() });
+      this.#fairnessByImage.push({ enabled: new Set(), taken: new Map() });
       probe.load(images.row(image));
       probe.expand();
     }
   }
 
   imageOf(valuation: number): number {
-    return this.#ofValuations[valuation] ?? 0;
+    return this.#imageByValuation[valuation] ?? 0;
   }
 
   imageAfter(annotation: number): number {
-    return this.#ofAnnotations[annotation] ?? 0;
+    return this.#imageByAnnotation[annotation] ?? 0;
   }
 
   enabled(image: number): readonly number[] {
-    return [...this.#known[image]!.enabled];
+    return [...this.#fairnessByImage[image]!.enabled];
   }
 
   taken(before: number, after: number): readonly number[] {
-    return [...(this.#known[before]!.taken.get(after) ?? [])];
+    return [...(this.#fairnessByImage[before]!.taken.get(after) ?? [])];
   }
 
   /** Records a step from the image being expanded. Stuttering steps are ignored. */
   #step(probe: Probe): void {
     const fair = probe.label()?.fair ?? [];
     if (fair.length === 0) return;
-    const [before, after] = [this.#known.length - 1, this.#images.numberOf(probe.successor)];
+    const [before, after] = [this.#fairnessByImage.length - 1, this.#images.numberOf(probe.successor)];
     if (after === before) return;
-    const { enabled, taken } = this.#known[before]!;
+    const { enabled, taken } = this.#fairnessByImage[before]!;
     const conditions = taken.get(after) ?? new Set();
     taken.set(after, conditions);
     for (const at of fair) {

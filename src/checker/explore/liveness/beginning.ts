@@ -10,31 +10,31 @@
 
 import type { Product } from "./automata/product.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
-import { Bits } from "./graph/bits.ts";
+import { BitSet } from "./graph/bits.ts";
 import type { GraphStep, StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
-import { type Prospect, prospectOf } from "./prospects.ts";
+import { type Monitor, monitorOf } from "./prospects.ts";
 
-export interface Beginning {
+export interface FinitePrefix {
   readonly initial: number;
   readonly steps: readonly GraphStep[];
 }
 
 /** Finds a shortest prefix after which the formula is true (false, if `negated`) in every continuation. */
-export async function findBeginning(
+export async function findDecidingPrefix(
   graph: StateGraph,
   formula: Formula,
   negated: boolean,
   stop: Pause,
-): Promise<Beginning | "none" | "large" | "stopped"> {
-  const contrary = await prospectOf(graph, normalForm(formula, !negated), stop);
-  if (contrary === "never") return "none";
-  if (contrary === "large" || contrary === "stopped") return contrary;
-  let shortest: Beginning | undefined;
+): Promise<FinitePrefix | "none" | "large" | "stopped"> {
+  const opposite = await monitorOf(graph, normalForm(formula, !negated), stop);
+  if (opposite === "never") return "none";
+  if (opposite === "large" || opposite === "stopped") return opposite;
+  let shortest: FinitePrefix | undefined;
   // Refuting one conjunct is enough. Search each separately to avoid the product of their automaton states.
-  for (const part of contrary.kind === "and" ? contrary.parts : [contrary]) {
-    const most = shortest ? shortest.steps.length - 1 : Number.POSITIVE_INFINITY;
-    const found = await new Follower(graph, part).run(most, stop);
+  for (const part of opposite.kind === "and" ? opposite.parts : [opposite]) {
+    const maxLength = shortest ? shortest.steps.length - 1 : Number.POSITIVE_INFINITY;
+    const found = await new PrefixSearch(graph, part).run(maxLength, stop);
     if (found === "stopped") return found;
     if (found !== "none") shortest = found;
   }
@@ -44,50 +44,50 @@ export async function findBeginning(
 /** The search nodes at one depth: graph states, each with the index of its residual formula. */
 interface Level {
   readonly states: number[];
-  readonly places: number[];
+  readonly residualIds: number[];
 }
 
 /** A residual formula: for each automaton, the set of states that a run may be in. */
-type Left = readonly (readonly number[])[];
+type Residual = readonly (readonly number[])[];
 
-class Follower {
+class PrefixSearch {
   readonly #graph: StateGraph;
-  readonly #prospect: Prospect;
+  readonly #monitor: Monitor;
   readonly #products: readonly Product[];
   /** The distinct residuals, by index. */
-  readonly #lefts: Left[] = [];
+  readonly #residuals: Residual[] = [];
   readonly #numbers = new Map<string, number>();
-  readonly #isOver: boolean[] = [];
+  readonly #isRefuted: boolean[] = [];
   readonly #next = new Map<number, number>();
-  readonly #seen: Bits[] = [];
+  readonly #seen: BitSet[] = [];
 
-  constructor(graph: StateGraph, prospect: Prospect) {
+  constructor(graph: StateGraph, monitor: Monitor) {
     this.#graph = graph;
-    this.#prospect = prospect;
-    this.#products = productsIn(prospect);
+    this.#monitor = monitor;
+    this.#products = productsIn(monitor);
   }
 
-  async run(most: number, stop: Pause): Promise<Beginning | "none" | "stopped"> {
+  async run(maxLength: number, stop: Pause): Promise<FinitePrefix | "none" | "stopped"> {
     const { initial, valuation, offsets } = this.#graph;
     const start = this.#numberOf(this.#products.map(({ automaton }) => [automaton.initial].filter((own) => own >= 0)));
-    const levels: Level[] = [{ states: [], places: [] }];
+    const levels: Level[] = [{ states: [], residualIds: [] }];
     for (const state of initial) this.#enter(levels[0] as Level, state, start);
-    let looked = 0;
-    for (let depth = 0; depth <= most; depth++) {
-      const { states, places } = levels[depth] as Level;
+    let visited = 0;
+    for (let depth = 0; depth <= maxLength; depth++) {
+      const { states, residualIds } = levels[depth] as Level;
       if (states.length === 0) return "none";
-      const next: Level = { states: [], places: [] };
+      const next: Level = { states: [], residualIds: [] };
       for (let at = 0; at < states.length; at++) {
-        if (++looked % pauseAfter === 0 && (await stop())) return "stopped";
-        const [state, place] = [states[at] as number, places[at] as number];
+        if (++visited % pauseAfter === 0 && (await stop())) return "stopped";
+        const [state, residualId] = [states[at] as number, residualIds[at] as number];
         const values = valuation[state] as number;
         // A behaviour may stutter here. If that decides the formula, every continuation does.
-        if (this.#isOver[place] || this.#isOver[this.#after(place, values, undefined)])
-          return this.#wayTo(levels.slice(0, depth), state, place);
+        if (this.#isRefuted[residualId] || this.#isRefuted[this.#after(residualId, values, undefined)])
+          return this.#prefixTo(levels.slice(0, depth), state, residualId);
         const end = offsets[state + 1] as number;
         for (let step = offsets[state] as number; step < end; step++) {
           const target = this.#graph.target(step);
-          if (target !== 0) this.#enter(next, target, this.#after(place, values, this.#graph.label(step)));
+          if (target !== 0) this.#enter(next, target, this.#after(residualId, values, this.#graph.label(step)));
         }
       }
       levels.push(next);
@@ -95,28 +95,28 @@ class Follower {
     return "none";
   }
 
-  #enter({ states, places }: Level, state: number, place: number): void {
-    let seen = this.#seen[place];
+  #enter({ states, residualIds }: Level, state: number, residualId: number): void {
+    let seen = this.#seen[residualId];
     if (!seen) {
-      seen = new Bits(this.#graph.size + 1);
-      this.#seen[place] = seen;
+      seen = new BitSet(this.#graph.size + 1);
+      this.#seen[residualId] = seen;
     }
-    if (!seen.enter(state)) return;
+    if (!seen.addIfAbsent(state)) return;
     states.push(state);
-    places.push(place);
+    residualIds.push(residualId);
   }
 
   /** Returns the residual after a state with valuation `values` and a step with `label` (undefined for stuttering). */
-  #after(place: number, values: number, label: number | undefined): number {
+  #after(residualId: number, values: number, label: number | undefined): number {
     const { labels, valuations } = this.#graph;
-    const key = (place * valuations.length + values) * (labels.length + 1) + (label === undefined ? 0 : label + 1);
+    const key = (residualId * valuations.length + values) * (labels.length + 1) + (label === undefined ? 0 : label + 1);
     let after = this.#next.get(key);
     if (after === undefined) {
-      const left = this.#lefts[place] as Left;
+      const residual = this.#residuals[residualId] as Residual;
       after = this.#numberOf(
         this.#products.map((product, at) => {
           const events = label === undefined ? 0 : (product.eventsOf[label] as number);
-          const targets = (left[at] ?? []).flatMap((own) => product.moves(own, values, events));
+          const targets = (residual[at] ?? []).flatMap((own) => product.moves(own, values, events));
           return [...new Set(targets.map(({ target }) => target))].sort((a, b) => a - b);
         }),
       );
@@ -125,27 +125,27 @@ class Follower {
     return after;
   }
 
-  #numberOf(left: Left): number {
-    const name = left.join("|");
+  #numberOf(residual: Residual): number {
+    const name = residual.join("|");
     let number = this.#numbers.get(name);
     if (number === undefined) {
-      number = this.#lefts.push(left) - 1;
+      number = this.#residuals.push(residual) - 1;
       this.#numbers.set(name, number);
-      this.#isOver.push(isOver(this.#prospect, [...left]));
+      this.#isRefuted.push(isRefuted(this.#monitor, [...residual]));
     }
     return number;
   }
 
   /** Reconstructs the prefix backwards, by finding a predecessor in each earlier level. */
-  #wayTo(levels: readonly Level[], state: number, place: number): Beginning {
+  #prefixTo(levels: readonly Level[], state: number, residualId: number): FinitePrefix {
     const steps: GraphStep[] = [];
-    for (const { states, places } of [...levels].reverse()) {
+    for (const { states, residualIds } of [...levels].reverse()) {
       const at = states.findIndex((from, position) => {
-        const step = this.#stepBetween(from, places[position] as number, state, place);
+        const step = this.#stepBetween(from, residualIds[position] as number, state, residualId);
         if (step) steps.unshift(step);
         return step !== undefined;
       });
-      [state, place] = [states[at] as number, places[at] as number];
+      [state, residualId] = [states[at] as number, residualIds[at] as number];
     }
     return { initial: state, steps };
   }
@@ -163,12 +163,12 @@ class Follower {
 
 const pauseAfter = 1 << 16;
 
-const productsIn = (prospect: Prospect): readonly Product[] =>
-  prospect.kind === "automaton" ? [prospect.product] : prospect.parts.flatMap(productsIn);
+const productsIn = (monitor: Monitor): readonly Product[] =>
+  monitor.kind === "automaton" ? [monitor.product] : monitor.parts.flatMap(productsIn);
 
 /** Whether no run can satisfy the formula any more. Consumes one entry of `residual` per automaton, in order. */
-function isOver(prospect: Prospect, left: (readonly number[])[]): boolean {
-  if (prospect.kind === "automaton") return left.shift()?.length === 0;
-  const parts = prospect.parts.map((part) => isOver(part, left));
-  return prospect.kind === "and" ? parts.includes(true) : !parts.includes(false);
+function isRefuted(monitor: Monitor, residual: (readonly number[])[]): boolean {
+  if (monitor.kind === "automaton") return residual.shift()?.length === 0;
+  const parts = monitor.parts.map((part) => isRefuted(part, residual));
+  return monitor.kind === "and" ? parts.includes(true) : !parts.includes(false);
 }

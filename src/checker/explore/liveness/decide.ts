@@ -7,14 +7,14 @@ import { productOf } from "./automata/product.ts";
 import type { FairCore } from "./fairness/core.ts";
 import type { FairCondition } from "./fairness/fair.ts";
 import type { Lasso } from "./fairness/lasso.ts";
-import { type Exchange, representatives } from "./formulas/alike.ts";
+import { type MemberSwap, representatives } from "./formulas/alike.ts";
 import { casesOf } from "./formulas/cases.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
-import { knownIn } from "./formulas/known.ts";
+import { constantsIn } from "./formulas/known.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
 import { searchCase } from "./one-case.ts";
-import type { SideBySide } from "./side-by-side.ts";
+import type { ParallelCaseSearch } from "./side-by-side.ts";
 
 export type Decision =
   /**
@@ -28,25 +28,25 @@ export type Decision =
   | { readonly kind: "large" };
 
 /** Context shared by all formulas that are checked on one graph. */
-export interface Shared {
+export interface DecisionContext {
   /** Swaps of members that are interchangeable in the model. */
-  readonly exchanges?: readonly Exchange[];
+  readonly exchanges?: readonly MemberSwap[];
   /** The fair core of the graph, under the same fairness conditions. */
   readonly core?: FairCore;
   /** The number of formulas that use the core (default: 1). */
   readonly formulas?: number;
-  readonly sideBySide?: SideBySide;
+  readonly sideBySide?: ParallelCaseSearch;
 }
 
 /** The minimum number of cases, over all formulas, for which computing the fair core pays off. */
-const manyCases = 2;
+const minCasesForCore = 2;
 
 export async function decide(
   graph: StateGraph,
   formula: Formula,
   conditions: readonly FairCondition[],
   stop: Pause,
-  shared: Shared = {},
+  shared: DecisionContext = {},
 ): Promise<Decision> {
   const found = await findBehaviour(graph, formula, true, conditions, stop, shared);
   if (found.kind !== "none") return found;
@@ -64,7 +64,7 @@ export async function holdsByCore(
   core: FairCore,
   stop: Pause,
 ): Promise<boolean | undefined> {
-  for (const disjunct of casesOf(normalForm(formula, true, knownIn(graph)))) {
+  for (const disjunct of casesOf(normalForm(formula, true, constantsIn(graph)))) {
     const product = await productOf(graph, disjunct, stop);
     if (product === "large") return false;
     const isExcluded = product && (await core.excludes(product, stop));
@@ -84,11 +84,11 @@ export async function findBehaviour(
   negated: boolean,
   conditions: readonly FairCondition[],
   stop: Pause,
-  shared: Shared = {},
+  shared: DecisionContext = {},
 ): Promise<Behaviour> {
   const heldUp = new Set<string>();
   const cases = casesToSearch(graph, formula, negated, shared);
-  const hasMany = cases.length * (shared.formulas ?? 1) >= manyCases;
+  const hasMany = cases.length * (shared.formulas ?? 1) >= minCasesForCore;
   const fair = { graph, conditions, core: hasMany ? await shared.core?.states(stop) : undefined };
   shared.sideBySide?.plan(cases.map(({ example }) => example));
   let isLarge = false;
@@ -104,15 +104,15 @@ export async function findBehaviour(
 }
 
 /** Announces upcoming `findBehaviour` calls, so that workers stay busy even when a formula has few cases. */
-export function foresee(
+export function planSearches(
   graph: StateGraph,
   questions: readonly (readonly [formula: Formula, negated: boolean])[],
-  shared: Shared,
+  shared: DecisionContext,
 ): void {
   shared.sideBySide?.plan(
     questions.flatMap((question) => casesToSearch(graph, ...question, shared)).map(({ example }) => example),
   );
 }
 
-const casesToSearch = (graph: StateGraph, formula: Formula, negated: boolean, { exchanges = [] }: Shared) =>
-  representatives(casesOf(normalForm(formula, negated, knownIn(graph))), exchanges);
+const casesToSearch = (graph: StateGraph, formula: Formula, negated: boolean, { exchanges = [] }: DecisionContext) =>
+  representatives(casesOf(normalForm(formula, negated, constantsIn(graph))), exchanges);

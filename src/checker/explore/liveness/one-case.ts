@@ -1,10 +1,10 @@
 /** Searches one case (disjunct) of a formula for a fair behaviour. Cases are independent, so any thread can run one. */
 import { productOf } from "./automata/product.ts";
-import { type FairCondition, Judge } from "./fairness/fair.ts";
+import { type FairCondition, FairnessChecker } from "./fairness/fair.ts";
 import { type Lasso, lassoIn } from "./fairness/lasso.ts";
 import { findRegion, isEmptyWithin } from "./fairness/region.ts";
 import type { Disjunct } from "./formulas/cases.ts";
-import type { Bits } from "./graph/bits.ts";
+import type { BitSet } from "./graph/bits.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
 
@@ -12,7 +12,7 @@ export interface FairGraph {
   readonly graph: StateGraph;
   readonly conditions: readonly FairCondition[];
   /** The fair core: every fair behaviour eventually stays within these states. */
-  readonly core?: Bits;
+  readonly core?: BitSet;
 }
 
 export type CaseOutcome =
@@ -35,5 +35,5 @@ export async function searchCase(
   const region = await findRegion(product, conditions, stop);
   if (!region) return { kind: "stopped" };
   if (region.isEmpty) return { kind: "none", heldUp: region.heldUp };
-  return { kind: "violated", lasso: lassoIn(product, region, new Judge(product, conditions)) };
+  return { kind: "violated", lasso: lassoIn(product, region, new FairnessChecker(product, conditions)) };
 }

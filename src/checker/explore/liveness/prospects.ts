@@ -8,60 +8,60 @@
  * in one and negatively in another; continuations that satisfy each of them can then be combined into one that
  * satisfies all.
  */
-import { type Automaton, automatonOfAnything } from "./automata/automaton.ts";
-import { Letters } from "./automata/letters.ts";
-import { Product, partsOfNow } from "./automata/product.ts";
-import { conjunction, type Normal } from "./formulas/formula.ts";
+import { type Automaton, automatonOverAllLetters } from "./automata/automaton.ts";
+import { Alphabet } from "./automata/letters.ts";
+import { Product, propositionalParts } from "./automata/product.ts";
+import { conjunction, type NormalFormula } from "./formulas/formula.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
 
-export type Prospect =
+export type Monitor =
   | { readonly kind: "automaton"; readonly product: Product }
-  | { readonly kind: "and" | "or"; readonly parts: readonly Prospect[] };
+  | { readonly kind: "and" | "or"; readonly parts: readonly Monitor[] };
 
 /**
  * Returns the monitor, "never" if no prefix can refute the formula, or "large" if an automaton is too large to build.
  */
-export async function prospectOf(
+export async function monitorOf(
   graph: StateGraph,
-  formula: Normal,
+  formula: NormalFormula,
   stop: Pause,
-): Promise<Prospect | "never" | "large" | "stopped"> {
+): Promise<Monitor | "never" | "large" | "stopped"> {
   if (formula.kind === "or") {
-    const parts: Prospect[] = [];
+    const parts: Monitor[] = [];
     for (const operand of formula.operands) {
-      const part = await prospectOf(graph, operand, stop);
+      const part = await monitorOf(graph, operand, stop);
       if (typeof part === "string") return part;
       parts.push(part);
     }
     return { kind: "or", parts };
   }
   if (formula.kind === "and") {
-    const groups = independent(formula.operands);
+    const groups = independentGroups(formula.operands);
     if (groups.length > 1) {
-      const parts: Prospect[] = [];
+      const parts: Monitor[] = [];
       for (const group of groups) {
-        const part = await prospectOf(graph, conjunction(group), stop);
+        const part = await monitorOf(graph, conjunction(group), stop);
         if (part === "large" || part === "stopped") return part;
         if (part !== "never") parts.push(part);
       }
       return parts.length > 0 ? { kind: "and", parts } : "never";
     }
   }
-  const letters = new Letters(graph, partsOfNow(formula));
-  const automaton = await automatonOfAnything(formula, letters, stop);
+  const letters = new Alphabet(graph, propositionalParts(formula));
+  const automaton = await automatonOverAllLetters(formula, letters, stop);
   if (automaton === undefined) return "stopped";
   if (automaton === "large") return automaton;
-  return isNeverOver(automaton) ? "never" : { kind: "automaton", product: new Product(letters, automaton, [], []) };
+  return isIrrefutable(automaton) ? "never" : { kind: "automaton", product: new Product(letters, automaton, [], []) };
 }
 
 /** Whether some run can continue on every input. */
-function isNeverOver({ moves, free, initial }: Automaton): boolean {
+function isIrrefutable({ moves, acceptAllState, initial }: Automaton): boolean {
   const left = new Set(moves.keys());
   for (let before = -1; before !== left.size; ) {
     before = left.size;
     for (const state of left) {
-      const lists = state === free ? [] : [...(moves[state]?.values() ?? [])];
+      const lists = state === acceptAllState ? [] : [...(moves[state]?.values() ?? [])];
       if (!lists.every((list) => list.some(({ target }) => left.has(target)))) left.delete(state);
     }
   }
@@ -69,27 +69,27 @@ function isNeverOver({ moves, free, initial }: Automaton): boolean {
 }
 
 /** Partitions the operands into mutually independent groups. */
-function independent(operands: readonly Normal[]): readonly (readonly Normal[])[] {
-  let groups: { readonly members: readonly Normal[]; readonly literals: ReadonlySet<string> }[] = [];
+function independentGroups(operands: readonly NormalFormula[]): readonly (readonly NormalFormula[])[] {
+  let groups: { readonly members: readonly NormalFormula[]; readonly literals: ReadonlySet<string> }[] = [];
   for (const operand of operands) {
     const own = new Set<string>();
     literalsIn(operand, own);
     const opposes = (key: string) => own.has(key.startsWith("!") ? key.slice(1) : `!${key}`);
-    const [near, far] = [true, false].map((wanted) =>
+    const [conflicting, unrelated] = [true, false].map((wanted) =>
       groups.filter(({ literals }) => [...literals].some(opposes) === wanted),
     ) as [typeof groups, typeof groups];
     groups = [
-      ...far,
+      ...unrelated,
       {
-        members: [...near.flatMap(({ members }) => members), operand],
-        literals: new Set([...near.flatMap(({ literals }) => [...literals]), ...own]),
+        members: [...conflicting.flatMap(({ members }) => members), operand],
+        literals: new Set([...conflicting.flatMap(({ literals }) => [...literals]), ...own]),
       },
     ];
   }
   return groups.map(({ members }) => members);
 }
 
-function literalsIn(formula: Normal, found: Set<string>): void {
+function literalsIn(formula: NormalFormula, found: Set<string>): void {
   switch (formula.kind) {
     case "literal":
       found.add(formula.key);

@@ -5,7 +5,7 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { NumberedRows } from "../search/numbered-rows.ts";
+import { RowInterner } from "../search/numbered-rows.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
 
@@ -44,7 +44,7 @@ export function refinedGraph(graph: StateGraph, abstract: AbstractBehaviour, con
   });
   const labels = new Labels(graph.labels);
   const wide = new Uint16Array(graph.steps.length);
-  const pairs = new NumberedRows(2);
+  const pairs = new RowInterner(2);
   const pair = new Uint32Array(2);
   const taken: Taken[] = [];
   const nothing = labels.taking([]);

@@ -7,7 +7,7 @@ import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
 import type { FairCondition } from "./fairness/fair.ts";
 import { caseKey, type Disjunct } from "./formulas/cases.ts";
-import { Bits } from "./graph/bits.ts";
+import { BitSet } from "./graph/bits.ts";
 import type { Pause } from "./graph/pause.ts";
 import { receiveGraph, type SharedGraph, shareGraph } from "./graph/shared-graph.ts";
 import { type CaseOutcome, type FairGraph, searchCase } from "./one-case.ts";
@@ -23,8 +23,12 @@ export interface CasesTask {
  * Worker side: returns a handler that searches one case per request. It has no stop flag; the pool terminates the
  * worker instead.
  */
-export function beginCases({ graph, conditions, core }: CasesTask): (disjunct: Disjunct) => Promise<CaseOutcome> {
-  const fair = { graph: receiveGraph(graph), conditions, core: core && new Bits(core) };
+export function createCaseHandler({
+  graph,
+  conditions,
+  core,
+}: CasesTask): (disjunct: Disjunct) => Promise<CaseOutcome> {
+  const fair = { graph: receiveGraph(graph), conditions, core: core && new BitSet(core) };
   return (disjunct) => searchCase(fair, disjunct, async () => false);
 }
 
@@ -36,7 +40,7 @@ export interface CaseWorkers {
 
 const millisecondsBetweenPauses = 20;
 
-export class SideBySide {
+export class ParallelCaseSearch {
   readonly #workers: CaseWorkers;
   /** The cases that have not been started, by key, in priority order. */
   #planned = new Map<string, Disjunct>();
@@ -62,7 +66,7 @@ export class SideBySide {
       return searchCase(fair, disjunct, stop);
     }
     this.#pool ??= this.#start(fair);
-    this.#handOut(this.#pool);
+    this.#dispatch(this.#pool);
     for (;;) {
       const slept = this.#workers.sleep(millisecondsBetweenPauses).then(() => undefined);
       const outcome = await Promise.race([this.#outcomes.get(key) ?? slept, slept]);
@@ -88,10 +92,10 @@ export class SideBySide {
   }
 
   /** Gives each idle worker one case. Cases are not queued in advance, because their running time is unpredictable. */
-  #handOut(pool: WorkerPool<Disjunct, CaseOutcome>): void {
+  #dispatch(pool: WorkerPool<Disjunct, CaseOutcome>): void {
     const next = () => {
       this.#idle += 1;
-      this.#handOut(pool);
+      this.#dispatch(pool);
     };
     for (const [key, disjunct] of this.#planned) {
       if (this.#idle === 0) return;

@@ -6,7 +6,7 @@
 import { outside, type StateGraph } from "./graph/graph.ts";
 
 /** Returns the first such state in breadth-first order, if any. Steps with the event `except` are ignored. */
-export function firstForEver(graph: StateGraph, atom: number, except: number): number | undefined {
+export function firstPermanentState(graph: StateGraph, atom: number, except: number): number | undefined {
   const { size, offsets, valuation, labels } = graph;
   const isTrue = graph.valuations.map((_row, number) => graph.isTrue(number, atom));
   const counts = labels.map(({ events }) => !events.includes(except));

@@ -4,7 +4,7 @@
  */
 
 /** The maximum number of trie nodes. A node number below 2²¹ and a 32-bit cell fit exactly in a numeric key. */
-const mostPaths = 2 ** 20;
+const maxPaths = 2 ** 20;
 
 export class DistinctValues {
   readonly #paths = new Map<number, number>();
@@ -21,7 +21,7 @@ export class DistinctValues {
     let path = 0;
     for (let at = from; at < from + count - 1; at++) path = this.#step(path, cells[at] ?? 0);
     this.#last.add(keyOf(path, count === 0 ? 0 : (cells[from + count - 1] ?? 0)));
-    if (this.#paths.size + this.#last.size <= mostPaths) return;
+    if (this.#paths.size + this.#last.size <= maxPaths) return;
     this.#isFull = true;
     this.#paths.clear();
     this.#last.clear();

@@ -2,11 +2,18 @@
  * Profiles a search: where its time goes and where its states come from. The compiled model revisits the states on one
  * thread, calling and timing each action and property separately. All statistics except the times are exact.
  */
-import { assembleProbe, type Crowded, type Layout, occupancyOf, openProbe, type Probe } from "../../engine/index.ts";
-import { NumberedRows } from "../search/numbered-rows.ts";
+import {
+  assembleProbe,
+  type CapacityOverflow,
+  type Layout,
+  occupancyOf,
+  openProbe,
+  type Probe,
+} from "../../engine/index.ts";
+import { RowInterner } from "../search/numbered-rows.ts";
 import type { Limit } from "../search/outcome.ts";
 import type { Progress } from "../search/search.ts";
-import { type Endable, Ended, inStretches, type Stretches, untilItEnds } from "../search/stretches.ts";
+import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/stretches.ts";
 import { DistinctValues } from "./distinct-values.ts";
 
 export interface ActionProfile {
@@ -67,33 +74,33 @@ export interface ProfileOptions {
   readonly stepsOnly?: boolean;
   readonly now: () => number;
   /** Lets the host cancel a time slice. */
-  readonly endable?: Endable;
+  readonly cancellable?: Cancellable;
 }
 
-const statesBetweenLooks = 256;
+const statesBetweenLimitChecks = 256;
 const millisecondsBetweenPauses = 100;
 
-export async function profileStates(options: ProfileOptions, progress: Progress): Promise<Profile | Crowded> {
-  return new Profiling(options).run(progress);
+export async function profileStates(options: ProfileOptions, progress: Progress): Promise<Profile | CapacityOverflow> {
+  return new Profiler(options).run(progress);
 }
 
-class Profiling {
+class Profiler {
   readonly #options: ProfileOptions;
   readonly #stopwatch: () => number;
   readonly #probe: Probe;
-  readonly #known: NumberedRows;
+  readonly #visited: RowInterner;
   readonly #actions: { enabled: number; fired: number; fresh: number; cut: number; milliseconds: number }[];
   readonly #evaluated = new Map<number, { evaluations: number; milliseconds: number }>();
   readonly #reached = new Set<number>();
-  readonly #ofStates: readonly number[];
-  readonly #ofSteps: readonly number[];
+  readonly #stateProperties: readonly number[];
+  readonly #stepPropertyIndices: readonly number[];
   readonly #parts: { readonly variables: readonly Counted[]; readonly networks: readonly Counted[] };
   #crowded: number | undefined;
   #action = 0;
   #transitions = 0;
   #storing = 0;
   /** Milliseconds spent in `emit` during the current action call. */
-  #inner = 0;
+  #emitMilliseconds = 0;
 
   constructor(options: ProfileOptions) {
     this.#options = options;
@@ -107,54 +114,60 @@ class Profiling {
         this.#crowded ??= id;
       },
     });
-    this.#known = new NumberedRows(layout.wordCount);
+    this.#visited = new RowInterner(layout.wordCount);
     this.#actions = this.#probe.actions.map(() => ({ enabled: 0, fired: 0, fresh: 0, cut: 0, milliseconds: 0 }));
     for (const position of properties) this.#evaluated.set(position, { evaluations: 0, milliseconds: 0 });
-    this.#ofStates = properties.filter((position) => !stepProperties.includes(position));
-    this.#ofSteps = properties.filter((position) => stepProperties.includes(position));
+    this.#stateProperties = properties.filter((position) => !stepProperties.includes(position));
+    this.#stepPropertyIndices = properties.filter((position) => stepProperties.includes(position));
     const { variables, networks } = stepsOnly ? { variables: [], networks: [] } : occupancyOf(layout);
     const counted = (part: Counted["part"]): Counted => ({ part, values: new DistinctValues() });
     this.#parts = { variables: variables.map(counted), networks: networks.map(counted) };
   }
 
-  async run(progress: Progress): Promise<Profile | Crowded> {
+  async run(progress: Progress): Promise<Profile | CapacityOverflow> {
     try {
-      return await inStretches(this.#run(progress), this.#options.endable ?? untilItEnds);
+      return await runInSlices(this.#run(progress), this.#options.cancellable ?? runToCompletion);
     } catch (error) {
-      if (!(error instanceof Ended)) throw error;
+      if (!(error instanceof Cancelled)) throw error;
       return this.#profile(error.limit);
     }
   }
 
-  *#run(progress: Progress): Stretches<Profile | Crowded> {
+  *#run(progress: Progress): SlicedWork<Profile | CapacityOverflow> {
     const { initial, maxDepth, maxStates, memoryBytes, now } = this.#options;
     const started = now();
     let paused = started;
     let limit: Limit | undefined;
     for (const words of initial) {
       this.#transitions += 1;
-      this.#known.add(words);
+      this.#visited.add(words);
     }
     let depth = 1;
-    let levelEnd = this.#known.size;
-    for (let at = 0; at < this.#known.size; at++) {
+    let levelEnd = this.#visited.size;
+    for (let at = 0; at < this.#visited.size; at++) {
       if (at === levelEnd) {
         depth += 1;
-        levelEnd = this.#known.size;
+        levelEnd = this.#visited.size;
       }
-      if (at % statesBetweenLooks === 0) {
-        if (this.#known.bytes > memoryBytes) limit = "memory";
+      if (at % statesBetweenLimitChecks === 0) {
+        if (this.#visited.bytes > memoryBytes) limit = "memory";
         if (now() - paused >= millisecondsBetweenPauses) {
-          const figures = { states: this.#known.size, transitions: this.#transitions, depth, cut: 0, constrained: 0 };
-          const queue = this.#known.size - at;
-          const answer = yield async () => progress({ ...figures, queue, seconds: (now() - started) / 1000 });
+          const statistics = {
+            states: this.#visited.size,
+            transitions: this.#transitions,
+            depth,
+            cut: 0,
+            constrained: 0,
+          };
+          const queue = this.#visited.size - at;
+          const answer = yield async () => progress({ ...statistics, queue, seconds: (now() - started) / 1000 });
           if (answer === "stop") limit = "interrupted";
           paused = now();
         }
       }
-      if (maxStates !== undefined && this.#known.size >= maxStates && depth > 1) limit = "states";
+      if (maxStates !== undefined && this.#visited.size >= maxStates && depth > 1) limit = "states";
       if (limit) break;
-      this.#look(at);
+      this.#inspect(at);
       if (maxDepth === undefined || depth < maxDepth) this.#expand();
       if (this.#crowded !== undefined) return { kind: "crowded", crowded: this.#crowded };
     }
@@ -162,16 +175,16 @@ class Profiling {
   }
 
   /** Loads a state, counts the values of its variables and networks, and evaluates its properties. */
-  #look(number: number): void {
+  #inspect(number: number): void {
     const { cells } = this.#probe;
-    this.#probe.load(this.#known.row(number));
+    this.#probe.load(this.#visited.row(number));
     for (const { part, values } of this.#parts.variables) {
       for (const { cell, cells: count } of part.regions) values.add(cells, cell, count);
     }
     for (const { part, values } of this.#parts.networks) {
       for (const { cell, cells: count } of part.regions) values.add(cells, cell, count);
     }
-    this.#evaluate(this.#ofStates);
+    this.#evaluate(this.#stateProperties);
   }
 
   #evaluate(positions: readonly number[]): void {
@@ -195,12 +208,12 @@ class Profiling {
       const entry = this.#actions[position];
       if (!entry) continue;
       this.#action = position;
-      this.#inner = 0;
+      this.#emitMilliseconds = 0;
       const cutBefore = cut();
       const firedBefore = entry.fired;
       const start = now();
       act();
-      entry.milliseconds += now() - start - this.#inner;
+      entry.milliseconds += now() - start - this.#emitMilliseconds;
       const newlyCut = cut() - cutBefore;
       entry.cut += newlyCut;
       if (entry.fired > firedBefore || newlyCut > 0) entry.enabled += 1;
@@ -211,17 +224,17 @@ class Profiling {
     const now = this.#stopwatch;
     const start = now();
     const entry = this.#actions[this.#action];
-    this.#evaluate(this.#ofSteps);
-    const checked = this.#ofSteps.length === 0 ? start : now();
+    this.#evaluate(this.#stepPropertyIndices);
+    const checked = this.#stepPropertyIndices.length === 0 ? start : now();
     this.#transitions += 1;
-    const isNew = this.#probe.inside() === 1 && this.#known.add(this.#probe.successor);
+    const isNew = this.#probe.inside() === 1 && this.#visited.add(this.#probe.successor);
     if (entry) {
       entry.fired += 1;
       if (isNew) entry.fresh += 1;
     }
     const end = now();
     this.#storing += end - checked;
-    this.#inner += end - start;
+    this.#emitMilliseconds += end - start;
   }
 
   #profile(limit: Limit | undefined): Profile {
@@ -232,7 +245,7 @@ class Profiling {
       distinct: values.count,
     });
     return {
-      states: this.#known.size,
+      states: this.#visited.size,
       transitions: this.#transitions,
       actions: this.#actions.map(({ milliseconds, ...counts }) => ({ ...counts, seconds: seconds(milliseconds) })),
       variables: this.#parts.variables.map(partOf),

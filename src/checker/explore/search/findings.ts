@@ -5,7 +5,7 @@
  */
 import { assert } from "../../../base/source/index.ts";
 import { behaviourOf, failureAt } from "./orbits.ts";
-import type { Figures, Limit, Outcome, PropertyVerdict, Violation } from "./outcome.ts";
+import type { Limit, Outcome, PropertyVerdict, SearchStatistics, Violation } from "./outcome.ts";
 import type { Arrival, Predecessors } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
 
@@ -49,11 +49,11 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   check(state: State, old: State | undefined, isNew: boolean, depth: number, arrival: Arrival): void {
     for (const position of this.#open) {
       const { kind } = this.#machine.properties[position]!;
-      const isOfSteps = kind === "step invariant" || kind === "refinement";
+      const isStepProperty = kind === "step invariant" || kind === "refinement";
       // A refinement also constrains the initial states.
       const isStart = kind === "refinement" && arrival.parent === undefined;
-      if (isOfSteps ? old === undefined && !isStart : !isNew) continue;
-      const answer = this.#machine.property(position, state, isOfSteps ? old : undefined);
+      if (isStepProperty ? old === undefined && !isStart : !isNew) continue;
+      const answer = this.#machine.property(position, state, isStepProperty ? old : undefined);
       if ("failure" in answer) this.fail(answer.failure, depth, arrival);
       else if (kind === "reachable") {
         if (!answer.value) continue;
@@ -61,7 +61,7 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
         this.#open.delete(position);
       } else if (!answer.value) {
         this.#open.delete(position);
-        this.#enter(`property ${position}`, { depth, rank: position, kind: "property", property: position, arrival });
+        this.#record(`property ${position}`, { depth, rank: position, kind: "property", property: position, arrival });
       }
     }
   }
@@ -73,24 +73,24 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
 
   /** Records a failure in the state that `arrival` leads to, or in a step from it. */
   fail(failure: Failure, depth: number, arrival: Arrival | undefined, label?: Label): void {
-    const { kind, place } = this.#machine.classify(failure);
+    const { kind, location } = this.#machine.classify(failure);
     const rank = this.#machine.properties.length + (kind === "assertion" ? 0 : 1);
-    this.#enter(`${kind} ${place}`, { depth, rank, kind, failure, label, arrival });
+    this.#record(`${kind} ${location}`, { depth, rank, kind, failure, label, arrival });
   }
 
   deadlock(depth: number, arrival: Arrival): void {
-    this.#enter("deadlock", { depth, rank: this.#machine.properties.length + 2, kind: "deadlock", arrival });
+    this.#record("deadlock", { depth, rank: this.#machine.properties.length + 2, kind: "deadlock", arrival });
   }
 
   /** Call after a complete search. Records each `reachable` property that was not reached. */
   finish(depth: number): void {
     for (const position of this.#open) {
       if (this.#machine.properties[position]!.kind !== "reachable") continue;
-      this.#enter(`property ${position}`, { depth: depth + 1, rank: position, kind: "unreached", property: position });
+      this.#record(`property ${position}`, { depth: depth + 1, rank: position, kind: "unreached", property: position });
     }
   }
 
-  #enter(name: string, finding: Finding<Label, Failure>): void {
+  #record(name: string, finding: Finding<Label, Failure>): void {
     this.seen += 1;
     const earlier = this.#found.get(name);
     if (!earlier || finding.depth < earlier.depth) this.#found.set(name, finding);
@@ -99,28 +99,28 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
   /** Returns the outcome of the search. `limit` is the limit that ended it early, if any. */
   outcome(
     history: Predecessors,
-    statistics: Figures,
+    statistics: SearchStatistics,
     limit: Limit | undefined,
     continueAfterViolation: boolean,
   ): Outcome<State, Step, Label, Failure> {
     const stopped = this.any && !continueAfterViolation;
     const properties = this.verdicts(limit === undefined && !stopped);
-    const most = continueAfterViolation ? Number.POSITIVE_INFINITY : 1;
-    const [first, ...others] = this.violations(history, most);
+    const maxCount = continueAfterViolation ? Number.POSITIVE_INFINITY : 1;
+    const [first, ...others] = this.violations(history, maxCount);
     if (first) return { kind: "violated", violations: [first, ...others], limit, statistics, properties };
     if (limit) return { kind: "inconclusive", limit, statistics, properties };
     return { kind: "holds", statistics, properties };
   }
 
   /** Returns the findings with their traces, ordered by depth and rank. */
-  violations(history: Predecessors, most: number): readonly Violation<State, Step, Label, Failure>[] {
+  violations(history: Predecessors, maxCount: number): readonly Violation<State, Step, Label, Failure>[] {
     const sorted = [...this.#found.values()].sort((left, right) => left.depth - right.depth || left.rank - right.rank);
-    return sorted.slice(0, most).map((finding) => this.#describe(finding, history));
+    return sorted.slice(0, maxCount).map((finding) => this.#describe(finding, history));
   }
 
   #describe(finding: Finding<Label, Failure>, history: Predecessors): Violation<State, Step, Label, Failure> {
     const { kind, depth, arrival, failure, label } = finding;
-    const path = arrival && behaviourOf(this.#machine, history, arrival, this.#endOf(finding));
+    const path = arrival && behaviourOf(this.#machine, history, arrival, this.#lastStepFilter(finding));
     if (kind === "error" || kind === "assertion") {
       assert(failure !== undefined, "an error finding has a failure");
       if (!path || !this.#machine.representative) return { kind, depth, failure, label, path };
@@ -141,7 +141,11 @@ export class Findings<State, Step extends Edge<State>, Label, Failure> {
    * With symmetry reduction, several steps may connect the same two orbits. Returns a predicate that selects the one
    * that violates the property or fails to evaluate.
    */
-  #endOf({ property, failure, label }: Finding<Label, Failure>): ((step: Step, from: State) => boolean) | undefined {
+  #lastStepFilter({
+    property,
+    failure,
+    label,
+  }: Finding<Label, Failure>): ((step: Step, from: State) => boolean) | undefined {
     const machine = this.#machine;
     if (failure !== undefined && label === undefined)
       return ({ target }, from) => failureAt(machine, failure, target, from) !== undefined;

@@ -3,18 +3,18 @@
  * insertion order.
  */
 
-const firstRows = 1024;
+const initialRows = 1024;
 
-export class NumberedRows {
+export class RowInterner {
   readonly #width: number;
   #words: Uint32Array;
   /** An open-addressing hash table of row numbers plus one. 0 marks an empty slot. */
-  #table = new Int32Array(4 * firstRows);
+  #table = new Int32Array(4 * initialRows);
   #size = 0;
 
   constructor(width: number) {
     this.#width = width;
-    this.#words = new Uint32Array(width * firstRows);
+    this.#words = new Uint32Array(width * initialRows);
   }
 
   get size(): number {
@@ -60,7 +60,7 @@ export class NumberedRows {
     for (let at = 0; at < this.#width; at++) this.#words[this.#size * this.#width + at] = words[from + at] as number;
     this.#size += 1;
     this.#table[slot] = this.#size;
-    if (this.#size * 2 > this.#table.length) this.#widen();
+    if (this.#size * 2 > this.#table.length) this.#growTable();
     return this.#size - 1;
   }
 
@@ -85,7 +85,7 @@ export class NumberedRows {
     return true;
   }
 
-  #widen(): void {
+  #growTable(): void {
     const table = new Int32Array(2 * this.#table.length);
     const mask = table.length - 1;
     for (let row = 0; row < this.#size; row++) {

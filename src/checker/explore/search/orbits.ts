@@ -39,11 +39,11 @@ export function behaviourOf<State, Step extends Edge<State>, Label, Failure>(
   const steps: Step[] = [];
   for (const [at, goal] of wanted.entries()) {
     const from: State = state;
-    const fitting = machine.expand(from).steps.filter(({ target }) => orbit(target) === goal);
+    const candidates = machine.expand(from).steps.filter(({ target }) => orbit(target) === goal);
     const isLast = at === wanted.length - 1;
     // No step may match if the result depends on the order of members (`orderShows`). The caller then discards the
     // result anyway.
-    const step = fitting.find((one) => !isLast || ends(one, from)) ?? fitting[0];
+    const step = candidates.find((one) => !isLast || ends(one, from)) ?? candidates[0];
     assert(step, "a step leads to the next orbit");
     state = step.target;
     states.push(state);
@@ -62,19 +62,19 @@ export function failureAt<State, Step extends Edge<State>, Label, Failure>(
   state: State,
   from: State | undefined,
 ): { readonly failure: Failure; readonly label?: Label } | undefined {
-  const { place } = machine.classify(known);
-  const isMeant = (failure: Failure): boolean => machine.classify(failure).place === place;
-  for (const fault of machine.expand(state).failures) if (isMeant(fault.failure)) return fault;
+  const { location } = machine.classify(known);
+  const matches = (failure: Failure): boolean => machine.classify(failure).location === location;
+  for (const fault of machine.expand(state).failures) if (matches(fault.failure)) return fault;
   const answers = [
     ...machine.properties.map(({ kind }, position) => {
-      const isOfSteps = kind === "step invariant" || kind === "refinement";
-      return isOfSteps && from === undefined
+      const isStepProperty = kind === "step invariant" || kind === "refinement";
+      return isStepProperty && from === undefined
         ? undefined
-        : machine.property(position, state, isOfSteps ? from : undefined);
+        : machine.property(position, state, isStepProperty ? from : undefined);
     }),
     machine.inside(state),
     machine.terminal(state),
   ];
-  for (const answer of answers) if (answer && "failure" in answer && isMeant(answer.failure)) return answer;
+  for (const answer of answers) if (answer && "failure" in answer && matches(answer.failure)) return answer;
   return undefined;
 }

@@ -3,7 +3,7 @@
  * never shown without its coverage.
  */
 
-export interface Figures {
+export interface SearchStatistics {
   /** The number of distinct states that satisfy the constraints. */
   readonly states: number;
   /** The number of steps plus initial states, including those that lead to visited states or fail the constraints. */
@@ -58,7 +58,7 @@ export interface PropertyVerdict {
 }
 
 export type Outcome<State, Step, Label, Failure> = {
-  readonly statistics: Figures;
+  readonly statistics: SearchStatistics;
   readonly properties: readonly PropertyVerdict[];
 } & (
   | { readonly kind: "holds" }

@@ -4,10 +4,10 @@
  * order. States that fail the constraints are checked and counted as transitions, but neither stored nor expanded.
  */
 import { Findings } from "./findings.ts";
-import type { Figures, Limit, Outcome } from "./outcome.ts";
+import type { Limit, Outcome, SearchStatistics } from "./outcome.ts";
 import type { Arrival } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
-import { type Endable, Ended, inStretches, type Stretches, untilItEnds } from "./stretches.ts";
+import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "./stretches.ts";
 import { Visited } from "./visited.ts";
 
 export interface SearchOptions {
@@ -27,16 +27,16 @@ export interface SearchOptions {
   /** Shows a status line during phases that do not report progress. */
   readonly show?: (text: string) => void;
   /** Lets the host cancel a time slice. */
-  readonly endable?: Endable;
+  readonly cancellable?: Cancellable;
 }
 
 /** Called and awaited about ten times a second, so that the caller can show statistics and handle interrupts. */
-export type Progress = (figures: Figures) => Answer | Promise<Answer>;
-type Answer = "continue" | "stop" | undefined;
+export type Progress = (statistics: SearchStatistics) => ProgressDecision | Promise<ProgressDecision>;
+type ProgressDecision = "continue" | "stop" | undefined;
 
 const millisecondsBetweenPauses = 100;
 
-interface Waiting<State> {
+interface QueuedState<State> {
   readonly state: State;
   readonly number: number;
 }
@@ -61,8 +61,8 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   #depth = 0;
   #cut = 0;
   #constrained = 0;
-  #level: Waiting<State>[] = [];
-  #next: Waiting<State>[] = [];
+  #level: QueuedState<State>[] = [];
+  #next: QueuedState<State>[] = [];
   #expanded = 0;
 
   constructor(
@@ -80,14 +80,14 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
 
   async run(): Promise<Outcome<State, Step, Label, Failure>> {
     try {
-      return await inStretches(this.#run(), this.#options.endable ?? untilItEnds);
+      return await runInSlices(this.#run(), this.#options.cancellable ?? runToCompletion);
     } catch (error) {
-      if (!(error instanceof Ended)) throw error;
+      if (!(error instanceof Cancelled)) throw error;
       return this.#outcome(error.limit);
     }
   }
 
-  *#run(): Stretches<Outcome<State, Step, Label, Failure>> {
+  *#run(): SlicedWork<Outcome<State, Step, Label, Failure>> {
     const { continueAfterViolation, maxStates, maxDepth } = this.#options;
     this.#start();
     while (this.#next.length > 0) {
@@ -113,14 +113,14 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   }
 
   /** Expands every state of the current level, unless the time limit is reached or the user interrupts. */
-  *#expandLevel(): Stretches<Limit | undefined> {
-    for (const [position, waiting] of this.#level.entries()) {
+  *#expandLevel(): SlicedWork<Limit | undefined> {
+    for (const [position, queued] of this.#level.entries()) {
       this.#expanded = position;
       if (this.#options.now() - this.#paused >= millisecondsBetweenPauses) {
         const limit = (yield () => this.#pause()) as Limit | undefined;
         if (limit) return limit;
       }
-      this.#expand(waiting);
+      this.#expand(queued);
     }
     this.#expanded = this.#level.length;
     return undefined;
@@ -129,12 +129,12 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
   async #pause(): Promise<Limit | undefined> {
     const { maxTime, now } = this.#options;
     if (maxTime !== undefined && now() - this.#started >= maxTime * 1000) return "time";
-    const answer = await this.#progress?.(this.#figures());
+    const answer = await this.#progress?.(this.#statistics());
     this.#paused = now();
     return answer === "stop" ? "interrupted" : undefined;
   }
 
-  #expand({ state, number }: Waiting<State>): void {
+  #expand({ state, number }: QueuedState<State>): void {
     const { steps, failures, cut, deadlocked } = this.#machine.expand(state);
     const here = this.#visited.arrival(number);
     this.#cut += cut;
@@ -163,7 +163,7 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
     } else this.#constrained += 1;
   }
 
-  #figures(): Figures {
+  #statistics(): SearchStatistics {
     return {
       states: this.#visited.size,
       transitions: this.#transitions,
@@ -177,6 +177,6 @@ class Search<State, Step extends Edge<State>, Label, Failure> {
 
   #outcome(limit?: Limit): Outcome<State, Step, Label, Failure> {
     const { continueAfterViolation = false } = this.#options;
-    return this.#findings.outcome(this.#visited, this.#figures(), limit, continueAfterViolation);
+    return this.#findings.outcome(this.#visited, this.#statistics(), limit, continueAfterViolation);
   }
 }

@@ -20,13 +20,16 @@ export interface PropertyOutline {
 }
 
 /** The value of a formula, or the failure that evaluating it caused. */
-export type Answer<Failure> = { readonly value: boolean } | { readonly failure: Failure };
+export type Evaluation<Failure> = { readonly value: boolean } | { readonly failure: Failure };
 
 export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
   /** The properties in declaration order. Other methods refer to them by index. */
   readonly properties: readonly PropertyOutline[];
   /** Computes the initial states. `onProgress` is called periodically with the number found so far. */
-  initial(tell?: (count: number) => void): { readonly states: readonly State[]; readonly failures: readonly Failure[] };
+  initial(onProgress?: (count: number) => void): {
+    readonly states: readonly State[];
+    readonly failures: readonly Failure[];
+  };
   /** Must be deterministic, because traces are reconstructed from step indices. */
   expand(state: State): {
     readonly steps: readonly Step[];
@@ -40,13 +43,13 @@ export interface Searchable<State, Step extends Edge<State>, Label, Failure> {
   /** Returns a string that identifies the state uniquely. */
   key(state: State): string;
   /** Evaluates a property. `old` is the previous state, for step invariants. */
-  property(position: number, state: State, old?: State): Answer<Failure>;
+  property(position: number, state: State, old?: State): Evaluation<Failure>;
   /** Whether the state is terminal, so that having no step is not a deadlock. */
-  terminal(state: State): Answer<Failure>;
+  terminal(state: State): Evaluation<Failure>;
   /** Whether the state satisfies the constraints. */
-  inside(state: State): Answer<Failure>;
+  inside(state: State): Evaluation<Failure>;
   /**
    * Classifies a failure as a model error or a failed assertion, and returns a key that identifies its source location.
    */
-  classify(failure: Failure): { readonly kind: "error" | "assertion"; readonly place: string };
+  classify(failure: Failure): { readonly kind: "error" | "assertion"; readonly location: string };
 }

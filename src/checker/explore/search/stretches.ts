@@ -6,15 +6,15 @@
 /** An asynchronous operation to run between slices. Its result is passed back to the generator. */
 type Wait = () => Promise<unknown>;
 
-export type Stretches<T> = Generator<Wait, T, unknown>;
+export type SlicedWork<T> = Generator<Wait, T, unknown>;
 
 /** Runs synchronous work, and throws `Cancelled` if the host cancels it. */
-export type Endable = <T>(work: () => T) => T;
+export type Cancellable = <T>(work: () => T) => T;
 
-export const untilItEnds: Endable = (work) => work();
+export const runToCompletion: Cancellable = (work) => work();
 
 /** Thrown when work was cancelled from outside. Its partial results must be discarded. */
-export class Ended extends Error {
+export class Cancelled extends Error {
   readonly limit: "time" | "interrupted";
 
   constructor(limit: "time" | "interrupted") {
@@ -23,11 +23,11 @@ export class Ended extends Error {
   }
 }
 
-export async function inStretches<T>(work: Stretches<T>, endable: Endable): Promise<T> {
+export async function runInSlices<T>(work: SlicedWork<T>, cancellable: Cancellable): Promise<T> {
   let answer: unknown;
   for (;;) {
-    const stretch = endable(() => work.next(answer));
-    if (stretch.done) return stretch.value;
-    answer = await stretch.value();
+    const slice = cancellable(() => work.next(answer));
+    if (slice.done) return slice.value;
+    answer = await slice.value();
   }
 }

@@ -3,7 +3,7 @@
  * unexpected exit into an error, and terminates them.
  */
 import { InternalError } from "../../../base/source/index.ts";
-import { Ended } from "./stretches.ts";
+import { Cancelled } from "./stretches.ts";
 import type { Worker } from "./worker.ts";
 
 /**
@@ -64,10 +64,10 @@ export class WorkerPool<Request, Response> {
 
   /** Sends a request to the worker with the fewest pending requests. */
   ask(request: Request): Promise<Response> {
-    const leastBusy = this.#members.reduce((best, member) =>
+    const minBusy = this.#members.reduce((best, member) =>
       member.pending.length < best.pending.length ? member : best,
     );
-    return this.#send(leastBusy, request);
+    return this.#send(minBusy, request);
   }
 
   /**
@@ -88,7 +88,8 @@ export class WorkerPool<Request, Response> {
     do {
       const result = await poll(done);
       if (result === "terminate") return this.terminate();
-      if (result === "stopping" && isPending && ++pollsWhileStopping > maxPollsWhileStopping) throw new Ended("time");
+      if (result === "stopping" && isPending && ++pollsWhileStopping > maxPollsWhileStopping)
+        throw new Cancelled("time");
     } while (isPending);
     await done;
   }

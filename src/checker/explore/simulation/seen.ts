@@ -3,11 +3,11 @@
  * used only for counting, so a collision can lower a statistic by one but never affects a verdict.
  */
 
-const firstSlots = 1 << 12;
+const initialSlots = 1 << 12;
 
 export class SeenStates {
   /** Pairs of hashes. (0, 0) marks an empty slot. */
-  #slots = new Uint32Array(2 * firstSlots);
+  #slots = new Uint32Array(2 * initialSlots);
   #size = 0;
 
   get size(): number {
@@ -22,7 +22,7 @@ export class SeenStates {
     this.#slots[slot] = high;
     this.#slots[slot + 1] = safe;
     this.#size += 1;
-    if (this.#size * 4 > this.#slots.length) this.#widen();
+    if (this.#size * 4 > this.#slots.length) this.#grow();
     return true;
   }
 
@@ -34,7 +34,7 @@ export class SeenStates {
     }
   }
 
-  #widen(): void {
+  #grow(): void {
     const before = this.#slots;
     this.#slots = new Uint32Array(before.length * 2);
     for (let at = 0; at < before.length; at += 2) {

@@ -5,18 +5,18 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import type { Crowded, ProbeAssembly } from "../../engine/index.ts";
+import type { CapacityOverflow, ProbeAssembly } from "../../engine/index.ts";
 import type { Engine } from "../compiled/engine.ts";
-import { examine, type Levels } from "../compiled/examine.ts";
+import { confirmEvents, type Levels } from "../compiled/examine.ts";
 import { Findings } from "../search/findings.ts";
 import type { Limit, Outcome } from "../search/outcome.ts";
 import type { Arrival } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
-import type { Endable } from "../search/stretches.ts";
+import type { Cancellable } from "../search/stretches.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner } from "./walk-runner.ts";
-import type { Mishap, WalkAssignment, WalkReport, WalkTask } from "./walker.ts";
+import type { WalkAssignment, WalkFailure, WalkReport, WalkTask } from "./walker.ts";
 
 export interface SimulationOptions {
   readonly walks: number;
@@ -32,11 +32,11 @@ export interface SimulationOptions {
   readonly maxTime?: number;
   readonly now: () => number;
   /** Lets the host cancel a walk that runs on the current thread. */
-  readonly endable?: Endable;
+  readonly cancellable?: Cancellable;
 }
 
 /** Running totals over all walks so far. */
-export interface WalkFigures {
+export interface WalkCounts {
   readonly walks: number;
   readonly steps: number;
   /** The number of distinct states. */
@@ -44,12 +44,12 @@ export interface WalkFigures {
   readonly seconds: number;
 }
 
-export interface WalkStatistics extends WalkFigures {
+export interface WalkStatistics extends WalkCounts {
   /** How often each action was taken, in the model's order. */
   readonly taken: readonly number[];
 }
 
-export type WalkProgress = (figures: WalkFigures) => Promise<"continue" | "stop">;
+export type WalkProgress = (counts: WalkCounts) => Promise<"continue" | "stop">;
 
 export type SimulationResult<State, Step, Label, Failure> =
   | {
@@ -59,19 +59,19 @@ export type SimulationResult<State, Step, Label, Failure> =
       /** The number of the walk that found the violation. */
       readonly walk?: number;
     }
-  | Crowded;
+  | CapacityOverflow;
 
-const walksOfBlock = 256;
+const walksPerBlock = 256;
 
 /** The model to walk: its probe, and the function that packs an interpreter state for it. */
-export interface Simulated<State> {
+export interface WalkableModel<State> {
   readonly probe: ProbeAssembly;
   readonly encode: Engine<State>["encode"];
 }
 
 export async function randomWalks<State, Step extends Edge<State>, Label, Failure>(
   machine: Searchable<State, Step, Label, Failure>,
-  { probe, encode }: Simulated<State>,
+  { probe, encode }: WalkableModel<State>,
   options: SimulationOptions,
   progress?: WalkProgress,
 ): Promise<SimulationResult<State, Step, Label, Failure>> {
@@ -102,20 +102,20 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   const runner = new WalkRunner(assignment, options);
   const total = new Totals(probe.actionCount, () => (options.now() - started) / 1000);
   let limit: Limit | undefined = "walks";
-  let mishap: Mishap | undefined;
+  let walkFailure: WalkFailure | undefined;
   try {
     const last = findings.any || starts.length === 0 ? 0 : options.walks;
-    for (let from = 0; from < last && mishap === undefined; from += walksOfBlock) {
+    for (let from = 0; from < last && walkFailure === undefined; from += walksPerBlock) {
       let stopped: Limit | undefined;
-      const look = async () => {
+      const shouldStop = async () => {
         if (options.maxTime !== undefined && options.now() - started >= options.maxTime * 1000) stopped = "time";
-        if ((await progress?.(total.figures)) === "stop") stopped = "interrupted";
+        if ((await progress?.(total.counts)) === "stop") stopped = "interrupted";
         return stopped !== undefined;
       };
-      const reports = await runner.run(from, Math.min(last, from + walksOfBlock), look);
+      const reports = await runner.run(from, Math.min(last, from + walksPerBlock), shouldStop);
       const crowded = reports.find((report) => report.crowded !== undefined)?.crowded;
       if (crowded !== undefined) return { kind: "crowded", crowded };
-      mishap = total.add(reports);
+      walkFailure = total.add(reports);
       if (stopped) {
         limit = stopped;
         break;
@@ -125,15 +125,15 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
     await runner.terminate();
   }
   for (const position of total.reached) findings.reach(position);
-  const way = [starts[mishap?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(mishap?.ordinals.slice(1) ?? [])];
-  const levels = new Way(way);
-  if (mishap) {
-    const { notice, id, expanding, words } = mishap;
-    const sighting = { event: { notice, id, expanding, position: 0, words }, level: way.length };
-    examine(machine, { encode }, findings, levels, [sighting], options.deadlock);
+  const ordinals = [starts[walkFailure?.ordinals[0] ?? 0]?.ordinal ?? 0, ...(walkFailure?.ordinals.slice(1) ?? [])];
+  const levels = new WalkPath(ordinals);
+  if (walkFailure) {
+    const { notice, id, expanding, words } = walkFailure;
+    const levelEvent = { event: { notice, id, expanding, position: 0, words }, level: ordinals.length };
+    confirmEvents(machine, { encode }, findings, levels, [levelEvent], options.deadlock);
   }
-  const { walks, ...statistics } = { ...total.figures, taken: total.taken };
-  const figures = {
+  const { walks, ...statistics } = { ...total.counts, taken: total.taken };
+  const counts = {
     states: statistics.states,
     transitions: statistics.steps,
     depth: total.longest,
@@ -144,14 +144,14 @@ export async function randomWalks<State, Step extends Edge<State>, Label, Failur
   };
   return {
     kind: "done",
-    outcome: findings.outcome(levels, figures, findings.any ? undefined : limit, false),
+    outcome: findings.outcome(levels, counts, findings.any ? undefined : limit, false),
     statistics: { ...statistics, walks },
-    walk: mishap?.walk,
+    walk: walkFailure?.walk,
   };
 }
 
 /** Presents a single walk as a predecessor log with one state per level. */
-class Way implements Levels {
+class WalkPath implements Levels {
   readonly #ordinals: readonly number[];
 
   constructor(ordinals: readonly number[]) {
@@ -185,12 +185,12 @@ class Totals {
     this.#seconds = seconds;
   }
 
-  get figures(): WalkFigures {
+  get counts(): WalkCounts {
     return { walks: this.#walks, steps: this.#steps, states: this.#seen.size, seconds: this.#seconds() };
   }
 
   /** Adds the reports, and returns the failure of the lowest-numbered failing walk, if any. */
-  add(reports: readonly WalkReport[]): Mishap | undefined {
+  add(reports: readonly WalkReport[]): WalkFailure | undefined {
     for (const report of reports) {
       this.#walks += report.walks;
       this.#steps += report.steps;
@@ -200,9 +200,9 @@ class Totals {
       for (const position of report.reached) this.reached.add(position);
       for (let at = 0; at < report.fresh.length; at += 2) this.#seen.add(report.fresh[at]!, report.fresh[at + 1]!);
     }
-    const mishaps = reports.flatMap((report) => report.mishaps);
-    return mishaps.reduce<Mishap | undefined>(
-      (first, mishap) => (first && first.walk < mishap.walk ? first : mishap),
+    const walkFailures = reports.flatMap((report) => report.failures);
+    return walkFailures.reduce<WalkFailure | undefined>(
+      (first, walkFailure) => (first && first.walk < walkFailure.walk ? first : walkFailure),
       undefined,
     );
   }

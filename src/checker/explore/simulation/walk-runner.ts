@@ -2,10 +2,10 @@
  * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
  * so the results do not depend on timing.
  */
-import { type Endable, untilItEnds } from "../search/stretches.ts";
+import { type Cancellable, runToCompletion } from "../search/stretches.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
-import { type WalkAssignment, Walker, type WalkOrder, type WalkReport, type WalkTask } from "./walker.ts";
+import { type WalkAssignment, Walker, type WalkReport, type WalkRequest, type WalkTask } from "./walker.ts";
 
 export interface WalkRunnerOptions {
   readonly workers: number;
@@ -13,7 +13,7 @@ export interface WalkRunnerOptions {
   /** Resolves after the given delay. */
   readonly sleep?: (milliseconds: number) => Promise<void>;
   /** Lets the host cancel a walk that runs on the current thread. */
-  readonly endable?: Endable;
+  readonly cancellable?: Cancellable;
 }
 
 /** The number of walks that the current thread runs between two polls. */
@@ -24,7 +24,7 @@ export class WalkRunner {
   readonly #options: WalkRunnerOptions;
   /** A flag in shared memory that asks the workers to stop. */
   readonly #stop: Int32Array;
-  readonly #executor: Walker | WorkerPool<WalkOrder, WalkReport>;
+  readonly #executor: Walker | WorkerPool<WalkRequest, WalkReport>;
 
   constructor(assignment: WalkAssignment, options: WalkRunnerOptions) {
     const { workers, startWorker } = options;
@@ -33,7 +33,7 @@ export class WalkRunner {
     this.#executor =
       workers < 2 || !startWorker
         ? new Walker(assignment)
-        : new WorkerPool(workers, () => startWorker<WalkOrder, WalkReport>({ kind: "walks", assignment }));
+        : new WorkerPool(workers, () => startWorker<WalkRequest, WalkReport>({ kind: "walks", assignment }));
   }
 
   /** Runs the walks with numbers in `[from, to)`, polling `shouldStop` periodically. */
@@ -63,11 +63,11 @@ export class WalkRunner {
   }
 
   async #runHere(walker: Walker, from: number, to: number, shouldStop: () => Promise<boolean>): Promise<WalkReport[]> {
-    const { endable = untilItEnds } = this.#options;
+    const { cancellable = runToCompletion } = this.#options;
     const reports: WalkReport[] = [];
     for (let at = from; at < to; at += walksPerPoll) {
       const request = { from: at, to: Math.min(to, at + walksPerPoll), stride: 1 };
-      reports.push(endable(() => walker.take(request)));
+      reports.push(cancellable(() => walker.run(request)));
       if (await shouldStop()) break;
     }
     return reports;

@@ -27,13 +27,13 @@ export interface WalkTask {
 }
 
 /** Requests the walks numbered `from`, `from + stride`, … up to but excluding `to`. */
-export interface WalkOrder {
+export interface WalkRequest {
   readonly from: number;
   readonly to: number;
   readonly stride: number;
 }
 
-interface Noticed {
+interface WalkEvent {
   readonly notice: Notice;
   /** The id of the property, action or network concerned. */
   readonly id: number;
@@ -42,7 +42,7 @@ interface Noticed {
 }
 
 /** The failure that ended a walk. */
-export interface Mishap extends Noticed {
+export interface WalkFailure extends WalkEvent {
   readonly walk: number;
   /** The index of the initial state, followed by the index of each step taken. */
   readonly ordinals: readonly number[];
@@ -63,7 +63,7 @@ export interface WalkReport {
   readonly reached: readonly number[];
   /** Hash pairs of the states that this walker visited for the first time. */
   readonly fresh: Uint32Array;
-  readonly mishaps: readonly Mishap[];
+  readonly failures: readonly WalkFailure[];
   readonly crowded?: number;
 }
 
@@ -74,7 +74,7 @@ export class Walker {
   /** The abstract model of each refinement, by property index. */
   readonly #abstract: ReadonlyMap<number, AbstractSteps>;
   readonly #stop: Int32Array;
-  readonly #ofStates: readonly number[];
+  readonly #stateProperties: readonly number[];
   readonly #ofSteps: readonly number[];
   /**
    * The steps of the current state, as parallel arrays: the successors' words, their actions, and whether they satisfy
@@ -88,17 +88,17 @@ export class Walker {
   #fresh: number[] = [];
   #ordinals: number[] = [];
   #expanding = false;
-  #mishap: Noticed | undefined;
+  #failure: WalkEvent | undefined;
   #crowded: number | undefined;
 
   constructor(assignment: WalkAssignment) {
     this.#assignment = assignment;
     const { assembly, deadlock } = assignment;
     const mark = (notice: Notice) => (id: number) => {
-      this.#mishap ??= { notice, id, expanding: this.#expanding };
+      this.#failure ??= { notice, id, expanding: this.#expanding };
     };
     this.#probe = openProbe(assembly, {
-      emit: (action) => this.#keep(action),
+      emit: (action) => this.#addSuccessor(action),
       reached: (property) => void this.#reached.add(property),
       violated: mark("violated"),
       failed: mark("failed property"),
@@ -116,26 +116,28 @@ export class Walker {
     );
     this.#stop = new Int32Array(assignment.stop);
     this.#successors = new Uint32Array(64 * assembly.wordCount);
-    this.#ofStates = assembly.properties.filter(({ ofSteps }) => !ofSteps).map(({ position }) => position);
-    this.#ofSteps = assembly.properties.filter(({ ofSteps }) => ofSteps).map(({ position }) => position);
+    this.#stateProperties = assembly.properties
+      .filter(({ isStepProperty }) => !isStepProperty)
+      .map(({ position }) => position);
+    this.#ofSteps = assembly.properties.filter(({ isStepProperty }) => isStepProperty).map(({ position }) => position);
   }
 
   /** Runs the requested walks, ending early if the stop flag is set. */
-  take({ from, to, stride }: WalkOrder): WalkReport {
+  run({ from, to, stride }: WalkRequest): WalkReport {
     this.#taken = new Array<number>(this.#assignment.assembly.actionCount).fill(0);
     this.#reached = new Set();
     this.#fresh = [];
-    const mishaps: Mishap[] = [];
+    const failures: WalkFailure[] = [];
     const cutBefore = this.#probe.cut();
     let [walks, steps, longest] = [0, 0, 0];
     for (let walk = from; walk < to && this.#crowded === undefined && !this.#isStopped; walk += stride) {
-      this.#mishap = undefined;
+      this.#failure = undefined;
       const words = this.#walk(walk);
       walks += 1;
       steps += this.#ordinals.length;
       longest = Math.max(longest, this.#ordinals.length);
-      const mishap = this.#noticed;
-      if (mishap) mishaps.push({ ...mishap, walk, ordinals: [...this.#ordinals], words });
+      const failure = this.#currentFailure;
+      if (failure) failures.push({ ...failure, walk, ordinals: [...this.#ordinals], words });
     }
     return {
       walks,
@@ -145,14 +147,14 @@ export class Walker {
       taken: this.#taken,
       reached: [...this.#reached],
       fresh: Uint32Array.from(this.#fresh),
-      mishaps,
+      failures,
       crowded: this.#crowded,
     };
   }
 
   /** A getter, because TypeScript's narrowing cannot see that the probe's callbacks assign the field. */
-  get #noticed(): Noticed | undefined {
-    return this.#mishap;
+  get #currentFailure(): WalkEvent | undefined {
+    return this.#failure;
   }
 
   get #isStopped(): boolean {
@@ -168,21 +170,21 @@ export class Walker {
     this.#ordinals = [first];
     const words = Uint32Array.from(initial[first]!);
     for (;;) {
-      this.#look(words);
-      if (this.#mishap || this.#ordinals.length >= depth || this.#isStopped) return words;
+      this.#checkState(words);
+      if (this.#failure || this.#ordinals.length >= depth || this.#isStopped) return words;
       this.#actions = [];
       this.#inside = [];
       this.#expanding = true;
       this.#probe.expand();
       this.#expanding = false;
-      if (this.#mishap || this.#crowded !== undefined || this.#actions.length === 0) return words;
+      if (this.#failure || this.#crowded !== undefined || this.#actions.length === 0) return words;
       const ordinal = this.#choose(draw);
       this.#taken[this.#actions[ordinal]!]! += 1;
       this.#ordinals.push(ordinal);
       words.set(this.#successors.subarray(ordinal * wordCount, (ordinal + 1) * wordCount));
       if (this.#inside[ordinal]) continue;
       // A state that fails the constraints is checked, and ends the walk.
-      this.#look(words);
+      this.#checkState(words);
       return words;
     }
   }
@@ -198,9 +200,9 @@ export class Walker {
   }
 
   /** Loads a state and checks its properties. */
-  #look(words: Uint32Array): void {
+  #checkState(words: Uint32Array): void {
     this.#probe.load(words);
-    for (const position of this.#ofStates) {
+    for (const position of this.#stateProperties) {
       // A `reachable` property is not evaluated again once it has been reached.
       if (!this.#reached.has(position)) this.#probe.properties.get(position)?.();
     }
@@ -211,12 +213,12 @@ export class Walker {
   /** Checks that the abstract model allows a step whose abstract state changed. */
   #compare(property: number): void {
     const answer = this.#abstract.get(property)!.allows(this.#probe.images.get(property)!);
-    if (answer === "refused") this.#mishap ??= { notice: "violated", id: property, expanding: this.#expanding };
+    if (answer === "refused") this.#failure ??= { notice: "violated", id: property, expanding: this.#expanding };
     else if (answer !== "allowed")
-      this.#crowded ??= this.#assignment.assembly.images.get(property)!.roomFrom + answer.crowded;
+      this.#crowded ??= this.#assignment.assembly.images.get(property)!.capacityIdOffset + answer.crowded;
   }
 
-  #keep(action: number): void {
+  #addSuccessor(action: number): void {
     const { successor } = this.#probe;
     const at = this.#actions.length * successor.length;
     if (at + successor.length > this.#successors.length) {
@@ -228,7 +230,7 @@ export class Walker {
     this.#actions.push(action);
     const inside = this.#probe.inside();
     this.#inside.push(inside === 1);
-    if (inside === 2) this.#mishap ??= { notice: "failed constraint", id: 0, expanding: true };
+    if (inside === 2) this.#failure ??= { notice: "failed constraint", id: 0, expanding: true };
     for (const position of this.#ofSteps) this.#probe.properties.get(position)?.();
   }
 }

@@ -8,7 +8,7 @@
 import type { Span } from "../../../base/source/index.ts";
 import type { OrderProof } from "../../../language/ir/index.ts";
 import { Scope } from "../expressions/scope.ts";
-import { everyWay } from "../states/choices.ts";
+import { forEachBranch } from "../states/choices.ts";
 import { fail, ModelFailure } from "../states/failure.ts";
 import { Branch, type Flow, keyOf } from "../states/state.ts";
 
@@ -65,7 +65,7 @@ function effects<Row>(
   const found = new Set<string>();
   // These are trial runs, so the observer must not see them.
   const unobserved = { ...scope.evaluator, observer: undefined };
-  everyWay((choices) => {
+  forEachBranch((choices) => {
     const branch = new Branch(from, choices);
     const inner = new Scope(unobserved, branch, {
       before: scope.before,

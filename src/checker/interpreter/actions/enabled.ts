@@ -23,9 +23,9 @@ export function someCompletes(
       if (self !== undefined && actor !== undefined && actor !== self) continue;
       // Use fresh locals, because the calling expression may be inside a define that the action also uses.
       const scope = new Scope(trying, view, { self: actor, memo });
-      eachInstance(action, actor, scope, (instance, standing) => {
-        if (found || standing.kind === "cut") found = true;
-        else if (standing.kind === "ready") {
+      eachInstance(action, actor, scope, (instance, status) => {
+        if (found || status.kind === "cut") found = true;
+        else if (status.kind === "ready") {
           endings(instance, scope, ({ kind }) => {
             if (kind === "completed" || kind === "cut") found = true;
           });

@@ -5,10 +5,10 @@
  */
 import { type Set as ImmutableSet, List } from "immutable";
 import { spanText, unreachable } from "../../../base/source/index.ts";
-import { type Expr, nameOfLoop, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
+import { describeLoop, type Expr, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
 import { assignments, bind } from "../expressions/bind.ts";
 import { store } from "../expressions/checked.ts";
-import { contributions } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributions.ts";
 import { matchArm } from "../expressions/match.ts";
 import { change } from "../expressions/paths.ts";
 import { evaluate, holds, type Scope } from "../expressions/scope.ts";
@@ -57,7 +57,7 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
         rule: "assertion",
         message: statement.why,
         span: statement.span,
-        values: contributions(statement.condition, scope),
+        values: contributingValues(statement.condition, scope),
       });
     case "call": {
       const values = statement.arguments.map((argument) => evaluate(argument, scope));
@@ -73,8 +73,8 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
 }
 
 /** Evaluates a value to be stored. If its range check fails, the error names `target`. */
-function storedValue(value: Expr, place: string, scope: Scope): Value {
-  return value.kind === "checked" ? store(value, place, scope) : evaluate(value, scope);
+function storedValue(value: Expr, target: string, scope: Scope): Value {
+  return value.kind === "checked" ? store(value, target, scope) : evaluate(value, scope);
 }
 
 function assign({ root, path }: Place, value: Value, scope: Scope, branch: Branch): void {
@@ -97,7 +97,7 @@ function repeat(statement: Extract<Stmt, { kind: "for" }>, scope: Scope, branch:
   const proof = proofOfLoop(statement, scope.universe.model);
   if (proof !== "text" && rows.length > 1 && branch.choices.fresh) {
     const { span } = statement;
-    checkCommutes({ rows, run, proof, what: nameOfLoop(statement), span }, scope, branch);
+    checkCommutes({ rows, run, proof, what: describeLoop(statement), span }, scope, branch);
   }
   return run(rows, branch, scope);
 }
@@ -124,8 +124,8 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, branch: 
 function sendAll(statement: Extract<Stmt, { kind: "send" }>, scope: Scope, branch: Branch): Flow {
   const { message } = statement;
   const fields = statement.fields.map((field, at) => {
-    const place = `${message.name}.${message.fields[at]!.name}`;
-    return storedValue(field, place, scope);
+    const target = `${message.name}.${message.fields[at]!.name}`;
+    return storedValue(field, target, scope);
   });
   const from = evaluate(statement.from, scope) as string;
   const to = evaluate(statement.to, scope);

@@ -26,12 +26,12 @@ export function expand(
   for (const action of actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, state, { self, locals, memo });
-      eachInstance(action, self, scope, (instance, standing) => {
+      eachInstance(action, self, scope, (instance, status) => {
         const live = countsAgainstDeadlock(instance);
-        if (standing.kind === "refused") return;
-        if (standing.kind !== "ready") {
-          if (standing.kind === "cut") cuts.push(labelOf(instance));
-          else failures.push({ label: labelOf(instance), failure: standing.failure });
+        if (status.kind === "refused") return;
+        if (status.kind !== "ready") {
+          if (status.kind === "cut") cuts.push(labelOf(instance));
+          else failures.push({ label: labelOf(instance), failure: status.failure });
           if (live) deadlocked = false;
           return;
         }
@@ -41,7 +41,7 @@ export function expand(
           else if (ending.kind === "failed")
             failures.push({ label: labelOf(instance, ending.branch), failure: ending.failure });
           else steps.push(stepOf(universe, instance, ending.branch));
-          if (live && movesOn(universe, state, action, ending)) deadlocked = false;
+          if (live && makesProgress(universe, state, action, ending)) deadlocked = false;
         });
       });
     }
@@ -58,7 +58,7 @@ export function stepOf(universe: Universe, instance: Instance, branch: Branch): 
   return { label: labelOf(instance, branch), target, sent: branch.sent };
 }
 
-const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
+const progressActionKinds = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
 /**
  * Whether this instance, if enabled, means that the state is not a deadlock. Faults do not count, but a restart or heal
@@ -66,27 +66,27 @@ const living = new Set<Action["kind"]>(["action", "step", "handler", "round", "r
  */
 function countsAgainstDeadlock({ action, forged }: Instance): boolean {
   if (action.kind === "restart" || action.kind === "heal") return action.fair;
-  return living.has(action.kind) && !forged;
+  return progressActionKinds.has(action.kind) && !forged;
 }
 
 /** Whether a step makes progress. A tick that changes nothing does not. */
-function movesOn(universe: Universe, state: StoredState, { kind }: Action, ending: Ending): boolean {
+function makesProgress(universe: Universe, state: StoredState, { kind }: Action, ending: Ending): boolean {
   if (kind !== "tick" || ending.kind !== "completed") return true;
   return keyOf(universe, state) !== keyOf(universe, ending.branch);
 }
 
 /** Returns the reason for each instance that has no step, in the order of `expand`, up to `maxEntries`. */
-export function blockedIn(evaluator: Evaluator, state: StoredState, most: number): readonly Blocked[] {
+export function blockedIn(evaluator: Evaluator, state: StoredState, maxEntries: number): readonly Blocked[] {
   const found: Blocked[] = [];
   for (const action of evaluator.universe.model.actions) {
     // A blocked handshake is reported for its sender.
     if (isHandshake(evaluator.universe.model, action.receives?.message)) continue;
     for (const self of actors(action)) {
-      if (found.length >= most) return found;
+      if (found.length >= maxEntries) return found;
       const scope = new Scope(evaluator, state, { self });
-      eachInstance(action, self, scope, (instance, standing) => {
-        const refusal = standing.kind === "ready" ? refusalOf(instance, scope) : reasonOf(standing);
-        if (!refusal || instance.forged || found.length >= most) return;
+      eachInstance(action, self, scope, (instance, status) => {
+        const refusal = status.kind === "ready" ? refusalOf(instance, scope) : reasonOf(status);
+        if (!refusal || instance.forged || found.length >= maxEntries) return;
         const { parameters, envelope } = instance;
         const { reason, span, formula } = refusal;
         found.push({ action, self, parameters, envelope, reason, span, formula });
@@ -99,10 +99,10 @@ export function blockedIn(evaluator: Evaluator, state: StoredState, most: number
 type Refusal = Pick<Blocked, "reason" | "span" | "formula">;
 type Reasons = Parameters<Parameters<typeof eachInstance>[3]>[1];
 
-function reasonOf(standing: Exclude<Reasons, { kind: "ready" }>): Refusal {
-  if (standing.kind === "refused") return standing;
-  if (standing.kind === "cut") return { reason: "it is cut by its bound", span: standing.span };
-  return { reason: standing.failure.message, span: standing.failure.span };
+function reasonOf(status: Exclude<Reasons, { kind: "ready" }>): Refusal {
+  if (status.kind === "refused") return status;
+  if (status.kind === "cut") return { reason: "it is cut by its bound", span: status.span };
+  return { reason: status.failure.message, span: status.failure.span };
 }
 
 /**

@@ -4,15 +4,15 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { type Action, conjunctsOf, takersOf } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf, handshakeReceiversOf } from "../../../language/ir/index.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
 import type { Branch, Flow } from "../states/state.ts";
 import type { Envelope } from "../states/steps.ts";
 import { execute } from "./execute.ts";
 import { contentOf } from "./instances.ts";
 
-export function shakeHands(action: Action, scope: Scope, branch: Branch): Flow {
-  for (const { message, process, handlers } of takersOf(scope.universe.model, action)) {
+export function completeHandshake(action: Action, scope: Scope, branch: Branch): Flow {
+  for (const { message, process, handlers } of handshakeReceiversOf(scope.universe.model, action)) {
     const envelope = branch.networks[message.network]![0]?.envelope;
     if (envelope?.message !== message || !process.members.includes(envelope.to)) continue;
     branch.networks[message.network] = [];

@@ -12,7 +12,7 @@ import { contains } from "../expressions/membership.ts";
 import { holds, type Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
 import { byzantineMembers, deliverable, distinct, forgersOf, networkOf } from "../states/network.ts";
-import type { Envelope, Failure, Named, Wanted } from "../states/steps.ts";
+import type { Envelope, Failure, Named, StepFilter } from "../states/steps.ts";
 import type { Universe } from "../states/universe.ts";
 import { combinations } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
@@ -27,14 +27,14 @@ export interface Instance {
   readonly forged: boolean;
 }
 
-export type Standing =
+export type InstanceStatus =
   | { readonly kind: "ready" }
   | { readonly kind: "cut"; readonly span: Span }
   | { readonly kind: "refused"; readonly reason: string; readonly span: Span; readonly formula?: Expr }
   | { readonly kind: "failed"; readonly failure: Failure };
 
 /** Called for each instance, with its parameters bound in `scope` for the duration of the call. */
-export type Visit = (instance: Instance, standing: Standing, scope: Scope) => void;
+export type Visit = (instance: Instance, standing: InstanceStatus, scope: Scope) => void;
 
 /** The members that can take an action. A global action has the single actor `undefined`. */
 export const actors = (action: Action): readonly (string | undefined)[] => action.process?.members ?? [undefined];
@@ -43,7 +43,7 @@ export const actors = (action: Action): readonly (string | undefined)[] => actio
  * Filters on the instances to visit. With `unguarded`, instances are enumerated even if a parameter-independent
  * condition refuses them.
  */
-type Known = Pick<Wanted, "parameters" | "envelope" | "forgeries"> & { readonly unguarded?: boolean };
+type InstanceFilter = Pick<StepFilter, "parameters" | "envelope" | "forgeries"> & { readonly unguarded?: boolean };
 
 /**
  * Visits the instances of `action` for `self` that match `known`, ordered by parameters, then by envelope, with forged
@@ -54,11 +54,11 @@ export function eachInstance(
   self: string | undefined,
   scope: Scope,
   visit: Visit,
-  known: Known = {},
+  known: InstanceFilter = {},
 ): void {
   const plan = planOf(action);
   const bare: Instance = { action, self, parameters: [], forged: false };
-  const early = judge(plan.early, undefined, scope);
+  const early = statusOf(plan.early, undefined, scope);
   if (early.kind !== "ready" && !known.unguarded) {
     visit(bare, early, scope);
     return;
@@ -77,13 +77,13 @@ export function eachInstance(
     const parameters = row.map((value, at) => ({ name: action.parameters[at]!.local.name, value }));
     const subject: Instance = { action, self, parameters, forged: false };
     if (action.receives) eachDelivery(subject, plan, scope, visit, known);
-    else if (action.befalls) eachBefallen(subject, plan, scope, visit, known);
-    else visit(subject, early.kind === "ready" ? judge(plan.late, action.bound, scope) : early, scope);
+    else if (action.affectedMessages) eachFaultTarget(subject, plan, scope, visit, known);
+    else visit(subject, early.kind === "ready" ? statusOf(plan.late, action.bound, scope) : early, scope);
   }
 }
 
 /** Enumerates the parameter values. A parameter in `known` takes only that value. */
-function rowsOf(action: Action, scope: Scope, known: Known["parameters"]): readonly (readonly Value[])[] {
+function rowsOf(action: Action, scope: Scope, known: InstanceFilter["parameters"]): readonly (readonly Value[])[] {
   const { parameters } = action;
   if (!known || known.size === 0) return assignments(parameters, undefined, scope);
   let rows: readonly (readonly Value[])[] = [[]];
@@ -102,14 +102,14 @@ function rowsOf(action: Action, scope: Scope, known: Known["parameters"]): reado
   return rows;
 }
 
-function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: Known): void {
+function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: InstanceFilter): void {
   const { action, self } = subject;
   const { message, sender, content } = action.receives!;
   const network = networkOf(scope.universe.model, message);
   const receive = (instance: Instance & { readonly envelope: Envelope }) => {
     scope.locals.set(sender.id, instance.envelope.from);
     scope.locals.set(content.id, contentOf(instance.envelope));
-    visit(instance, judge(plan.late, action.bound, scope), scope);
+    visit(instance, statusOf(plan.late, action.bound, scope), scope);
   };
   let any = false;
   for (const position of deliverable(network, scope.view)) {
@@ -139,16 +139,16 @@ function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
   visit(subject, { kind: "refused", reason: `no ${message.name} to ${self}${head}`, span: action.span }, scope);
 }
 
-function eachBefallen(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: Known): void {
+function eachFaultTarget(subject: Instance, plan: Plan, scope: Scope, visit: Visit, known: InstanceFilter): void {
   const { action } = subject;
   let any = false;
   for (const network of scope.universe.model.networks) {
     for (const position of distinct(network, scope.view)) {
       const { envelope } = scope.view.networks[network.id]![position]!;
-      if (!action.befalls!.includes(envelope.message)) continue;
+      if (!action.affectedMessages!.includes(envelope.message)) continue;
       if (known.envelope && !known.envelope(envelope)) continue;
       any = true;
-      visit({ ...subject, envelope, position }, judge(plan.late, action.bound, scope), scope);
+      visit({ ...subject, envelope, position }, statusOf(plan.late, action.bound, scope), scope);
     }
   }
   if (!any) visit(subject, { kind: "refused", reason: "no message is in flight", span: action.span }, scope);
@@ -203,8 +203,8 @@ function makePlan({ parameters, receives, conditions, guard }: Action): Plan {
   };
 }
 
-function judge(requirements: readonly Requirement[], bound: Expr | undefined, scope: Scope): Standing {
-  const result = attempt((): Standing => {
+function statusOf(requirements: readonly Requirement[], bound: Expr | undefined, scope: Scope): InstanceStatus {
+  const result = attempt((): InstanceStatus => {
     for (const { formula, blocked } of requirements) {
       if (!holds(formula, scope)) {
         const reason = blocked ?? `${spanText(formula.span)} is false`;

@@ -4,34 +4,35 @@
  * In a tie, a disabled action wins, because its guard is the better explanation.
  */
 import { is } from "immutable";
-import { contributions } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributions.ts";
 import { type Evaluator, Scope } from "../expressions/scope.ts";
 import { StoredState } from "../states/state.ts";
-import type { Approach } from "../states/steps.ts";
+import type { ClosestAction } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf } from "./expand.ts";
-import { actors, eachInstance, type Instance, type Standing } from "./instances.ts";
+import { actors, eachInstance, type Instance, type InstanceStatus } from "./instances.ts";
 import { endings } from "./run.ts";
 
-export function nearest(evaluator: Evaluator, before: StoredState, after: StoredState): Approach | undefined {
+export function nearest(evaluator: Evaluator, before: StoredState, after: StoredState): ClosestAction | undefined {
   const { universe } = evaluator;
-  let best: (Approach & { readonly distance: number }) | undefined;
-  const most = distanceOf(before, after);
+  let best: (ClosestAction & { readonly distance: number }) | undefined;
+  const maxDistance = distanceOf(before, after);
   const locals = new Map<number, Value>();
   for (const action of universe.model.actions) {
     for (const self of actors(action)) {
       const scope = new Scope(evaluator, before, { self, locals });
-      const visit = (instance: Instance, standing: Standing): void => {
+      const visit = (instance: Instance, status: InstanceStatus): void => {
         if (instance.parameters.length < action.parameters.length) return;
         endings(instance, scope, ({ kind, branch }) => {
-          if (kind === "failed" || (kind === "blocked" && standing.kind !== "ready")) return;
+          if (kind === "failed" || (kind === "blocked" && status.kind !== "ready")) return;
           const target = new StoredState(universe, branch.slots, branch.networks);
           if (distanceOf(target, before) === 0) return;
           const distance = distanceOf(target, after);
-          const refusal = refusalOf(standing, kind === "blocked" ? branch.blocked : undefined, scope);
+          const refusal = refusalOf(status, kind === "blocked" ? branch.blocked : undefined, scope);
           const isBetter =
             best === undefined || distance < best.distance || (distance === best.distance && refusal && !best.refusal);
-          if (distance <= most && isBetter) best = { label: labelOf(instance, branch), target, refusal, distance };
+          if (distance <= maxDistance && isBetter)
+            best = { label: labelOf(instance, branch), target, refusal, distance };
         });
       };
       eachInstance(action, self, scope, visit, { unguarded: true });
@@ -46,19 +47,19 @@ function distanceOf(left: StoredState, right: StoredState): number {
 }
 
 function refusalOf(
-  standing: Standing,
-  blocked: { readonly reason: string; readonly span: Approach["label"]["action"]["span"] } | undefined,
+  status: InstanceStatus,
+  blocked: { readonly reason: string; readonly span: ClosestAction["label"]["action"]["span"] } | undefined,
   scope: Scope,
-): Approach["refusal"] {
-  switch (standing.kind) {
+): ClosestAction["refusal"] {
+  switch (status.kind) {
     case "refused": {
-      const { reason, span, formula } = standing;
-      return { reason, span, values: formula ? contributions(formula, scope) : [] };
+      const { reason, span, formula } = status;
+      return { reason, span, values: formula ? contributingValues(formula, scope) : [] };
     }
     case "cut":
-      return { reason: "it is cut by its bound", span: standing.span, values: [] };
+      return { reason: "it is cut by its bound", span: status.span, values: [] };
     case "failed": {
-      const { message: reason, span, values } = standing.failure;
+      const { message: reason, span, values } = status.failure;
       return { reason, span, values };
     }
     case "ready":

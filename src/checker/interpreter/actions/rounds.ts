@@ -32,7 +32,7 @@ export function runRound(action: Action, scope: Scope, branch: Branch): Flow {
   const rows = participants(action.rounds, scope, before);
   const run = (order: readonly Participant[], copy: Branch, inner: Scope): Flow => {
     for (const participant of order) {
-      const flow = takePart(participant, before, inner, copy);
+      const flow = runParticipant(participant, before, inner, copy);
       if (flow !== "next") return flow;
     }
     return "next";
@@ -68,7 +68,7 @@ function participants(
 }
 
 /** Runs one process's handlers whose guards hold, in declaration order. */
-function takePart(
+function runParticipant(
   { self, handlers }: Participant,
   before: View,
   { evaluator, universe, locals }: Scope,

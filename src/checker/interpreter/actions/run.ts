@@ -1,13 +1,13 @@
 /** Runs every branch through the body of an enabled instance, and reports how each one ends. */
 
 import { Scope } from "../expressions/scope.ts";
-import { everyWay } from "../states/choices.ts";
+import { forEachBranch } from "../states/choices.ts";
 import { ModelFailure } from "../states/failure.ts";
 import { duplicate, networkOf, takeOut } from "../states/network.ts";
 import { Branch, type Flow } from "../states/state.ts";
 import type { Failure } from "../states/steps.ts";
 import { execute } from "./execute.ts";
-import { shakeHands } from "./handshake.ts";
+import { completeHandshake } from "./handshake.ts";
 import type { Instance } from "./instances.ts";
 import { runRound } from "./rounds.ts";
 
@@ -23,7 +23,7 @@ export type Ending =
  * bound.
  */
 export function endings(instance: Instance, scope: Scope, visit: (ending: Ending) => void): void {
-  everyWay((choices) => {
+  forEachBranch((choices) => {
     const branch = new Branch(scope.view, choices);
     const { self, locals, memo: pastMemo } = scope;
     const inner = new Scope(scope.evaluator, branch, { before: scope.view, self, locals, pastMemo });
@@ -55,5 +55,5 @@ function runOnce({ action, envelope, position }: Instance, scope: Scope, branch:
     if (flow !== "next") return flow;
   }
   const flow = execute(action.body, scope, branch);
-  return flow === "blocked" || flow === "cut" ? flow : shakeHands(action, scope, branch);
+  return flow === "blocked" || flow === "cut" ? flow : completeHandshake(action, scope, branch);
 }

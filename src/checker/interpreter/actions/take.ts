@@ -3,10 +3,10 @@
  * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
 import type { Action } from "../../../language/ir/index.ts";
-import { contributions } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributions.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import type { StoredState } from "../states/state.ts";
-import type { Attempt, Refusal, Step, Wanted } from "../states/steps.ts";
+import type { Attempt, Refusal, Step, StepFilter } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf, stepOf } from "./expand.ts";
 import { actors, eachInstance } from "./instances.ts";
@@ -15,7 +15,7 @@ import { endings } from "./run.ts";
 export function take(
   evaluator: Evaluator,
   state: StoredState,
-  wanted: Wanted,
+  wanted: StepFilter,
   locals: Map<number, Value>,
   memo: Memo,
 ): Attempt {
@@ -30,21 +30,21 @@ export function take(
       wanted.action,
       self,
       scope,
-      (instance, standing) => {
-        if (standing.kind === "cut") cut += 1;
-        else if (standing.kind === "failed")
+      (instance, status) => {
+        if (status.kind === "cut") cut += 1;
+        else if (status.kind === "failed")
           refuse(
             {
-              reason: standing.failure.message,
-              span: standing.failure.span,
-              values: standing.failure.values,
-              failure: standing.failure,
+              reason: status.failure.message,
+              span: status.failure.span,
+              values: status.failure.values,
+              failure: status.failure,
             },
             instance,
           );
-        else if (standing.kind === "refused") {
-          const { reason, span, formula } = standing;
-          const values = formula && wanted.explained ? contributions(formula, scope) : [];
+        else if (status.kind === "refused") {
+          const { reason, span, formula } = status;
+          const values = formula && wanted.explained ? contributingValues(formula, scope) : [];
           refuse({ reason, span, values }, instance);
         } else
           endings(instance, scope, (ending) => {

@@ -15,9 +15,9 @@ import {
 } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { mayBeForged, sentLike } from "../states/network.ts";
-import { mostValues } from "../values/domains.ts";
+import { maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, type Value } from "../values/values.ts";
-import { contributions } from "./contributions.ts";
+import { contributingValues } from "./contributions.ts";
 import { sumOf } from "./operators.ts";
 import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
 
@@ -34,10 +34,10 @@ type RangeExpr = Extract<Expr, { kind: "range" }>;
 function extentOf(expr: RangeExpr, scope: Scope): { readonly low: number; readonly count: number } {
   const low = evaluateNumber(expr.low, scope);
   const count = evaluateNumber(expr.high, scope) - low + 1;
-  if (count > mostValues)
+  if (count > maxEnumeratedValues)
     fail("capacity", `${spanText(expr.span)} has ${count} values, which is too many to enumerate`, expr.span, [
-      ...contributions(expr.low, scope),
-      ...contributions(expr.high, scope),
+      ...contributingValues(expr.low, scope),
+      ...contributingValues(expr.high, scope),
     ]);
   return { low, count };
 }
@@ -164,15 +164,15 @@ export function total(expr: Extract<Expr, { kind: "aggregate" }>, scope: Scope):
 export function chooseWitness(expr: Extract<Expr, { kind: "choose" }>, scope: Scope): Value {
   const { local, domain } = expr.binder;
   // A sequence orders its items, even if their type is unordered.
-  const most = domain.type.kind === "seq" || !hasInterchangeable(local.type) ? 1 : 2;
+  const maxMatches = domain.type.kind === "seq" || !hasInterchangeable(local.type) ? 1 : 2;
   const found: Value[] = [];
-  someAssignment([expr.binder], expr.where, scope, () => found.push(scope.locals.get(local.id)!) >= most);
+  someAssignment([expr.binder], expr.where, scope, () => found.push(scope.locals.get(local.id)!) >= maxMatches);
   if (found.length === 0)
     fail(
       "missing",
       `nothing to choose: no ${local.name} satisfies the condition`,
       expr.span,
-      contributions(domain, scope),
+      contributingValues(domain, scope),
     );
   if (found.length > 1) {
     const shown = found.map((value) => ({ text: local.name, value }));

@@ -5,7 +5,7 @@ import { bitwise, type Expr } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
-import { contributions } from "./contributions.ts";
+import { contributingValues } from "./contributions.ts";
 import { sumOf } from "./operators.ts";
 import type { Scope } from "./scope.ts";
 
@@ -25,7 +25,7 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
           "missing",
           `${spanText(expr.span)} is undefined, because the set is empty`,
           expr.span,
-          contributions(expr, scope),
+          contributingValues(expr, scope),
         );
       return numbers.reduce((best, number) => Math[expr.name as "min" | "max"](best, number));
     }
@@ -64,7 +64,7 @@ export function applyBuiltin(expr: BuiltinCall, values: readonly Value[], scope:
           "range",
           `${spanText(expr.span)} is undefined, because ${expr.name} requires non-negative integers`,
           expr.span,
-          contributions(expr, scope),
+          contributingValues(expr, scope),
         )
       );
     case "toSet":
@@ -87,7 +87,7 @@ function indexOf(list: List<Value>, item: Value, expr: BuiltinCall, scope: Scope
     "missing",
     `${spanText(expr.span)} is undefined, because the item is not in the sequence; check \`${x} ∈ ${q}\` first`,
     expr.span,
-    contributions(expr, scope),
+    contributingValues(expr, scope),
   );
 }
 
@@ -96,7 +96,7 @@ function failEmpty(expr: BuiltinCall, scope: Scope): never {
     "missing",
     `${spanText(expr.span)} is undefined, because the sequence is empty`,
     expr.span,
-    contributions(expr, scope),
+    contributingValues(expr, scope),
   );
 }
 
@@ -114,7 +114,7 @@ function subsetsOf(set: ImmutableSet<Value>, expr: BuiltinCall, scope: Scope): I
       "capacity",
       `${spanText(expr.span)}: a set of ${set.size} items has too many subsets`,
       expr.span,
-      contributions(expr, scope),
+      contributingValues(expr, scope),
     );
   let subsets = knownSubsets.get(set);
   if (!subsets) {
@@ -133,7 +133,7 @@ function memberAt(expr: BuiltinCall, number: number, scope: Scope): Value {
   const member = members.find((candidate) => scope.universe.number(candidate) === number);
   if (member === undefined) {
     const name = type.kind === "process" ? type.kinds.map((kind) => kind.name).join(" | ") : type.name;
-    fail("missing", `there is no ${name} number ${number}`, expr.span, contributions(expr, scope));
+    fail("missing", `there is no ${name} number ${number}`, expr.span, contributingValues(expr, scope));
   }
   return member;
 }

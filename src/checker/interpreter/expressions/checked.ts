@@ -1,23 +1,23 @@
 /** Checks that a stored value fits its type. If it does not, the model error names the target of the assignment. */
 import type { Expr } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
-import { misfit } from "../values/domains.ts";
+import { findTypeMismatch } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
-import { contributions } from "./contributions.ts";
+import { contributingValues } from "./contributions.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
 /** Evaluates a `checked` node. `target` names where the value is being stored, for the error message. */
-export function store(expr: Extract<Expr, { kind: "checked" }>, place: string, scope: Scope): Value {
+export function store(expr: Extract<Expr, { kind: "checked" }>, target: string, scope: Scope): Value {
   const value = evaluate(expr.operand, scope);
-  requireFit(value, expr, place, scope);
+  requireFit(value, expr, target, scope);
   return value;
 }
 
-export function requireFit(value: Value, expr: Expr, place: string, scope: Scope): void {
+export function requireFit(value: Value, expr: Expr, target: string, scope: Scope): void {
   const { order } = scope.universe;
-  const found = misfit(expr.type, value, order);
+  const found = findTypeMismatch(expr.type, value, order);
   if (!found) return;
-  const message = `${place}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
+  const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
   const operand = expr.kind === "checked" ? expr.operand : expr;
-  fail(found.rule, message, operand.span, contributions(operand, scope));
+  fail(found.rule, message, operand.span, contributingValues(operand, scope));
 }

@@ -6,7 +6,7 @@ import { attempt, type ShownValue } from "../states/failure.ts";
 import { evaluate, Scope } from "./scope.ts";
 
 /** The maximum number of values shown with a failure. */
-const mostShown = 6;
+const maxShown = 6;
 
 const binding = new Set<Expr["kind"]>([
   "setOf",
@@ -21,12 +21,12 @@ const binding = new Set<Expr["kind"]>([
 const leaves = new Set<Expr["kind"]>(["local", "read", "field", "index", "valueOf", "caseField", "apply", "self"]);
 
 /** Returns the values of the expression and of the names in it, omitting any that cannot be evaluated. */
-export function contributions(expr: Expr, scope: Scope): readonly ShownValue[] {
+export function contributingValues(expr: Expr, scope: Scope): readonly ShownValue[] {
   if (scope.evaluator.isExplaining) return [];
   const explaining = new Scope({ ...scope.evaluator, observer: undefined, isExplaining: true }, scope.view, scope);
   const shown: ShownValue[] = [];
   const visit = (part: Expr, top: boolean) => {
-    if (shown.length >= mostShown) return;
+    if (shown.length >= maxShown) return;
     const text = spanText(part.span);
     if ((top || leaves.has(part.kind)) && !isTooLargeToBuild(part)) {
       const result = attempt(() => evaluate(part, explaining));

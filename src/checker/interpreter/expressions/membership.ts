@@ -10,7 +10,7 @@ import {
   type SetComprehension,
   subsetOperands,
 } from "../../../language/ir/index.ts";
-import { misfit } from "../values/domains.ts";
+import { findTypeMismatch } from "../values/domains.ts";
 import { type CaseValue, equal, MapOrBag, type Value } from "../values/values.ts";
 import { someAssignment } from "./bind.ts";
 import { matchArm } from "./match.ts";
@@ -46,7 +46,7 @@ function testOf(collection: Expr, scope: Scope): MembershipTest {
     const items = collection.items.map((item) => evaluate(item, scope));
     return (value) => items.some((item) => equal(item, value));
   }
-  if (collection.kind === "domain") return (value) => !misfit(collection.of, value, scope.universe.order);
+  if (collection.kind === "domain") return (value) => !findTypeMismatch(collection.of, value, scope.universe.order);
   if (collection.kind === "range") {
     const low = evaluateNumber(collection.low, scope);
     const high = evaluateNumber(collection.high, scope);

@@ -8,5 +8,5 @@ export interface Observer {
   listed?(count: number): void;
   executed(statement: Stmt): void;
   /** Called when a `pick` is reached, with its number of alternatives. */
-  chosen?(statement: Stmt, ways: number): void;
+  chosen?(statement: Stmt, alternatives: number): void;
 }

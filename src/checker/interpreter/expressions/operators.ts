@@ -11,7 +11,7 @@ import {
 } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
-import { contributions } from "./contributions.ts";
+import { contributingValues } from "./contributions.ts";
 import type { Scope } from "./scope.ts";
 
 export function calculate(
@@ -21,7 +21,7 @@ export function calculate(
   scope: Scope,
 ): number {
   if (right === 0 && (expr.operator === "div" || expr.operator === "mod")) {
-    fail("division", `division by zero: ${spanText(expr.right.span)} is 0`, expr.span, contributions(expr, scope));
+    fail("division", `division by zero: ${spanText(expr.right.span)} is 0`, expr.span, contributingValues(expr, scope));
   }
   return requireInteger(operate(expr.operator, left, right), expr, scope);
 }
@@ -29,7 +29,7 @@ export function calculate(
 /** Fails with a model error unless the result is a safe integer. Larger integers would lose precision. */
 export function requireInteger(result: number, expr: Expr, scope: Scope): number {
   if (!Number.isSafeInteger(result))
-    fail("range", `integer overflow: ${spanText(expr.span)} is too large`, expr.span, contributions(expr, scope));
+    fail("range", `integer overflow: ${spanText(expr.span)} is too large`, expr.span, contributingValues(expr, scope));
   return result + 0; // never −0
 }
 

@@ -7,7 +7,7 @@ import { assert, InternalError, type Span, spanText } from "../../../base/source
 import type { Expr, PathStep } from "../../../language/ir/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
 import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
-import { contributions } from "./contributions.ts";
+import { contributingValues } from "./contributions.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
 export function fieldOf(value: Value, name: string): Value {
@@ -26,7 +26,7 @@ export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: S
       "missing",
       `${spanText(operand.span)} is ${value.tag}, which has no field ${name}`,
       expr.span,
-      contributions(expr, scope),
+      contributingValues(expr, scope),
     );
   return value.arguments.get(position)!;
 }
@@ -34,7 +34,7 @@ export function caseFieldOf(expr: Extract<Expr, { kind: "caseField" }>, scope: S
 /** Evaluates `collection[index]`. `expr` is that expression, for error messages. */
 export function at(collection: Value, index: Value, expr: Expr, scope: Scope): Value {
   if (collection instanceof MapOrBag && collection.kind === "bag") return collection.entries.get(index, 0);
-  return item(collection, index, expr.span, () => contributions(expr, scope), scope);
+  return item(collection, index, expr.span, () => contributingValues(expr, scope), scope);
 }
 
 function item(collection: Value, index: Value, span: Span, values: () => readonly ShownValue[], scope: Scope): Value {

@@ -7,7 +7,7 @@ import type { Value } from "../values/values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
 /** Evaluates a define whose parameters are already bound to `values`, using the memo table if possible. */
-export function recall(define: Define, values: readonly Value[], scope: Scope): Value {
+export function evaluateMemoized(define: Define, values: readonly Value[], scope: Scope): Value {
   if (!scope.memo || scope.inboxes || (scope.before && mentionsPast(define))) return evaluate(define.body, scope);
   let name = scope.self ?? "";
   for (const value of values) {

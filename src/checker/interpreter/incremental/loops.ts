@@ -8,7 +8,7 @@
 import type { Binder, Expr } from "../../../language/ir/index.ts";
 import { integersOf, itemsOf } from "../expressions/bind.ts";
 import type { Scope } from "../expressions/scope.ts";
-import { mostValues } from "../values/domains.ts";
+import { maxEnumeratedValues } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
 import type { Code, Context } from "./context.ts";
 import { type Inputs, inputsOf, union, without } from "./inputs.ts";
@@ -95,7 +95,7 @@ function compileExtent(context: Context, range: Extract<Expr, { kind: "range" }>
   return (scope) => {
     const extent = [low(scope), high(scope)] as const;
     // Let the interpreter report its error for a range that is too long.
-    if (extent[1] - extent[0] + 1 > mostValues) integersOf(range, scope);
+    if (extent[1] - extent[0] + 1 > maxEnumeratedValues) integersOf(range, scope);
     return extent;
   };
 }

@@ -3,7 +3,7 @@
  * prefix of two logs then takes linear time instead of quadratic, and appending an entry does not invalidate the comparisons.
  */
 import type { Expr, Local } from "../../../language/ir/index.ts";
-import { mostValues } from "../values/domains.ts";
+import { maxEnumeratedValues } from "../values/domains.ts";
 import { inputsOf } from "./inputs.ts";
 
 type Comparison = Extract<Expr, { kind: "compare" }>;
@@ -24,7 +24,7 @@ export function asItemwise(expr: Comparison): { readonly guard: Expr; readonly i
   const { operator, left, right, span, type: bool } = expr;
   if ((operator !== "=" && operator !== "!=") || left.kind !== "slice" || right.kind !== "slice") return undefined;
   const { type } = left.sequence;
-  if (type.kind !== "seq" || type.max > mostValues || !inputsOf(expr).readsState) return undefined;
+  if (type.kind !== "seq" || type.max > maxEnumeratedValues || !inputsOf(expr).readsState) return undefined;
   if (!isCheap(left.sequence) || !isCheap(right.sequence)) return undefined;
 
   const int = left.high.type;

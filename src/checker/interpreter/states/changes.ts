@@ -35,7 +35,7 @@ export function changesOf(universe: Universe, before: StoredState, steps: readon
   return { slots, parcels };
 }
 
-export function changed(universe: Universe, state: StoredState, { slots, parcels }: Changes): StoredState {
+export function applyChanges(universe: Universe, state: StoredState, { slots, parcels }: Changes): StoredState {
   const now = state.slots.slice();
   for (const [slot, value] of slots) now[slot] = value;
   const into: Pick<Branch, "networks"> = { networks: state.networks.slice() };

@@ -6,7 +6,7 @@
 import { assert } from "../../../base/source/index.ts";
 
 export class Choices {
-  readonly #taken: { at: number; readonly of: number; readonly ways?: readonly unknown[] }[] = [];
+  readonly #taken: { at: number; readonly of: number; readonly alternatives?: readonly unknown[] }[] = [];
   #position = 0;
   /** The position of the first choice that differs from the previous run. Everything before it repeats that run. */
   #changed = 0;
@@ -26,11 +26,11 @@ export class Choices {
    * by later runs.
    */
   among<T>(list: () => readonly T[]): T | undefined {
-    const known = this.#taken[this.#position]?.ways as readonly T[] | undefined;
+    const known = this.#taken[this.#position]?.alternatives as readonly T[] | undefined;
     if (known) return known[this.#taken[this.#position++]!.at];
-    const ways = list();
-    if (ways.length > 0) this.#position = this.#taken.push({ at: 0, of: ways.length, ways });
-    return ways[0];
+    const alternatives = list();
+    if (alternatives.length > 0) this.#position = this.#taken.push({ at: 0, of: alternatives.length, alternatives });
+    return alternatives[0];
   }
 
   /** Whether this run has diverged from the previous one. */
@@ -51,7 +51,7 @@ export class Choices {
 }
 
 /** Calls `run` once for every sequence of choices. */
-export function everyWay(run: (choices: Choices) => void): void {
+export function forEachBranch(run: (choices: Choices) => void): void {
   const choices = new Choices();
   do run(choices);
   while (choices.advance());

@@ -12,7 +12,7 @@
 import { type Set as ImmutableSet, type List, Set as SetOf } from "immutable";
 import { assert, type Span } from "../../../base/source/index.ts";
 import type { Message, Model, Network } from "../../../language/ir/index.ts";
-import { misfit } from "../values/domains.ts";
+import { findTypeMismatch } from "../values/domains.ts";
 import { equal, type Value } from "../values/values.ts";
 import { fail, ModelFailure } from "./failure.ts";
 import { type Branch, type Parcel, parcel, partitionPoint, type View } from "./state.ts";
@@ -57,7 +57,7 @@ export function send(
   for (const item of parcels) {
     const lost = dropped.has(item);
     if (!lost) {
-      if (!hasRoom(network, branch, item)) {
+      if (!hasCapacity(network, branch, item)) {
         if (network.overflow === "block") {
           branch.blocked = { reason: `no room in the network for ${message.name} to ${item.envelope.to}`, span };
           return "blocked";
@@ -95,13 +95,13 @@ function failFull(network: Network, view: View, refused: Envelope, span: Span): 
 function chooseDropped(network: Network, branch: Branch, parcels: readonly Parcel[]): ReadonlySet<Parcel> {
   const dropped = new Set<Parcel>();
   if (network.capacity === undefined) return dropped;
-  const arriving = parcels.filter((item) => takesRoom(network, branch, item));
-  if (network.each) return new Set(arriving.filter((item) => !hasRoom(network, branch, item)));
-  let room = Math.max(0, network.capacity - inFlight(network, branch));
+  const arriving = parcels.filter((item) => usesCapacity(network, branch, item));
+  if (network.each) return new Set(arriving.filter((item) => !hasCapacity(network, branch, item)));
+  let free = Math.max(0, network.capacity - inFlight(network, branch));
   for (const [position, item] of arriving.entries()) {
     const left = arriving.length - position;
-    const kept = room >= left || (room > 0 && branch.choices.choose(2) === 0);
-    if (kept) room -= 1;
+    const kept = free >= left || (free > 0 && branch.choices.choose(2) === 0);
+    if (kept) free -= 1;
     else dropped.add(item);
   }
   if (dropped.size > 0)
@@ -110,7 +110,7 @@ function chooseDropped(network: Network, branch: Branch, parcels: readonly Parce
 }
 
 /** Whether a parcel uses capacity. In a set network, one that is already present does not. */
-const takesRoom = (network: Network, view: View, item: Parcel): boolean =>
+const usesCapacity = (network: Network, view: View, item: Parcel): boolean =>
   network.discipline !== "set" || !view.networks[network.id]!.some(({ text }) => text === item.text);
 
 function inFlight(network: Network, view: View, counts: (envelope: Envelope) => boolean = () => true): number {
@@ -118,8 +118,8 @@ function inFlight(network: Network, view: View, counts: (envelope: Envelope) => 
 }
 
 /** Whether one more envelope fits. `slack` is extra capacity that only duplication may use. */
-function hasRoom(network: Network, view: View, item: Parcel, slack = 0): boolean {
-  if (network.capacity === undefined || network.discipline === "synchronous" || !takesRoom(network, view, item))
+function hasCapacity(network: Network, view: View, item: Parcel, slack = 0): boolean {
+  if (network.capacity === undefined || network.discipline === "synchronous" || !usesCapacity(network, view, item))
     return true;
   return inFlight(network, view, (other) => sharesCapacity(network, item.envelope, other)) < network.capacity + slack;
 }
@@ -139,7 +139,11 @@ function compareParcels(universe: Universe, network: Network, left: Parcel, righ
 }
 
 /** Builds the parcels of a network by inserting these envelopes in order. */
-export function arranged(universe: Universe, network: Network, envelopes: readonly Envelope[]): readonly Parcel[] {
+export function parcelsFromEnvelopes(
+  universe: Universe,
+  network: Network,
+  envelopes: readonly Envelope[],
+): readonly Parcel[] {
   const into: Pick<Branch, "networks"> = { networks: universe.model.networks.map(() => []) };
   for (const { message, from, to, fields } of envelopes)
     insert(universe, network, into, parcel(universe, message, from, to, fields), network.span);
@@ -219,7 +223,7 @@ export function duplicate(network: Network, branch: Branch, position: number): b
   const item = parcels[position]!;
   // Duplication has no effect in a set, or in a round, which has at most one message of a type per sender and receiver.
   if (network.discipline === "set" || network.discipline === "synchronous") return true;
-  if (!hasRoom(network, branch, item, network.slack)) return false;
+  if (!hasCapacity(network, branch, item, network.slack)) return false;
   branch.networks[network.id] =
     network.discipline === "fifo"
       ? parcels.toSpliced(position, 0, item)
@@ -237,7 +241,7 @@ interface Pattern {
 /** Whether a matching envelope was sent, or could be forged by a Byzantine sender. */
 export function wasSent(universe: Universe, view: View, pattern: Pattern): boolean {
   const isWellTyped = (field: Value | undefined, at: number) =>
-    field === undefined || !misfit(pattern.message.fields[at]!.type, field, universe.order);
+    field === undefined || !findTypeMismatch(pattern.message.fields[at]!.type, field, universe.order);
   return (
     (mayBeForged(universe, view, pattern) && pattern.fields.every(isWellTyped)) ||
     view.parcelsOf(pattern.message).some(isLike(pattern))

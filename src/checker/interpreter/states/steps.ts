@@ -102,7 +102,7 @@ export interface Expansion {
 }
 
 /** A partial description of a step. */
-export interface Wanted {
+export interface StepFilter {
   readonly action: Action;
   /** The process that takes the step. If absent, any process may. */
   readonly self?: string;
@@ -149,7 +149,7 @@ export interface Blocked {
 }
 
 /** The abstract action that comes closest to producing a wanted state, and what blocks it. */
-export interface Approach {
+export interface ClosestAction {
   readonly label: Label;
   /** The state that the action would lead to, which may match the wanted state only in part. */
   readonly target: State;

@@ -12,7 +12,7 @@ import {
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { enumerate, mostValues } from "../values/domains.ts";
+import { enumerate, maxEnumeratedValues } from "../values/domains.ts";
 import { Order } from "../values/order.ts";
 import type { Value } from "../values/values.ts";
 import { fail } from "./failure.ts";
@@ -66,7 +66,8 @@ export class Universe {
     let domain = this.#domains.get(type);
     if (!domain) {
       const size = cardinality(type);
-      if (size > mostValues) fail("capacity", `this type has ${size} values, which is too many to enumerate`, span);
+      if (size > maxEnumeratedValues)
+        fail("capacity", `this type has ${size} values, which is too many to enumerate`, span);
       const items = enumerate(type, this.order);
       let set: ImmutableSet<Value> | undefined;
       domain = {
@@ -96,16 +97,16 @@ export const membersOf = (type: ProcessType): readonly string[] => type.kinds.fl
 function symmetricTypes(model: Model): readonly SymmetricType[] {
   const found: SymmetricType[] = [];
   const seen = new Set<object>();
-  const waiting: unknown[] = [model];
-  while (waiting.length > 0) {
-    const part = waiting.pop();
+  const stack: unknown[] = [model];
+  while (stack.length > 0) {
+    const part = stack.pop();
     if (typeof part !== "object" || part === null || seen.has(part)) continue;
     seen.add(part);
     if ("kind" in part && part.kind === "symmetric") found.push(part as SymmetricType);
     // Push in reverse, so that types are found in declaration order.
     const inner = Array.isArray(part) ? part : Object.values(part);
     const { span } = part as { readonly span?: Span };
-    for (let at = inner.length - 1; at >= 0; at--) if (inner[at] !== span) waiting.push(inner[at]);
+    for (let at = inner.length - 1; at >= 0; at--) if (inner[at] !== span) stack.push(inner[at]);
   }
   return found;
 }

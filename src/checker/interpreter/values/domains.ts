@@ -9,7 +9,7 @@ import type { Order } from "./order.ts";
 import { bagValue, type CaseValue, type MapOrBag, mapValue, none, some, type Value, variant } from "./values.ts";
 
 /** A type with more values than this is never enumerated. */
-export const mostValues = 2 ** 20;
+export const maxEnumeratedValues = 2 ** 20;
 
 /** Lists all values of a type, in order. Check `cardinality` first. */
 export function enumerate(type: Type, order: Order): readonly Value[] {
@@ -43,9 +43,9 @@ export function enumerate(type: Type, order: Order): readonly Value[] {
       );
     }
     case "seq":
-      return growing(enumerate(type.item, order), type.max, "any").map((items) => List(items));
+      return boundedLists(enumerate(type.item, order), type.max, "any").map((items) => List(items));
     case "bag":
-      return growing(enumerate(type.item, order), type.max, 0).map((items) => bagOf(items));
+      return boundedLists(enumerate(type.item, order), type.max, 0).map((items) => bagOf(items));
     case "symmetric":
       return type.members;
     case "process":
@@ -63,7 +63,8 @@ export function enumerate(type: Type, order: Order): readonly Value[] {
  */
 export function anyValue(type: Type, order: Order, choose: (of: number) => number): Value {
   const any = (inner: Type) => anyValue(inner, order, choose);
-  const few = (inner: Type, most: number) => Array.from({ length: choose(Math.min(most, 8) + 1) }, () => any(inner));
+  const few = (inner: Type, maxSize: number) =>
+    Array.from({ length: choose(Math.min(maxSize, 8) + 1) }, () => any(inner));
   switch (type.kind) {
     case "bool":
       return choose(2) === 1;
@@ -113,10 +114,10 @@ export function combinations(choices: readonly (readonly Value[])[]): readonly (
 }
 
 /** Lists the subsets of at most `maxSize` items, in the order of the binary numbers whose bits are their items. */
-function subsets(items: readonly Value[], most: number): readonly (readonly Value[])[] {
+function subsets(items: readonly Value[], maxSize: number): readonly (readonly Value[])[] {
   let lists: readonly (readonly Value[])[] = [[]];
   for (const item of items) {
-    lists = [...lists, ...lists.filter((list) => list.length < most).map((list) => [...list, item])];
+    lists = [...lists, ...lists.filter((list) => list.length < maxSize).map((list) => [...list, item])];
   }
   return lists;
 }
@@ -125,11 +126,11 @@ function subsets(items: readonly Value[], most: number): readonly (readonly Valu
  * Lists the sequences of at most `maxSize` items, each prefix before its extensions. With `step` 0, only non-decreasing
  * sequences are listed, which represent bags.
  */
-function growing(items: readonly Value[], most: number, step: 0 | "any"): readonly (readonly Value[])[] {
+function boundedLists(items: readonly Value[], maxSize: number, step: 0 | "any"): readonly (readonly Value[])[] {
   const lists: (readonly Value[])[] = [];
   const extend = (list: readonly Value[], from: number) => {
     lists.push(list);
-    if (list.length >= most) return;
+    if (list.length >= maxSize) return;
     for (let at = from; at < items.length; at++) extend([...list, items[at]!], step === "any" ? 0 : at + step);
   };
   extend([], 0);
@@ -143,7 +144,7 @@ export function bagOf(items: Iterable<Value>): MapOrBag {
 }
 
 /** Why a value does not fit its type. `path` leads to the offending part, and `reason` says what is wrong with it. */
-interface Misfit {
+interface TypeMismatch {
   readonly rule: "range" | "capacity";
   readonly path: string;
   readonly value: Value;
@@ -155,11 +156,11 @@ const fitting = new WeakMap<Type, WeakSet<object>>();
 const memberSets = new WeakMap<Type, ReadonlySet<Value>>();
 
 /** Checks `value` against `type`. Returns undefined if it fits. */
-export function misfit(type: Type, value: Value, order: Order): Misfit | undefined {
-  if (typeof value !== "object") return findMisfit(type, value, order);
+export function findTypeMismatch(type: Type, value: Value, order: Order): TypeMismatch | undefined {
+  if (typeof value !== "object") return computeTypeMismatch(type, value, order);
   let known = fitting.get(type);
   if (known?.has(value)) return undefined;
-  const found = findMisfit(type, value, order);
+  const found = computeTypeMismatch(type, value, order);
   if (found) return found;
   if (!known) {
     known = new WeakSet();
@@ -179,20 +180,22 @@ function isMember(type: Type, value: Value, order: Order): boolean {
   return members.has(value);
 }
 
-function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined {
-  const within = (inner: Type, part: Value, step: string): Misfit | undefined => {
-    const found = misfit(inner, part, order);
+function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismatch | undefined {
+  const within = (inner: Type, part: Value, step: string): TypeMismatch | undefined => {
+    const found = findTypeMismatch(inner, part, order);
     return found && { ...found, path: step + found.path };
   };
-  const first = <T>(parts: Iterable<T>, check: (part: T) => Misfit | undefined): Misfit | undefined => {
+  const first = <T>(parts: Iterable<T>, check: (part: T) => TypeMismatch | undefined): TypeMismatch | undefined => {
     for (const part of parts) {
       const found = check(part);
       if (found) return found;
     }
     return undefined;
   };
-  const over = (size: number, most: number): Misfit | undefined =>
-    size > most ? { rule: "capacity", path: "", value, words: `which exceeds its capacity of ${most}` } : undefined;
+  const over = (size: number, maxSize: number): TypeMismatch | undefined =>
+    size > maxSize
+      ? { rule: "capacity", path: "", value, words: `which exceeds its capacity of ${maxSize}` }
+      : undefined;
   switch (type.kind) {
     case "bool":
       return undefined;
@@ -227,7 +230,9 @@ function findMisfit(type: Type, value: Value, order: Order): Misfit | undefined 
       const list = value as List<Value>;
       // Skip items that are known to fit, because a log with thousands of entries is stored again on every append.
       const known = fitting.get(type.item);
-      const at = list.findIndex((item) => !known?.has(item as object) && misfit(type.item, item, order) !== undefined);
+      const at = list.findIndex(
+        (item) => !known?.has(item as object) && findTypeMismatch(type.item, item, order) !== undefined,
+      );
       return over(list.size, type.max) ?? (at < 0 ? undefined : within(type.item, list.get(at)!, `[${at + 1}]`));
     }
     case "bag": {

@@ -41,7 +41,7 @@ function hashOfMap(this: ImmutableMap<unknown, unknown> & Hashed): number {
  * Installs the hash functions for all Immutable collections in this process. Call it before any collections are
  * compared.
  */
-export function hashWell(): void {
+export function installHashFunctions(): void {
   if (ImmutableSet.prototype.hashCode === hashOfSet) return;
   Object.assign(ImmutableSet.prototype, { hashCode: hashOfSet });
   Object.assign(ImmutableMap.prototype, { hashCode: hashOfMap });

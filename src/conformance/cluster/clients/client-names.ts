@@ -7,7 +7,7 @@ import { randomBytes } from "node:crypto";
 import type { System } from "../node/system.ts";
 
 export class ClientNames {
-  readonly #life = `client-${randomBytes(4).toString("hex")}`;
+  readonly #sessionPrefix = `client-${randomBytes(4).toString("hex")}`;
   readonly #system: System;
   readonly #processes: readonly string[];
   readonly #taken = new Set<string>();
@@ -15,7 +15,7 @@ export class ClientNames {
 
   constructor(system: System) {
     this.#system = system;
-    this.#processes = system.outside.askers().flatMap(({ members }) => members);
+    this.#processes = system.outside.clientTypes().flatMap(({ members }) => members);
   }
 
   /** Marks a name as used. */
@@ -25,7 +25,7 @@ export class ClientNames {
 
   /** Returns an unused name, or undefined if the model has no more clients. */
   next(): string | undefined {
-    const free = this.#processes.length === 0 ? this.nameless() : this.#free[0];
+    const free = this.#processes.length === 0 ? this.anonymous() : this.#free[0];
     if (free !== undefined) this.#taken.add(free);
     return free;
   }
@@ -36,20 +36,20 @@ export class ClientNames {
   }
 
   /** A hint for when there are too few clients. */
-  get remedy(): string {
+  get shortageHint(): string {
     const { name, outside, sizes } = this.#system;
-    const [size] = outside.askers().flatMap((kind) => sizes.get(kind.name) ?? []);
+    const [size] = outside.clientTypes().flatMap((kind) => sizes.get(kind.name) ?? []);
     const has = `the number of clients in ${name} is ${this.#processes.length}`;
     return size === undefined ? `${has}, and no parameter changes it` : `${has} (raise it with \`--set ${size}=…\`)`;
   }
 
   /** Returns a fresh name for a client that is not a model process. */
-  nameless = (): string => `${this.#life}-${++this.#count}`;
+  anonymous = (): string => `${this.#sessionPrefix}-${++this.#count}`;
 
-  isNameless = (name: string): boolean => name.startsWith(this.#life);
+  isAnonymous = (name: string): boolean => name.startsWith(this.#sessionPrefix);
 
   /** Returns the name to use in histories, which must be unique across runs of this program. */
-  inHistory = (name: string): string => (this.isNameless(name) ? name : `${name}-${this.#life.slice(-8)}`);
+  inHistory = (name: string): string => (this.isAnonymous(name) ? name : `${name}-${this.#sessionPrefix.slice(-8)}`);
 
   get #free(): readonly string[] {
     return this.#processes.filter((name) => !this.#taken.has(name));

@@ -9,25 +9,25 @@ import type { RequestProgress } from "../node/request-tracker.ts";
 import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
-import { NodeLinks, type Reach } from "./node-links.ts";
+import { type ConnectionSettings, NodeLinks } from "./node-links.ts";
 
 /**
  * What a client receives: a message from a node, a confirmation of its request, or the reason why the request was
  * rejected.
  */
-type NodeAnswer = Written | Confirmation | { readonly problem: string };
+type NodeAnswer = NodeMessage | Confirmation | { readonly problem: string };
 /** A node of an earlier release sends `taken` alone. */
 type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
-interface Written {
+interface NodeMessage {
   readonly message: Json;
   readonly clock?: VectorClock;
 }
 
 const answerShape: Shape<NodeAnswer> = (value) => (isRecord(value) ? (value as NodeAnswer) : undefined);
 
-export interface CorrespondenceSettings {
+export interface ClientTransportSettings {
   readonly system: System;
-  readonly reach: Reach;
+  readonly reach: ConnectionSettings;
   /** Returns the trace of a client that acts as a model process, if it has one. */
   traceOf(name: string): NodeTrace | undefined;
   /** Receives every incoming message, for any client. */
@@ -37,11 +37,11 @@ export interface CorrespondenceSettings {
 }
 
 /** In milliseconds: how long a node has to confirm a request, and the polling interval. */
-const patience = { taking: 10_000, looking: 20 };
+const timing = { taking: 10_000, looking: 20 };
 
-export class Correspondence {
+export class ClientTransport {
   readonly links: NodeLinks<object, NodeAnswer>;
-  readonly #settings: CorrespondenceSettings;
+  readonly #settings: ClientTransportSettings;
   readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */
   readonly #waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
@@ -49,17 +49,17 @@ export class Correspondence {
   readonly #observers = new Map<number, (progress: RequestProgress) => void>();
   #lastId = 0;
 
-  constructor(settings: CorrespondenceSettings) {
+  constructor(settings: ClientTransportSettings) {
     this.#settings = settings;
     this.links = new NodeLinks(settings.system.name, settings.reach, answerShape);
   }
 
   /** Validates a request as the node would, so that an invalid one is never sent. */
-  problemWith({ to, message }: Outgoing): string | undefined {
+  validate({ to, message }: Outgoing): string | undefined {
     const { system } = this.#settings;
     const read = system.codec.read(system.codec.send(message));
     const { kinds = [] } = system.nodeCalled(to) ?? {};
-    return isRecord(read) ? system.outside.problemWithRequest(kinds, { ...read, type: message.type }) : undefined;
+    return isRecord(read) ? system.outside.validateRequest(kinds, { ...read, type: message.type }) : undefined;
   }
 
   /**
@@ -72,9 +72,9 @@ export class Correspondence {
     const node = system.nodeCalled(to)?.me.name ?? to;
     this.#listen(client);
     if (!this.links.reaches(node)) return false;
-    const trace = this.#isPlayed(client) ? traceOf(client) : undefined;
+    const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace && system.outside.isMessage(message.type))
-      trace.write(trace.place([{ action: null, msg: { sent: [viewOf({ to, message })] } }], undefined));
+      trace.write(trace.stamp([{ action: null, msg: { sent: [viewOf({ to, message })] } }], undefined));
     const clock = trace ? { clock: trace.clock } : {};
     return this.links.ask(node, client, {
       message: system.codec.send(message),
@@ -96,8 +96,8 @@ export class Correspondence {
   async ask(outgoing: Outgoing, observe: (progress: RequestProgress) => void): Promise<string | undefined> {
     const { to, message } = outgoing;
     const node = this.#settings.system.nodeCalled(to)?.me.name ?? to;
-    const end = performance.now() + Math.max(patience.taking, this.#settings.answerTimeout);
-    const pause = () => new Promise((resolve) => setTimeout(resolve, patience.looking));
+    const end = performance.now() + Math.max(timing.taking, this.#settings.answerTimeout);
+    const pause = () => new Promise((resolve) => setTimeout(resolve, timing.looking));
     let reply: { readonly problem: string | undefined } | undefined;
     const id = ++this.#lastId;
     const refuse = (problem: string) => {
@@ -124,7 +124,7 @@ export class Correspondence {
     this.links.close();
   }
 
-  #isPlayed = (name: string): boolean =>
+  #isModelProcess = (name: string): boolean =>
     [...this.#settings.system.clients.values()].some((members) => members.includes(name));
 
   #listen(client: string): void {
@@ -147,17 +147,17 @@ export class Correspondence {
     else this.#settings.reach.tell?.(`${node} rejected a request from ${client}: ${problem}`);
   }
 
-  #receive(client: string, from: string, { message: packed, clock }: Written): void {
+  #receive(client: string, from: string, { message: packed, clock }: NodeMessage): void {
     const { system, traceOf, hear } = this.#settings;
     const read = system.codec.read(packed);
     if (!isRecord(read) || typeof read.type !== "string") return;
     const sender = String(read.from);
     const message = { ...(read as TypedData), from: system.nodeCalled(sender)?.me.name === from ? sender : from };
-    const trace = this.#isPlayed(client) ? traceOf(client) : undefined;
+    const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace) {
       const isOfModel = system.outside.isMessage(message.type);
       const events = isOfModel ? [{ action: null, msg: { received: viewOf({ to: client, message }) } }] : [];
-      trace.write(trace.place(events, clock));
+      trace.write(trace.stamp(events, clock));
     }
     hear({ to: client, message });
   }

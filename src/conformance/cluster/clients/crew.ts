@@ -5,7 +5,7 @@
 import type { ObjectOperation } from "../../protocol/runtime/index.ts";
 import type { Worker } from "./worker.ts";
 
-export class Crew {
+export class WorkerPool {
   readonly #makeWorker: () => Worker | undefined;
   #all: readonly Worker[] = [];
   /** The client that performs the user's own operations, and may hold a lock for the user. */
@@ -17,29 +17,29 @@ export class Crew {
   }
 
   get workers(): readonly Worker[] {
-    return this.#all.filter(({ isSpent }) => !isSpent);
+    return this.#all.filter(({ isRetired }) => !isRetired);
   }
 
   /** Adds a new client. */
-  hire(): Worker | undefined {
+  add(): Worker | undefined {
     const worker = this.#makeWorker();
     if (worker) this.#all = [...this.workers, worker];
     return worker;
   }
 
   /** Retires a client whose name is now used for typed requests, since its state is no longer known. */
-  dismiss(name: string): void {
+  retire(name: string): void {
     this.#all = this.workers.filter((worker) => worker.name !== name);
   }
 
   /** Chooses a client for an operation. A lock is released by its holder, and acquired by a different client. */
-  oneFor({ kind }: ObjectOperation): Worker | undefined {
+  workerFor({ kind }: ObjectOperation): Worker | undefined {
     const sorted = [...this.workers].sort(
       (one, other) => Number(other === this.#chosen) - Number(one === this.#chosen),
     );
     const holder = sorted.find(({ holds }) => holds);
     const idle = sorted.find(({ holds }) => !holds);
-    const worker = (kind === "acquire" ? idle : (holder ?? idle)) ?? this.hire();
+    const worker = (kind === "acquire" ? idle : (holder ?? idle)) ?? this.add();
     if (!this.#chosen?.holds) this.#chosen = worker;
     return worker;
   }
@@ -50,8 +50,8 @@ export class Crew {
   }
 
   /** Returns `count` clients, or fewer if no more can be created. */
-  several(count: number): readonly Worker[] {
-    while (this.free.length < count && this.hire()) {}
+  take(count: number): readonly Worker[] {
+    while (this.free.length < count && this.add()) {}
     const found = this.free.slice(0, count);
     if (this.#chosen && found.includes(this.#chosen)) this.#chosen = undefined;
     return found;

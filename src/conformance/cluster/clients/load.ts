@@ -13,37 +13,37 @@ export interface LoadResult {
    * True if they were not started because no operation completed within a client's timeout; false if the clients ran
    * out.
    */
-  readonly isVain: boolean;
+  readonly isUnresponsive: boolean;
 }
 
 /** `addWorker` supplies a replacement for a client that got no answer. */
 export async function runLoad(
   operations: number,
   workers: readonly Worker[],
-  hire: () => Worker | undefined,
+  addWorker: () => Worker | undefined,
 ): Promise<LoadResult> {
-  let [left, done, unknown, passed, isVain] = [operations, 0, 0, 0, false];
+  let [left, done, unknown, skipped, isUnresponsive] = [operations, 0, 0, 0, false];
   const work = async (first: Worker) => {
-    for (let worker: Worker | undefined = first; worker && left > 0 && !isVain; ) {
+    for (let worker: Worker | undefined = first; worker && left > 0 && !isUnresponsive; ) {
       left--;
       const before = done;
       if ((await worker.perform()) !== undefined) done++;
-      else if (worker.isSpent) {
+      else if (worker.isRetired) {
         unknown++;
-        isVain ||= done === before;
-      } else passed++;
-      if (worker.isSpent && left > 0 && !isVain) worker = hire();
+        isUnresponsive ||= done === before;
+      } else skipped++;
+      if (worker.isRetired && left > 0 && !isUnresponsive) worker = addWorker();
     }
   };
   const ends = await Promise.allSettled(
     workers.map((worker) =>
       work(worker).catch((problem) => {
         // An error in the workload affects all clients, so stop them all.
-        isVain = true;
+        isUnresponsive = true;
         throw problem;
       }),
     ),
   );
   for (const end of ends) if (end.status === "rejected") throw end.reason;
-  return { done, unknown, passed, left, isVain };
+  return { done, unknown, passed: skipped, left, isUnresponsive };
 }

@@ -7,7 +7,7 @@ import { record, type Shape, text } from "../outside/shape.ts";
 export type Listener<Answer> = (from: string, answer: Answer) => void;
 
 /** The nodes of a system, and how to connect to them. */
-export interface Reach {
+export interface ConnectionSettings {
   readonly addresses: ReadonlyMap<string, Address>;
   /** The shared secret that nodes require of every connection. */
   readonly key: Uint8Array;
@@ -19,19 +19,19 @@ export interface Reach {
 export class NodeLinks<Request, Answer> {
   readonly nodes: readonly string[];
   readonly #protocol: string;
-  readonly #reach: Reach;
+  readonly #reach: ConnectionSettings;
   readonly #shape: Shape<{ readonly client: string; readonly answer: Answer }>;
   readonly #links = new Map<string, Link>();
   readonly #listeners = new Map<string, Listener<Answer>>();
   readonly #cuts = new Map<string, number>();
   #closed = false;
 
-  constructor(protocol: string, reach: Reach, answer: Shape<Answer>) {
+  constructor(protocol: string, reach: ConnectionSettings, answer: Shape<Answer>) {
     this.#protocol = protocol;
     this.#reach = reach;
     this.nodes = [...reach.addresses.keys()];
     this.#shape = record({ client: text, answer }) as Shape<{ readonly client: string; readonly answer: Answer }>;
-    for (const [node, address] of reach.addresses) this.#links.set(node, this.#call(node, address));
+    for (const [node, address] of reach.addresses) this.#links.set(node, this.#connect(node, address));
   }
 
   /** The nodes that may answer: those not known to have exited. Empty after `close`. */
@@ -49,7 +49,7 @@ export class NodeLinks<Request, Answer> {
   /** Reconnects immediately if the node is known to be running but is not connected. Returns whether it did. */
   seek(node: string): boolean {
     if (this.reaches(node) || !this.#reach.isRunning?.(node)) return false;
-    this.#links.get(node)?.hurry();
+    this.#links.get(node)?.reconnectNow();
     return true;
   }
 
@@ -69,7 +69,7 @@ export class NodeLinks<Request, Answer> {
     for (const link of this.#links.values()) link.close();
   }
 
-  #call(node: string, address: Address): Link {
+  #connect(node: string, address: Address): Link {
     const hello = { protocol: this.#protocol, client: true } as const;
     return new Link(address, this.#reach.key, hello, {
       down: () => this.#cuts.set(node, this.cutsOf(node) + 1),

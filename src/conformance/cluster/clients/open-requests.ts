@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Outgoing } from "../../protocol/runtime/index.ts";
 import type { RequestProgress } from "../node/request-tracker.ts";
-import type { Correspondence } from "./correspondence.ts";
+import type { ClientTransport } from "./correspondence.ts";
 import type { FailedRequest } from "./shell.ts";
 
 /** What the model says about a type of request. */
@@ -18,7 +18,7 @@ export type RequestKind =
   | "command";
 
 export interface OpenRequestSettings {
-  readonly correspondence: Correspondence;
+  readonly transport: ClientTransport;
   /** Called only for requests that are not answered at once, because it may search the model. */
   kindOf(type: string): RequestKind;
   /** Milliseconds. */
@@ -54,10 +54,10 @@ export class OpenRequests {
   async send(command: string, outgoing: Outgoing): Promise<string | undefined> {
     const request: OpenRequest = { command, outgoing, progressAt: 0, cuts: 0, isAnswered: false };
     this.#open.push(request);
-    const problem = await this.#settings.correspondence.ask(outgoing, (progress) => {
+    const problem = await this.#settings.transport.ask(outgoing, (progress) => {
       request.progress = { ...progress, problem: request.progress?.problem ?? progress.problem };
       request.progressAt = performance.now();
-      request.cuts = this.#settings.correspondence.cutsOf(outgoing.to);
+      request.cuts = this.#settings.transport.cutsOf(outgoing.to);
     });
     if (problem === undefined) await this.#waitWhile(() => this.#delaysNextCommand(request));
     const failure =
@@ -119,13 +119,11 @@ export class OpenRequests {
   #needsAnswer = (request: OpenRequest): boolean => !request.isAnswered && this.#kindOf(request) === "answered";
 
   #hasTimer = ({ outgoing, progress, cuts }: OpenRequest, longest: number): boolean =>
-    progress?.timer !== undefined &&
-    progress.timer <= longest &&
-    this.#settings.correspondence.cutsOf(outgoing.to) === cuts;
+    progress?.timer !== undefined && progress.timer <= longest && this.#settings.transport.cutsOf(outgoing.to) === cuts;
 
   #isRecent = ({ progressAt }: OpenRequest): boolean => performance.now() - progressAt < gracePeriod;
 
-  #canBeAnswered = (): boolean => this.#settings.correspondence.links.living.length > 0;
+  #canBeAnswered = (): boolean => this.#settings.transport.links.living.length > 0;
 
   async #waitWhile(condition: () => boolean): Promise<void> {
     if (!condition()) return;

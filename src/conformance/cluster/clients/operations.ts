@@ -57,5 +57,5 @@ export function operationOf(
 function fieldsOf(kind: string, object: ClientObject): readonly string[] | undefined {
   if (typeof object !== "string") return object.find(({ name }) => name === kind)?.parameters.map(({ name }) => name);
   const found = commands[object].map(([line]) => line.split(" ")).find(([first]) => first === kind);
-  return found?.slice(1).map((place) => fieldOf[place]!);
+  return found?.slice(1).map((placeholder) => fieldOf[placeholder]!);
 }

@@ -14,7 +14,7 @@ export interface WrittenRequest {
 export function requestOf(
   words: readonly string[],
   system: System,
-  somebody: string,
+  defaultSender: string,
 ): WrittenRequest | string | undefined {
   const [first = "", ...others] = words;
   const named = first.endsWith(":") ? first.slice(0, -1) : undefined;
@@ -22,17 +22,18 @@ export function requestOf(
   if (type === undefined || named === "") return undefined;
   const last = rest.at(-1);
   const given = system.nodeCalled(last ?? "") ? last : undefined;
-  const told = given === undefined ? rest : rest.slice(0, -1);
-  const fields = told.map((word) => /^([\p{L}_][\p{L}\p{N}_]*)=(.*)$/u.exec(word));
-  const strange = told.find((_word, at) => !fields[at]);
-  const meant = system.outside.misspelt(type);
-  if (strange === undefined && meant !== undefined) return `unknown request \`${type}\`: did you mean \`${meant}\`?`;
+  const fieldWords = given === undefined ? rest : rest.slice(0, -1);
+  const fields = fieldWords.map((word) => /^([\p{L}_][\p{L}\p{N}_]*)=(.*)$/u.exec(word));
+  const invalidWord = fieldWords.find((_word, at) => !fields[at]);
+  const suggestion = system.outside.misspelt(type);
+  if (invalidWord === undefined && suggestion !== undefined)
+    return `unknown request \`${type}\`: did you mean \`${suggestion}\`?`;
   const { senders, receivers } = system.outside.correspondents(type);
-  if (strange !== undefined && receivers.length === 0) return undefined;
-  if (strange !== undefined)
-    return strange === last
-      ? `there is no node \`${strange}\`: ${type} can be sent to ${receivers.join(", ")}`
-      : `\`${strange}\` is not a field: write fields as \`NAME=VALUE\``;
+  if (invalidWord !== undefined && receivers.length === 0) return undefined;
+  if (invalidWord !== undefined)
+    return invalidWord === last
+      ? `there is no node \`${invalidWord}\`: ${type} can be sent to ${receivers.join(", ")}`
+      : `\`${invalidWord}\` is not a field: write fields as \`NAME=VALUE\``;
   // A request that the model does not have needs an explicit sender and recipient.
   if (receivers.length === 0 && (named === undefined || given === undefined)) return undefined;
   if (named !== undefined && senders.length > 0 && !senders.includes(named))
@@ -40,7 +41,7 @@ export function requestOf(
   const to = given ?? (receivers.length === 1 ? receivers[0] : undefined);
   if (to === undefined) return `name the recipient, as in \`${[...words, receivers[0]].join(" ")}\``;
   const values = fields.map((field) => [field?.[1], valueOfWord(field?.[2] ?? "")]);
-  return { to, message: { ...Object.fromEntries(values), type, from: named ?? senders[0] ?? somebody } };
+  return { to, message: { ...Object.fromEntries(values), type, from: named ?? senders[0] ?? defaultSender } };
 }
 
 /** Parses a word as JSON, or else as a string. `-` means `null`. */

@@ -2,7 +2,7 @@
 
 import type { OperationLine } from "../../../base/log/index.ts";
 import type { TypedData } from "../../protocol/runtime/index.ts";
-import type { Reach } from "./node-links.ts";
+import type { ConnectionSettings } from "./node-links.ts";
 
 export interface Shell {
   /** Each command's syntax and description. */
@@ -34,7 +34,7 @@ export interface Feedback {
   readonly hint?: string | undefined;
 }
 
-export interface ShellSettings extends Reach {
+export interface ShellSettings extends ConnectionSettings {
   /** Receives the history of invocations and completions. */
   log(line: OperationLine): void;
 }

@@ -5,12 +5,17 @@
 
 import type { Json } from "../../../base/log/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
-import { Complaint, type ObjectOperation, type Outgoing, type TypedData } from "../../protocol/runtime/index.ts";
+import {
+  ImplementationError,
+  type ObjectOperation,
+  type Outgoing,
+  type TypedData,
+} from "../../protocol/runtime/index.ts";
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
-import { Correspondence } from "./correspondence.ts";
-import { Crew } from "./crew.ts";
+import { ClientTransport } from "./correspondence.ts";
+import { WorkerPool } from "./crew.ts";
 import { runLoad } from "./load.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
@@ -29,7 +34,7 @@ export interface SystemShellSettings extends ShellSettings {
   readonly answerTimeout?: number | undefined;
 }
 
-const usualClients = 10;
+const defaultClients = 10;
 const defaultAnswerTimeout = 10_000;
 
 export function createSystemShell(protocol: Protocol, system: System, settings: SystemShellSettings): Shell {
@@ -41,12 +46,12 @@ class SystemShell implements Shell {
   readonly #protocol: Protocol;
   readonly #system: System;
   readonly #settings: SystemShellSettings;
-  readonly #correspondence: Correspondence;
+  readonly #transport: ClientTransport;
   readonly #requests: OpenRequests;
   readonly #names: ClientNames;
   /** The senders of typed requests. Their answers are printed. */
-  readonly #askers = new Set<string>();
-  readonly #crew = new Crew(() => this.#worker());
+  readonly #typedSenders = new Set<string>();
+  readonly #workers = new WorkerPool(() => this.#worker());
   /** For each node that `query` has asked: the client used, and the last answer. */
   readonly #queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
   #written = 0;
@@ -59,8 +64,8 @@ class SystemShell implements Shell {
     for (const name of settings.played ?? []) this.#names.take(name);
     const { traceOf, log: _, kindOf = () => "one-way", answerTimeout = defaultAnswerTimeout, ...reach } = settings;
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
-    this.#correspondence = new Correspondence({ system, reach, traceOf, hear, answerTimeout });
-    this.#requests = new OpenRequests({ correspondence: this.#correspondence, kindOf, answerTimeout });
+    this.#transport = new ClientTransport({ system, reach, traceOf, hear, answerTimeout });
+    this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
     const { workload } = protocol;
     const { object } = system;
     this.commands = [
@@ -86,18 +91,18 @@ class SystemShell implements Shell {
     }
     if (workload && !object && verb === "run" && numbers.length === 0)
       return this.#guarded(() => this.#operate(undefined));
-    const request = requestOf(words, this.#system, this.#names.nameless());
+    const request = requestOf(words, this.#system, this.#names.anonymous());
     if (request === undefined) return undefined;
     const refuse = async (problem: string): Promise<Feedback> => ({ lines: [problem], mistaken: true });
     if (typeof request === "string") return refuse(request);
-    const problem = this.#correspondence.problemWith(request);
+    const problem = this.#transport.validate(request);
     return problem === undefined ? this.#ask(words.join(" "), request) : refuse(problem);
   }
 
   async query(node: string, type: string): Promise<TypedData | undefined> {
-    const query = { client: this.#queries.get(node)?.client ?? this.#names.nameless(), answer: undefined };
+    const query = { client: this.#queries.get(node)?.client ?? this.#names.anonymous(), answer: undefined };
     this.#queries.set(node, query);
-    await this.#correspondence.ask({ to: node, message: { type, from: query.client } }, () => {});
+    await this.#transport.ask({ to: node, message: { type, from: query.client } }, () => {});
     return query.answer;
   }
 
@@ -110,24 +115,24 @@ class SystemShell implements Shell {
   }
 
   close(): void {
-    this.#correspondence.close();
+    this.#transport.close();
   }
 
   async #ask(command: string, request: Outgoing): Promise<Feedback> {
     const { from } = request.message;
-    this.#askers.add(from);
+    this.#typedSenders.add(from);
     this.#names.take(from);
-    this.#crew.dismiss(from);
+    this.#workers.retire(from);
     const failure = await this.#requests.send(command, request);
     return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
   }
 
   /** Performs one operation or, without one, a client's whole workload. */
   async #operate(operation: ObjectOperation | undefined): Promise<Feedback> {
-    const worker = operation ? this.#crew.oneFor(operation) : this.#crew.hire();
+    const worker = operation ? this.#workers.workerFor(operation) : this.#workers.add();
     if (!worker) return this.#refuse(1, 0);
     const result = await worker.perform(operation);
-    if (result === undefined && !worker.isSpent)
+    if (result === undefined && !worker.isRetired)
       return { lines: ["the workload skips this operation: no request was sent"], mistaken: true };
     return result === undefined
       ? { lines: ["no answer: the operation may or may not have taken effect"], unknown: true }
@@ -136,13 +141,15 @@ class SystemShell implements Shell {
 
   /** By default, uses `defaultClients` clients, or as many as are available. */
   async #load(operations: number, clients: number | undefined): Promise<Feedback> {
-    const room = this.#crew.free.length + this.#names.left;
-    if (room < (clients ?? 1)) return this.#refuse(clients ?? 1, room);
+    const available = this.#workers.free.length + this.#names.left;
+    if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
-    const workers = this.#crew.several(clients ?? Math.min(usualClients, room));
-    const { done, unknown, passed, left, isVain } = await runLoad(operations, workers, () => this.#crew.hire());
+    const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
+    const { done, unknown, passed, left, isUnresponsive } = await runLoad(operations, workers, () =>
+      this.#workers.add(),
+    );
     const seconds = (performance.now() - from) / 1000;
-    const why = isVain ? "the nodes stopped answering" : `no client is left: ${this.#names.remedy}`;
+    const why = isUnresponsive ? "the nodes stopped answering" : `no client is left: ${this.#names.shortageHint}`;
     const rest = left === 0 ? "" : `, ${left} not started because ${why}`;
     const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
     const rate = Math.round(done / seconds);
@@ -153,7 +160,7 @@ class SystemShell implements Shell {
   }
 
   #refuse(wanted: number, free: number): Feedback {
-    const hint = `${this.#names.remedy}; a client is unavailable if it sent a typed request, got no answer, holds a lock or has a trace from an earlier run`;
+    const hint = `${this.#names.shortageHint}; a client is unavailable if it sent a typed request, got no answer, holds a lock or has a trace from an earlier run`;
     const needs = wanted === 1 ? "a client" : `${wanted} clients`;
     return {
       lines: [`this needs ${needs}, but ${free === 0 ? "none" : `only ${free}`} ${free > 1 ? "are" : "is"} available`],
@@ -174,25 +181,25 @@ class SystemShell implements Shell {
       workload: workload as never,
       object,
       nodes: system.nodes[0]?.me.nodes ?? {},
-      everybody: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
+      recipients: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
       random: Math.random,
       fresh: () => ++this.#written,
     };
-    return new Worker(client, this.#correspondence, (line) =>
+    return new Worker(client, this.#transport, (line) =>
       settings.log({ ...line, client: this.#names.inHistory(line.client) }),
     );
   }
 
   #hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
-    for (const worker of this.#crew.workers) worker.hear(outgoing);
+    for (const worker of this.#workers.workers) worker.hear(outgoing);
     for (const query of this.#queries.values()) if (query.client === to) query.answer = message;
-    if (!this.#askers.has(to)) return;
+    if (!this.#typedSenders.has(to)) return;
     this.#requests.noteAnswer(to);
     const { type, from, ...fields } = message;
-    const told = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-    const receiver = this.#names.isNameless(to) ? [] : [to];
-    this.#settings.tell?.([`${from}:`, type, ...told, ...receiver].join(" "));
+    const fieldTexts = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    const receiver = this.#names.isAnonymous(to) ? [] : [to];
+    this.#settings.tell?.([`${from}:`, type, ...fieldTexts, ...receiver].join(" "));
   }
 
   /** Reports errors in the workload as ordinary feedback. */
@@ -200,7 +207,7 @@ class SystemShell implements Shell {
     try {
       return await work();
     } catch (problem) {
-      if (!(problem instanceof Complaint)) throw problem;
+      if (!(problem instanceof ImplementationError)) throw problem;
       return { lines: [problem.message, ...problem.details], unknown: true };
     }
   }

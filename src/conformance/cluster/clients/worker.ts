@@ -1,51 +1,51 @@
 /** A client that runs the protocol's workload in real time, one operation at a time. */
 import type { Json, OperationLine } from "../../../base/log/index.ts";
 import {
-  type ClientMove,
+  type ClientAction,
   type ClientSettings,
-  Complaint,
+  ImplementationError,
   type ObjectOperation,
-  OperationDraw,
+  OperationGenerator,
   type Outgoing,
   WorkloadClient,
 } from "../../protocol/runtime/index.ts";
-import type { Correspondence } from "./correspondence.ts";
+import type { ClientTransport } from "./correspondence.ts";
 
 /**
  * The milliseconds between attempts to reach a node, and the number of attempts after which the answer timeout starts
  * anyway.
  */
-const [betweenTries, mostTries] = [20, 50];
+const [retryInterval, maxTries] = [20, 50];
 
 export class Worker {
   readonly name: string;
   /** The outcome of its last operation is unknown, so it performs no more. */
-  isSpent = false;
+  isRetired = false;
   readonly #client: WorkloadClient;
-  readonly #draw: OperationDraw | undefined;
+  readonly #draw: OperationGenerator | undefined;
   #wanted: ObjectOperation | undefined;
-  readonly #correspondence: Correspondence;
+  readonly #transport: ClientTransport;
   readonly #log: (line: OperationLine) => void;
-  #patience: NodeJS.Timeout | undefined;
-  #again: NodeJS.Timeout | undefined;
+  #timeoutTimer: NodeJS.Timeout | undefined;
+  #retryTimer: NodeJS.Timeout | undefined;
   #finish: (result: Json | undefined) => void = () => {};
   #fail: (problem: unknown) => void = () => {};
 
   constructor(
-    settings: Omit<ClientSettings, "wishes" | "operations">,
-    correspondence: Correspondence,
+    settings: Omit<ClientSettings, "operationSource" | "operations">,
+    transport: ClientTransport,
     log: (line: OperationLine) => void,
   ) {
     const { name, object, random, fresh } = settings;
     this.name = name;
-    const draw = object && new OperationDraw(object, random, fresh);
+    const draw = object && new OperationGenerator(object, random, fresh);
     this.#draw = draw;
     const wishes = draw && {
       next: () => this.#wanted ?? draw.next(),
-      ended: (...end: Parameters<OperationDraw["ended"]>) => draw.ended(...end),
+      ended: (...end: Parameters<OperationGenerator["ended"]>) => draw.ended(...end),
     };
-    this.#client = new WorkloadClient({ ...settings, wishes, operations: Number.POSITIVE_INFINITY });
-    this.#correspondence = correspondence;
+    this.#client = new WorkloadClient({ ...settings, operationSource: wishes, operations: Number.POSITIVE_INFINITY });
+    this.#transport = transport;
     this.#log = log;
   }
 
@@ -68,17 +68,17 @@ export class Worker {
   }
 
   hear(outgoing: Outgoing): void {
-    this.#act(() => this.#client.hear(outgoing));
+    this.#act(() => this.#client.receive(outgoing));
   }
 
-  #act(move: () => ClientMove | undefined): void {
+  #act(move: () => ClientAction | undefined): void {
     try {
       const next = move();
-      if (next) this.#carryOut(next);
+      if (next) this.#execute(next);
     } catch (problem) {
-      clearTimeout(this.#patience);
-      clearTimeout(this.#again);
-      this.isSpent = true;
+      clearTimeout(this.#timeoutTimer);
+      clearTimeout(this.#retryTimer);
+      this.isRetired = true;
       this.#fail(problem);
     }
   }
@@ -88,29 +88,30 @@ export class Worker {
    * started is still being connected.
    */
   #deliver(ask: Outgoing, within: number | undefined, tries = 0): void {
-    const isSent = this.#correspondence.send(ask);
-    const isComing = !isSent && tries < mostTries && this.#correspondence.seek(ask.to);
+    const isSent = this.#transport.send(ask);
+    const isComing = !isSent && tries < maxTries && this.#transport.seek(ask.to);
     if (!isComing) this.#wait(within);
-    if (!isSent) this.#again = setTimeout(() => this.#deliver(ask, within, tries + 1), betweenTries);
+    if (!isSent) this.#retryTimer = setTimeout(() => this.#deliver(ask, within, tries + 1), retryInterval);
   }
 
   #wait(within: number | undefined): void {
-    if (this.#patience !== undefined || within === undefined) return;
+    if (this.#timeoutTimer !== undefined || within === undefined) return;
     // If no node is running, give up immediately.
-    const isVain = this.#correspondence.links.living.length === 0;
-    this.#patience = setTimeout(() => this.#act(() => this.#client.giveUp()), isVain ? 0 : within);
+    const isHopeless = this.#transport.links.living.length === 0;
+    this.#timeoutTimer = setTimeout(() => this.#act(() => this.#client.timeOut()), isHopeless ? 0 : within);
   }
 
-  #carryOut({ told, ask, within }: ClientMove): void {
-    clearTimeout(this.#patience);
-    clearTimeout(this.#again);
-    this.#patience = undefined;
-    const problem = ask && this.#correspondence.problemWith(ask);
-    if (problem !== undefined) throw new Complaint(`the workload sent ${ask?.to} an invalid request: ${problem}`);
-    for (const line of told) this.#log(line);
-    this.isSpent ||= told.some(({ operation }) => operation === "info");
+  #execute({ historyLines, ask, within }: ClientAction): void {
+    clearTimeout(this.#timeoutTimer);
+    clearTimeout(this.#retryTimer);
+    this.#timeoutTimer = undefined;
+    const problem = ask && this.#transport.validate(ask);
+    if (problem !== undefined)
+      throw new ImplementationError(`the workload sent ${ask?.to} an invalid request: ${problem}`);
+    for (const line of historyLines) this.#log(line);
+    this.isRetired ||= historyLines.some(({ operation }) => operation === "info");
     if (ask) this.#deliver(ask, within);
     else this.#wait(within);
-    if (within === undefined) this.#finish(told.find(({ operation }) => operation === "ok")?.result);
+    if (within === undefined) this.#finish(historyLines.find(({ operation }) => operation === "ok")?.result);
   }
 }

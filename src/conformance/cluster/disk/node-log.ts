@@ -53,7 +53,7 @@ export interface NodeLog<R> {
   /** The size of the log in bytes. */
   readonly size: number;
   /** Atomically replaces all records with one, which must be equivalent to them. */
-  condense(record: R): void;
+  compact(record: R): void;
   close(): void;
 }
 
@@ -121,9 +121,9 @@ export function readNodeLog<R>(
 
   const [entries, starts]: [Entry<R>[], Start[]] = [[], []];
   const known = either(startShape, record({ record: shape, events: list(lineShape) }));
-  for (const [place, content] of rest.entries()) {
+  for (const [index, content] of rest.entries()) {
     const item = known(content);
-    if (!item) return refuse(`has a record that is not valid for ${identity.protocol}: record ${place + 2}`);
+    if (!item) return refuse(`has a record that is not valid for ${identity.protocol}: record ${index + 2}`);
     if ("start" in item) starts.push(item.start);
     else entries.push(item as Entry<R>);
   }
@@ -168,7 +168,7 @@ export function openNodeLog<R>(
     get size() {
       return length;
     },
-    condense(content) {
+    compact(content) {
       const records = [found ?? identity, ...begun.map((start) => ({ start })), { record: content, events: [] }];
       const bytes = Buffer.concat(records.map((one) => encodeRecord(one, 0)));
       storage.replace(bytes);

@@ -13,14 +13,14 @@
 import { crc32 } from "node:zlib";
 import type { Json } from "../../../base/log/index.ts";
 
-const headLength = 16;
+const headerLength = 16;
 
 export function encodeRecord(content: unknown, synced: number): Buffer {
   const text = Buffer.from(JSON.stringify(content), "utf8");
-  const bytes = Buffer.allocUnsafe(headLength + text.length);
+  const bytes = Buffer.allocUnsafe(headerLength + text.length);
   bytes.writeUInt32LE(text.length, 4);
   bytes.writeBigUInt64LE(BigInt(synced), 8);
-  text.copy(bytes, headLength);
+  text.copy(bytes, headerLength);
   bytes.writeUInt32LE(crc32(bytes.subarray(4)), 0);
   return bytes;
 }
@@ -64,14 +64,14 @@ export function scanRecords(bytes: Buffer): Scan {
 }
 
 function recordAt(bytes: Buffer, at: number) {
-  if (at + headLength > bytes.length) return undefined;
+  if (at + headerLength > bytes.length) return undefined;
   const length = bytes.readUInt32LE(at + 4);
-  const end = at + headLength + length;
+  const end = at + headerLength + length;
   const synced = bytes.readBigUInt64LE(at + 8);
   if (length === 0 || end > bytes.length || synced > BigInt(at)) return undefined;
   if (crc32(bytes.subarray(at + 4, end)) !== bytes.readUInt32LE(at)) return undefined;
   try {
-    const content = JSON.parse(bytes.toString("utf8", at + headLength, end)) as Json;
+    const content = JSON.parse(bytes.toString("utf8", at + headerLength, end)) as Json;
     return { content, end, synced: Number(synced) };
   } catch {
     return undefined;
@@ -80,7 +80,7 @@ function recordAt(bytes: Buffer, at: number) {
 
 /** Whether a later record was written after the data at `bad` had been synced. */
 function relyingRecordAfter(bytes: Buffer, bad: number): boolean {
-  for (let at = bad + 1; at + headLength <= bytes.length; at++) {
+  for (let at = bad + 1; at + headerLength <= bytes.length; at++) {
     const record = recordAt(bytes, at);
     if (record && record.synced > bad) return true;
   }

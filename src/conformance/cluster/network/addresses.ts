@@ -51,15 +51,15 @@ export function parsePeers(given: string): readonly Peer[] | Failure {
 export function addressesOf(peers: readonly Peer[], names: readonly string[]): ReadonlyMap<string, Address> | Failure {
   const found = new Map<string, Address>();
   const usage = (failure: string, hint?: string): Failure => ({ about: "usage", failure, hint });
-  for (const [place, { name = names[place], address }] of peers.entries()) {
+  for (const [index, { name = names[index], address }] of peers.entries()) {
     if (name === undefined || !names.includes(name))
       return usage(
         `\`${name}\` is not the name of a node`,
         `with ${peers.length} nodes, the names are ${names.join(", ")}`,
       );
     if (found.has(name)) return usage(`\`${name}\` has two addresses`);
-    const twin = [...found].find(([, other]) => showAddress(other) === showAddress(address));
-    if (twin) return usage(`${twin[0]} and ${name} have the same address`);
+    const duplicate = [...found].find(([, other]) => showAddress(other) === showAddress(address));
+    if (duplicate) return usage(`${duplicate[0]} and ${name} have the same address`);
     found.set(name, address);
   }
   return new Map(names.flatMap((name) => [[name, found.get(name)] as const]).filter(isPresent));

@@ -8,51 +8,51 @@ import type { Json } from "../../../base/log/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import { type Failure, reasonOf } from "../outside/failure.ts";
 import { type Address, showAddress } from "./addresses.ts";
-import { Channel, longest, type Patience, patience } from "./channel.ts";
+import { Channel, maxValueSize, type Timeouts, timeouts } from "./channel.ts";
 import { type Greeted, receiveHello } from "./hello.ts";
 
 /** Sends an answer over a client's connection. */
 export type Answer = (value: unknown) => void;
 
-export interface Visitors {
+export interface ConnectionHandlers {
   /** Handles a peer's value. Returns false if it is not a valid message. */
   message(from: string, value: Json): boolean;
   /** Handles a client's value. Returns false if it is not a valid request. */
   request(value: Json, answer: Answer): boolean;
   /** A client program has connected and can receive answers. */
-  came?(answer: Answer): void;
+  connected?(answer: Answer): void;
   /** The connection for these answers has closed. */
-  left(answer: Answer): void;
+  disconnected(answer: Answer): void;
   /** A peer's connection has closed, and no newer one has replaced it. */
   lost?(peer: string): void;
   tell(text: string): void;
 }
 
-export interface Quotas extends Patience {
+export interface Quotas extends Timeouts {
   /** The maximum numbers of unidentified connections and of client connections. Each peer has one connection. */
   readonly strangers: number;
   readonly clients: number;
   /** The maximum bytes of answers that a client has not read. */
   readonly waiting: number;
 }
-const usual: Quotas = { ...patience, strangers: 64, clients: 256, waiting: 1024 * 1024 };
+const defaultQuotas: Quotas = { ...timeouts, strangers: 64, clients: 256, waiting: 1024 * 1024 };
 
-export class Entrance {
+export class NodeServer {
   readonly #identity: Identity;
   readonly #key: Uint8Array;
-  readonly #visitors: Visitors;
+  readonly #handlers: ConnectionHandlers;
   readonly #limits: Quotas;
   readonly #server: Server;
   /** In order of arrival. */
   readonly #strangers = new Set<Socket>();
   readonly #clients = new Set<Socket>();
   readonly #peers = new Map<string, Socket>();
-  readonly #told = new Set<string>();
+  readonly #logged = new Set<string>();
 
-  constructor(identity: Identity, key: Uint8Array, visitors: Visitors, limits: Quotas = usual) {
+  constructor(identity: Identity, key: Uint8Array, handlers: ConnectionHandlers, limits: Quotas = defaultQuotas) {
     this.#identity = identity;
     this.#key = key;
-    this.#visitors = visitors;
+    this.#handlers = handlers;
     this.#limits = limits;
     this.#server = createServer({ noDelay: true }, (socket) => this.#greet(socket));
   }
@@ -72,7 +72,7 @@ export class Entrance {
   }
 
   /** The current numbers of connections. */
-  get visits(): { readonly strangers: number; readonly clients: number; readonly peers: number } {
+  get connectionCounts(): { readonly strangers: number; readonly clients: number; readonly peers: number } {
     return { strangers: this.#strangers.size, clients: this.#clients.size, peers: this.#peers.size };
   }
 
@@ -85,9 +85,9 @@ export class Entrance {
     let caller: Greeted | undefined;
     const answer: Answer = (value) => {
       // Disconnect a client that does not read its answers; it will retry.
-      if (!channel.send(value, longest.client, this.#limits.waiting)) socket.destroy();
+      if (!channel.send(value, maxValueSize.client, this.#limits.waiting)) socket.destroy();
     };
-    socket.on("close", () => this.#visitors.left(answer));
+    socket.on("close", () => this.#handlers.disconnected(answer));
     const channel = new Channel(
       socket,
       "called",
@@ -96,11 +96,11 @@ export class Entrance {
         proved: () => {},
         value: (value) => {
           if (caller === undefined) caller = this.#admit(channel, value, answer);
-          else if (!this.#handOn(caller, value, answer)) this.#cutOff(channel, caller);
+          else if (!this.#dispatch(caller, value, answer)) this.#disconnect(channel, caller);
         },
         failed: (why) => {
-          if (why === "other-key") this.#tellOnce("rejected a connection that does not know the key");
-          if (why === "nonsense") this.#cutOff(channel, caller);
+          if (why === "other-key") this.#logOnce("rejected a connection that does not know the key");
+          if (why === "nonsense") this.#disconnect(channel, caller);
         },
       },
       this.#limits,
@@ -123,19 +123,19 @@ export class Entrance {
       this.#peers.get(caller.name)?.destroy();
       this.#peers.set(caller.name, socket);
     }
-    channel.welcome(longest[caller.kind]);
-    channel.send({ welcome: this.#identity.node }, longest.greeting, this.#limits.waiting);
-    if (caller.kind === "client") this.#visitors.came?.(answer);
+    channel.welcome(maxValueSize[caller.kind]);
+    channel.send({ welcome: this.#identity.node }, maxValueSize.greeting, this.#limits.waiting);
+    if (caller.kind === "client") this.#handlers.connected?.(answer);
     return caller;
   }
 
-  #handOn(caller: Greeted, value: Json, answer: Answer): boolean {
-    return caller.kind === "peer" ? this.#visitors.message(caller.name, value) : this.#visitors.request(value, answer);
+  #dispatch(caller: Greeted, value: Json, answer: Answer): boolean {
+    return caller.kind === "peer" ? this.#handlers.message(caller.name, value) : this.#handlers.request(value, answer);
   }
 
-  #cutOff(channel: Channel, caller: Greeted | undefined): void {
+  #disconnect(channel: Channel, caller: Greeted | undefined): void {
     const who = caller?.kind === "peer" ? caller.name : "a client";
-    if (caller) this.#visitors.tell(`${who} sent invalid data; connection closed`);
+    if (caller) this.#handlers.tell(`${who} sent invalid data; connection closed`);
     channel.end({ refused: "invalid data" });
   }
 
@@ -145,14 +145,14 @@ export class Entrance {
     for (const [name, known] of this.#peers) {
       if (known !== socket) continue;
       this.#peers.delete(name);
-      this.#visitors.lost?.(name);
+      this.#handlers.lost?.(name);
     }
     socket.destroy();
   }
 
   /** Logs a message only once, so that repeated connection attempts do not flood the terminal. */
-  #tellOnce(text: string): void {
-    if (!this.#told.has(text)) this.#visitors.tell(text);
-    this.#told.add(text);
+  #logOnce(text: string): void {
+    if (!this.#logged.has(text)) this.#handlers.tell(text);
+    this.#logged.add(text);
   }
 }

@@ -12,7 +12,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Json } from "../../../base/log/index.ts";
 
-const head = 4 + 32;
+const headerLength = 4 + 32;
 
 /** Computes the HMACs for one direction, in sequence. */
 class Sealer {
@@ -24,9 +24,9 @@ class Sealer {
   }
 
   next(text: Uint8Array): Buffer {
-    const place = Buffer.alloc(8);
-    place.writeBigUInt64BE(this.#count++);
-    return createHmac("sha256", this.#key).update(place).update(text).digest();
+    const sequenceNumber = Buffer.alloc(8);
+    sequenceNumber.writeBigUInt64BE(this.#count++);
+    return createHmac("sha256", this.#key).update(sequenceNumber).update(text).digest();
   }
 }
 
@@ -38,29 +38,29 @@ export class FrameWriter {
   }
 
   /** Returns undefined if the value exceeds the size limit, since the other side would close the connection. */
-  encode(value: unknown, longest: number): Buffer | undefined {
+  encode(value: unknown, maxSize: number): Buffer | undefined {
     const text = Buffer.from(JSON.stringify(value), "utf8");
-    if (text.length > longest) return undefined;
-    const frame = Buffer.allocUnsafe(head + text.length);
+    if (text.length > maxSize) return undefined;
+    const frame = Buffer.allocUnsafe(headerLength + text.length);
     frame.writeUInt32BE(text.length, 0);
     this.#sealer.next(text).copy(frame, 4);
-    text.copy(frame, head);
+    text.copy(frame, headerLength);
     return frame;
   }
 }
 
 export class FrameReader {
   /** The maximum value size; a larger announced length ends reading. It may change between values. */
-  longest: number;
+  maxSize: number;
   readonly #sealer: Sealer;
-  #space = Buffer.alloc(0);
+  #buffer = Buffer.alloc(0);
   #from = 0;
   #to = 0;
   #isBroken = false;
 
-  constructor(key: Uint8Array, longest: number) {
+  constructor(key: Uint8Array, maxSize: number) {
     this.#sealer = new Sealer(key);
-    this.longest = longest;
+    this.maxSize = maxSize;
   }
 
   /** Whether a value has been partly received. */
@@ -73,19 +73,19 @@ export class FrameReader {
     if (this.#isBroken) return;
     this.#take(piece);
     while (!this.#isBroken && this.#to - this.#from >= 4) {
-      const size = this.#space.readUInt32BE(this.#from);
-      if (size > this.longest) {
+      const size = this.#buffer.readUInt32BE(this.#from);
+      if (size > this.maxSize) {
         this.#isBroken = true;
         yield undefined;
         return;
       }
-      const [start, end] = [this.#from + head, this.#from + head + size];
+      const [start, end] = [this.#from + headerLength, this.#from + headerLength + size];
       if (end > this.#to) return;
-      const text = this.#space.subarray(start, end);
-      const isSealed = timingSafeEqual(this.#sealer.next(text), this.#space.subarray(this.#from + 4, start));
+      const text = this.#buffer.subarray(start, end);
+      const isSealed = timingSafeEqual(this.#sealer.next(text), this.#buffer.subarray(this.#from + 4, start));
       const value = isSealed ? parse(text) : undefined;
       this.#from = end;
-      if (this.#from === this.#to) [this.#space, this.#from, this.#to] = [Buffer.alloc(0), 0, 0];
+      if (this.#from === this.#to) [this.#buffer, this.#from, this.#to] = [Buffer.alloc(0), 0, 0];
       this.#isBroken = value === undefined;
       yield value;
     }
@@ -96,13 +96,13 @@ export class FrameReader {
    * lengths.
    */
   #take(piece: Uint8Array): void {
-    if (this.#to + piece.length > this.#space.length) {
-      const held = this.#space.subarray(this.#from, this.#to);
+    if (this.#to + piece.length > this.#buffer.length) {
+      const held = this.#buffer.subarray(this.#from, this.#to);
       const larger = Buffer.allocUnsafe(2 * (held.length + piece.length));
       held.copy(larger);
-      [this.#space, this.#from, this.#to] = [larger, 0, held.length];
+      [this.#buffer, this.#from, this.#to] = [larger, 0, held.length];
     }
-    this.#space.set(piece, this.#to);
+    this.#buffer.set(piece, this.#to);
     this.#to += piece.length;
   }
 }

@@ -15,7 +15,7 @@ import { createHmac, timingSafeEqual } from "node:crypto";
 
 export type Role = "caller" | "called";
 
-export interface Hand {
+export interface HandshakeParams {
   readonly role: Role;
   readonly key: Uint8Array;
   /** 32 random bytes that were never used before. */
@@ -36,35 +36,35 @@ export type Progress =
   /** `stranger`: the other side uses a different protocol. `other-key`: it uses this one, but does not know the key. */
   | { readonly kind: "refused"; readonly why: "stranger" | "other-key" };
 
-const sign = Buffer.from("lockstep/2 hello", "latin1");
+const magic = Buffer.from("lockstep/2 hello", "latin1");
 const sizes = { nonce: 32, proof: 32 };
-const hello = sign.length + sizes.nonce;
+const hello = magic.length + sizes.nonce;
 
-export function shakeHands({ role, key, nonce }: Hand, heard: Buffer): Progress {
-  const own = Buffer.concat([sign, nonce]);
+export function handshake({ role, key, nonce }: HandshakeParams, received: Buffer): Progress {
+  const own = Buffer.concat([magic, nonce]);
   // Reject a different protocol at the first wrong byte.
-  const begun = Math.min(heard.length, sign.length);
-  if (!heard.subarray(0, begun).equals(sign.subarray(0, begun))) return { kind: "refused", why: "stranger" };
-  if (heard.length < hello) return { kind: "waiting", says: role === "caller" ? own : Buffer.alloc(0) };
+  const begun = Math.min(received.length, magic.length);
+  if (!received.subarray(0, begun).equals(magic.subarray(0, begun))) return { kind: "refused", why: "stranger" };
+  if (received.length < hello) return { kind: "waiting", says: role === "caller" ? own : Buffer.alloc(0) };
 
-  const other = heard.subarray(sign.length, hello);
+  const other = received.subarray(magic.length, hello);
   const nonces = role === "caller" ? [nonce, other] : [other, nonce];
   const derive = (purpose: string): Buffer => {
     const hmac = createHmac("sha256", key).update(`lockstep/2 ${purpose}\0`, "latin1");
     for (const one of nonces) hmac.update(one);
     return hmac.digest();
   };
-  const says = Buffer.concat([own, derive(`proof of the ${role}`)]);
+  const output = Buffer.concat([own, derive(`proof of the ${role}`)]);
   const used = hello + sizes.proof;
   // The caller sends its proof only after verifying the other side's.
-  if (heard.length < used) return { kind: "waiting", says: role === "caller" ? own : says };
+  if (received.length < used) return { kind: "waiting", says: role === "caller" ? own : output };
 
   const others: Role = role === "caller" ? "called" : "caller";
-  if (!timingSafeEqual(heard.subarray(hello, used), derive(`proof of the ${others}`)))
+  if (!timingSafeEqual(received.subarray(hello, used), derive(`proof of the ${others}`)))
     return { kind: "refused", why: "other-key" };
   return {
     kind: "proved",
-    says,
+    says: output,
     session: { sending: derive(`words of the ${role}`), receiving: derive(`words of the ${others}`) },
     used,
   };

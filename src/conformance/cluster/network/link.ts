@@ -5,7 +5,7 @@
 import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
 import type { Address } from "./addresses.ts";
-import { Channel, longest } from "./channel.ts";
+import { Channel, maxValueSize } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
 
 export interface LinkEvents {
@@ -18,12 +18,12 @@ export interface LinkEvents {
 }
 
 /** The initial and maximum delay between connection attempts, in milliseconds. */
-const waits = { first: 20, longest: 1000 };
+const backoff = { first: 20, longest: 1000 };
 /**
  * The maximum number of buffered bytes. Further messages to a receiver that is not reading are dropped, since they
  * would be stale.
  */
-const mostWaiting = 8 * 1024 * 1024;
+const maxWaiting = 8 * 1024 * 1024;
 
 const failures = {
   stranger: "the program at that address is not a Lockstep node",
@@ -38,7 +38,7 @@ export class Link {
   readonly #events: LinkEvents;
   #channel: Channel | undefined;
   #retry: NodeJS.Timeout | undefined;
-  #wait = waits.first;
+  #delay = backoff.first;
   #open = false;
   #closed = false;
   #lastRefusal: string | undefined;
@@ -48,7 +48,7 @@ export class Link {
     this.#key = key;
     this.#hello = hello;
     this.#events = events;
-    this.#call();
+    this.#dial();
   }
 
   get isUp(): boolean {
@@ -57,15 +57,15 @@ export class Link {
 
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown): boolean {
-    const most = "client" in this.#hello ? longest.client : longest.peer;
-    return this.#open && this.#channel?.send(frame, most, mostWaiting) === true;
+    const maxFrameSize = "client" in this.#hello ? maxValueSize.client : maxValueSize.peer;
+    return this.#open && this.#channel?.send(frame, maxFrameSize, maxWaiting) === true;
   }
 
   /** Reconnects immediately if a retry is pending. */
-  hurry(): void {
+  reconnectNow(): void {
     if (this.#retry === undefined || this.#closed) return;
     clearTimeout(this.#retry);
-    this.#call();
+    this.#dial();
   }
 
   close(): void {
@@ -74,27 +74,27 @@ export class Link {
     this.#channel?.socket.destroy();
   }
 
-  #call(): void {
+  #dial(): void {
     this.#retry = undefined;
     const socket = connect({ ...this.#address, noDelay: true });
-    socket.on("close", () => this.#cut());
+    socket.on("close", () => this.#handleClose());
     const channel = new Channel(socket, "caller", this.#key, {
-      proved: () => channel.send(this.#hello, longest.greeting, mostWaiting),
-      value: (value) => (this.#open ? this.#events.frame?.(value) : this.#answered(channel, value)),
+      proved: () => channel.send(this.#hello, maxValueSize.greeting, maxWaiting),
+      value: (value) => (this.#open ? this.#events.frame?.(value) : this.#handleWelcome(channel, value)),
       failed: (why) => this.#refuse(channel, failures[why]),
     });
     this.#channel = channel;
   }
 
-  #answered(channel: Channel, value: Json): void {
+  #handleWelcome(channel: Channel, value: Json): void {
     const answer = welcomeShape(value) ?? { refused: failures.nonsense };
     if ("refused" in answer) {
       this.#refuse(channel, answer.refused);
       return;
     }
-    channel.welcome(longest.client);
+    channel.welcome(maxValueSize.client);
     this.#open = true;
-    this.#wait = waits.first;
+    this.#delay = backoff.first;
     this.#lastRefusal = undefined;
     this.#events.up?.();
   }
@@ -102,17 +102,17 @@ export class Link {
   #refuse(channel: Channel, reason: string): void {
     if (reason !== this.#lastRefusal) this.#events.refused?.(reason);
     this.#lastRefusal = reason;
-    this.#wait = waits.longest;
+    this.#delay = backoff.longest;
     channel.socket.destroy();
   }
 
-  #cut(): void {
-    const was = this.#open;
+  #handleClose(): void {
+    const wasOpen = this.#open;
     this.#open = false;
     if (this.#closed) return;
-    if (was) this.#events.down?.();
+    if (wasOpen) this.#events.down?.();
     // Add jitter, so that nodes that were disconnected together do not reconnect together.
-    this.#retry = setTimeout(() => this.#call(), this.#wait * (0.5 + Math.random()));
-    this.#wait = Math.min(waits.longest, this.#wait * 2);
+    this.#retry = setTimeout(() => this.#dial(), this.#delay * (0.5 + Math.random()));
+    this.#delay = Math.min(backoff.longest, this.#delay * 2);
   }
 }

@@ -4,13 +4,13 @@ import type { Answer } from "../network/entrance.ts";
 /**
  * The maximum number of client names to remember. Clients switch to new names, so the least recently used are evicted.
  */
-const most = 10_000;
+const maxClientNames = 10_000;
 
-export class Clientele {
+export class ClientRegistry {
   readonly #answers = new Map<string, Answer>();
   readonly #programs = new Set<Answer>();
 
-  welcome(answer: Answer): void {
+  addConnection(answer: Answer): void {
     this.#programs.add(answer);
   }
 
@@ -18,11 +18,11 @@ export class Clientele {
     this.#answers.delete(client);
     this.#answers.set(client, answer);
     const [oldest] = this.#answers.keys();
-    if (oldest !== undefined && this.#answers.size > most) this.#answers.delete(oldest);
+    if (oldest !== undefined && this.#answers.size > maxClientNames) this.#answers.delete(oldest);
   }
 
   /** Removes a connection that has closed. */
-  forget(answer: Answer): void {
+  removeConnection(answer: Answer): void {
     this.#programs.delete(answer);
     for (const [client, known] of this.#answers) if (known === answer) this.#answers.delete(client);
   }

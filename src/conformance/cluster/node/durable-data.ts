@@ -4,7 +4,13 @@
  */
 
 import type { Json } from "../../../base/log/index.ts";
-import { Complaint, type DiskData, diskAfter, isRecord, type StepPart } from "../../protocol/runtime/index.ts";
+import {
+  type DiskData,
+  diskAfter,
+  ImplementationError,
+  isRecord,
+  type StepPart,
+} from "../../protocol/runtime/index.ts";
 import type { DurableLine, NodeLog } from "../disk/node-log.ts";
 import { either, record, type Shape } from "../outside/shape.ts";
 import type { Codec } from "./encoding.ts";
@@ -17,8 +23,8 @@ const json: Shape<Json> = (value) => value as Json | undefined;
 export const writtenShape: Shape<Written> = either(record({ change: json }), record({ disk: json }));
 
 /** A log is compacted once it exceeds both this many bytes and this multiple of the size of its content. */
-const least = 256 * 1024;
-const mostTimes = 4;
+const minCompactionBytes = 256 * 1024;
+const maxGrowthFactor = 4;
 
 export class DurableData {
   readonly #log: NodeLog<Written>;
@@ -36,11 +42,14 @@ export class DurableData {
       if (isRecord(found) && "disk" in written) return found;
       if (isRecord(found) && isRecord(found.store) && isRecord(found.append))
         return diskAfter(before, { kind: "store", fields: found.store, items: found.append });
-      throw new Complaint(`record ${at + 1} of its log cannot be decoded`, [
+      throw new ImplementationError(`record ${at + 1} of its log cannot be decoded`, [
         "if it was written with a different `encoding`, give the node a new data folder",
       ]);
     }, {});
-    this.#limit = log.size > least ? mostTimes * JSON.stringify(codec.store(this.#disk)).length : least;
+    this.#limit =
+      log.size > minCompactionBytes
+        ? maxGrowthFactor * JSON.stringify(codec.store(this.#disk)).length
+        : minCompactionBytes;
   }
 
   get content(): DiskData {
@@ -56,8 +65,8 @@ export class DurableData {
     const codec = this.#codec;
     // The trace lines of earlier records are already in the trace, so compaction may drop them.
     if (log.size > this.#limit) {
-      log.condense({ disk: codec.store(this.#disk) });
-      this.#limit = Math.max(least, mostTimes * log.size);
+      log.compact({ disk: codec.store(this.#disk) });
+      this.#limit = Math.max(minCompactionBytes, maxGrowthFactor * log.size);
     }
     log.append({ record: { change: codec.store({ store: fields, append: items }) }, events: lines });
     log.sync();

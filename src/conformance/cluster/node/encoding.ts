@@ -2,7 +2,7 @@
  * Serializes a protocol's data for the network and the disk: as JSON by default, or with the protocol's own `encoding`.
  */
 import type { Json } from "../../../base/log/index.ts";
-import { Complaint, dataText, traceValue } from "../../protocol/runtime/index.ts";
+import { canonicalText, ImplementationError, traceValue } from "../../protocol/runtime/index.ts";
 
 export interface Encoding {
   encode(value: unknown): Uint8Array;
@@ -34,7 +34,9 @@ function bytesCodec({ encode, decode }: Encoding): Codec {
     try {
       return Buffer.from(encode(value)).toString("base64");
     } catch (problem) {
-      throw new Complaint(`the protocol's \`encode\` throws ${String(problem)}`, [`value  ${dataText(value, "data")}`]);
+      throw new ImplementationError(`the protocol's \`encode\` throws ${String(problem)}`, [
+        `value  ${canonicalText(value, "data")}`,
+      ]);
     }
   };
   return {
@@ -52,18 +54,19 @@ function bytesCodec({ encode, decode }: Encoding): Codec {
 }
 
 /** Rejects values that JSON would silently lose. */
-function checkPlain(value: unknown, place: string): void {
+function checkPlain(value: unknown, path: string): void {
   if (value === null || value === undefined || typeof value === "string" || typeof value === "boolean") return;
   if (typeof value === "number" && Number.isFinite(value)) return;
   if (Array.isArray(value)) {
-    for (const [at, item] of value.entries()) checkPlain(item ?? null, `${place}[${at}]`);
+    for (const [at, item] of value.entries()) checkPlain(item ?? null, `${path}[${at}]`);
     return;
   }
   const kind = typeof value === "object" ? Object.getPrototypeOf(value) : undefined;
   if (kind !== Object.prototype && kind !== null)
-    throw new Complaint(`${place} cannot store ${dataText(value, place)}, because JSON cannot represent it`, [
-      "store arrays and plain objects, or give the protocol an `encoding`",
-    ]);
+    throw new ImplementationError(
+      `${path} cannot store ${canonicalText(value, path)}, because JSON cannot represent it`,
+      ["store arrays and plain objects, or give the protocol an `encoding`"],
+    );
   for (const [name, item] of Object.entries(value as object))
-    checkPlain(item, place === "the disk" ? name : `${place}.${name}`);
+    checkPlain(item, path === "the disk" ? name : `${path}.${name}`);
 }

@@ -7,7 +7,7 @@ import { isRecord, type TypedData } from "../../protocol/runtime/index.ts";
 import { fields, natural, optional, record, type Shape, shortText, truth } from "../outside/shape.ts";
 import type { System, SystemNode } from "./system.ts";
 
-export interface Heard {
+export interface ReceivedInput {
   readonly input: TypedData & { readonly from: string };
   readonly clock?: VectorClock | undefined;
   /** Whether the client wants an acknowledgement when the request has been processed. */
@@ -17,49 +17,49 @@ export interface Heard {
 }
 
 /** The maximum length of a client name. */
-const longestName = 200;
+const maxNameLength = 200;
 const anything: Shape<unknown> = (value) => value;
 
-export class Gate {
+export class InputValidator {
   readonly #system: System;
   readonly #own: SystemNode;
   readonly #clock: Shape<VectorClock | undefined>;
 
   constructor(system: System, own: SystemNode) {
-    const everybody = Object.values<readonly string[]>(own.me.nodes).flat();
+    const allProcesses = Object.values<readonly string[]>(own.me.nodes).flat();
     this.#system = system;
     this.#own = own;
-    this.#clock = optional(fields(everybody, natural));
+    this.#clock = optional(fields(allProcesses, natural));
   }
 
   /**
    * Validates a message from another node, sent as one of that node's processes. Returns the reason if it is invalid.
    */
-  message(value: unknown, node: string): Heard | string {
-    const heard = this.#read(value);
-    if (typeof heard === "string") return heard;
-    const { from } = heard.input;
+  message(value: unknown, node: string): ReceivedInput | string {
+    const received = this.#read(value);
+    if (typeof received === "string") return received;
+    const { from } = received.input;
     if (this.#system.nodeCalled(from)?.me.name !== node) return `it claims to come from ${from}`;
-    return this.#system.outside.problemWithMessage(this.#own.kinds, heard.input) ?? heard;
+    return this.#system.outside.validateMessage(this.#own.kinds, received.input) ?? received;
   }
 
   /**
    * Validates a client request. Returns the reason if it is invalid, or undefined if the value is not a request at all.
    */
-  request(value: unknown): Heard | { readonly client: string; readonly problem: string } | undefined {
-    const asked = record({ client: shortText(longestName), request: anything })(value);
+  request(value: unknown): ReceivedInput | { readonly client: string; readonly problem: string } | undefined {
+    const asked = record({ client: shortText(maxNameLength), request: anything })(value);
     if (!asked) return undefined;
     const { client, request } = asked;
     if (this.#system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
-    const heard = this.#read(request);
+    const received = this.#read(request);
     const problem =
-      typeof heard === "string" || heard.input.from !== client
+      typeof received === "string" || received.input.from !== client
         ? "it is not a valid request from this client"
-        : this.#system.outside.problemWithRequest(this.#own.kinds, heard.input);
-    return problem === undefined ? (heard as Heard) : { client, problem };
+        : this.#system.outside.validateRequest(this.#own.kinds, received.input);
+    return problem === undefined ? (received as ReceivedInput) : { client, problem };
   }
 
-  #read(value: unknown): Heard | string {
+  #read(value: unknown): ReceivedInput | string {
     const found = record({ message: anything, clock: this.#clock, confirm: optional(truth), id: optional(natural) })(
       value,
     );

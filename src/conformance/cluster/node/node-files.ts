@@ -25,7 +25,7 @@ import type { Shape } from "../outside/shape.ts";
 import { NodeTrace } from "../traces/node-trace.ts";
 import { NodeTraces } from "../traces/node-traces.ts";
 
-export interface NodePlaces {
+export interface NodeFileOptions {
   readonly folder: string;
   /**
    * The trace file. If absent, no trace is written. A node that implements several processes writes a sibling file for
@@ -65,22 +65,22 @@ export function storedIdentity(folder: string): Identity | Failure | undefined {
  * one that it is named after.
  */
 export function openNodeFiles<R>(
-  places: NodePlaces,
+  options: NodeFileOptions,
   identity: Identity,
   shape: Shape<R>,
   processes: readonly string[],
   header: (about: string) => HeaderLine,
 ): NodeFiles<R> | Failure {
-  const { folder } = places;
+  const { folder } = options;
   const release = attempt("data", `cannot use \`${folder}\``, () => lockFolder(folder));
   if (isFailure(release)) return release;
-  const opened = open(places, identity, shape, processes, header);
+  const opened = open(options, identity, shape, processes, header);
   if (isFailure(opened)) release();
   return isFailure(opened) ? opened : { ...opened, release };
 }
 
 function open<R>(
-  { folder, trace: traceFile, loseUnsynced, legacy, tell }: NodePlaces,
+  { folder, trace: traceFile, loseUnsynced, legacy, tell }: NodeFileOptions,
   identity: Identity,
   shape: Shape<R>,
   processes: readonly string[],

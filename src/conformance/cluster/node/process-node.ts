@@ -4,10 +4,10 @@
  */
 import type { VectorClock } from "../../../base/log/index.ts";
 import {
-  Complaint,
   type DiskData,
-  type Ground,
+  ImplementationError,
   LiveNode,
+  type NodeBackend,
   type Outgoing,
   type StepPart,
   type Timer,
@@ -18,20 +18,20 @@ import {
 } from "../../protocol/runtime/index.ts";
 import type { DurableLine, Identity, NodeLog, Start } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
-import { type Answer, Entrance } from "../network/entrance.ts";
+import { type Answer, NodeServer } from "../network/entrance.ts";
 import { Link } from "../network/link.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
-import { Clientele } from "./clientele.ts";
+import { ClientRegistry } from "./clientele.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
-import { Gate, type Heard } from "./gate.ts";
+import { InputValidator, type ReceivedInput } from "./gate.ts";
 import { RequestTracker } from "./request-tracker.ts";
 import type { System, SystemNode } from "./system.ts";
 import { Timers } from "./timers.ts";
 
 /** The resources and settings that a node runs with. */
-export interface Equipment {
+export interface NodeResources {
   readonly system: System;
   readonly own: SystemNode;
   readonly identity: Identity;
@@ -47,55 +47,55 @@ export interface Equipment {
   tell(line: string): void;
 }
 
-export class ProcessNode implements Ground {
+export class ProcessNode implements NodeBackend {
   /** Resolves when the node has stopped, with the failure that stopped it, if any. Rejects on an internal error. */
   readonly ended: Promise<Failure | undefined>;
-  readonly #equipment: Equipment;
+  readonly #resources: NodeResources;
   readonly #name: string;
   readonly #live: LiveNode;
-  readonly #gate: Gate;
+  readonly #validator: InputValidator;
   readonly #data: DurableData;
   readonly #timers: Timers;
   /** The input to deliver when a timer fires, by timer key. */
-  readonly #due = new Map<string, TypedData>();
-  readonly #entrance: Entrance;
+  readonly #timerInputs = new Map<string, TypedData>();
+  readonly #entrance: NodeServer;
   readonly #links = new Map<string, Link>();
-  readonly #clients = new Clientele();
+  readonly #clients = new ClientRegistry();
   readonly #requests = new RequestTracker();
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
   #end: (failure: Failure | undefined) => void = () => {};
   #fail: (error: unknown) => void = () => {};
   #hasBegun = false;
   #stopped = false;
 
   /** Throws an `ImplementationError` if the log cannot be decoded. */
-  constructor(equipment: Equipment) {
-    const { own, identity, key, system, log, trace, tell } = equipment;
-    this.#equipment = equipment;
+  constructor(resources: NodeResources) {
+    const { own, identity, key, system, log, trace, tell } = resources;
+    this.#resources = resources;
     this.#name = own.me.name;
     this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
-    this.#gate = new Gate(system, own);
+    this.#validator = new InputValidator(system, own);
     this.#data = new DurableData(log, system.codec);
     this.ended = new Promise((resolve, reject) => {
       this.#end = resolve;
       this.#fail = reject;
     });
     this.#timers = new Timers((key) => {
-      const input = this.#due.get(key);
-      this.#due.delete(key);
+      const input = this.#timerInputs.get(key);
+      this.#timerInputs.delete(key);
       if (input) this.#requests.runTimer(key, () => this.#take({ input }, false));
     });
-    this.#entrance = new Entrance(identity, key, {
-      message: (from, value) => this.#hearPeer(from, value),
+    this.#entrance = new NodeServer(identity, key, {
+      message: (from, value) => this.#onPeerMessage(from, value),
       request: (value, answer) => {
-        const heard = this.#gate.request(value);
-        if (!heard) return false;
-        if ("problem" in heard) answer({ client: heard.client, answer: { problem: heard.problem } });
-        else this.#hearClient(heard, answer);
+        const received = this.#validator.request(value);
+        if (!received) return false;
+        if ("problem" in received) answer({ client: received.client, answer: { problem: received.problem } });
+        else this.#onClientRequest(received, answer);
         return true;
       },
-      came: (answer) => this.#clients.welcome(answer),
-      left: (answer) => this.#clients.forget(answer),
+      connected: (answer) => this.#clients.addConnection(answer),
+      disconnected: (answer) => this.#clients.removeConnection(answer),
       lost: (peer) => this.#reportFailure(peer),
       tell,
     });
@@ -103,7 +103,7 @@ export class ProcessNode implements Ground {
 
   /** Starts listening, recovers the state from disk, and connects to the other nodes. */
   async begin(): Promise<Failure | undefined> {
-    const { addresses, log, start, system } = this.#equipment;
+    const { addresses, log, start, system } = this.#resources;
     const address = addresses.get(this.#name);
     const failure = address ? await this.#entrance.listen(address) : undefined;
     if (failure) return failure;
@@ -117,7 +117,7 @@ export class ProcessNode implements Ground {
         if (me.name !== this.#name && other) this.#links.set(me.name, this.#call(me.name, other));
       }
       this.#hasBegun = true;
-      this.#live.carryOut(this.#live.ask({ type, from: this.#name }));
+      this.#live.apply(this.#live.computeStep({ type, from: this.#name }));
       return undefined;
     } catch (problem) {
       return this.#failureOf(problem);
@@ -127,10 +127,10 @@ export class ProcessNode implements Ground {
   /** Shuts down cleanly. Nothing needs to be synced, because no message depends on data that is not yet durable. */
   stop(failure?: Failure): void {
     if (this.#stopped) return;
-    this.#silence();
+    this.#disconnect();
     try {
-      this.#equipment.trace?.close();
-      this.#equipment.log.close();
+      this.#resources.trace?.close();
+      this.#resources.log.close();
       this.#end(failure);
     } catch (error) {
       this.#end(failure ?? failureOf("trace", `${this.#name} cannot finish its trace`, error));
@@ -139,11 +139,11 @@ export class ProcessNode implements Ground {
 
   /** Stops as if the process were killed, without writing or closing anything. */
   crash(): void {
-    this.#silence();
+    this.#disconnect();
     this.#end(undefined);
   }
 
-  #silence(): void {
+  #disconnect(): void {
     this.#stopped = true;
     this.#timers.stopAll();
     this.#entrance.close();
@@ -151,7 +151,7 @@ export class ProcessNode implements Ground {
   }
 
   #call(peer: string, address: Address): Link {
-    const { identity, key, tell } = this.#equipment;
+    const { identity, key, tell } = this.#resources;
     const { protocol, nodes } = identity;
     const hello = { protocol, nodes, from: this.#name, to: peer };
     return new Link(address, key, hello, {
@@ -166,17 +166,17 @@ export class ProcessNode implements Ground {
 
   // ------------------------------------------------------------------------------------------------------ inputs
 
-  #hearPeer(from: string, value: unknown): boolean {
-    const heard = this.#gate.message(value, from);
-    if (typeof heard === "string") this.#tellOnce(`rejects a message from ${from}: ${heard}`);
-    else this.#take(heard, true);
-    return typeof heard !== "string";
+  #onPeerMessage(from: string, value: unknown): boolean {
+    const received = this.#validator.message(value, from);
+    if (typeof received === "string") this.#reportOnce(`rejects a message from ${from}: ${received}`);
+    else this.#take(received, true);
+    return typeof received !== "string";
   }
 
-  #hearClient(heard: Heard, answer: Answer): void {
-    const { input, confirm, id } = heard;
+  #onClientRequest(received: ReceivedInput, answer: Answer): void {
+    const { input, confirm, id } = received;
     this.#clients.remember(input.from, answer);
-    const step = () => this.#take(heard, this.#equipment.system.outside.isMessage(input.type));
+    const step = () => this.#take(received, this.#resources.system.outside.isMessage(input.type));
     const report = (progress: object) => {
       if (confirm && !this.#stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
     };
@@ -189,7 +189,7 @@ export class ProcessNode implements Ground {
    * one does not. Either direction counts, because it may be the only one established so far.
    */
   #reportFailure(peer: string): void {
-    const report = this.#equipment.own.code.detector?.(peer);
+    const report = this.#resources.own.code.detector?.(peer);
     if (report) this.#take({ input: { ...report, from: this.#name } }, false);
   }
 
@@ -198,22 +198,22 @@ export class ProcessNode implements Ground {
    * threw.
    */
   #take(
-    { input, clock }: Heard | { readonly input: TypedData; readonly clock?: VectorClock },
+    { input, clock }: ReceivedInput | { readonly input: TypedData; readonly clock?: VectorClock },
     isMessage: boolean,
   ): string | undefined {
     if (this.#stopped || !this.#hasBegun) return undefined;
     // Receiving a message establishes causality, even if it changes nothing.
-    if (clock) this.#equipment.trace?.hear(clock);
-    let call: ReturnType<LiveNode["ask"]> | undefined;
+    if (clock) this.#resources.trace?.mergeClock(clock);
+    let call: ReturnType<LiveNode["computeStep"]> | undefined;
     try {
-      call = this.#live.ask(input);
+      call = this.#live.computeStep(input);
       if (call.after !== call.before) this.#requests.noteEffect();
-      this.#live.carryOut(call, isMessage);
+      this.#live.apply(call, isMessage);
     } catch (problem) {
-      if (!call && problem instanceof Complaint) {
+      if (!call && problem instanceof ImplementationError) {
         // The step had no effect, so treat the input as lost.
-        this.#tellOnce([this.#ownWords(problem), ...problem.details].join("; "));
-        return this.#ownWords(problem);
+        this.#reportOnce([this.#withoutNodeName(problem), ...problem.details].join("; "));
+        return this.#withoutNodeName(problem);
       }
       this.#halt(problem);
     }
@@ -222,16 +222,16 @@ export class ProcessNode implements Ground {
 
   /** Stops the node immediately. After a disk error, it must not continue as if the write were durable. */
   #halt(problem: unknown): void {
-    this.#silence();
+    this.#disconnect();
     try {
       this.#end(this.#failureOf(problem));
-    } catch (mistake) {
-      this.#fail(mistake);
+    } catch (internalError) {
+      this.#fail(internalError);
     }
   }
 
   #failureOf(problem: unknown): Failure {
-    if (problem instanceof Complaint)
+    if (problem instanceof ImplementationError)
       return { about: "protocol", failure: problem.message, hint: problem.details.join("; ") || undefined };
     if (problem instanceof Error && "syscall" in problem)
       return failureOf("data", `${this.#name} cannot write its data`, problem);
@@ -239,65 +239,65 @@ export class ProcessNode implements Ground {
   }
 
   /** Removes the node's name from the start of a message, because status lines already show it. */
-  #ownWords({ message }: Complaint): string {
+  #withoutNodeName({ message }: ImplementationError): string {
     const name = this.#name;
     const own = [`${name}: `, `${name} `].find((beginning) => message.startsWith(beginning)) ?? "";
     return message.slice(own.length);
   }
 
   /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */
-  #tellOnce(text: string): void {
-    if (!this.#told.has(text)) this.#equipment.tell(text);
-    this.#told.add(text);
+  #reportOnce(text: string): void {
+    if (!this.#reported.has(text)) this.#resources.tell(text);
+    this.#reported.add(text);
   }
 
   // ------------------------------------------------------------------------------------------------ step effects
 
   isUp(): boolean {
-    if (!this.#stopped && this.#equipment.crashPoint()) this.crash();
+    if (!this.#stopped && this.#resources.crashPoint()) this.crash();
     return !this.#stopped;
   }
 
   write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void {
-    const lines = notes.flatMap((note) => this.#place(note));
+    const lines = notes.flatMap((note) => this.#stamp(note));
     this.#requests.noteEffect();
     this.#data.write(change, disk, lines);
-    if (lines.length > 0 && this.isUp()) this.#equipment.trace?.write(lines);
+    if (lines.length > 0 && this.isUp()) this.#resources.trace?.write(lines);
   }
 
   note(note: TraceNote): void {
-    this.#equipment.trace?.write(this.#place(note));
+    this.#resources.trace?.write(this.#stamp(note));
   }
 
   send({ to, message }: Outgoing): void {
-    const { system, trace } = this.#equipment;
+    const { system, trace } = this.#resources;
     const node = system.nodeCalled(to);
     // A node that implements several processes needs to know which one is the receiver.
-    const told = node && node.kinds.length > 1 ? { ...message, to } : message;
-    const packed = { message: system.codec.send(told), ...(trace ? { clock: trace.clock } : {}) };
+    const reported = node && node.kinds.length > 1 ? { ...message, to } : message;
+    const packed = { message: system.codec.send(reported), ...(trace ? { clock: trace.clock } : {}) };
     const receiver = node?.me.name;
     this.#requests.noteEffect();
     if (node) this.#requests.noteMessageToNode();
     if (receiver === undefined) this.#clients.answer(to, packed);
-    else if (receiver === this.#name) setImmediate(() => this.#hearPeer(receiver, packed));
+    else if (receiver === this.#name) setImmediate(() => this.#onPeerMessage(receiver, packed));
     else this.#links.get(receiver)?.send(packed);
   }
 
   later({ key, input }: Timer, after: unknown): void {
     if (after === null) {
-      this.#due.delete(key);
+      this.#timerInputs.delete(key);
       this.#timers.stop(key);
       this.#requests.noteTimer(key, undefined);
       return;
     }
-    this.#due.set(key, input);
-    const wait = waitOf(after, this.#equipment.waits);
+    this.#timerInputs.set(key, input);
+    const wait = waitOf(after, this.#resources.waits);
     this.#timers.start(key, wait);
     this.#requests.noteTimer(key, wait[1]);
   }
 
-  #place(note: TraceNote): readonly DurableLine[] {
-    const { trace, log } = this.#equipment;
-    return trace?.place(note, log.starts.length + 1) ?? [];
+  #stamp(note: TraceNote): readonly DurableLine[] {
+    const { trace, log } = this.#resources;
+    return trace?.stamp(note, log.starts.length + 1) ?? [];
   }
 }

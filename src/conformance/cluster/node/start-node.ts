@@ -1,15 +1,15 @@
 /** Starts a node: opens its files and runs it. */
-import { Complaint, type Wait } from "../../protocol/runtime/index.ts";
+import { ImplementationError, type Wait } from "../../protocol/runtime/index.ts";
 import { type Identity, logVersion } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
 import { type Failure, isFailure } from "../outside/failure.ts";
 import { type CrashPoint, dieAfter, never } from "./crash-point.ts";
 import { writtenShape } from "./durable-data.ts";
-import { type NodePlaces, openNodeFiles, tornText } from "./node-files.ts";
+import { type NodeFileOptions, openNodeFiles, tornText } from "./node-files.ts";
 import { ProcessNode } from "./process-node.ts";
 import type { System } from "./system.ts";
 
-export interface StartSettings extends NodePlaces {
+export interface StartSettings extends NodeFileOptions {
   readonly node: string;
   readonly addresses: ReadonlyMap<string, Address>;
   /** The shared key that peers and clients need in order to connect. */
@@ -32,9 +32,9 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const { log, trace, start, release } = files;
   if (log.starts.length > 0) tell(`has recovered its stored state${tornText(log.torn)}`);
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
-  const equipment = { system, own, identity, key, addresses, log, trace, start, crashPoint, tell };
+  const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, tell };
   try {
-    const running = new ProcessNode({ ...equipment, waits: { ...system.waits, ...waits } });
+    const running = new ProcessNode({ ...resources, waits: { ...system.waits, ...waits } });
     running.ended.then(release, release);
     const failure = await running.begin();
     if (failure) running.stop();
@@ -43,7 +43,7 @@ export async function startNode(system: System, settings: StartSettings): Promis
     return failure ?? running;
   } catch (problem) {
     release();
-    if (!(problem instanceof Complaint)) throw problem;
+    if (!(problem instanceof ImplementationError)) throw problem;
     return { about: "data", failure: `\`${settings.folder}\`: ${problem.message}`, hint: problem.details.join("; ") };
   }
 }

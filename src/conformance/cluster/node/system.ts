@@ -3,20 +3,20 @@ import { randomInt } from "node:crypto";
 import type { HeaderLine } from "../../../base/log/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
-  corrupted,
   modelNamesOf,
   nodesOf,
   OutsideInputs,
   processesOf,
   sendersOf,
   traceHeaderOf,
+  withByzantineImplementation,
 } from "../../lockstep/index.ts";
-import { clientObjectOf, type Me, type Protocol } from "../../protocol/definition/index.ts";
+import { clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
 import { type Codec, codecOf } from "./encoding.ts";
 
 export interface SystemNode {
-  readonly me: Me;
+  readonly me: NodeContext;
   readonly code: Code;
   /** Maps the node's steps to the model's names, for its trace. */
   readonly names: ModelNames;
@@ -54,7 +54,7 @@ interface SizedModel extends Pick<System, "sizes"> {
 export function systemOf(
   protocol: Protocol,
   { model, bounding, sizes, specification }: SizedModel,
-  liars: readonly string[] = [],
+  byzantineNodes: readonly string[] = [],
 ): System {
   const { processes, waits = {}, encoding } = protocol;
   const codeKinds = new Set(Object.entries(processes).flatMap(([name, { also = [] }]) => [name, ...also]));
@@ -68,9 +68,13 @@ export function systemOf(
       senders: sendersOf(model, me),
     }),
   );
-  const lies = ({ me }: SystemNode) => liars.includes(me.name);
-  const nodes = honest.map((node) => (lies(node) ? corrupted(node, protocol, randomInt(2 ** 31)) : node));
-  const told = model.byzantine && { byzantine: nodes.filter(lies).flatMap(({ me }) => processesOf(me)) };
+  const isByzantine = ({ me }: SystemNode) => byzantineNodes.includes(me.name);
+  const nodes = honest.map((node) =>
+    isByzantine(node) ? withByzantineImplementation(node, protocol, randomInt(2 ** 31)) : node,
+  );
+  const byzantineField = model.byzantine && {
+    byzantine: nodes.filter(isByzantine).flatMap(({ me }) => processesOf(me)),
+  };
   const ownInputs = members.flatMap(({ code, me }) => {
     const inputs = processes[code]?.inputs?.(me) as readonly TypedData[] | undefined;
     return inputs ? [{ names: Object.values<string>(me.names), types: new Set(inputs.map(({ type }) => type)) }] : [];
@@ -102,7 +106,12 @@ export function systemOf(
       // that has stopped.
       const isEndNoticed = nodes.some(({ code }) => code.detector) || model.actions.some(({ urgent }) => urgent);
       const watched = isEndNoticed ? { watched: [...called.keys()] } : {};
-      return { ...header, ...told, ...watched, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
+      return {
+        ...header,
+        ...byzantineField,
+        ...watched,
+        logged: { ...header.logged, variables: Object.fromEntries(variables) },
+      };
     },
   };
 }

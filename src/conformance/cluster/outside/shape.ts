@@ -12,16 +12,16 @@ export const text: Shape<string> = (value) => (typeof value === "string" ? value
 export const truth: Shape<boolean> = (value) => (typeof value === "boolean" ? value : undefined);
 /** An integer from 0 to `max`, inclusive. */
 export const upTo =
-  (most: number): Shape<number> =>
+  (max: number): Shape<number> =>
   (value) =>
-    typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && value <= most ? value : undefined;
+    typeof value === "number" && Number.isSafeInteger(value) && value >= 0 && value <= max ? value : undefined;
 export const natural: Shape<number> = upTo(Number.MAX_SAFE_INTEGER);
 
 /** A string of at most `max` UTF-16 code units. */
 export const shortText =
-  (most: number): Shape<string> =>
+  (max: number): Shape<string> =>
   (value) =>
-    typeof value === "string" && value.length <= most ? value : undefined;
+    typeof value === "string" && value.length <= max ? value : undefined;
 
 export const literal =
   <const Value extends string | boolean | null>(...allowed: readonly Value[]): Shape<Value> =>
@@ -76,6 +76,6 @@ export const fields =
   <Value>(names: readonly string[], item: Shape<Value>): Shape<{ readonly [name: string]: Value }> =>
   (value) => {
     if (typeof value !== "object" || value === null || Array.isArray(value)) return undefined;
-    const isSound = ([name, one]: readonly [string, unknown]) => names.includes(name) && item(one) !== undefined;
-    return Object.entries(value).every(isSound) ? (value as { readonly [name: string]: Value }) : undefined;
+    const isValid = ([name, one]: readonly [string, unknown]) => names.includes(name) && item(one) !== undefined;
+    return Object.entries(value).every(isValid) ? (value as { readonly [name: string]: Value }) : undefined;
   };

@@ -4,7 +4,7 @@
  * reported.
  */
 import { isDeepStrictEqual } from "node:util";
-import { type HeaderLine, variablesTold } from "../../../base/log/index.ts";
+import { type HeaderLine, loggedVariablesOf } from "../../../base/log/index.ts";
 
 /** One of the files to merge. */
 export interface Part {
@@ -41,44 +41,46 @@ export function joinHeaders(all: readonly Part[]): Joined {
         throw new Unmergeable(
           `\`${path}\` and \`${first.path}\` come from different systems: their headers differ in \`${field}\``,
         );
-  const telling = all.filter(({ node }) => node !== undefined);
+  const withEvents = all.filter(({ node }) => node !== undefined);
   const source = `${first.header.source?.split(";")[0] ?? "processes"}; joined from ${all.length} files`;
   // A Byzantine node may be the only one whose header says so.
-  const liars = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
-  const told = liars.size > 0 ? { byzantine: [...liars] } : {};
-  const [only] = telling;
-  if (telling.length < 2) return { header: { ...(only ?? first).header, ...told, source }, dropped: [] };
+  const byzantineNodes = new Set(all.flatMap(({ header }) => header.byzantine ?? []));
+  const byzantineField = byzantineNodes.size > 0 ? { byzantine: [...byzantineNodes] } : {};
+  const [only] = withEvents;
+  if (withEvents.length < 2) return { header: { ...(only ?? first).header, ...byzantineField, source }, dropped: [] };
 
   const dropped: string[] = [];
   /** Whether every file with events makes this guarantee. */
-  const promised = (what: string, by: (header: HeaderLine) => boolean): boolean => {
-    const without = telling.filter(({ header }) => !by(header)).map(({ path }) => `\`${path}\``);
-    if (without.length > 0 && without.length < telling.length)
+  const isGuaranteed = (what: string, by: (header: HeaderLine) => boolean): boolean => {
+    const without = withEvents.filter(({ header }) => !by(header)).map(({ path }) => `\`${path}\``);
+    if (without.length > 0 && without.length < withEvents.length)
       dropped.push(`${what} are not guaranteed by ${without.join(", ")}, so the merged trace does not guarantee them`);
     return without.length === 0;
   };
   // The order `lines` is always dropped. Lines of different files are unordered, and the events within one file are
   // already numbered.
-  const order = (["vc", "ts"] as const).filter((one) => promised(orders[one], (header) => header.order.includes(one)));
+  const order = (["vc", "ts"] as const).filter((one) =>
+    isGuaranteed(orders[one], (header) => header.order.includes(one)),
+  );
   if (order.length === 0)
     dropped.push(
       "events of different files are unordered, because the files have neither vector clocks nor timestamps in common",
     );
-  const always = (part: keyof typeof parts) => promised(parts[part], ({ logged }) => logged[part]);
+  const always = (part: keyof typeof parts) => isGuaranteed(parts[part], ({ logged }) => logged[part]);
   const logged: Logged = {
-    variables: joinVariables(telling),
+    variables: joinVariables(withEvents),
     args: always("args"),
     msg: always("msg"),
     pre: always("pre"),
-    faults: joinFaults(telling.map(({ header }) => header.logged.faults)),
-    ...(telling.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
+    faults: joinFaults(withEvents.map(({ header }) => header.logged.faults)),
+    ...(withEvents.some(({ header }) => header.logged.steps) ? { steps: true } : {}),
   };
-  return { header: { ...first.header, ...told, logged, order, source }, dropped };
+  return { header: { ...first.header, ...byzantineField, logged, order, source }, dropped };
 }
 
 /** Returns one list of variables if all nodes log the same ones, and otherwise one list per node. */
-function joinVariables(telling: readonly Part[]): Logged["variables"] {
-  const lists = telling.map(({ header, node = "" }) => [node, variablesTold(header, node)] as const);
+function joinVariables(withEvents: readonly Part[]): Logged["variables"] {
+  const lists = withEvents.map(({ header, node = "" }) => [node, loggedVariablesOf(header, node)] as const);
   const [first] = lists;
   return lists.every(([, list]) => isDeepStrictEqual(list, first?.[1]))
     ? (first?.[1] ?? [])

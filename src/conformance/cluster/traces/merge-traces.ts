@@ -55,7 +55,7 @@ function merge(sources: readonly TraceSource[], to: string): Merged {
   // If only one file has events, it may contain several nodes, because nothing has to be interleaved with it.
   const alone = parts.filter(({ node }) => node !== undefined).length < 2;
   for (const input of inputs) {
-    input.isOfMany = alone;
+    input.allowsSeveralNodes = alone;
     // If nodes are watched for crashes, real-time order matters beyond causality. Sort by time then, because
     // `check conform` tries the order of lines first.
     input.clock = header.order.includes("vc") && !header.watched ? "vc" : "ts";
@@ -132,8 +132,8 @@ const earliest = (inputs: readonly TraceInput[]): TraceInput | undefined =>
  * ordered only within a file.
  */
 function checkOwners(inputs: readonly TraceInput[]): void {
-  for (const [place, input] of inputs.entries()) {
-    for (const other of inputs.slice(place + 1)) {
+  for (const [index, input] of inputs.entries()) {
+    for (const other of inputs.slice(index + 1)) {
       if (input.node !== undefined && input.node === other.node)
         throw new Unmergeable(`\`${input.path}\` and \`${other.path}\` both contain events of ${input.node}`);
       if (input.operations > 0 && other.operations > 0)
@@ -166,7 +166,7 @@ class TraceInput {
   /** The node of its first event. */
   node: string | undefined;
   /** Whether the file may contain events of several nodes. */
-  isOfMany = false;
+  allowsSeveralNodes = false;
   /** The number of events per node. */
   readonly counts = new Map<string, number>();
   /** Each node's last event number, and whether its last line is a crash. */
@@ -240,7 +240,7 @@ class TraceInput {
 
   #claim(node: string): void {
     if (!this.counts.has(node)) this.counts.set(node, 0);
-    if (this.node !== undefined && this.node !== node && !this.isOfMany)
+    if (this.node !== undefined && this.node !== node && !this.allowsSeveralNodes)
       throw this.#problem(`a file may contain only one node, and this one belongs to ${this.node}`);
     this.fresh = this.node === undefined;
     this.node ??= node;

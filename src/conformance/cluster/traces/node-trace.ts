@@ -31,16 +31,16 @@ type AfterRestart = Pick<FaultLine & { fault: "restart" }, "set" | "msg" | "cont
 export class NodeTrace {
   readonly #node: string;
   readonly #storage: Storage;
-  readonly #tellsTime: boolean;
+  readonly #logsTime: boolean;
   #i = 0;
   #written = 0;
   #known: VectorClock = {};
   /** The number of the last start recorded in the trace. */
   #start = 0;
 
-  private constructor(node: string, storage: Storage, tellsTime: boolean) {
+  private constructor(node: string, storage: Storage, logsTime: boolean) {
     this.#node = node;
-    this.#tellsTime = tellsTime;
+    this.#logsTime = logsTime;
     this.#storage = storage;
   }
 
@@ -59,7 +59,7 @@ export class NodeTrace {
       storage.truncate(0);
       trace.#put(header);
     } else for (const line of rest) trace.#count(line);
-    for (const line of past.events) trace.#makeUp(line);
+    for (const line of past.events) trace.#restore(line);
     if (past.restarted && (!past.complete || begins)) trace.#gap();
     return trace;
   }
@@ -72,7 +72,7 @@ export class NodeTrace {
    * Numbers and timestamps the events of a step, without writing them. `seen` is the vector clock of the received
    * message.
    */
-  place(events: readonly LoggedEvent[], seen: VectorClock | undefined): readonly EventLine[] {
+  stamp(events: readonly LoggedEvent[], seen: VectorClock | undefined): readonly EventLine[] {
     if (seen) this.#known = mergeClocks(this.#known, seen);
     // Microseconds, on a clock that all processes of the machine share.
     const now = Number(process.hrtime.bigint() / 1000n);
@@ -84,7 +84,7 @@ export class NodeTrace {
         i: this.#i,
         ...event,
         vc: this.#known,
-        ...(this.#tellsTime && { ts: [now, now] as const }),
+        ...(this.#logsTime && { ts: [now, now] as const }),
       };
     });
   }
@@ -97,7 +97,7 @@ export class NodeTrace {
   }
 
   /** Builds the restart line for start number `start`, without writing it. */
-  placeRestart({ set, msg, continues }: AfterRestart, start: number): RestartLine {
+  stampRestart({ set, msg, continues }: AfterRestart, start: number): RestartLine {
     const after = { ...(set ? { set } : {}), ...(msg ? { msg } : {}), ...(continues ? { continues } : {}) };
     return { fault: "restart", node: this.#node, i: this.#i, start, ...after };
   }
@@ -125,7 +125,7 @@ export class NodeTrace {
   }
 
   /** Restores a line that became durable before the process died, if the trace lacks it. */
-  #makeUp(line: DurableLine): void {
+  #restore(line: DurableLine): void {
     if ("fault" in line) {
       if (line.start > this.#start) this.writeRestart(line);
       return;

@@ -14,7 +14,7 @@ export class NodeTraces {
   /** `traces` is keyed by process. */
   constructor(traces: ReadonlyMap<string, NodeTrace>) {
     this.#traces = traces;
-    for (const { clock } of traces.values()) this.hear(clock);
+    for (const { clock } of traces.values()) this.mergeClock(clock);
   }
 
   get clock(): VectorClock {
@@ -22,19 +22,19 @@ export class NodeTraces {
   }
 
   /** Merges a received vector clock into the node's. */
-  hear(clock: VectorClock): void {
+  mergeClock(clock: VectorClock): void {
     this.#known = mergeClocks(this.#known, clock);
   }
 
   /** Numbers a line without writing it. `start` is the number of the node's current start. */
-  place(note: TraceNote, start: number): readonly DurableLine[] {
+  stamp(note: TraceNote, start: number): readonly DurableLine[] {
     const trace = this.#traces.get(note.node);
     if (!trace) return [];
-    if ("fault" in note) return [trace.placeRestart(note, start)];
+    if ("fault" in note) return [trace.stampRestart(note, start)];
     const { node: _, ...event } = note;
-    const placed = trace.place([event], this.#known);
+    const stamped = trace.stamp([event], this.#known);
     this.#known = trace.clock;
-    return placed;
+    return stamped;
   }
 
   write(lines: readonly DurableLine[]): void {

@@ -8,13 +8,13 @@
  */
 import { canonical, type Datum, isList, sameDatum } from "../datum.ts";
 import type { Operation } from "../operation.ts";
-import type { Narrowing, Stay } from "../sequential-object.ts";
-import { itemsIn, needed, type Primitive } from "./primitive.ts";
+import type { DequeueInterval, Narrowing } from "../sequential-object.ts";
+import { itemsIn, type Primitive, requiredValue } from "./primitive.ts";
 
 /** Whether the operation is an enqueue, a dequeue, or a read that finds the queue empty. */
-function isOfQueue({ outcome }: Operation, { needs, update }: Primitive): boolean {
-  if (update.kind === "append") return needs.length === 0 && isList(update.value) && update.value.length === 1;
-  const others = needs.filter(
+function isQueueOperation({ outcome }: Operation, { preconditions, update }: Primitive): boolean {
+  if (update.kind === "append") return preconditions.length === 0 && isList(update.value) && update.value.length === 1;
+  const others = preconditions.filter(
     ({ kind, value }) => kind !== (update.kind === "tail" ? "isNot" : "is") || !sameDatum(value, []),
   );
   if (update.kind === "tail" && outcome === "ok") return others.length === 1 && others[0]?.kind === "head";
@@ -25,28 +25,28 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
   const enqueued = new Map<Operation, Datum>();
   const dequeues = new Map<Operation, Datum | undefined>();
   for (const [operation, primitive] of happened) {
-    if (!isOfQueue(operation, primitive)) return undefined;
+    if (!isQueueOperation(operation, primitive)) return undefined;
     const { update } = primitive;
     if (update.kind === "append") enqueued.set(operation, itemsIn(update.value)[0]!);
-    if (update.kind === "tail") dequeues.set(operation, needed(primitive, "head"));
+    if (update.kind === "tail") dequeues.set(operation, requiredValue(primitive, "head"));
   }
   const times = new Map<string, number>();
   for (const name of [...itemsIn(initial), ...enqueued.values()].map(canonical))
     times.set(name, (times.get(name) ?? 0) + 1);
-  const unanswered = [...dequeues.keys()].filter((operation) => operation.outcome === "pending");
+  const pendingDequeues = [...dequeues.keys()].filter((operation) => operation.outcome === "pending");
   // An item that no completed dequeue returned was either taken by a pending dequeue or stays in the queue forever.
-  const from = unanswered.reduce((earliest, { begin }) => Math.min(earliest, begin), Number.POSITIVE_INFINITY);
-  const other: Stay = { from, to: Number.POSITIVE_INFINITY };
-  const stays = new Map<string, Stay>();
-  for (const [name, count] of times) if (count === 1) stays.set(name, other);
+  const from = pendingDequeues.reduce((earliest, { begin }) => Math.min(earliest, begin), Number.POSITIVE_INFINITY);
+  const other: DequeueInterval = { from, to: Number.POSITIVE_INFINITY };
+  const intervals = new Map<string, DequeueInterval>();
+  for (const [name, count] of times) if (count === 1) intervals.set(name, other);
   for (const [{ begin, end }, result] of dequeues) {
     if (result === undefined) continue;
     const name = canonical(result);
-    if (stays.has(name)) stays.set(name, { from: begin, to: end });
+    if (intervals.has(name)) intervals.set(name, { from: begin, to: end });
   }
-  if (stays.size === 0) return undefined;
-  const deadline = deadlines(enqueued, stays);
-  const isLost = (item: Datum): boolean => (stays.get(canonical(item)) ?? other) === other;
+  if (intervals.size === 0) return undefined;
+  const deadline = deadlines(enqueued, intervals);
+  const isLost = (item: Datum): boolean => (intervals.get(canonical(item)) ?? other) === other;
   const lose = (state: Datum): Datum | undefined => {
     const [item, ...rest] = itemsIn(state);
     return item !== undefined && isLost(item) ? rest : undefined;
@@ -61,8 +61,8 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
       return unneeded ? undefined : plain;
     },
     deadline: (operation) =>
-      deadline(enqueued.has(operation) ? stays.get(canonical(enqueued.get(operation)!)) : undefined),
-    stayOf: (item) => stays.get(canonical(item)),
+      deadline(enqueued.has(operation) ? intervals.get(canonical(enqueued.get(operation)!)) : undefined),
+    dequeueIntervalOf: (item) => intervals.get(canonical(item)),
   };
 }
 
@@ -72,12 +72,12 @@ export function narrowQueue(happened: ReadonlyMap<Operation, Primitive>, initial
  */
 function deadlines(
   enqueued: ReadonlyMap<Operation, Datum>,
-  stays: ReadonlyMap<string, Stay>,
-): (stay: Stay | undefined) => number {
+  intervals: ReadonlyMap<string, DequeueInterval>,
+): (interval: DequeueInterval | undefined) => number {
   const later = [...enqueued]
     .flatMap(([{ outcome, end }, item]) => {
-      const stay = outcome === "ok" ? stays.get(canonical(item)) : undefined;
-      return stay ? [{ from: stay.from, end }] : [];
+      const interval = outcome === "ok" ? intervals.get(canonical(item)) : undefined;
+      return interval ? [{ from: interval.from, end }] : [];
     })
     .sort((a, b) => b.from - a.from);
   // A running minimum of the enqueue completions, from the last item dequeued to the first.
@@ -86,16 +86,16 @@ function deadlines(
     earliest = Math.min(earliest, end);
     return earliest;
   });
-  return (stay) => {
-    if (!stay || !Number.isFinite(stay.to)) return Number.POSITIVE_INFINITY;
+  return (interval) => {
+    if (!interval || !Number.isFinite(interval.to)) return Number.POSITIVE_INFINITY;
     let low = 0;
     let high = later.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((later[middle]?.from ?? 0) > stay.to) low = middle + 1;
+      if ((later[middle]?.from ?? 0) > interval.to) low = middle + 1;
       else high = middle;
     }
     // Subtract 0.5 so that the deadline does not coincide with an event.
-    return Math.min(stay.to, ends[low - 1] ?? Number.POSITIVE_INFINITY) - 0.5;
+    return Math.min(interval.to, ends[low - 1] ?? Number.POSITIVE_INFINITY) - 0.5;
   };
 }

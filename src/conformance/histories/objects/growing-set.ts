@@ -67,6 +67,6 @@ export function narrowGrowingSet(happened: ReadonlyMap<Operation, SetStep>, init
       return { ...plain, identity: () => `insert ${least}`, apply };
     },
     deadline: () => Number.POSITIVE_INFINITY,
-    outlook: () => isPossible,
+    isViable: () => isPossible,
   };
 }

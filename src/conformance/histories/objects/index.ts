@@ -1,4 +1,4 @@
 /** Adapts the objects in `.spec` files for checking logged operations against them. */
 export { likelyObject, objectByValues } from "./likely-object.ts";
-export { isCalled } from "./logged-arguments.ts";
+export { hasRole } from "./logged-arguments.ts";
 export { specificationOf } from "./specification.ts";

@@ -4,14 +4,14 @@
  */
 import { createObjectRunner, equal, type Value } from "../../../checker/interpreter/index.ts";
 import { showType, type TypedObject } from "../../../language/ir/index.ts";
-import { type Datum, isFields, shown } from "../datum.ts";
+import { type Datum, formatDatum, isFields } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Meaning, ObjectBehaviour } from "../sequential-object.ts";
-import { type LoggedCall, onlyLooks } from "./logged-call.ts";
+import { isReadOnly, type LoggedCall } from "./logged-call.ts";
 import type { LoggedValues } from "./logged-values.ts";
 import { partsIn } from "./written-values.ts";
 
-const longest = 120;
+const maxDescriptionLength = 120;
 const exactRange = `this object computes with integers up to ${Number.MAX_SAFE_INTEGER}`;
 
 /**
@@ -33,7 +33,7 @@ export function interpretedObject(
     return text;
   };
   const describe = (state: Datum) =>
-    String(state).length > longest ? `${String(state).slice(0, longest)}…` : String(state);
+    String(state).length > maxDescriptionLength ? `${String(state).slice(0, maxDescriptionLength)}…` : String(state);
 
   const meaningOf = (call: LoggedCall, number: number): Meaning => {
     const operation = object.operations.find(({ name }) => name === call.operation.name)!;
@@ -43,16 +43,16 @@ export function interpretedObject(
     const parameter = operation.parameters[wrong];
     const refused = parameter ? call.given[wrong] : answer === undefined ? call.answer : undefined;
     if (refused !== undefined && [...partsIn(refused)].some((part) => typeof part === "bigint"))
-      return { problem: `${shown(refused)} is too large: ${exactRange}`, isInResult: !parameter };
+      return { problem: `${formatDatum(refused)} is too large: ${exactRange}`, isInResult: !parameter };
     if (parameter)
       return {
-        problem: `the parameter \`${parameter.name}\` of \`${operation.name}\` has type ${showType(parameter.type)}, so it cannot be ${shown(call.given[wrong]!)}`,
+        problem: `the parameter \`${parameter.name}\` of \`${operation.name}\` has type ${showType(parameter.type)}, so it cannot be ${formatDatum(call.given[wrong]!)}`,
       };
     const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
     return {
       text: call.text,
       identity: () => String(number),
-      observes: onlyLooks(operation),
+      isReadOnly: isReadOnly(operation),
       apply(state) {
         const after = perform(state);
         if ("refusal" in after) {
@@ -71,11 +71,11 @@ export function interpretedObject(
   const meanings = new Map([...new Set(calls.values())].map((call, at) => [call, meaningOf(call, at)]));
 
   const names = object.fields.map(({ name }) => name);
-  const said = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;
-  if (!isFields(said) || Object.keys(said).some((name) => !names.includes(name)))
+  const overrides = first === undefined ? {} : names.length === 1 ? { [names[0]!]: first } : first;
+  if (!isFields(overrides) || Object.keys(overrides).some((name) => !names.includes(name)))
     return `its fields must be given by name: ${names.join(", ")}`;
   const instead = object.fields.map(({ name, type }) =>
-    Object.hasOwn(said, name) ? values.value(type, said[name]!) : null,
+    Object.hasOwn(overrides, name) ? values.value(type, overrides[name]!) : null,
   );
   const wrong = object.fields[instead.indexOf(undefined)];
   if (wrong) return `\`${wrong.name}\` has type ${showType(wrong.type)}`;

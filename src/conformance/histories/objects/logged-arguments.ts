@@ -5,7 +5,7 @@ import type { Call } from "../operation.ts";
 
 export interface Arguments {
   /** For each parameter: its value, if the call gives one. */
-  readonly said: readonly (Datum | undefined)[];
+  readonly values: readonly (Datum | undefined)[];
   /** The name of a non-null argument that matches no parameter. */
   readonly unused?: string;
   /** True if `value` was bound to a `Client` parameter. */
@@ -13,7 +13,7 @@ export interface Arguments {
 }
 
 /** Whether a parameter is a key or a client, judging by its name or its type's name. */
-export const isCalled = (word: "Key" | "Client", { name, type }: Local): boolean =>
+export const hasRole = (word: "Key" | "Client", { name, type }: Local): boolean =>
   name === word.toLowerCase() || showType(type) === word;
 
 /** Other names of `expected` and `value`, for the operations in which they can mean nothing else. */
@@ -48,8 +48,8 @@ export function argumentsOf(
     const alias = hasParameter(name) ? undefined : aliases.get(`${operation.name} ${name}`);
     fields.set(alias !== undefined && (fields.get(alias) ?? null) === null ? alias : name, value);
   }
-  const said = parameters.map(({ name }) => fields.get(name));
-  const unnamed = parameters.filter((_, at) => said[at] === undefined);
+  const values = parameters.map(({ name }) => fields.get(name));
+  const unnamed = parameters.filter((_, at) => values[at] === undefined);
   const isAdd = operation.name === "add" || operation.name === "addAndGet";
   if (isAdd && unnamed.at(-1)?.type.kind === "int" && (fields.get("value") ?? null) === null) fields.set("value", 1);
 
@@ -57,7 +57,7 @@ export function argumentsOf(
   const value = fields.get("value");
   const isClientGiven =
     spare.filter((name) => fields.get(name) !== null && !ignored.includes(name)).length >= unnamed.length;
-  const wanted = isClientGiven ? unnamed : unnamed.filter((parameter) => !isCalled("Client", parameter));
+  const wanted = isClientGiven ? unnamed : unnamed.filter((parameter) => !hasRole("Client", parameter));
   const used = new Set(parameters.map(({ name }) => name));
   let takesValueAsClient = false;
   const parts = wanted.length > 1 && spare.length === 1 && spare[0] === "value" ? partsOf(value, wanted) : undefined;
@@ -66,12 +66,12 @@ export function argumentsOf(
   for (const [at, parameter] of wanted.entries()) {
     const name = parts ? "value" : spare[offset + at];
     if (name === undefined) continue;
-    said[parameters.indexOf(parameter)] = parts ? parts[at] : fields.get(name);
+    values[parameters.indexOf(parameter)] = parts ? parts[at] : fields.get(name);
     used.add(name);
-    takesValueAsClient ||= name === "value" && parameters.length === 1 && isCalled("Client", parameter);
+    takesValueAsClient ||= name === "value" && parameters.length === 1 && hasRole("Client", parameter);
   }
   const unused = [...fields].find(([name, one]) => one !== null && !used.has(name) && !ignored.includes(name))?.[0];
-  return { said, unused, takesValueAsClient };
+  return { values, unused, takesValueAsClient };
 }
 
 function partsOf(value: Datum | undefined, wanted: readonly Local[]): readonly Datum[] | undefined {

@@ -1,9 +1,9 @@
 /** Resolves a logged operation to an operation of the object, with its arguments and result. */
 import type { TypedObject, TypedOperation } from "../../../language/ir/index.ts";
-import { eachStatement } from "../../logs/model/reads.ts";
-import { canonical, type Datum, isFields, isInteger, isList, sameDatum, shown, wordOf } from "../datum.ts";
+import { eachStatement } from "../../logs/index.ts";
+import { canonical, type Datum, formatDatum, isFields, isInteger, isList, sameDatum, wordOf } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";
-import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import { meaningOfResult, type ResultContext, repeatsArgument, resultOf } from "./logged-result.ts";
 
 export interface LoggedCall {
@@ -11,7 +11,7 @@ export interface LoggedCall {
   readonly given: readonly Datum[];
   /** Undefined if the operation has no result or did not complete. */
   readonly answer?: Datum;
-  readonly isAnswered: boolean;
+  readonly isCompleted: boolean;
   /** `cas 1 7 → false` */
   readonly text: string;
 }
@@ -30,7 +30,7 @@ const synonyms = new Map([
 ]);
 
 /** Operations that return a result in some systems only. Maps "name resultType" to the variant that returns it. */
-const answering = new Map([
+const resultVariants = new Map([
   ["add number", "addAndGet"],
   ["delete boolean", "remove"],
 ]);
@@ -40,14 +40,14 @@ export const nameFor = (word: string, names: readonly string[]): string | undefi
   names.includes(word) ? word : names.find((name) => name === synonyms.get(word));
 
 /** Formats a value in full and unambiguously. */
-export function wholeText(value: Datum): string {
-  if (isList(value)) return `[${value.map(wholeText).join(" ")}]`;
+export function fullText(value: Datum): string {
+  if (isList(value)) return `[${value.map(fullText).join(" ")}]`;
   const isWord =
     typeof value === "string" && /^[\w.:-]+$/.test(value) && !/^(null|true|false|NaN|-?Infinity|-?\d.*)$/.test(value);
   return isWord ? value : canonical(value);
 }
 
-export function onlyLooks({ body, result }: TypedOperation): boolean {
+export function isReadOnly({ body, result }: TypedOperation): boolean {
   let changes = false;
   eachStatement(body, (statement) => {
     changes ||= statement.kind === "assign" && statement.place.root.variable !== result;
@@ -64,7 +64,7 @@ export interface CallContext extends ResultContext {
 }
 
 /** A resolved call, with the reason if the resolution is only a guess. */
-export interface CallReading {
+export interface ResolvedCall {
   readonly call: LoggedCall;
   /** A key that is equal for equal calls. */
   readonly identity: string;
@@ -78,19 +78,19 @@ export function operationNamed(word: string, { operations }: TypedObject): Typed
 }
 
 /** If the log has a result for an operation that returns none, finds the variant of the operation that does. */
-function answeringVariant(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
+function variantWithResult(logged: Operation, plain: TypedOperation, context: CallContext): TypedOperation | undefined {
   if (plain.result || context.ignoredResults?.includes(logged.call.name)) return undefined;
   const whole = resultOf(logged, context);
   const result = !isFields(whole)
     ? whole
     : (whole.value ?? whole.deleted ?? whole.removed ?? whole.existed ?? logged.result);
-  const name = answering.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
+  const name = resultVariants.get(`${plain.name} ${isInteger(result) ? "number" : typeof result}`);
   if (name === undefined) return undefined;
   if (logged.isJepsen && repeatsArgument(logged, result ?? null) && !context.addsReturnSums) return undefined;
   return context.object.operations.find((operation) => operation.name === name);
 }
 
-export function loggedCall(logged: Operation, context: CallContext): CallReading | Problem {
+export function loggedCall(logged: Operation, context: CallContext): ResolvedCall | Problem {
   const { call, result } = logged;
   const { object, takesKey, ignoredFields = [] } = context;
   const plain = operationNamed(call.name, object);
@@ -98,36 +98,39 @@ export function loggedCall(logged: Operation, context: CallContext): CallReading
     const names = object.operations.map(({ name }) => name);
     return { problem: `${object.name} has no operation \`${call.name}\`; its operations are ${names.join(", ")}` };
   }
-  const other = answeringVariant(logged, plain, context);
+  const other = variantWithResult(logged, plain, context);
   const operation = other ?? plain;
 
-  const { said, unused, takesValueAsClient } = argumentsOf(call, operation, takesKey, ignoredFields);
-  const isComplete = !said.includes(undefined);
+  const { values: boundArguments, unused, takesValueAsClient } = argumentsOf(call, operation, takesKey, ignoredFields);
+  const isComplete = !boundArguments.includes(undefined);
   const given = isComplete
-    ? said
+    ? boundArguments
     : operation.parameters.map((parameter, at) =>
-        said[at] === undefined && isCalled("Client", parameter) ? logged.client : said[at],
+        boundArguments[at] === undefined && hasRole("Client", parameter) ? logged.client : boundArguments[at],
       );
   const lacking = operation.parameters[given.indexOf(undefined)];
   if (lacking) return { problem: `the operation \`${call.name}\` has no value for \`${lacking.name}\`` };
-  const asked = [call.name, ...said.filter((value) => value !== undefined).map(wholeText)].join(" ");
-  const isAnswered = logged.outcome === "ok";
-  const type = isAnswered ? operation.result?.type : undefined;
+  const callText = [call.name, ...boundArguments.filter((value) => value !== undefined).map(fullText)].join(" ");
+  const isCompleted = logged.outcome === "ok";
+  const type = isCompleted ? operation.result?.type : undefined;
   // For an update that may fail, such as `cas`, logs often record only failure.
-  const isAttempt = type?.kind === "bool" && !onlyLooks(operation);
-  const meaning = isAnswered ? meaningOfResult(logged, operation, isAttempt, context) : {};
+  const isAttempt = type?.kind === "bool" && !isReadOnly(operation);
+  const meaning = isCompleted ? meaningOfResult(logged, operation, isAttempt, context) : {};
   const isUnclear = "problem" in meaning;
   const answer = isUnclear ? type && (isAttempt ? result !== false : result) : meaning.answer;
   if (type && answer === undefined && !context.ignoredResults?.includes(call.name))
     return isUnclear ? meaning : { problem: `the operation \`${call.name}\` has no result`, isInResult: true };
-  const told = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${wholeText(answer)}`;
-  const identity = `${isAnswered} ${asked}${told}${isComplete ? "" : ` by ${logged.client}`}`;
-  const text = isList(answer) && said.length === 1 && fillsIn(answer, said[0]) ? `${call.name}${told}` : asked + told;
+  const resultText = answer === undefined || (isAttempt && answer && !other) ? "" : ` → ${fullText(answer)}`;
+  const identity = `${isCompleted} ${callText}${resultText}${isComplete ? "" : ` by ${logged.client}`}`;
+  const text =
+    isList(answer) && boundArguments.length === 1 && fillsIn(answer, boundArguments[0])
+      ? `${call.name}${resultText}`
+      : callText + resultText;
   return {
-    call: { operation, given: given as Datum[], answer, isAnswered, text },
+    call: { operation, given: given as Datum[], answer, isCompleted, text },
     identity,
     ambiguity: unusedArgument(logged, unused) ?? (isUnclear ? meaning : undefined),
-    takesValueAsClient: takesValueAsClient && wordOf(shown(call.value ?? null)) !== logged.client,
+    takesValueAsClient: takesValueAsClient && wordOf(formatDatum(call.value ?? null)) !== logged.client,
   };
 }
 

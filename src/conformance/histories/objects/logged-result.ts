@@ -3,7 +3,7 @@
  * that the operation returns, it is a reply that wraps such a value, or it reports success or refusal in common words.
  */
 import { showType, type Type, type TypedOperation } from "../../../language/ir/index.ts";
-import { type Datum, type Fields, isFields, isList, sameDatum, shown } from "../datum.ts";
+import { type Datum, type Fields, formatDatum, isFields, isList, sameDatum } from "../datum.ts";
 import type { Operation, Problem } from "../operation.ts";
 import type { Conventions } from "../sequential-object.ts";
 import {
@@ -12,9 +12,9 @@ import {
   isSuccessFlag,
   isValueField,
   meansAbsence,
+  meansFailure,
   meansRefusal,
   meansSuccess,
-  meansTrouble,
 } from "./result-words.ts";
 import { hasShape, type WrittenValues } from "./written-values.ts";
 
@@ -94,7 +94,7 @@ export function meaningOfResult(
   const result = resultOf(logged, context);
   if (result === undefined) return isAttempt ? { answer: true } : {};
   const unclear = (what: string, hint: string): Problem => ({
-    problem: `\`${name}\` completes with ${shown(result)}, ${what}`,
+    problem: `\`${name}\` completes with ${formatDatum(result)}, ${what}`,
     hint: isFields(result)
       ? `\`--result-field NAME\` selects one field, \`--ignore-field NAME\` drops one, and ${hint}`
       : hint,
@@ -129,11 +129,11 @@ function isAcknowledgement(logged: Operation, result: Datum, context: ResultCont
   // In a Jepsen completion, a different value replaces the argument. In any format, a value that was written could be
   // the previous value.
   if (typeof result === "string")
-    return meansSuccess(result) || !(logged.isJepsen || meansTrouble(result) || context.written.has(result));
+    return meansSuccess(result) || !(logged.isJepsen || meansFailure(result) || context.written.has(result));
   if (!isFields(result)) return false;
   const { tag = "", flags, payload } = replyOf(result, context);
   return (
-    !meansTrouble(tag) &&
+    !meansFailure(tag) &&
     !flags.includes(false) &&
     payload.every(([, value]) => value === null || repeatsArgument(logged, value))
   );
@@ -149,13 +149,13 @@ function successOf(logged: Operation, result: Datum, context: ResultContext): bo
   const isFlag = ([name, value]: Reply["payload"][number]) => typeof value === "boolean" && isValueField(name);
   const votes = [...flags, ...payload.filter(isFlag).map(([, value]) => value === true)];
   if (meansRefusal(tag) || isAbsent) votes.push(false);
-  else if (meansTrouble(tag)) return undefined;
+  else if (meansFailure(tag)) return undefined;
   else if (votes.length === 0 && (meansSuccess(tag) || Object.keys(result).length === 0)) votes.push(true);
   const [vote] = votes;
   if (votes.some((other) => other !== vote)) return undefined;
   // A refusal may include the current value, but extra data in a success could contradict it.
   const others = payload.filter((field) => !isFlag(field));
-  if (others.some(([name]) => meansTrouble(name))) return undefined;
+  if (others.some(([name]) => meansFailure(name))) return undefined;
   return vote && others.some(([, value]) => !repeatsArgument(logged, value)) ? undefined : vote;
 }
 
@@ -167,7 +167,7 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
     if (!isOpen(type, context)) return hasShape(type, value, open);
     if (value === null) return true;
     if (isList(value) || isFields(value)) return written.hasShapeOf(value);
-    const isStatus = typeof value === "string" && (meansTrouble(value) || meansAbsence(value)) && !written.has(value);
+    const isStatus = typeof value === "string" && (meansFailure(value) || meansAbsence(value)) && !written.has(value);
     return !isStatus && !written.hasOnlyInAnotherType(value);
   };
   const isVariant = (type.kind === "option" ? type.item : type).kind === "variant";
@@ -176,12 +176,12 @@ function returnedValue(logged: Operation, result: Datum, type: Type, context: Re
   if (!isFields(result)) return undefined;
 
   const { tag = "", flags, isAbsent, payload } = replyOf(result, context);
-  if (type.kind === "bool" && payload.length === 0 && !meansTrouble(tag)) {
+  if (type.kind === "bool" && payload.length === 0 && !meansFailure(tag)) {
     const [only, another] = Object.values(result).filter((value) => typeof value === "boolean");
     if (another === undefined) return only;
   }
   if (isAbsent) return fits(null) ? null : undefined;
-  if (flags.includes(false) || meansTrouble(tag) || payload.some(([name]) => meansTrouble(name))) return undefined;
+  if (flags.includes(false) || meansFailure(tag) || payload.some(([name]) => meansFailure(name))) return undefined;
   const [field, another] = payload;
   if (field && !another && (isTagged || isValueField(field[0])) && fits(field[1])) return field[1];
   // Fall back to the result without its `kind`: the only other field, or a record.

@@ -14,13 +14,13 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
 import { type Datum, isFields, isList } from "../datum.ts";
-import { wholeText } from "./logged-call.ts";
+import { fullText } from "./logged-call.ts";
 
 /** `:w` and `"w"` are the case `W`. */
 const isWord = (json: Datum | undefined, name: string): boolean =>
   typeof json === "string" && json.replace(/^:/, "").toLowerCase() === name.toLowerCase();
 
-const whole = <Item>(items: readonly (Item | undefined)[]): Item[] | undefined =>
+const allDefined = <Item>(items: readonly (Item | undefined)[]): Item[] | undefined =>
   items.includes(undefined) ? undefined : (items as Item[]);
 
 export class LoggedValues {
@@ -30,7 +30,7 @@ export class LoggedValues {
   /** If `hasTexts` is set, a string given for a sequence is its characters rather than its only item. */
   constructor(
     readonly open: ReadonlySet<Type>,
-    readonly hasTexts: boolean,
+    readonly hasStrings: boolean,
   ) {}
 
   /** Converts to the representation that primitives use. For unbounded types only. */
@@ -38,7 +38,7 @@ export class LoggedValues {
     if (this.open.has(type)) return json;
     if (type.kind === "int" && typeof json === "bigint") return json;
     if (type.kind === "option") return json === null ? null : this.plain(type.item, json);
-    if (type.kind === "seq") return this.hasTexts && typeof json === "string" ? json || [] : this.#items(json);
+    if (type.kind === "seq") return this.hasStrings && typeof json === "string" ? json || [] : this.#items(json);
     return this.value(type, json) === undefined ? undefined : json;
   }
 
@@ -54,8 +54,8 @@ export class LoggedValues {
       case "symmetric":
         if (!this.open.has(type)) return type.members.find((member) => isWord(json, member));
         if (json === null) return undefined;
-        this.members.set(type.name, (this.members.get(type.name) ?? new Set<string>()).add(wholeText(json)));
-        return wholeText(json);
+        this.members.set(type.name, (this.members.get(type.name) ?? new Set<string>()).add(fullText(json)));
+        return fullText(json);
       case "process":
         return type.kinds.flatMap(({ members }) => members).find((member) => isWord(json, member));
       case "option": {
@@ -84,7 +84,7 @@ export class LoggedValues {
       case "seq":
       case "set":
       case "bag": {
-        const items = whole(this.#items(json).map((item) => this.value(type.item, item)));
+        const items = allDefined(this.#items(json).map((item) => this.value(type.item, item)));
         if (!items || items.length > (type.max ?? items.length)) return undefined;
         if (type.kind === "bag") return bagValue(List(items).countBy((item) => item));
         return type.kind === "seq" ? List(items) : ImmutableSet(items);
@@ -98,14 +98,14 @@ export class LoggedValues {
 
   #items(json: Datum): readonly Datum[] {
     if (json === null || isList(json)) return json ?? [];
-    return this.hasTexts && typeof json === "string" ? [...json] : [json];
+    return this.hasStrings && typeof json === "string" ? [...json] : [json];
   }
 
   /** Reads fields by name from a record, or by position from a list. */
   #fields(fields: readonly Field[], json: Datum): Value[] | undefined {
     const given = isFields(json) ? fields.map(({ name }) => json[name] ?? null) : json;
     if (!isList(given) || given.length !== fields.length) return undefined;
-    return whole(fields.map(({ type }, at) => this.value(type, given[at]!)));
+    return allDefined(fields.map(({ type }, at) => this.value(type, given[at]!)));
   }
 
   /**
@@ -119,7 +119,7 @@ export class LoggedValues {
       : isList(json)
         ? json
         : undefined;
-    const entries = whole(
+    const entries = allDefined(
       (pairs ?? []).map(
         (pair) => this.value({ kind: "tuple", items: [type.key, type.value] }, pair) as List<Value> | undefined,
       ),

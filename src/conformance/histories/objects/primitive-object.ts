@@ -1,13 +1,13 @@
 /** A fast implementation of a single-field object, used if every logged operation reduces to a primitive. */
 import type { Type, TypedObject } from "../../../language/ir/index.ts";
-import { type Datum, isList, shown } from "../datum.ts";
+import { type Datum, formatDatum, isList } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { ObjectBehaviour } from "../sequential-object.ts";
 import { narrowQueue } from "./fifo-order.ts";
 import type { LoggedCall } from "./logged-call.ts";
 import type { LoggedValues } from "./logged-values.ts";
 import { effectOfPrimitive, type Primitive, type PrimitiveEffect } from "./primitive.ts";
-import { impossibleAnswer, isUnlimited, Specializer } from "./specialize.ts";
+import { impossibleAnswer, isUnbounded, Specializer } from "./specialize.ts";
 import { narrowValues } from "./unique-values.ts";
 
 /** Returns undefined if the interpreter is needed, even if only to report an invalid value. */
@@ -22,11 +22,11 @@ export function primitiveObject(
     ...fields,
     ...operations.flatMap(({ parameters, result }) => [...parameters, ...(result ? [result] : [])]),
   ];
-  if (!field || another || !typed.every(({ type }) => isUnlimited(type, values.open))) return undefined;
+  if (!field || another || !typed.every(({ type }) => isUnbounded(type, values.open))) return undefined;
   const specializer = new Specializer(field, values.open);
   const initial = first === undefined ? specializer.initial : values.plain(field.type, first);
   if (initial === undefined) return undefined;
-  const describe = (state: Datum) => sentence(field.name, state);
+  const describe = (state: Datum) => describeState(field.name, state);
 
   const known = new Map<LoggedCall, PrimitiveEffect>();
   for (const call of new Set(calls.values())) {
@@ -37,8 +37,8 @@ export function primitiveObject(
     const isOfNoType = answer !== undefined && result === undefined;
     const primitive = isOfNoType
       ? impossibleAnswer
-      : specializer.primitive(operation, given as Datum[], call.isAnswered, result);
-    if (!primitive || (values.hasTexts && isAboutItems(primitive))) return undefined;
+      : specializer.primitive(operation, given as Datum[], call.isCompleted, result);
+    if (!primitive || (values.hasStrings && isAboutItems(primitive))) return undefined;
     known.set(call, effectOfPrimitive(primitive, call.text, describe));
   }
   return {
@@ -59,11 +59,11 @@ export function primitiveObject(
 const isAboutItems = ({ update }: Primitive): boolean =>
   update.kind === "tail" || (update.kind === "append" && isList(update.value) && update.value.length > 0);
 
-const mostShown = 4;
+const maxShown = 4;
 
-function sentence(name: string, state: Datum): string {
-  if (!isList(state)) return state === null ? `there is no ${name}` : `the ${name} is ${shown(state)}`;
+function describeState(name: string, state: Datum): string {
+  if (!isList(state)) return state === null ? `there is no ${name}` : `the ${name} is ${formatDatum(state)}`;
   if (state.length === 0) return `the ${name} is empty`;
-  const more = state.length > mostShown ? ` and ${state.length - mostShown} more` : "";
-  return `the ${name} holds ${state.slice(0, mostShown).map(shown).join(", ")}${more}`;
+  const more = state.length > maxShown ? ` and ${state.length - maxShown} more` : "";
+  return `the ${name} holds ${state.slice(0, maxShown).map(formatDatum).join(", ")}${more}`;
 }

@@ -8,7 +8,7 @@
 import { addIntegers, canonical, type Datum, type Integer, isInteger, isList, sameDatum } from "../datum.ts";
 import type { Effect, QueueStep } from "../sequential-object.ts";
 
-export interface Need {
+export interface Precondition {
   /** `head` requires the state's first item to equal the value. */
   readonly kind: "is" | "isNot" | "head";
   readonly value: Datum;
@@ -20,34 +20,34 @@ export type Update =
   | { readonly kind: "add"; readonly value: Integer };
 
 export interface Primitive {
-  readonly needs: readonly Need[];
+  readonly preconditions: readonly Precondition[];
   readonly update: Update;
 }
 
 /** Returns the value of the first precondition of this kind. */
-export const needed = ({ needs }: Primitive, wanted: Need["kind"]): Datum | undefined =>
-  needs.find(({ kind }) => kind === wanted)?.value;
+export const requiredValue = ({ preconditions }: Primitive, wanted: Precondition["kind"]): Datum | undefined =>
+  preconditions.find(({ kind }) => kind === wanted)?.value;
 
 export const itemsIn = (state: Datum): readonly Datum[] =>
   isList(state) ? state : typeof state === "string" ? [...state] : [];
 
 /** A key that is equal for equal preconditions. */
-export const needsText = (needs: readonly Need[]): string =>
-  needs.map(({ kind, value }) => `${kind} ${canonical(value)}`).join();
+export const preconditionsKey = (preconditions: readonly Precondition[]): string =>
+  preconditions.map(({ kind, value }) => `${kind} ${canonical(value)}`).join();
 
 export type PrimitiveEffect = Effect & Primitive;
 
 /** A long history has an effect per operation, so all effects share their methods instead of allocating closures. */
 export function effectOfPrimitive(primitive: Primitive, text: string, refusal: Effect["refusal"]): PrimitiveEffect {
-  const { needs, update } = primitive;
+  const { preconditions, update } = primitive;
   return {
-    needs,
+    preconditions,
     update,
     text,
     identity,
-    observes: update.kind === "keep",
+    isReadOnly: update.kind === "keep",
     grows: update.kind === "append" || (update.kind === "add" && update.value >= 0),
-    ahead: update.kind === "keep" && needed(primitive, "is") !== undefined ? ahead : undefined,
+    canBecomeValid: update.kind === "keep" && requiredValue(primitive, "is") !== undefined ? canBecomeValid : undefined,
     queueStep: queueStepOf(primitive),
     apply,
     refusal,
@@ -55,39 +55,49 @@ export function effectOfPrimitive(primitive: Primitive, text: string, refusal: E
 }
 
 function identity(this: PrimitiveEffect): string {
-  const { text, needs, update } = this;
-  return [text, needsText(needs), update.kind, "value" in update ? canonical(update.value) : ""].join(" ");
+  const { text, preconditions, update } = this;
+  return [text, preconditionsKey(preconditions), update.kind, "value" in update ? canonical(update.value) : ""].join(
+    " ",
+  );
 }
 
-function ahead(this: Primitive, state: Datum): boolean {
-  return mayGrowInto(state, needed(this, "is")!);
+function canBecomeValid(this: Primitive, state: Datum): boolean {
+  return mayGrowInto(state, requiredValue(this, "is")!);
 }
 
 function apply(this: Primitive, state: Datum): Datum | undefined {
-  return this.needs.every((need) => isMet(need, state)) ? updated(state, this.update) : undefined;
+  return this.preconditions.every((need) => isMet(need, state)) ? updated(state, this.update) : undefined;
 }
 
-function accepts(this: Pick<Primitive, "needs">, head: Datum): boolean {
-  return this.needs.every(({ kind, value }) => kind !== "head" || sameDatum(head, value));
+function accepts(this: Pick<Primitive, "preconditions">, head: Datum): boolean {
+  return this.preconditions.every(({ kind, value }) => kind !== "head" || sameDatum(head, value));
 }
 
 const findEmpty: QueueStep = { kind: "findEmpty" };
 
-function queueStepOf({ needs, update }: Primitive): QueueStep | undefined {
+function queueStepOf({ preconditions, update }: Primitive): QueueStep | undefined {
   if (update.kind === "append") {
     const { value } = update;
-    return needs.length === 0 && isList(value) && value.length === 1 ? { kind: "enqueue", item: value[0]! } : undefined;
+    return preconditions.length === 0 && isList(value) && value.length === 1
+      ? { kind: "enqueue", item: value[0]! }
+      : undefined;
   }
-  const comparesWithEmpty = (wanted: Need["kind"], { kind, value }: Need) => kind === wanted && sameDatum(value, []);
+  const comparesWithEmpty = (wanted: Precondition["kind"], { kind, value }: Precondition) =>
+    kind === wanted && sameDatum(value, []);
   if (update.kind === "keep")
-    return needs.length > 0 && needs.every((need) => comparesWithEmpty("is", need)) ? findEmpty : undefined;
-  if (update.kind !== "tail" || !needs.every((need) => need.kind === "head" || comparesWithEmpty("isNot", need)))
+    return preconditions.length > 0 && preconditions.every((need) => comparesWithEmpty("is", need))
+      ? findEmpty
+      : undefined;
+  if (
+    update.kind !== "tail" ||
+    !preconditions.every((need) => need.kind === "head" || comparesWithEmpty("isNot", need))
+  )
     return undefined;
-  const step = { kind: "dequeue", needs, accepts } as const;
+  const step = { kind: "dequeue", needs: preconditions, accepts } as const;
   return step;
 }
 
-function isMet({ kind, value }: Need, state: Datum): boolean {
+function isMet({ kind, value }: Precondition, state: Datum): boolean {
   if (kind === "head") return sameDatum(itemsIn(state)[0] ?? null, value);
   return sameDatum(state, value) === (kind === "is");
 }

@@ -1,44 +1,44 @@
 /** The words and field names with which logs commonly report the outcome of an operation. Case and separators do not matter. */
 
-const plain = (word: string): string => word.toLowerCase().replace(/[\s:_?-]/g, "");
+const normalize = (word: string): string => word.toLowerCase().replace(/[\s:_?-]/g, "");
 
-function among(words: string): (word: string) => boolean {
+function wordSet(words: string): (word: string) => boolean {
   const all = new Set(words.split(/\s+/));
-  return (word) => all.has(plain(word));
+  return (word) => all.has(normalize(word));
 }
 
 const isPlainSuccess =
-  among(`ok okay done success succeeded successful written stored saved swapped applied committed acquired
+  wordSet(`ok okay done success succeeded successful written stored saved swapped applied committed acquired
   granted released unlocked deleted removed added appended enqueued queued ack acked acknowledged accepted updated inserted`);
 
 /** Maelstrom's replies are `write_ok`, `cas_ok` and so on. */
 export const meansSuccess = (word: string): boolean => isPlainSuccess(word) || /^:?(?!not)[a-z]+[_-]ok$/.test(word);
 
 /** Words that mean there is no value. */
-export const meansAbsence = among("empty missing absent none notfound keynotfound keydoesnotexist");
+export const meansAbsence = wordSet("empty missing absent none notfound keynotfound keydoesnotexist");
 
 /** Words that mean the operation ran but its condition did not hold. */
 export const meansRefusal =
-  among(`mismatch conflict refused rejected denied busy held taken notswapped notapplied notacquired notheld
+  wordSet(`mismatch conflict refused rejected denied busy held taken notswapped notapplied notacquired notheld
   notholder notowner preconditionfailed casfailed comparefailed`);
 
 /** Words that mean any failure, including one in which the operation may not have run. */
-export const meansTrouble = (word: string): boolean =>
+export const meansFailure = (word: string): boolean =>
   meansRefusal(word) ||
   /fail|error|exception|time[d ]?out|abort|unavailable|unknown|invalid|^(?:err|not|no$|false$|nack|retry|full|lost|dropped)/.test(
-    plain(word),
+    normalize(word),
   );
 
 /** A boolean field that says whether the operation succeeded. */
 export const isSuccessFlag = isPlainSuccess;
 
 /** A boolean field that says whether there was a value. */
-export const isPresenceFlag = among("found exists existed present");
+export const isPresenceFlag = wordSet("found exists existed present");
 
 /** A field that holds the value itself. */
-export const isValueField = among("value val result data item element items elements values count total token");
+export const isValueField = wordSet("value val result data item element items elements values count total token");
 
 /** A field that describes the reply rather than the object's value. */
 export const isMetadata =
-  among(`revision rev modrevision createrevision version etag index term epoch ts time timestamp latency duration
+  wordSet(`revision rev modrevision createrevision version etag index term epoch ts time timestamp latency duration
   elapsed node server leader msgid inreplyto requestid`);

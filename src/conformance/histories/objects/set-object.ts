@@ -3,7 +3,7 @@
  * without the interpreter: a state is a bit mask over the elements that the history mentions.
  */
 import type { Expr, TypedObject, TypedOperation, Variable } from "../../../language/ir/index.ts";
-import { canonical, type Datum, isList, shown } from "../datum.ts";
+import { canonical, type Datum, formatDatum, isList } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Effect, ObjectBehaviour } from "../sequential-object.ts";
 import { narrowGrowingSet, type SetStep } from "./growing-set.ts";
@@ -71,7 +71,7 @@ class Elements {
     const last: string[] = [];
     let others = 0;
     for (let at = digits.indexOf("1"); at >= 0; at = digits.indexOf("1", at + 1)) {
-      if (last.length < maxShown) last.unshift(shown(this.#all[digits.length - 1 - at]!));
+      if (last.length < maxShown) last.unshift(formatDatum(this.#all[digits.length - 1 - at]!));
       else others++;
     }
     return `${last.join(", ")}${others > 0 ? ` and ${others} more` : ""}`;
@@ -115,7 +115,7 @@ function effectOf(step: SetStep, text: string, elements: Elements): Effect {
   return {
     text,
     identity: () => `${step.kind} ${text}`,
-    observes: step.kind !== "insert" && step.kind !== "remove",
+    isReadOnly: step.kind !== "insert" && step.kind !== "remove",
     apply(state) {
       const mask = state as bigint;
       switch (step.kind) {

@@ -13,19 +13,19 @@ import {
   type Variable,
 } from "../../../language/ir/index.ts";
 import { addIntegers, type Datum, isInteger, sameDatum } from "../datum.ts";
-import type { Need, Primitive, Update } from "./primitive.ts";
+import type { Precondition, Primitive, Update } from "./primitive.ts";
 
 /**
  * A symbolic value in terms of the field's previous value: an update of it, its first item, its items (empty for
  * `None`), or a test on it.
  */
-type Term = (Update | { readonly kind: "head" | "items" } | { readonly kind: "test"; readonly need: Need }) & {
+type Term = (Update | { readonly kind: "head" | "items" } | { readonly kind: "test"; readonly need: Precondition }) & {
   /** The value is wrapped in `Some`. */
   readonly isSome?: boolean;
 };
 
 interface Path {
-  readonly needs: Need[];
+  readonly needs: Precondition[];
   readonly terms: Map<Variable | Local, Term>;
 }
 
@@ -33,11 +33,11 @@ const known = (value: Datum): Term => ({ kind: "set", value });
 const keep = { kind: "keep" } as const;
 // Shared, because a long history keeps a primitive for each operation.
 const noItems: readonly Datum[] = [];
-const notEmpty: Need = { kind: "isNot", value: noItems };
+const notEmpty: Precondition = { kind: "isNot", value: noItems };
 const ofField = { head: { kind: "head" }, tail: { kind: "tail" } } as const;
 /** An unsatisfiable primitive, for a result that the operation never returns. */
 export const impossibleAnswer: Primitive = {
-  needs: [
+  preconditions: [
     { kind: "is", value: null },
     { kind: "isNot", value: null },
   ],
@@ -45,15 +45,15 @@ export const impossibleAnswer: Primitive = {
 };
 
 /** A capacity that no log reaches. */
-const endless = 1e9;
+const unboundedCapacity = 1e9;
 
 /**
  * Whether the type's values have a single representation and no log can exceed its bounds. `open` holds the types that
  * accept any value.
  */
-export function isUnlimited(type: Type, open: ReadonlySet<Type>): boolean {
-  if (type.kind === "option") return type.item.kind !== "option" && isUnlimited(type.item, open);
-  if (type.kind === "seq") return type.max >= endless && open.has(type.item);
+export function isUnbounded(type: Type, open: ReadonlySet<Type>): boolean {
+  if (type.kind === "option") return type.item.kind !== "option" && isUnbounded(type.item, open);
+  if (type.kind === "seq") return type.max >= unboundedCapacity && open.has(type.item);
   if (type.kind === "int") return type.low === Number.NEGATIVE_INFINITY && type.high === Number.POSITIVE_INFINITY;
   return type.kind === "bool" || open.has(type);
 }
@@ -75,7 +75,7 @@ export class Specializer {
   primitive(
     { parameters, body, result }: TypedOperation,
     given: readonly Datum[],
-    isAnswered: boolean,
+    isCompleted: boolean,
     answer: Datum | undefined,
   ): Primitive | undefined {
     const terms: Path["terms"] = new Map(parameters.map((parameter, at) => [parameter, known(given[at]!)]));
@@ -86,14 +86,14 @@ export class Specializer {
       const update = path.terms.get(this.#field)!;
       if (!isUpdate(update)) return undefined;
       // A pending operation that changes nothing is equivalent to one that never happened.
-      if (!isAnswered && update.kind === "keep") continue;
+      if (!isCompleted && update.kind === "keep") continue;
       const fits = result && answer !== undefined ? equality(path.terms.get(result)!, known(answer)) : known(true);
       if (!fits) return undefined;
       if (fits.kind === "test") path.needs.push(fits.need);
-      if (fits.kind !== "set" || fits.value) found.push({ needs: path.needs.slice(), update });
+      if (fits.kind !== "set" || fits.value) found.push({ preconditions: path.needs.slice(), update });
     }
     if (found.length > 1) return undefined;
-    return found[0] ?? (isAnswered ? impossibleAnswer : { needs: [], update: keep });
+    return found[0] ?? (isCompleted ? impossibleAnswer : { preconditions: [], update: keep });
   }
 
   #paths(statements: readonly Stmt[], path: Path): readonly Path[] | undefined {
@@ -138,7 +138,7 @@ export class Specializer {
       case "sequence":
         return parts.length === 0 ? known(noItems) : undefined;
       case "checked":
-        return isUnlimited(expr.type, this.#open) ? first : undefined;
+        return isUnbounded(expr.type, this.#open) ? first : undefined;
       case "construct":
         if (expr.type.kind !== "option" || expr.type.item.kind === "option") return undefined;
         return expr.caseIndex === 0 ? known(null) : { ...first, isSome: true };

@@ -11,7 +11,7 @@ import type { Operation, Problem } from "../operation.ts";
 import type { Conventions, SequentialObject, Specification } from "../sequential-object.ts";
 import { interpretedObject } from "./interpreted-object.ts";
 import { likelyObject } from "./likely-object.ts";
-import { argumentsOf, isCalled } from "./logged-arguments.ts";
+import { argumentsOf, hasRole } from "./logged-arguments.ts";
 import { type CallContext, type LoggedCall, loggedCall, operationNamed } from "./logged-call.ts";
 import { namesReportingSuccess, repeatsArgument } from "./logged-result.ts";
 import { LoggedValues } from "./logged-values.ts";
@@ -45,7 +45,7 @@ export function specificationOf(name: string, objects: readonly DeclaredObject[]
       const { whole, single } = likelyObject(candidates, operations)!;
       if (single && operations.every(({ call }) => call.key !== undefined))
         return objectFor(single, operations, initial, false, conventions);
-      const takesKey = whole.object.operations.some(({ parameters }) => parameters.some((one) => isCalled("Key", one)));
+      const takesKey = whole.object.operations.some(({ parameters }) => parameters.some((one) => hasRole("Key", one)));
       return objectFor(whole, operations, initial, takesKey || single !== undefined, conventions);
     },
   };
@@ -111,7 +111,7 @@ function objectFor(
     interpretedObject(object, calls, values, initial);
     const sized = lowered(declared, values.members).value;
     assert(sized, "an object lowers for any number of values");
-    return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasTexts), initial);
+    return interpretedObject(sized.object, calls, new LoggedValues(sized.open, values.hasStrings), initial);
   };
   const behaviour =
     primitiveObject(object, calls, values, initial) ?? setObject(object, calls, values, initial) ?? interpreted();
@@ -140,9 +140,9 @@ function* writtenIn(
   for (const { call } of operations) {
     const operation = operationNamed(call.name, context.object);
     if (!operation) continue;
-    const { said } = argumentsOf(call, operation, context.takesKey, context.ignoredFields ?? []);
+    const { values } = argumentsOf(call, operation, context.takesKey, context.ignoredFields ?? []);
     for (const [at, { type }] of operation.parameters.entries()) {
-      const value = said[at] ?? null;
+      const value = values[at] ?? null;
       if (context.open.has(type.kind === "option" ? type.item : type)) yield value;
       else yield* partsIn(value);
     }

@@ -10,30 +10,31 @@
 import { canonical, type Datum } from "../datum.ts";
 import type { Operation } from "../operation.ts";
 import type { Effect, Narrowing } from "../sequential-object.ts";
-import { needed, needsText, type Primitive } from "./primitive.ts";
+import { type Primitive, preconditionsKey, requiredValue } from "./primitive.ts";
 
 /** Returns undefined if any operation derives the state from the previous one or inspects part of it. */
 export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initial: Datum): Narrowing | undefined {
   for (const primitive of happened.values())
-    if (!["keep", "set"].includes(primitive.update.kind) || needed(primitive, "head") !== undefined) return undefined;
+    if (!["keep", "set"].includes(primitive.update.kind) || requiredValue(primitive, "head") !== undefined)
+      return undefined;
   const writtenBy = (operation: Operation): string | undefined => {
     const { update } = happened.get(operation)!;
     return update.kind === "set" ? canonical(update.value) : undefined;
   };
   const seenBy = (operation: Operation): string | undefined => {
-    const seen = needed(happened.get(operation)!, "is");
+    const seen = requiredValue(happened.get(operation)!, "is");
     return seen === undefined ? undefined : canonical(seen);
   };
   const writers = new Map<string, Operation | "several">();
   const readers = new Map<string, Operation[]>();
   /** Values that some operation requires the state to differ from. */
   const missed = new Set<string>();
-  for (const [operation, { needs }] of happened) {
+  for (const [operation, { preconditions }] of happened) {
     const written = writtenBy(operation);
     if (written !== undefined) writers.set(written, writers.has(written) ? "several" : operation);
     const seen = seenBy(operation);
     if (seen !== undefined) (readers.get(seen) ?? readers.set(seen, []).get(seen)!).push(operation);
-    for (const { kind, value } of needs) if (kind === "isNot") missed.add(canonical(value));
+    for (const { kind, value } of preconditions) if (kind === "isNot") missed.add(canonical(value));
   }
   const first = canonical(initial);
   if (writers.has(first)) writers.set(first, "several");
@@ -51,7 +52,7 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
       const written = writtenBy(operation);
       if (written === undefined || readers.has(written) || missed.has(written) || written === first) return plain;
       if (operation.outcome === "pending" && missed.size === 0) return undefined;
-      return leaving(happened.get(operation)!, plain);
+      return writingUnseen(happened.get(operation)!, plain);
     },
     deadline(operation) {
       const written = writtenBy(operation) ?? "";
@@ -62,7 +63,7 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
       );
     },
     source,
-    outlook: () => !impossible,
+    isViable: () => !impossible,
   };
 }
 
@@ -70,8 +71,8 @@ export function narrowValues(happened: ReadonlyMap<Operation, Primitive>, initia
 const unseen: Datum = { "#unseen": true };
 
 /** Returns the same effect, except that it writes `unseen`. */
-const leaving = ({ needs }: Primitive, plain: Effect): Effect => ({
+const writingUnseen = ({ preconditions }: Primitive, plain: Effect): Effect => ({
   ...plain,
-  identity: () => `${needsText(needs)} unseen`,
+  identity: () => `${preconditionsKey(preconditions)} unseen`,
   apply: (state) => (plain.apply(state) === undefined ? undefined : unseen),
 });

@@ -6,27 +6,27 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
-import { Complaint, dataText } from "../../protocol/runtime/index.ts";
-import type { CodeNode, Deed, Input, NodeState } from "./node.ts";
+import { canonicalText, ImplementationError } from "../../protocol/runtime/index.ts";
+import type { CodeNode, Input, NodeState, StepEffects } from "./node.ts";
 
 /** A contract rule that a call violates. */
-export interface Breach {
+export interface ContractViolation {
   readonly rule: string;
   readonly why: string;
 }
 
-export interface Taken {
-  readonly whole: Deed;
+export interface CallResult {
+  readonly whole: StepEffects;
   /** The partial steps that a crash can leave, one for each boundary between effects. */
-  readonly parts: readonly Deed[];
+  readonly parts: readonly StepEffects[];
   /** The step had no observable effect. */
   readonly isIdle: boolean;
-  readonly breach?: Breach;
+  readonly breach?: ContractViolation;
 }
 
 export class Calls {
   readonly #contract: readonly (readonly [rule: string, check: (call: Call) => string | undefined])[];
-  readonly #known = new Map<NodeState, Map<string, Taken>>();
+  readonly #known = new Map<NodeState, Map<string, CallResult>>();
   /** Caches the keys of inputs, which recur often. */
   readonly #texts = new WeakMap<Input, string>();
 
@@ -38,15 +38,15 @@ export class Calls {
    * Applies an input; a node that is down recovers first. `shared` is the current shared memory, which is passed along
    * with the input.
    */
-  take(node: CodeNode, state: NodeState, input: Input, shared?: object): Taken {
+  take(node: CodeNode, state: NodeState, input: Input, shared?: object): CallResult {
     const ownText = cached(this.#texts, input, () => node.keyOf(input));
-    const text = shared ? `${ownText} ${dataText(shared, "shared memory")}` : ownText;
-    const known = cached(this.#known, state, () => new Map<string, Taken>());
+    const text = shared ? `${ownText} ${canonicalText(shared, "shared memory")}` : ownText;
+    const known = cached(this.#known, state, () => new Map<string, CallResult>());
     return cached(known, text, () => this.#call(node, state, input, shared));
   }
 
   /** Returns the first contract rule that a call violates. */
-  breachOf(call: Call): Breach | undefined {
+  violationOf(call: Call): ContractViolation | undefined {
     for (const [rule, check] of this.#contract) {
       const why = checked(rule, () => check(call));
       if (why !== undefined) return { rule, why };
@@ -55,36 +55,40 @@ export class Calls {
   }
 
   /** Checks the state of a node that has just recovered against the contract. */
-  recovery({ me }: CodeNode, { memory }: NodeState): Breach | undefined {
-    return this.breachOf({ me, steps: [], after: memory });
+  recovery({ me }: CodeNode, { memory }: NodeState): ContractViolation | undefined {
+    return this.violationOf({ me, steps: [], after: memory });
   }
 
   /**
    * Returns the first contract rule that a step violates. The result must be the same for every variant of the step's
    * arguments.
    */
-  breachOfStep(node: CodeNode, call: Call): Breach | undefined {
+  violationOfStep(node: CodeNode, call: Call): ContractViolation | undefined {
     if (this.#contract.length === 0) return undefined;
-    const breachOfSteps = (before: unknown, input: object, steps: Call["steps"]) => {
+    const violationOfSteps = (before: unknown, input: object, steps: Call["steps"]) => {
       const { state: after = before } = steps.findLast(({ state }) => state !== undefined) ?? {};
-      return this.breachOf({ me: call.me, before, input, steps, after });
+      return this.violationOf({ me: call.me, before, input, steps, after });
     };
-    let breach = this.breachOf(call);
+    let breach = this.violationOf(call);
     // A cached result may come from a copy of `before`, and a rule may compare their parts with `===`.
     if (breach && call.after !== call.before)
-      breach = breachOfSteps(call.before, call.input, node.uncachedSteps(call.before, call.input));
-    node.requireOfVariants(call.before, call.input, (...variant) => breachOfSteps(...variant)?.rule === breach?.rule);
+      breach = violationOfSteps(call.before, call.input, node.uncachedSteps(call.before, call.input));
+    node.requireOfVariants(
+      call.before,
+      call.input,
+      (...variant) => violationOfSteps(...variant)?.rule === breach?.rule,
+    );
     return breach;
   }
 
-  #call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): Taken {
-    const before = ready(node, state, plain);
+  #call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): CallResult {
+    const before = stateForInput(node, state, plain);
     const input = shared ? { ...plain, shared } : plain;
     const { whole, parts } = node.step(before, input);
     const { steps, after, sent, writes } = whole;
     const breach =
       (state.up ? undefined : this.recovery(node, before)) ??
-      this.breachOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
+      this.violationOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
     const isIdle = node.isUnchanged(before, after) && sent.length + writes.size === 0;
     return { whole, parts, isIdle, ...(breach ? { breach } : {}) };
   }
@@ -95,11 +99,11 @@ function checked(rule: string, check: () => unknown): string | undefined {
   try {
     why = check();
   } catch (problem) {
-    if (problem instanceof Complaint) throw problem;
-    throw new Complaint(`cannot check this step against the contract: \`${rule}\` threw ${String(problem)}`);
+    if (problem instanceof ImplementationError) throw problem;
+    throw new ImplementationError(`cannot check this step against the contract: \`${rule}\` threw ${String(problem)}`);
   }
   if (why === undefined || typeof why === "string") return why;
-  throw new Complaint(
+  throw new ImplementationError(
     `the contract rule \`${rule}\` must return an error message or undefined, but returned ${String(why)}`,
   );
 }
@@ -107,11 +111,11 @@ function checked(rule: string, check: () => unknown): string | undefined {
 /**
  * Returns the state in which the input is applied: recovered if the node was down, or without the timer that has fired.
  */
-function ready(node: CodeNode, state: NodeState, input: Input): NodeState {
+function stateForInput(node: CodeNode, state: NodeState, input: Input): NodeState {
   if (!state.up) return node.recovered(state);
   if (input.from !== node.name) return state;
   const { from: _itself, ...timer } = input;
-  const text = dataText(timer, "a timer");
-  const timers = state.timers.filter((other) => dataText(other, "a timer") !== text);
-  return timers.length === state.timers.length ? state : node.without(state, timers);
+  const text = canonicalText(timer, "a timer");
+  const timers = state.timers.filter((other) => canonicalText(other, "a timer") !== text);
+  return timers.length === state.timers.length ? state : node.withTimers(state, timers);
 }

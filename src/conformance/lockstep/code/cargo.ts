@@ -5,27 +5,32 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
-import { Complaint } from "../../protocol/runtime/index.ts";
-import type { Mail } from "../model/mail.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { InFlightMessages } from "../model/mail.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content, SentEnvelope } from "./sender.ts";
 
 /** The extra payloads, keyed by the text of the model's message. */
-export type Cargo = ReadonlyMap<string, Content> | undefined;
+export type ExtraPayloads = ReadonlyMap<string, Content> | undefined;
 
 /** Returns the extra payloads after `sent` has been sent and the model has reached `state`. */
-export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: State, mail: Mail): Cargo {
+export function extraPayloadsAfter(
+  before: ExtraPayloads,
+  sent: readonly SentEnvelope[],
+  state: State,
+  mail: InFlightMessages,
+): ExtraPayloads {
   if (!before && !sent.some(({ content }) => content)) return undefined;
-  let cargo = before ?? new Map<string, Content>();
+  let extraPayloads = before ?? new Map<string, Content>();
   for (const envelope of sent) {
     const { content, from, message } = envelope;
     if (!content) continue;
     const text = mail.textOf(envelope);
-    const other = cargo.get(text) ?? content;
+    const other = extraPayloads.get(text) ?? content;
     const shown = ({ text, fields }: Content) => (other.text === content.text ? exactText(fields) : text);
     if (other.key !== content.key)
-      throw new Complaint(
+      throw new ImplementationError(
         `${from} has two different ${message.name} messages in flight that the model cannot distinguish`,
         [
           `one    ${shown(other)}`,
@@ -33,11 +38,12 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
           "why    the model chooses which message arrives, so it needs a field that distinguishes them",
         ],
       );
-    if (!cargo.has(text) && !mail.byzantine(state).has(envelope.to)) cargo = new Map(cargo).set(text, content);
+    if (!extraPayloads.has(text) && !mail.byzantine(state).has(envelope.to))
+      extraPayloads = new Map(extraPayloads).set(text, content);
   }
-  if (cargo === before && mail.keepsAll) return before;
+  if (extraPayloads === before && mail.retainsAll) return before;
   const inFlight = new Set(mail.inFlight(state));
-  const left = [...cargo].filter(([text]) => inFlight.has(text));
+  const left = [...extraPayloads].filter(([text]) => inFlight.has(text));
   return left.length > 0 ? new Map(left) : undefined;
 }
 
@@ -45,14 +51,14 @@ export function cargoAfter(before: Cargo, sent: readonly SentEnvelope[], state: 
  * Computes a key that is equal for equal extra payloads. Keys are cached, because the texts are long and most steps
  * leave them unchanged.
  */
-export class CargoKeys {
+export class ExtraPayloadKeys {
   readonly #keys = new WeakMap<object, string>();
   readonly #numbers = new Map<Content | string, number>();
 
-  of(cargo: Cargo): string {
-    if (!cargo) return "";
-    return cached(this.#keys, cargo, () =>
-      [...cargo]
+  of(extraPayloads: ExtraPayloads): string {
+    if (!extraPayloads) return "";
+    return cached(this.#keys, extraPayloads, () =>
+      [...extraPayloads]
         .map(([message, content]) => this.#numberOf(message, content))
         .sort((one, other) => one - other)
         .join(),
@@ -68,15 +74,15 @@ export class CargoKeys {
 
 /** Converts in-flight messages to the inputs that nodes receive, reusing one object per distinct message. */
 export class ArrivingInputs {
-  readonly #mail: Mail;
+  readonly #mail: InFlightMessages;
   readonly #inputs = new WeakMap<Envelope | Content, Input>();
 
-  constructor(mail: Mail) {
+  constructor(mail: InFlightMessages) {
     this.#mail = mail;
   }
 
-  at(node: CodeNode, envelope: Envelope, cargo: Cargo): Input {
-    const content = cargo?.get(this.#mail.textOf(envelope));
+  at(node: CodeNode, envelope: Envelope, extraPayloads: ExtraPayloads): Input {
+    const content = extraPayloads?.get(this.#mail.textOf(envelope));
     return cached(this.#inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
   }
 }

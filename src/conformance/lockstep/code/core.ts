@@ -5,28 +5,28 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import type { Me, Processes, Step } from "../../protocol/definition/index.ts";
+import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
-  complaintOf,
-  dataText,
+  canonicalText,
   diskAfter,
-  NoFunction,
+  ImpureCodeError,
   partsOfStep,
   type StepPart,
   stepsOf,
+  wrapThrown,
 } from "../../protocol/runtime/index.ts";
 import { exactText } from "../purity/exact-text.ts";
 import type { HiddenState, RepeatableCall } from "../purity/hidden-state.ts";
 import { Prober } from "../purity/probes.ts";
 import { Domain, type Variant, Variants } from "../purity/variants.ts";
-import { Imprint } from "./imprint.ts";
+import { DataSnapshot } from "./imprint.ts";
 import { Payloads, withPayload } from "./payloads.ts";
 import { endProgram, isProgram } from "./program.ts";
 
 /** The number of calls that are repeated at the end, which is enough to detect state kept between calls. */
-const mostRepeated = 2000;
+const maxRepeatedCalls = 2000;
 /** If there are few calls, each is repeated in up to this many rounds, because the order of calls may matter. */
-const mostRounds = 8;
+const maxRounds = 8;
 /** A child program is restarted before each of the first rounds, so that its variables have their initial values. */
 const freshRounds = 2;
 
@@ -35,28 +35,34 @@ type Store = StepPart & { readonly kind: "store" };
 
 interface Repeatable extends RepeatableCall {
   /** Throws if the arguments were modified. `intact` holds the snapshots that were just verified for other calls. */
-  refuseChanges(intact: Set<Imprint>): void;
+  assertUnchanged(intact: Set<DataSnapshot>): void;
 }
 
 /** Returns the model's view of a message or of a write to shared memory, as a string. */
 export type ModelView = (part: StepPart & { readonly kind: "send" | "share" }) => string;
 
-export class Core {
+export class Implementation {
   readonly process: Processes[string];
-  readonly me: Me;
+  readonly me: NodeContext;
   /** The variants of the node's memory and disk. */
   readonly domain: Domain;
   readonly #payloads: Payloads;
   readonly #modelView: ModelView;
   readonly #hiddenState: HiddenState | undefined;
   /** Memoized results, keyed by the classes of the arguments. */
-  readonly #known = new Map<string, unknown>();
+  readonly #cache = new Map<string, unknown>();
   readonly #writes = new Set<string>();
-  readonly #imprints = new WeakMap<object, Imprint>();
+  readonly #snapshots = new WeakMap<object, DataSnapshot>();
   readonly #prober = new Prober();
   readonly #calls: Repeatable[] = [];
 
-  constructor(process: Processes[string], me: Me, payloads: Payloads, modelView: ModelView, hiddenState?: HiddenState) {
+  constructor(
+    process: Processes[string],
+    me: NodeContext,
+    payloads: Payloads,
+    modelView: ModelView,
+    hiddenState?: HiddenState,
+  ) {
     this.process = process;
     this.me = me;
     this.#payloads = payloads;
@@ -70,17 +76,23 @@ export class Core {
    * Returns a separate instance for calls that may be unreachable, whose states must not count as variants of the
    * search's states.
    */
-  separate(): Core {
-    const core = new Core(this.process, this.me, new Payloads(new Variants()), this.#modelView, this.#hiddenState);
-    core.domain.makeExact();
-    core.#payloads.domain.makeExact();
-    return core;
+  separate(): Implementation {
+    const implementation = new Implementation(
+      this.process,
+      this.me,
+      new Payloads(new Variants()),
+      this.#modelView,
+      this.#hiddenState,
+    );
+    implementation.domain.makeExact();
+    implementation.#payloads.domain.makeExact();
+    return implementation;
   }
 
   recover(disk: object): unknown {
     const variant = this.domain.variantOf(disk, "the disk");
     const key = `${variant.of.id}`;
-    if (this.#known.has(key)) return this.#known.get(key);
+    if (this.#cache.has(key)) return this.#cache.get(key);
     return this.#call("recover", key, [variant], (...data) => data);
   }
 
@@ -89,8 +101,8 @@ export class Core {
     const memory = this.domain.variantOf(state, `the state of ${this.me.name}`);
     const payload = this.#payloads.of(input);
     const key = `${memory.of.id} ${payload.key}`;
-    const answer = this.#known.has(key)
-      ? this.#known.get(key)
+    const answer = this.#cache.has(key)
+      ? this.#cache.get(key)
       : this.#call("step", key, [memory, payload.variant], (data, other) => [
           data,
           other === payload.variant.data ? input : withPayload(input, other),
@@ -144,14 +156,14 @@ export class Core {
   /** Repeats the recorded calls in several orders, to detect code that keeps state outside its arguments. */
   repeat(): void {
     const isChild = isProgram(this.process);
-    const rounds = Math.min(mostRounds, Math.ceil(mostRepeated / (this.#calls.length + 1)));
+    const rounds = Math.min(maxRounds, Math.ceil(maxRepeatedCalls / (this.#calls.length + 1)));
     for (let round = 1; round <= rounds; round++) {
       if (isChild && round <= freshRounds) endProgram(this.process);
       // Reversing puts every pair of calls in the opposite order.
       for (const call of round === 1 ? this.#calls.toReversed() : shuffled(this.#calls, round)) call.again();
       // One call may have modified the arguments of another.
-      const intact = new Set<Imprint>();
-      for (const call of this.#calls) call.refuseChanges(intact);
+      const intact = new Set<DataSnapshot>();
+      for (const call of this.#calls) call.assertUnchanged(intact);
     }
     this.#hiddenState?.check();
   }
@@ -175,11 +187,11 @@ export class Core {
         case "store":
           return `${this.idOf(part, "a write")}`;
         case "share":
-          return `${dataText(part.writes, "a write")} ${this.#modelView(part)}`;
+          return `${canonicalText(part.writes, "a write")} ${this.#modelView(part)}`;
         case "send":
           return `${payloads.of(part.message).key} ${this.#modelView(part)}`;
         case "later":
-          return `${payloads.of(part.input).key} ${dataText(part.after, "`after`")}`;
+          return `${payloads.of(part.input).key} ${canonicalText(part.after, "`after`")}`;
       }
     };
     const steps = stepsOf(answer) as readonly Step[];
@@ -188,9 +200,9 @@ export class Core {
   }
 
   /** Snapshots are cached because the same objects recur. Each call verifies that its arguments are unchanged. */
-  #imprintOf(data: unknown): Imprint {
-    if (typeof data !== "object" || data === null) return new Imprint(data, "an argument");
-    return cached(this.#imprints, data, () => new Imprint(data, "an argument"));
+  #snapshotOf(data: unknown): DataSnapshot {
+    if (typeof data !== "object" || data === null) return new DataSnapshot(data, "an argument");
+    return cached(this.#snapshots, data, () => new DataSnapshot(data, "an argument"));
   }
 
   /** Makes one call, and repeats it with other values if it reads a clock or a random source. */
@@ -210,45 +222,45 @@ export class Core {
     const { process, me } = this;
     const payloads = this.#payloads;
     const given = argumentsOf(...variants.map(({ data }) => data));
-    const imprints = given.map((one) => this.#imprintOf(one));
+    const snapshots = given.map((one) => this.#snapshotOf(one));
     const textOf = (all: readonly string[]) => `${name}(${all.join(", ")})`;
-    const callText = () => textOf(imprints.map(({ text }) => text));
+    const callText = () => textOf(snapshots.map(({ text }) => text));
     const ask = (): unknown => {
       try {
         return this.#ask(name, given, callText);
       } catch (problem) {
-        throw problem instanceof NoFunction ? problem : complaintOf(me.name, problem, callText());
+        throw problem instanceof ImpureCodeError ? problem : wrapThrown(me.name, problem, callText());
       }
     };
-    const refuseChanges = (intact?: Set<Imprint>) => {
-      if (!imprints.every((imprint, at) => intact?.has(imprint) || imprint.fits(given[at])))
-        throw new NoFunction(`${me.name} modifies its arguments; it must return new values instead`, [
+    const assertUnchanged = (intact?: Set<DataSnapshot>) => {
+      if (!snapshots.every((snapshot, at) => intact?.has(snapshot) || snapshot.matches(given[at])))
+        throw new ImpureCodeError(`${me.name} modifies its arguments; it must return new values instead`, [
           `call   ${callText()}`,
           `after  ${textOf(given.map((one) => exactText(one, { aliases: false })))}`,
         ]);
-      for (const imprint of imprints) intact?.add(imprint);
+      for (const snapshot of snapshots) intact?.add(snapshot);
     };
     let answer: unknown;
     try {
       answer = ask();
     } catch (problem) {
-      if (!(problem instanceof NoFunction)) payloads.variants.separate(variants);
+      if (!(problem instanceof ImpureCodeError)) payloads.variants.separate(variants);
       throw problem;
     }
-    refuseChanges();
+    assertUnchanged();
     const what = `the return value of \`${name}\``;
-    const answered = new Imprint(answer, what);
+    const resultSnapshot = new DataSnapshot(answer, what);
     const isEquivalent = (other: unknown) =>
       name === "step" ? this.isEquivalent(answer, other) : this.idOf(answer, what) === this.idOf(other, what);
     const again = (why = "it reads a clock or a random number, or keeps data outside its state") => {
       const other = ask();
-      if (answered.fits(other)) return;
-      const text = dataText(other, what);
+      if (resultSnapshot.matches(other)) return;
+      const text = canonicalText(other, what);
       // A program may write a hash table in a different order each time, which only adds a variant.
-      if (text === answered.text && answered.fits(answer) && isEquivalent(other)) return;
-      refuseChanges();
-      const shown = text === answered.text ? [exactText(answer), exactText(other)] : [answered.text, text];
-      throw new NoFunction(`${me.name} is not deterministic: it returns different results for the same call`, [
+      if (text === resultSnapshot.text && resultSnapshot.matches(answer) && isEquivalent(other)) return;
+      assertUnchanged();
+      const shown = text === resultSnapshot.text ? [exactText(answer), exactText(other)] : [resultSnapshot.text, text];
+      throw new ImpureCodeError(`${me.name} is not deterministic: it returns different results for the same call`, [
         `call   ${callText()}`,
         `first  ${shown[0]}`,
         `then   ${shown[1]}`,
@@ -256,10 +268,10 @@ export class Core {
       ]);
     };
     again();
-    const repeatable = { refuseChanges, again, start: name === "step" ? this.#start : undefined };
-    if (this.#calls.length < mostRepeated) this.#calls.push(repeatable);
+    const repeatable = { assertUnchanged, again, start: name === "step" ? this.#start : undefined };
+    if (this.#calls.length < maxRepeatedCalls) this.#calls.push(repeatable);
     if (!isProgram(process)) this.#hiddenState?.record(repeatable);
-    this.#known.set(key, answer);
+    this.#cache.set(key, answer);
     payloads.variants.require(variants, (...data) => isEquivalent(this.#ask(name, argumentsOf(...data))));
     return answer;
   }

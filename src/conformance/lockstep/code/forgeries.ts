@@ -6,7 +6,7 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
-import { complaintOf, dataText } from "../../protocol/runtime/index.ts";
+import { canonicalText, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input } from "./node.ts";
 import type { Content } from "./sender.ts";
 
@@ -15,7 +15,7 @@ interface Overheard {
   readonly messages: readonly object[];
 }
 
-interface Made {
+interface CachedForgery {
   readonly input: Input;
   /** The in-flight messages that the forgery was built from. */
   readonly from: readonly (readonly [type: string, overheard: Overheard])[];
@@ -26,40 +26,40 @@ type InFlight = ReadonlyMap<string, Content> | undefined;
 export class Forgeries {
   readonly #forgery: NonNullable<Protocol["forgery"]>;
   readonly #nodes: readonly CodeNode[];
-  readonly #made = new WeakMap<Envelope, Made[]>();
+  readonly #cache = new WeakMap<Envelope, CachedForgery[]>();
   /** Interns `Overheard` objects so that they can be compared by identity. */
   readonly #known = new Map<string, Overheard>();
-  #last: { readonly cargo?: InFlight; readonly byType: Map<string, Overheard> } = { byType: new Map() };
+  #last: { readonly payload?: InFlight; readonly byType: Map<string, Overheard> } = { byType: new Map() };
 
   constructor(forgery: NonNullable<Protocol["forgery"]>, nodes: readonly CodeNode[]) {
     this.#forgery = forgery;
     this.#nodes = nodes;
   }
 
-  at(node: CodeNode, envelope: Envelope, cargo: InFlight): Input {
-    const all = cached(this.#made, envelope, () => []);
-    const found = all.findLast(({ from }) => from.every(([type, then]) => this.#overheard(type, cargo) === then));
-    if (!found) all.push(this.#make(node, envelope, cargo));
+  at(node: CodeNode, envelope: Envelope, payload: InFlight): Input {
+    const all = cached(this.#cache, envelope, () => []);
+    const found = all.findLast(({ from }) => from.every(([type, then]) => this.#overheard(type, payload) === then));
+    if (!found) all.push(this.#make(node, envelope, payload));
     return (found ?? all.at(-1)!).input;
   }
 
-  #make(node: CodeNode, envelope: Envelope, cargo: InFlight): Made {
-    const { from: liar, to: _, ...message } = node.inputOf(envelope);
+  #make(node: CodeNode, envelope: Envelope, payload: InFlight): CachedForgery {
+    const { from: sender, to: _, ...message } = node.inputOf(envelope);
     const asked = new Map<string, Overheard>();
-    const overhear = (type: string) => asked.set(type, this.#overheard(type, cargo)).get(type)!.messages;
+    const overhear = (type: string) => asked.set(type, this.#overheard(type, payload)).get(type)!.messages;
     try {
-      const fields = this.#forgery(message, overhear, this.#nodes.find((one) => one.isCalled(liar))!.me);
+      const fields = this.#forgery(message, overhear, this.#nodes.find((one) => one.isCalled(sender))!.me);
       return { input: node.inputOf(envelope, fields), from: [...asked] };
     } catch (problem) {
-      throw complaintOf("the definition", problem, `forgery(${dataText(message, message.type)})`);
+      throw wrapThrown("the definition", problem, `forgery(${canonicalText(message, message.type)})`);
     }
   }
 
-  #overheard(type: string, cargo: InFlight): Overheard {
-    if (this.#last.cargo !== cargo) this.#last = { cargo, byType: new Map() };
+  #overheard(type: string, payload: InFlight): Overheard {
+    if (this.#last.payload !== payload) this.#last = { payload, byType: new Map() };
     let overheard = this.#last.byType.get(type);
     if (!overheard) {
-      const contents = [...(cargo?.values() ?? [])].filter((content) => content.type === type);
+      const contents = [...(payload?.values() ?? [])].filter((content) => content.type === type);
       const byText = new Map(contents.map((content) => [`${content.from} ${content.text}`, content]));
       const texts = [...byText.keys()].sort();
       const key = texts.join("\n");

@@ -2,7 +2,7 @@
  * A snapshot of plain data, for checking quickly that the data is unchanged without serializing it again. The arguments
  * and results of calls are checked many times and almost never change.
  */
-import { dataText, isPlain } from "../../protocol/runtime/index.ts";
+import { canonicalText, isPlain } from "../../protocol/runtime/index.ts";
 import { exactText } from "../purity/exact-text.ts";
 
 const [opens, closes, list, instance, hole] = [Symbol(), Symbol(), Symbol(), Symbol(), Symbol()];
@@ -10,18 +10,18 @@ const [opens, closes, list, instance, hole] = [Symbol(), Symbol(), Symbol(), Sym
 const itemOf = (items: readonly unknown[], at: number): unknown => (at in items ? items[at] : hole);
 const instanceText = (data: object): string => exactText(data, { aliases: false });
 
-export class Imprint {
+export class DataSnapshot {
   readonly text: string;
   readonly #marks: unknown[] = [];
 
   /** `what` describes the data in the error if it is not plain. */
   constructor(data: unknown, what: string) {
-    this.text = dataText(data, what);
+    this.text = canonicalText(data, what);
     this.#record(data);
   }
 
   /** Whether the data equals the snapshot, including the order of keys. */
-  fits(data: unknown): boolean {
+  matches(data: unknown): boolean {
     return this.#match(data, 0) >= 0;
   }
 

@@ -14,18 +14,18 @@ import {
   type Type,
   type Variable,
 } from "../../../language/ir/index.ts";
-import { type AskedAction, Misread } from "../../logs/index.ts";
-import { dataText, type TypedData } from "../../protocol/runtime/index.ts";
+import { ConversionError, type RequestedAction } from "../../logs/index.ts";
+import { canonicalText, type TypedData } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
 
-interface Surroundings {
+interface InputContext {
   readonly machine: Machine;
   readonly actionsOf: (kind: { readonly name: string }, what: Action["kind"]) => readonly Action[];
 }
 
 export function actionInputs(
-  { machine, actionsOf }: Surroundings,
+  { machine, actionsOf }: InputContext,
   state: State,
   { parts }: Pick<Actor, "parts">,
   values: Values,
@@ -38,7 +38,7 @@ export function actionInputs(
       rows = rows.flatMap((row) =>
         (machine.items(domain, state, undefined, row, self) ?? []).map((item) => new Map([...row, [local.id, item]])),
       );
-    const outside = outsideOf(action);
+    const outside = environmentConditionsOf(action);
     return rows
       .filter((row) => outside.every((condition) => machine.value(condition, state, undefined, row, self)))
       .map((row) => ({
@@ -54,23 +54,29 @@ export function actionInputs(
 
 /** Like `actionInputs`, for a set of model states that the implementation cannot distinguish. */
 export function inputsInAny(
-  surroundings: Surroundings,
+  context: InputContext,
   states: readonly State[],
   node: Pick<Actor, "parts">,
   values: Values,
 ): readonly { readonly type: string }[] {
-  const all = states.flatMap((state) => actionInputs(surroundings, state, node, values));
-  return states.length === 1 ? all : [...new Map(all.map((input) => [dataText(input, "an input"), input])).values()];
+  const all = states.flatMap((state) => actionInputs(context, state, node, values));
+  return states.length === 1
+    ? all
+    : [...new Map(all.map((input) => [canonicalText(input, "an input"), input])).values()];
 }
 
 /** Returns the model action that an input requests, if the input is named after an action with parameters. */
-export function askedBy(given: TypedData, actions: readonly Action[], values: Values): AskedAction | undefined {
+export function requestedActionOf(
+  given: TypedData,
+  actions: readonly Action[],
+  values: Values,
+): RequestedAction | undefined {
   const { type } = given;
   const action = actions.find(
     ({ name, kind, parameters }) => name === type && kind === "action" && parameters.length > 0,
   );
   const asked = action?.parameters.flatMap(({ local }) => {
-    const value = readable(local.type, given[local.name], values);
+    const value = tryRead(local.type, given[local.name], values);
     return value === undefined ? [] : [[local.name, value] as const];
   });
   return asked && { name: type, parameters: new Map(asked) };
@@ -80,26 +86,26 @@ export function askedBy(given: TypedData, actions: readonly Action[], values: Va
  * Whether this input is available in every state as one of these actions, in which case a timer for it need not be
  * tracked.
  */
-export const comesAnyway = ({ type, ...given }: TypedData, actions: readonly Action[], values: Values): boolean =>
+export const isAlwaysAvailable = ({ type, ...given }: TypedData, actions: readonly Action[], values: Values): boolean =>
   actions.some((action) => {
-    if (action.name !== type || action.kind !== "action" || outsideOf(action).length > 0) return false;
+    if (action.name !== type || action.kind !== "action" || environmentConditionsOf(action).length > 0) return false;
     const fields = Object.entries(given).filter(([, value]) => value !== undefined);
     return (
       fields.length === action.parameters.length &&
       action.parameters.every(({ local, domain }) => {
         const [, value] = fields.find(([name]) => name === local.name) ?? [];
-        return domain.kind === "domain" && readable(domain.of, value, values) !== undefined;
+        return domain.kind === "domain" && tryRead(domain.of, value, values) !== undefined;
       })
     );
   });
 
 /** Reads a value of the type. Returns undefined if it is missing or invalid. */
-function readable(type: Type, value: unknown, values: Values): Value | undefined {
+function tryRead(type: Type, value: unknown, values: Values): Value | undefined {
   if (value === undefined) return undefined;
   try {
     return values.read(type, value);
   } catch (problem) {
-    if (problem instanceof Misread) return undefined;
+    if (problem instanceof ConversionError) return undefined;
     throw problem;
   }
 }
@@ -111,14 +117,16 @@ const known = new WeakMap<Action, readonly Expr[]>();
  * implementation cannot know these, so they determine when the input is offered. The implementation must check
  * everything else itself.
  */
-function outsideOf(action: Action): readonly Expr[] {
-  return cached(known, action, () => conjunctsOf(action.guard).filter((part) => isFixed(part) || isOutside(part)));
+function environmentConditionsOf(action: Action): readonly Expr[] {
+  return cached(known, action, () =>
+    conjunctsOf(action.guard).filter((part) => isFixed(part) || readsOnlyEnvironment(part)),
+  );
 }
 
 const outside: ReadonlySet<Variable["role"]> = new Set(["up", "paused", "side", "byzantine"]);
 
 /** Whether an expression reads at least one variable, and only environment variables. */
-function isOutside(expr: Expr): boolean {
+function readsOnlyEnvironment(expr: Expr): boolean {
   const read = rolesIn(expr);
   return read.length > 0 && read.every((role) => outside.has(role as Variable["role"]));
 }

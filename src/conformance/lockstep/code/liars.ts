@@ -12,7 +12,7 @@ import { nodesOf } from "./membership.ts";
  * Returns each set of nodes that may be Byzantine together: those that an initial state of the model allows and that
  * all have a Byzantine implementation.
  */
-export function conspiraciesOf(model: Model, { processes, liars = {} }: Protocol): readonly (readonly string[])[] {
+export function byzantineSetsOf(model: Model, { processes, liars = {} }: Protocol): readonly (readonly string[])[] {
   const { byzantine } = model;
   if (!byzantine) return [[]];
   const candidates = nodesOf(model, processes).flatMap(({ code, me }) => (liars[code] ? [me] : []));
@@ -32,27 +32,25 @@ export const processesOf = ({ names }: Self): readonly string[] => Object.values
  * Returns the node with the Byzantine implementation of its process type. It writes no trace events; its behaviour
  * shows only in what others receive.
  */
-export function corrupted<Node extends { readonly me: Self; readonly code: Code; readonly names: ModelNames }>(
-  node: Node,
-  { processes, liars = {} }: Protocol,
-  seed: number,
-): Node {
+export function withByzantineImplementation<
+  Node extends { readonly me: Self; readonly code: Code; readonly names: ModelNames },
+>(node: Node, { processes, liars = {} }: Protocol, seed: number): Node {
   const isOwn = (kind: string) => [kind, ...(processes[kind]?.also ?? [])].some((one) => one in node.me.names);
-  const liar = liars[Object.keys(liars).find(isOwn)!]!;
+  const byzantineCode = liars[Object.keys(liars).find(isOwn)!]!;
   const code: Code = {
-    recover: (disk, me) => liar.recover(disk, me),
+    recover: (disk, me) => byzantineCode.recover(disk, me),
     step: (state, input: TypedData, me) =>
-      liar.step(state, input.type === "start" || input.type === "restart" ? { ...input, seed } : input, me),
+      byzantineCode.step(state, input.type === "start" || input.type === "restart" ? { ...input, seed } : input, me),
   };
   return { ...node, code, names: { ...node.names, parts: [] } };
 }
 
 /** Returns an error message if no run can have the Byzantine processes that the model requires. */
-export function problemWithLiars(model: Model, protocol: Protocol): string | undefined {
+export function validateByzantineImplementations(model: Model, protocol: Protocol): string | undefined {
   if (!protocol.liars) return undefined;
-  const strange = Object.keys(protocol.liars).find((kind) => !protocol.processes[kind]);
-  if (strange !== undefined) return `\`liars\` has an entry for ${strange}, but \`processes\` does not`;
-  if (conspiraciesOf(model, protocol).length > 0) return undefined;
+  const unknownKind = Object.keys(protocol.liars).find((kind) => !protocol.processes[kind]);
+  if (unknownKind !== undefined) return `\`liars\` has an entry for ${unknownKind}, but \`processes\` does not`;
+  if (byzantineSetsOf(model, protocol).length > 0) return undefined;
   const [failure] = createMachine(model).initialStates().failures;
   if (failure)
     return `cannot determine the Byzantine nodes, because ${model.name} has no initial state: ${failure.message}`;

@@ -3,12 +3,12 @@
  * one memory and one disk.
  */
 import type { Model } from "../../../language/ir/index.ts";
-import type { Me, Processes } from "../../protocol/definition/index.ts";
+import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
 
 export interface Membership {
   /** The key of the node's implementation in `processes`. */
   readonly code: string;
-  readonly me: Me;
+  readonly me: NodeContext;
 }
 
 /**
@@ -34,7 +34,7 @@ export function nodesOf(model: Model, processes: Processes): readonly Membership
   });
 }
 
-export const parametersOf = (model: Model): Me["parameters"] =>
+export const parametersOf = (model: Model): NodeContext["parameters"] =>
   Object.fromEntries(model.parameters.map(({ name, shown }) => [name, constantOf(shown)]));
 
 /** Converts a parameter's value to the form used in code and traces. */

@@ -8,40 +8,40 @@ import type { TypedData } from "../../protocol/runtime/index.ts";
 type Call = readonly [memory: unknown, input: TypedData];
 
 /** Code that inspects the sender does so consistently, so a few calls reveal it. */
-const mostCalls = 200;
+const maxCalls = 200;
 
-export class NeedlessTimers {
-  readonly #comesAnyway: (timer: TypedData) => boolean;
+export class RedundantTimers {
+  readonly #isAlwaysAvailable: (timer: TypedData) => boolean;
   readonly #isAlike: (...call: Call) => boolean;
   /** Calls with inputs from other senders, by input type. */
   readonly #calls = new Map<string, Call[]>();
   readonly #started = new Set<string>();
-  readonly toldApart = new Set<string>();
+  readonly senderDependent = new Set<string>();
 
   /** `isAlike` tests whether the code behaves the same if the input comes from the node itself. */
-  constructor(comesAnyway: (timer: TypedData) => boolean, isAlike: (...call: Call) => boolean) {
-    this.#comesAnyway = comesAnyway;
+  constructor(isAlwaysAvailable: (timer: TypedData) => boolean, isAlike: (...call: Call) => boolean) {
+    this.#isAlwaysAvailable = isAlwaysAvailable;
     this.#isAlike = isAlike;
   }
 
   has(timer: TypedData): boolean {
     const { type } = timer;
-    if (this.toldApart.has(type) || !this.#comesAnyway(timer)) return false;
+    if (this.senderDependent.has(type) || !this.#isAlwaysAvailable(timer)) return false;
     if (!this.#started.has(type)) for (const call of this.#calls.get(type) ?? []) this.#compare(call);
     this.#started.add(type);
-    return !this.toldApart.has(type);
+    return !this.senderDependent.has(type);
   }
 
   /** Records an input that did not come from the node itself. */
-  see(memory: unknown, input: TypedData): void {
+  record(memory: unknown, input: TypedData): void {
     const calls = this.#calls.get(input.type) ?? [];
-    if (calls.length >= mostCalls) return;
+    if (calls.length >= maxCalls) return;
     this.#calls.set(input.type, calls);
     calls.push([memory, input]);
     if (this.#started.has(input.type)) this.#compare([memory, input]);
   }
 
   #compare([memory, input]: Call): void {
-    if (!this.#isAlike(memory, input)) this.toldApart.add(input.type);
+    if (!this.#isAlike(memory, input)) this.senderDependent.add(input.type);
   }
 }

@@ -6,23 +6,23 @@
 import { cached } from "../../../base/source/index.ts";
 import { type Envelope, equal, is, type Value } from "../../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind } from "../../../language/ir/index.ts";
-import { type AskedAction, Misread } from "../../logs/index.ts";
-import type { Me, Processes, Step } from "../../protocol/definition/index.ts";
+import { ConversionError, type RequestedAction } from "../../logs/index.ts";
+import type { NodeContext, Processes, Step } from "../../protocol/definition/index.ts";
 import {
-  Complaint,
-  dataText,
-  fieldsSeen,
+  canonicalText,
+  ImplementationError,
+  modelValueOf,
+  projectFields,
   type StepPart,
-  shownBy,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
-import { Core, type ModelView } from "./core.ts";
-import { askedBy, comesAnyway } from "./inputs.ts";
+import { Implementation, type ModelView } from "./core.ts";
+import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
-import { NeedlessTimers } from "./needless-timers.ts";
+import { RedundantTimers } from "./needless-timers.ts";
 import { isProgram } from "./program.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
@@ -39,7 +39,7 @@ export interface NodeState {
    * The messages that the node has sent to itself on networks that retain messages. The model may have sent others that
    * the code does not know about.
    */
-  readonly told: readonly Envelope[];
+  readonly selfSent: readonly Envelope[];
   /** Identifies the state within its node. States are interned, so equal states are one object. */
   readonly id: number;
   /**
@@ -61,7 +61,7 @@ export interface Input {
 }
 
 /** The effects of a step, or of the part of it before a crash. */
-export interface Deed {
+export interface StepEffects {
   readonly after: NodeState;
   /** The steps as the implementation returned them. */
   readonly steps: readonly Step[];
@@ -70,14 +70,14 @@ export interface Deed {
    * For a crash: everything that the complete step sends. A `set` network may contain these messages, as if they were
    * delayed.
    */
-  readonly meant?: readonly SentEnvelope[];
+  readonly intendedSends?: readonly SentEnvelope[];
   /** Answers to clients that the model does not have. */
   readonly answers: readonly string[];
   /** Writes to shared memory. */
   readonly writes: Writes;
   /** The timers started, by name, with their durations. */
   readonly started: ReadonlyMap<string, unknown>;
-  readonly asked?: AskedAction | undefined;
+  readonly asked?: RequestedAction | undefined;
   /** For a crash: how many of the step's writes and sends were performed, and their total. */
   readonly interrupted?: { readonly performed: number; readonly of: number };
 }
@@ -92,22 +92,28 @@ export class CodeNode {
   readonly name: string;
   /** The node's processes: one, or several with `also`. The first has the node's name. */
   readonly parts: readonly Part[];
-  readonly #core: Core;
+  readonly #implementation: Implementation;
   readonly #model: Model;
   readonly #values: Values;
   readonly #memory: SharedVariables;
   readonly #compared: ComparedFields;
   readonly #actions: readonly Action[];
-  readonly #needless: NeedlessTimers;
+  readonly #redundantTimers: RedundantTimers;
   readonly #sender: Sender;
   /** Interns the node's states. */
   readonly #known = new Map<string, NodeState>();
   /** Caches the model's variables for each class of memory. */
-  readonly #looks = new Map<number, NodeState["shown"]>();
+  readonly #abstractions = new Map<number, NodeState["shown"]>();
   #isWalked = false;
 
   constructor(process: Processes[string], { me }: Membership, model: Model, values: Values, hiddenState?: HiddenState) {
-    this.#core = new Core(process, me, values.payloads, (part) => this.#modelView(part), hiddenState);
+    this.#implementation = new Implementation(
+      process,
+      me,
+      values.payloads,
+      (part) => this.#modelView(part),
+      hiddenState,
+    );
     this.name = me.name;
     this.parts = Object.entries(me.names).map(([kind, name]) => ({
       name: name as string,
@@ -120,33 +126,39 @@ export class CodeNode {
     this.#sender = new Sender(this, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
-    const textOf = ({ from: _whoever, ...input }: object & { readonly from?: unknown }) => dataText(input, "an input");
+    const textOf = ({ from: _whoever, ...input }: object & { readonly from?: unknown }) =>
+      canonicalText(input, "an input");
     const own = this.ownInputs()?.map(textOf);
-    this.#needless = new NeedlessTimers(
-      (timer) => own?.includes(textOf(timer)) ?? comesAnyway(timer, this.#actions, values),
+    this.#redundantTimers = new RedundantTimers(
+      (timer) => own?.includes(textOf(timer)) ?? isAlwaysAvailable(timer, this.#actions, values),
       (memory, input) => {
-        const [one, other] = [input, { ...input, from: this.name }].map((each) => this.#core.steps(memory, each));
-        return dataText(one, "a step") === dataText(other, "a step") && this.#core.isEquivalent(one, other);
+        const [one, other] = [input, { ...input, from: this.name }].map((each) =>
+          this.#implementation.steps(memory, each),
+        );
+        return (
+          canonicalText(one, "a step") === canonicalText(other, "a step") &&
+          this.#implementation.isEquivalent(one, other)
+        );
       },
     );
   }
 
   /** The global model variables that the code reads and writes. */
   get uses(): readonly string[] {
-    return this.#core.process.uses ?? [];
+    return this.#implementation.process.uses ?? [];
   }
 
   get isProgram(): boolean {
-    return isProgram(this.#core.process);
+    return isProgram(this.#implementation.process);
   }
 
   /** Whether the node behaves differently if it starts after others have written to shared memory. */
   startsLater = false;
 
   /** Counts the discoveries that invalidate previously reached states. The search restarts when this grows. */
-  get lessons(): number {
-    const exact = Number(this.#core.domain.isExact) + Number(this.#values.payloads.domain.isExact);
-    return this.#needless.toldApart.size + exact + Number(this.startsLater);
+  get restartCauses(): number {
+    const exact = Number(this.#implementation.domain.isExact) + Number(this.#values.payloads.domain.isExact);
+    return this.#redundantTimers.senderDependent.size + exact + Number(this.startsLater);
   }
 
   /**
@@ -155,7 +167,7 @@ export class CodeNode {
    */
   keepExactStates(): void {
     this.#isWalked = true;
-    this.#core.domain.makeExact();
+    this.#implementation.domain.makeExact();
   }
 
   /**
@@ -164,8 +176,8 @@ export class CodeNode {
    */
   isUnchanged(before: NodeState, after: NodeState): boolean {
     if (before === after || !this.#isWalked) return before === after;
-    const textOf = ({ memory, disk, timers, told }: NodeState) =>
-      `${dataText([memory, disk, timers], "a state")}${this.#toldText(told)}`;
+    const textOf = ({ memory, disk, timers, selfSent }: NodeState) =>
+      `${canonicalText([memory, disk, timers], "a state")}${this.#selfSentText(selfSent)}`;
     return textOf(before) === textOf(after);
   }
 
@@ -176,12 +188,12 @@ export class CodeNode {
 
   /** See `Implementation.uncachedSteps`. */
   uncachedSteps(memory: unknown, input: object): readonly Step[] {
-    return this.#core.uncachedSteps(memory, input);
+    return this.#implementation.uncachedSteps(memory, input);
   }
 
   /** Requires that `holds` is true of a step for every other variant of its arguments. */
-  requireOfVariants(...given: Parameters<Core["requireOfVariants"]>): void {
-    this.#core.requireOfVariants(...given);
+  requireOfVariants(...given: Parameters<Implementation["requireOfVariants"]>): void {
+    this.#implementation.requireOfVariants(...given);
   }
 
   isCalled(name: string): boolean {
@@ -190,22 +202,22 @@ export class CodeNode {
 
   /** Returns the initial state, with an empty disk. */
   first(): NodeState {
-    return this.#state(this.#core.recover({}), {}, [], []);
+    return this.#state(this.#implementation.recover({}), {}, [], []);
   }
 
-  recovered({ disk, told }: Pick<NodeState, "disk" | "told">): NodeState {
-    return this.#state(this.#core.recover(disk), disk, [], told);
+  recovered({ disk, selfSent }: Pick<NodeState, "disk" | "selfSent">): NodeState {
+    return this.#state(this.#implementation.recover(disk), disk, [], selfSent);
   }
 
-  crashed({ disk, told }: Pick<NodeState, "disk" | "told">): NodeState {
-    return this.#once(`down ${this.#core.idOf(disk, "the disk")}${this.#toldText(told)}`, () => {
-      const { shown } = this.recovered({ disk, told });
-      return { up: false, memory: undefined, disk, timers: [], told, shown, kept: shown };
+  crashed({ disk, selfSent }: Pick<NodeState, "disk" | "selfSent">): NodeState {
+    return this.#intern(`down ${this.#implementation.idOf(disk, "the disk")}${this.#selfSentText(selfSent)}`, () => {
+      const { shown } = this.recovered({ disk, selfSent });
+      return { up: false, memory: undefined, disk, timers: [], selfSent, shown, kept: shown };
     });
   }
 
-  get me(): Me {
-    return this.#core.me;
+  get me(): NodeContext {
+    return this.#implementation.me;
   }
 
   /**
@@ -213,7 +225,7 @@ export class CodeNode {
    * used.
    */
   ownInputs(): readonly object[] | undefined {
-    const { process, me } = this.#core;
+    const { process, me } = this.#implementation;
     return process.inputs?.(me);
   }
 
@@ -223,7 +235,7 @@ export class CodeNode {
    */
   inputs(ofModel: () => readonly { readonly type: string }[]): readonly object[] {
     const own = this.ownInputs();
-    const report = this.#core.process.detector?.(this.name);
+    const report = this.#implementation.process.detector?.(this.name);
     return own && report ? [...own, ...ofModel().filter(({ type }) => type === report.type)] : (own ?? ofModel());
   }
 
@@ -231,36 +243,36 @@ export class CodeNode {
    * Returns the effects of the whole step, and of each prefix that a crash can leave and that differs from a crash
    * before or after the step.
    */
-  step(before: NodeState, input: Input): { readonly whole: Deed; readonly parts: readonly Deed[] } {
-    const steps = this.#core.steps(before.memory, input);
-    if (input.from !== this.name) this.#needless.see(before.memory, input);
-    const effects = this.#core.partsOf(steps).flatMap(oneByOne);
+  step(before: NodeState, input: Input): { readonly whole: StepEffects; readonly parts: readonly StepEffects[] } {
+    const steps = this.#implementation.steps(before.memory, input);
+    if (input.from !== this.name) this.#redundantTimers.record(before.memory, input);
+    const effects = this.#implementation.partsOf(steps).flatMap(splitMulticast);
     const lasting = effects.filter(({ kind }) => kind !== "state" && kind !== "later").length;
-    let { memory, disk, timers, told } = before;
+    let { memory, disk, timers, selfSent } = before;
     const sent: SentEnvelope[] = [];
     const answers: string[] = [];
     let writes: Writes = new Map();
-    const parts: Deed[] = [];
+    const parts: StepEffects[] = [];
     let performed = 0;
     for (const effect of effects) {
       if (effect.kind === "state") memory = effect.state;
       else if (effect.kind === "later") timers = this.#timersAfter(timers, effect);
       else {
-        if (effect.kind === "store") disk = this.#core.stored(disk, effect);
+        if (effect.kind === "store") disk = this.#implementation.stored(disk, effect);
         else if (effect.kind === "share") writes = new Map([...writes, ...this.#writesOf(effect.writes)]);
         else {
           const envelopes = this.#sender.envelopesOf(effect.message);
           sent.push(...envelopes);
-          told = this.#toldAfter(told, envelopes);
+          selfSent = this.#selfSentAfter(selfSent, envelopes);
           if (envelopes.length === 0) answers.push(answerText(this.name, effect.message));
         }
         performed++;
         if (performed < lasting)
           parts.push({
-            after: this.crashed({ disk, told }),
+            after: this.crashed({ disk, selfSent }),
             steps,
             sent: [...sent],
-            meant: sent,
+            intendedSends: sent,
             answers: [],
             writes,
             started: new Map(),
@@ -273,15 +285,15 @@ export class CodeNode {
         effect.kind === "later" && effect.after !== null ? [[effect.input.type, effect.after]] : [],
       ),
     );
-    const asked = askedBy(input, this.#actions, this.#values);
-    const after = effects.length === 0 ? before : this.#state(memory, disk, timers, told);
+    const asked = requestedActionOf(input, this.#actions, this.#values);
+    const after = effects.length === 0 ? before : this.#state(memory, disk, timers, selfSent);
     return { whole: { after, steps, sent, answers, writes, started, asked }, parts };
   }
 
   /** Returns the steps and effects for an input without checking them against the model's bounds. */
   ask(memory: unknown, input: Input): { readonly steps: readonly Step[]; readonly effects: readonly StepPart[] } {
-    const steps = this.#core.steps(memory, input);
-    return { steps, effects: this.#core.partsOf(steps) };
+    const steps = this.#implementation.steps(memory, input);
+    return { steps, effects: this.#implementation.partsOf(steps) };
   }
 
   /** Normalizes an outgoing message, using the model's representation for its values where possible. */
@@ -299,14 +311,14 @@ export class CodeNode {
     try {
       return this.#values.writeFields(message.fields, this.#values.readFields(message.fields, fields));
     } catch (problem) {
-      if (problem instanceof Misread) return fields;
+      if (problem instanceof ConversionError) return fields;
       throw problem;
     }
   }
 
   /** Returns the state with only these timers. */
-  without({ memory, disk, told }: NodeState, timers: readonly object[]): NodeState {
-    return this.#state(memory, disk, timers, told);
+  withTimers({ memory, disk, selfSent }: NodeState, timers: readonly object[]): NodeState {
+    return this.#state(memory, disk, timers, selfSent);
   }
 
   /** Converts a model message to an input. A node that implements several processes also gets the recipient in `to`. */
@@ -316,53 +328,58 @@ export class CodeNode {
   }
 
   /** See `Implementation.separate`. */
-  separateCore(): Core {
-    return this.#core.separate();
+  separateImplementation(): Implementation {
+    return this.#implementation.separate();
   }
 
   repeat(): void {
-    this.#core.repeat();
+    this.#implementation.repeat();
   }
 
   end(): void {
-    this.#core.end();
+    this.#implementation.end();
   }
 
   /** Returns a key that is equal for equivalent memories. */
-  textOf = (memory: unknown): string => `${this.#core.idOf(memory, `the state of ${this.name}`)}`;
+  textOf = (memory: unknown): string => `${this.#implementation.idOf(memory, `the state of ${this.name}`)}`;
 
-  #state(memory: unknown, disk: NodeState["disk"], timers: readonly object[], told: readonly Envelope[]): NodeState {
-    const own = `${this.textOf(memory)} ${this.#core.idOf(disk, "the disk")}`;
-    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#toldText(told)}`;
-    return this.#once(text, () => {
-      const kept = this.#look(this.#core.recover(disk));
-      return { up: true, memory, disk, timers, told, shown: this.#look(memory), kept };
+  #state(
+    memory: unknown,
+    disk: NodeState["disk"],
+    timers: readonly object[],
+    selfSent: readonly Envelope[],
+  ): NodeState {
+    const own = `${this.textOf(memory)} ${this.#implementation.idOf(disk, "the disk")}`;
+    const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#selfSentText(selfSent)}`;
+    return this.#intern(text, () => {
+      const kept = this.#abstractionOf(this.#implementation.recover(disk));
+      return { up: true, memory, disk, timers, selfSent, shown: this.#abstractionOf(memory), kept };
     });
   }
 
-  #once(text: string, create: () => Omit<NodeState, "id">): NodeState {
+  #intern(text: string, create: () => Omit<NodeState, "id">): NodeState {
     return cached(this.#known, text, () => Object.assign(create(), { id: this.#known.size }));
   }
 
-  #toldAfter(told: readonly Envelope[], sent: readonly Envelope[]): readonly Envelope[] {
+  #selfSentAfter(selfSent: readonly Envelope[], sent: readonly Envelope[]): readonly Envelope[] {
     const kept = sent.filter(
       ({ message, to }) => this.isCalled(to) && this.#model.networks[message.network]?.discipline === "set",
     );
-    return [...told, ...kept.filter((one) => !told.some((other) => isSame(one, other)))];
+    return [...selfSent, ...kept.filter((one) => !selfSent.some((other) => isSame(one, other)))];
   }
 
-  #toldText(told: readonly Envelope[]): string {
-    const texts = told.map(({ message, from, to, fields }) => {
-      const content = dataText(this.#values.writeFields(message.fields, fields), message.name);
+  #selfSentText(selfSent: readonly Envelope[]): string {
+    const texts = selfSent.map(({ message, from, to, fields }) => {
+      const content = canonicalText(this.#values.writeFields(message.fields, fields), message.name);
       return `${message.name} ${from} ${to} ${content}`;
     });
     return texts.length === 0 ? "" : ` ${texts.sort().join(" ")}`;
   }
 
   /** Abstracts a memory to the model's variables. Every variant of the memory must give the same values. */
-  #look(memory: unknown): NodeState["shown"] {
-    const variant = this.#core.domain.variantOf(memory, `the state of ${this.name}`);
-    return cached(this.#looks, variant.of.id, () => {
+  #abstractionOf(memory: unknown): NodeState["shown"] {
+    const variant = this.#implementation.domain.variantOf(memory, `the state of ${this.name}`);
+    return cached(this.#abstractions, variant.of.id, () => {
       const { variants } = this.#values;
       try {
         const shown = this.#variablesOf(memory);
@@ -380,8 +397,8 @@ export class CodeNode {
     try {
       if (part.kind === "share") {
         const writes = this.#writesOf(part.writes);
-        const written = this.#memory.places.filter(({ name }) => writes.has(name));
-        return dataText(
+        const written = this.#memory.locations.filter(({ name }) => writes.has(name));
+        return canonicalText(
           written.map(({ name, variable }) => this.#values.write(variable.type, writes.get(name)!)),
           "a write",
         );
@@ -389,42 +406,47 @@ export class CodeNode {
       const { type, to: _receivers, ...given } = part.message;
       const message = this.#model.messages.find(({ name }) => name === type);
       if (!message) return "";
-      const seen = fieldsSeen(this.#values.views, type, this.#sender.sent(message, given).fields);
-      return dataText(this.#values.writeFields(message.fields, this.#values.readFields(message.fields, seen)), type);
+      const seen = projectFields(this.#values.views, type, this.#sender.sent(message, given).fields);
+      return canonicalText(
+        this.#values.writeFields(message.fields, this.#values.readFields(message.fields, seen)),
+        type,
+      );
     } catch (problem) {
-      if (problem instanceof Misread || problem instanceof Complaint) return "no value of the model";
+      if (problem instanceof ConversionError || problem instanceof ImplementationError) return "no value of the model";
       throw problem;
     }
   }
 
   #variablesOf(memory: unknown): NodeState["shown"] {
     return this.#compared.map((_field, at) => {
-      const value = this.#lookAt(memory, at);
-      return value instanceof Misread ? undefined : value;
+      const value = this.#readVariable(memory, at);
+      return value instanceof ConversionError ? undefined : value;
     });
   }
 
   /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
-  misreading(memory: unknown, at: number): string | undefined {
-    const value = this.#lookAt(memory, at);
-    return value instanceof Misread ? value.message : undefined;
+  conversionErrorAt(memory: unknown, at: number): string | undefined {
+    const value = this.#readVariable(memory, at);
+    return value instanceof ConversionError ? value.message : undefined;
   }
 
-  #lookAt(memory: unknown, at: number): Value | Misread {
+  #readVariable(memory: unknown, at: number): Value | ConversionError {
     const { name, type, process } = this.#compared[at]!.variable;
     try {
-      return this.#values.read(type, shownBy(this.#core.process.shows, name, memory, process?.name));
+      return this.#values.read(type, modelValueOf(this.#implementation.process.shows, name, memory, process?.name));
     } catch (problem) {
-      if (problem instanceof Misread) return problem;
+      if (problem instanceof ConversionError) return problem;
       throw problem;
     }
   }
 
   #timersAfter(timers: readonly object[], { input, after }: StepPart & { readonly kind: "later" }) {
-    if (this.#needless.has(input)) return timers;
-    const text = dataText(input, "a timer");
-    const others = timers.filter((timer) => dataText(timer, "a timer") !== text);
-    return after === null ? others : [...others, input].sort((a, b) => (dataText(a, "") < dataText(b, "") ? -1 : 1));
+    if (this.#redundantTimers.has(input)) return timers;
+    const text = canonicalText(input, "a timer");
+    const others = timers.filter((timer) => canonicalText(timer, "a timer") !== text);
+    return after === null
+      ? others
+      : [...others, input].sort((a, b) => (canonicalText(a, "") < canonicalText(b, "") ? -1 : 1));
   }
 
   #writesOf(given: { readonly [name: string]: unknown }): Writes {
@@ -434,17 +456,18 @@ export class CodeNode {
       else for (const [field, inner] of Object.entries(value as object)) data.set(`${name}.${field}`, inner);
     const writes = new Map<string, Value>();
     for (const [name, value] of data) {
-      const place = this.#memory.places.find((one) => one.name === name);
+      const location = this.#memory.locations.find((one) => one.name === name);
       const what = `${this.name} writes ${name} to shared memory`;
-      if (!place)
-        throw new Complaint(`${what}, but the model does not share it`, [
-          `shared     ${this.#memory.places.map((one) => one.name).join(", ")}`,
+      if (!location)
+        throw new ImplementationError(`${what}, but the model does not share it`, [
+          `shared     ${this.#memory.locations.map((one) => one.name).join(", ")}`,
           "why        it must be declared `shared` in a process, or be a global variable that the code lists in `uses`",
         ]);
       try {
-        writes.set(name, this.#values.read(place.variable.type, value));
+        writes.set(name, this.#values.read(location.variable.type, value));
       } catch (problem) {
-        if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
+        if (problem instanceof ConversionError)
+          throw new ImplementationError(`${what} with an invalid value: ${problem.message}`);
         throw problem;
       }
     }
@@ -454,16 +477,16 @@ export class CodeNode {
 
 /** Formats a reply to a client, such as `s1 ─notLeader { sequence: 1 }→ c1`. */
 export function answerText(node: string, { type, to, from: _itself, ...fields }: TypedData): string {
-  const content = Object.keys(fields).length === 0 ? "" : ` ${dataText(fields, type)}`;
+  const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
   return `${node} ─${type}${content}→ ${String(to)}`;
 }
 
 /** Whether the node has sent this message to itself on a network that retains it. */
-export const hasTold = ({ told }: NodeState, envelope: Envelope): boolean =>
-  told.some((other) => isSame(envelope, other));
+export const hasSentToSelf = ({ selfSent }: NodeState, envelope: Envelope): boolean =>
+  selfSent.some((other) => isSame(envelope, other));
 
 /** Splits a multicast into single sends, because a crash can happen between them. */
-function oneByOne(part: StepPart): readonly StepPart[] {
+function splitMulticast(part: StepPart): readonly StepPart[] {
   if (part.kind !== "send" || !Array.isArray(part.message.to) || part.message.to.length < 2) return [part];
   return part.message.to.map((to) => ({ kind: "send", message: { ...part.message, to } }));
 }

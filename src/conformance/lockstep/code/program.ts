@@ -4,12 +4,12 @@
  */
 
 import type { Process } from "../../protocol/definition/index.ts";
-import { Complaint, isRecord, partsOfStep, stepsOf } from "../../protocol/runtime/index.ts";
+import { ImplementationError, isRecord, partsOfStep, stepsOf } from "../../protocol/runtime/index.ts";
 import { asProgramCall } from "../purity/interception.ts";
 import { parseAnswer, questionText } from "./program-json.ts";
 
 /** A connection to a running program. */
-export interface Conversation {
+export interface ProgramConnection {
   ask(line: string): Reply;
   /** Lets the program exit, and returns its remaining output. */
   end(): Reply;
@@ -57,47 +57,47 @@ export const hasSilentProgram = (processes: readonly (object | undefined)[]): bo
 const toStderr = "write logs to stderr instead";
 
 /** The first call starts the program. Copies of the process, `{ ...program("…"), shows }`, share it. */
-export function programProcess(command: string, start: () => Conversation): Process & Disposable {
-  let running: Conversation | undefined;
+export function programProcess(command: string, start: () => ProgramConnection): Process & Disposable {
+  let running: ProgramConnection | undefined;
   let asked = "";
   let printed = "";
-  let silence: Complaint | undefined;
+  let timeoutError: ImplementationError | undefined;
 
   const end = (): Reply => {
     const ending = running;
     running = undefined;
     return ending?.end() ?? {};
   };
-  const wrong = (what: string): Complaint => {
+  const failure = (what: string): ImplementationError => {
     end();
-    return new Complaint(`\`${command}\` ${what}`, [...shown("asked", asked), ...shown("printed", printed)]);
+    return new ImplementationError(`\`${command}\` ${what}`, [...shown("asked", asked), ...shown("printed", printed)]);
   };
   const call = (question: object): unknown => {
-    const line = questionText(question, refuseOthers);
-    if (silence) throw silence;
+    const line = questionText(question, rejectNonJson);
+    if (timeoutError) throw timeoutError;
     running ??= start();
     const { answer, problem, isSilent, surplus = "" } = running.ask(line);
     if (answer !== undefined || problem !== undefined) asked = line;
     printed = answer === undefined ? surplus : `${answer}\n${surplus}`;
     if (problem !== undefined) {
-      const complaint = wrong(problem);
-      if (isSilent) silence = complaint;
-      throw complaint;
+      const error = failure(problem);
+      if (isSilent) timeoutError = error;
+      throw error;
     }
-    if (answer === undefined || surplus !== "") throw wrong(`printed something other than answers; ${toStderr}`);
+    if (answer === undefined || surplus !== "") throw failure(`printed something other than answers; ${toStderr}`);
     try {
       return parseAnswer(answer);
     } catch {
-      throw wrong(`answered with invalid JSON; ${toStderr}`);
+      throw failure(`answered with invalid JSON; ${toStderr}`);
     }
   };
 
   const programControl: ProgramControl = {
-    isSilent: () => silence !== undefined,
+    isSilent: () => timeoutError !== undefined,
     abandon() {
       running?.kill();
       running = undefined;
-      silence = undefined;
+      timeoutError = undefined;
     },
   };
 
@@ -105,7 +105,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
     ...{ [control]: programControl },
     recover: asProgramCall<Process["recover"]>((disk, me) => {
       const state = call({ disk, me });
-      if (state === null) throw wrong("must answer with the node's initial state");
+      if (state === null) throw failure("must answer with the node's initial state");
       return state;
     }),
     step: asProgramCall<Process["step"]>((state, input, me) => {
@@ -114,7 +114,9 @@ export function programProcess(command: string, start: () => Conversation): Proc
       try {
         for (const step of steps) partsOfStep(step, me.name);
       } catch (problem) {
-        throw problem instanceof Complaint ? wrong(`answered with an invalid step: ${problem.message}`) : problem;
+        throw problem instanceof ImplementationError
+          ? failure(`answered with an invalid step: ${problem.message}`)
+          : problem;
       }
       return Array.isArray(answer) ? steps : steps[0];
     }),
@@ -122,7 +124,7 @@ export function programProcess(command: string, start: () => Conversation): Proc
       const { surplus } = end();
       if (surplus === undefined) return;
       printed = surplus;
-      throw wrong(`printed something other than answers; ${toStderr}`);
+      throw failure(`printed something other than answers; ${toStderr}`);
     },
   };
 }
@@ -132,22 +134,23 @@ const withoutNulls = (step: unknown): object =>
   isRecord(step) ? Object.fromEntries(Object.entries(step).filter(([, member]) => member !== null)) : (step as object);
 
 /** Rejects values that `JSON.stringify` would drop or alter. */
-function refuseOthers(name: string, data: unknown): unknown {
+function rejectNonJson(name: string, data: unknown): unknown {
   const isOther =
     ["bigint", "function", "symbol"].includes(typeof data) ||
     (typeof data === "number" && !Number.isFinite(data)) ||
     data instanceof Map ||
     data instanceof Set;
-  if (isOther) throw new Complaint(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
+  if (isOther)
+    throw new ImplementationError(`\`${name}\` is ${String(data)}, which cannot be sent to a program as JSON`);
   return data;
 }
 
-const longest = 2000;
+const maxShownLength = 2000;
 
 /** Formats text as labelled detail lines, or as no lines if it is empty. */
 function shown(title: string, text: string): readonly string[] {
   if (text === "") return [];
-  const rest = text.length > longest ? `… (${text.length} characters)` : "";
-  const lines = `${text.slice(0, longest)}${rest}`.trimEnd().split("\n");
+  const rest = text.length > maxShownLength ? `… (${text.length} characters)` : "";
+  const lines = `${text.slice(0, maxShownLength)}${rest}`.trimEnd().split("\n");
   return lines.map((line, at) => `${(at === 0 ? title : "").padEnd(7)}  ${line}`);
 }

@@ -4,8 +4,8 @@
 
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Message, Model } from "../../../language/ir/index.ts";
-import { Misread } from "../../logs/index.ts";
-import { Complaint, dataText, fieldsSeen, type StepPart } from "../../protocol/runtime/index.ts";
+import { ConversionError } from "../../logs/index.ts";
+import { canonicalText, ImplementationError, projectFields, type StepPart } from "../../protocol/runtime/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import type { Values } from "./values.ts";
 
@@ -42,22 +42,25 @@ export class Sender {
     const what = `${from} sends ${type} ${to === undefined ? "without `to`" : `to ${(receivers.length > 0 ? receivers : [to]).map(String).join(", ")}`}`;
     if (!message) {
       if (receivers.length === 0) return [];
-      throw new Complaint(`${what}, but the model has no such message`);
+      throw new ImplementationError(`${what}, but the model has no such message`);
     }
     if (receivers.length === 0 && !isEmpty(to))
-      throw new Complaint(to === undefined ? what : `${what}, which is not a process in the model`);
-    const seen = fieldsSeen(this.#values.views, type, fields);
+      throw new ImplementationError(to === undefined ? what : `${what}, which is not a process in the model`);
+    const seen = projectFields(this.#values.views, type, fields);
     return receivers.map((receiver) => {
       if (!isOf(message.from, from) || !isOf(message.to, receiver))
-        throw new Complaint(`${what}; in the model it goes from ${kindsOf(message.from)} to ${kindsOf(message.to)}`);
+        throw new ImplementationError(
+          `${what}; in the model it goes from ${kindsOf(message.from)} to ${kindsOf(message.to)}`,
+        );
       try {
         const envelope = { message, from, to: receiver, fields: this.#values.readFields(message.fields, seen) };
         if (seen === fields) return envelope;
-        const text = dataText(fields, type);
+        const text = canonicalText(fields, type);
         const { key } = this.#values.payloads.of({ type, ...fields });
         return { ...envelope, content: { type, from, fields, text, key } };
       } catch (problem) {
-        if (problem instanceof Misread) throw new Complaint(`${what} with an invalid value: ${problem.message}`);
+        if (problem instanceof ConversionError)
+          throw new ImplementationError(`${what} with an invalid value: ${problem.message}`);
         throw problem;
       }
     });

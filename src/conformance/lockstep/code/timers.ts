@@ -1,7 +1,7 @@
 /** Extracts the timer effects of a node's steps. */
 
 import type { Step } from "../../protocol/definition/index.ts";
-import { dataText, partsOfStep, type TypedData } from "../../protocol/runtime/index.ts";
+import { canonicalText, partsOfStep, type TypedData } from "../../protocol/runtime/index.ts";
 import type { CodeNode } from "./node.ts";
 
 export interface RunningTimer {
@@ -17,5 +17,7 @@ export const timersOf = ({ name }: CodeNode, steps: readonly Step[]): readonly R
   steps
     .flatMap((step) => partsOfStep(step, name))
     .flatMap((part) =>
-      part.kind === "later" ? [{ input: part.input, text: dataText(part.input, "a timer"), after: part.after }] : [],
+      part.kind === "later"
+        ? [{ input: part.input, text: canonicalText(part.input, "a timer"), after: part.after }]
+        : [],
     );

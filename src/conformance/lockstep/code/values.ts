@@ -13,9 +13,9 @@ import {
   type Variant,
 } from "../../../checker/interpreter/index.ts";
 import type { Field, Type } from "../../../language/ir/index.ts";
-import { type Meanings, misread, modelValue, readFields } from "../../logs/index.ts";
+import { type NameResolver, readFields, throwTypeMismatch, toModelValue } from "../../logs/index.ts";
 import type { Options } from "../../protocol/definition/index.ts";
-import { dataText, type Projections } from "../../protocol/runtime/index.ts";
+import { canonicalText, type Projections } from "../../protocol/runtime/index.ts";
 import { Variants } from "../purity/variants.ts";
 import { Payloads } from "./payloads.ts";
 
@@ -25,17 +25,19 @@ export class Values {
   readonly variants = new Variants();
   readonly payloads = new Payloads(this.variants);
   readonly #given: Options["values"];
-  readonly #meanings: Meanings;
+  readonly #resolver: NameResolver;
 
   constructor(given: Options["values"] = {}, views: Projections = {}) {
     this.views = views;
     this.#given = given;
-    this.#meanings = {
+    this.#resolver = {
       process: (name) => name,
       member: (type, data) => {
-        const text = dataText(data, type.name);
-        const member = type.members.find((name, at) => dataText(this.#memberOf(type.name, name, at), name) === text);
-        return member ?? misread(data, type.members.join(", "));
+        const text = canonicalText(data, type.name);
+        const member = type.members.find(
+          (name, at) => canonicalText(this.#memberOf(type.name, name, at), name) === text,
+        );
+        return member ?? throwTypeMismatch(data, type.members.join(", "));
       },
       absentIsNone: true,
     };
@@ -43,11 +45,11 @@ export class Values {
 
   /** Throws `ConversionError` if the data is not a value of the type. */
   read(type: Type, data: unknown): Value {
-    return modelValue(type, data, this.#meanings);
+    return toModelValue(type, data, this.#resolver);
   }
 
   readFields(fields: readonly Field[], data: object): List<Value> {
-    return List(readFields(fields, data, this.#meanings));
+    return List(readFields(fields, data, this.#resolver));
   }
 
   write(type: Type, value: Value): unknown {
@@ -106,6 +108,6 @@ export class Values {
 
 const byText = (one: unknown, other: unknown): number => {
   if (typeof one === "number" && typeof other === "number") return one - other;
-  const [a, b] = [dataText(one, ""), dataText(other, "")];
+  const [a, b] = [canonicalText(one, ""), canonicalText(other, "")];
   return a < b ? -1 : a > b ? 1 : 0;
 };

@@ -12,14 +12,14 @@ import {
   type Value,
 } from "../../../checker/interpreter/index.ts";
 import type { Model, Type } from "../../../language/ir/index.ts";
-import { blankOf } from "../../logs/index.ts";
+import { defaultEntries } from "../../logs/index.ts";
 import type { Actor } from "../model/adversary.ts";
 import { comparedFields } from "./compared-fields.ts";
-import type { Deed } from "./node.ts";
+import type { StepEffects } from "./node.ts";
 
 const widened = (type: Type, value: Value): Value =>
   type.kind === "map" && type.value.kind === "option"
-    ? mapValue(blankOf(type).concat((value as MapValue).entries))
+    ? mapValue(defaultEntries(type).concat((value as MapValue).entries))
     : value;
 
 export function widenedEnvelope<Sent extends Envelope>({ messages }: Model, envelope: Sent): Sent {
@@ -41,12 +41,12 @@ export function widenedState(larger: Machine, state: State, model: Model): State
   return larger.stateWith(values, envelopes);
 }
 
-export function widenedDeed(larger: Model, actor: Actor, { after, sent, ...deed }: Deed): Deed {
+export function widenedEffects(larger: Model, actor: Actor, { after, sent, ...effects }: StepEffects): StepEffects {
   const fields = comparedFields(larger, actor);
   const all = (values: typeof after.shown) =>
     values.map((value, at) => value && widened(fields[at]!.variable.type, value));
   return {
-    ...deed,
+    ...effects,
     after: { ...after, shown: all(after.shown), kept: all(after.kept) },
     sent: sent.map((envelope) => widenedEnvelope(larger, envelope)),
   };

@@ -5,18 +5,18 @@
 
 import { cached } from "../../../base/source/index.ts";
 import { isRecord, type Wait, waitOf } from "../../protocol/runtime/index.ts";
-import type { Breach, Calls } from "../code/calls.ts";
+import type { Calls, ContractViolation } from "../code/calls.ts";
 import type { CodeNode, Input, NodeState } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
 
-export interface CalmNode {
+export interface FaultFreeNode {
   readonly id: number;
   readonly node: CodeNode;
   readonly memory: unknown;
 }
 
 /** An in-flight message. */
-export interface Letter {
+export interface InFlightMessage {
   readonly id: number;
   /** The index of the receiving node. */
   readonly to: number;
@@ -24,26 +24,26 @@ export interface Letter {
   readonly input: Input;
 }
 
-export interface CalmCall {
-  readonly after: CalmNode;
-  readonly sent: readonly Letter[];
+export interface FaultFreeCall {
+  readonly after: FaultFreeNode;
+  readonly sent: readonly InFlightMessage[];
   readonly timers: readonly RunningTimer[];
   /** Writes to shared memory, keyed by variable or by node. */
   readonly shared: readonly object[];
   /** Replies to clients. */
   readonly answers: readonly Input[];
-  readonly breach?: Breach;
+  readonly breach?: ContractViolation;
 }
 
-export class CalmCalls {
+export class FaultFreeCalls {
   readonly #nodes: readonly CodeNode[];
   readonly #contract: Calls;
   readonly #waits: { readonly [name: string]: Wait };
-  readonly #states = new Map<CodeNode, Map<string, CalmNode>>();
-  readonly #ofSearch = new WeakMap<NodeState, CalmNode>();
-  readonly #letters = new Map<string, Letter>();
+  readonly #states = new Map<CodeNode, Map<string, FaultFreeNode>>();
+  readonly #bySearchState = new WeakMap<NodeState, FaultFreeNode>();
+  readonly #messages = new Map<string, InFlightMessage>();
   readonly #timers = new Map<string, number>();
-  readonly #known = new Map<string, CalmCall>();
+  readonly #known = new Map<string, FaultFreeCall>();
 
   constructor(nodes: readonly CodeNode[], contract: Calls, waits: { readonly [name: string]: Wait } = {}) {
     this.#nodes = nodes;
@@ -52,13 +52,20 @@ export class CalmCalls {
   }
 
   /** Converts a node state from the search. A node that is down is recovered. */
-  nodeOf(node: CodeNode, state: NodeState): CalmNode {
-    return cached(this.#ofSearch, state, () => this.#node(node, (state.up ? state : node.recovered(state)).memory));
+  nodeOf(node: CodeNode, state: NodeState): FaultFreeNode {
+    return cached(this.#bySearchState, state, () =>
+      this.#node(node, (state.up ? state : node.recovered(state)).memory),
+    );
   }
 
-  letter(to: number, input: Input): Letter {
+  internMessage(to: number, input: Input): InFlightMessage {
     const text = `${to} ${this.#nodes[to]!.keyOf(input)}`;
-    return cached(this.#letters, text, () => ({ id: this.#letters.size, to, receiver: this.#nodes[to]!.name, input }));
+    return cached(this.#messages, text, () => ({
+      id: this.#messages.size,
+      to,
+      receiver: this.#nodes[to]!.name,
+      input,
+    }));
   }
 
   /** Returns the id for a timer's text. */
@@ -73,15 +80,15 @@ export class CalmCalls {
   }
 
   /** Applies an input. `name` must be equal for equal inputs. */
-  take({ id, node, memory }: CalmNode, input: Input, name: string): CalmCall {
+  take({ id, node, memory }: FaultFreeNode, input: Input, name: string): FaultFreeCall {
     const key = `${node.name} ${id} ${name}`;
     return cached(this.#known, key, () => this.#call(node, memory, input));
   }
 
-  #call(node: CodeNode, before: unknown, input: Input): CalmCall {
+  #call(node: CodeNode, before: unknown, input: Input): FaultFreeCall {
     const { steps, effects } = node.ask(before, input);
     let after = before;
-    const sent: Letter[] = [];
+    const sent: InFlightMessage[] = [];
     const shared: object[] = [];
     const answers: Input[] = [];
     for (const effect of effects) {
@@ -92,11 +99,11 @@ export class CalmCalls {
       for (const name of to) {
         const at = this.#nodes.findIndex((other) => other.isCalled(name));
         const receiver = this.#nodes[at];
-        if (receiver) sent.push(this.letter(at, receiver.parts.length > 1 ? { ...message, to: name } : message));
+        if (receiver) sent.push(this.internMessage(at, receiver.parts.length > 1 ? { ...message, to: name } : message));
         else answers.push({ ...message, to: name });
       }
     }
-    const breach = this.#contract.breachOfStep(node, { me: node.me, before, input, steps, after });
+    const breach = this.#contract.violationOfStep(node, { me: node.me, before, input, steps, after });
     const timers = timersOf(node, steps);
     return { after: this.#node(node, after), sent, shared, timers, answers, ...(breach ? { breach } : {}) };
   }
@@ -113,9 +120,9 @@ export class CalmCalls {
     );
   }
 
-  #node(node: CodeNode, memory: unknown): CalmNode {
+  #node(node: CodeNode, memory: unknown): FaultFreeNode {
     const text = node.textOf(memory);
-    const states = cached(this.#states, node, () => new Map<string, CalmNode>());
+    const states = cached(this.#states, node, () => new Map<string, FaultFreeNode>());
     return cached(states, text, () => ({ id: states.size, node, memory }));
   }
 }

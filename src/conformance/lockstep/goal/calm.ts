@@ -5,20 +5,20 @@
  */
 
 import type { Goal } from "../../protocol/definition/index.ts";
-import { type Complaint, complaintOf, dataText } from "../../protocol/runtime/index.ts";
-import type { Breach } from "../code/calls.ts";
+import { canonicalText, type ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
+import type { ContractViolation } from "../code/calls.ts";
 import type { Input } from "../code/node.ts";
 import type { RunningTimer } from "../code/timers.ts";
-import type { CalmCall, CalmCalls, CalmNode, Letter } from "./calm-calls.ts";
+import type { FaultFreeCall, FaultFreeCalls, FaultFreeNode, InFlightMessage } from "./calm-calls.ts";
 
 /** The state at the start of the fault-free phase. */
-export interface CalmStart {
-  readonly nodes: readonly CalmNode[];
+export interface FaultFreeStart {
+  readonly nodes: readonly FaultFreeNode[];
   /** The running timers of each node. */
   readonly timers: readonly (readonly RunningTimer[])[];
   /** The inputs for nodes that must start or restart. */
   readonly first: readonly (readonly [node: number, input: Input])[];
-  readonly letters: readonly Letter[];
+  readonly messages: readonly InFlightMessage[];
   /** The indexes of the Byzantine nodes, which are silent from now on. */
   readonly silent: readonly number[];
   /** The shared memory. */
@@ -34,17 +34,17 @@ interface Countdown extends Pick<RunningTimer, "input" | "text"> {
 }
 
 /** One step: a node has handled an input. */
-export interface CalmStep {
-  readonly before: CalmNode;
+export interface FaultFreeStep {
+  readonly before: FaultFreeNode;
   readonly input: Input;
-  readonly call: CalmCall;
+  readonly call: FaultFreeCall;
   /** The messages that it sends are still lost. */
-  readonly isUnheard: boolean;
+  readonly losesMessages: boolean;
 }
 
 /** A fault-free run that fails to reach the goal. */
-export interface Standstill {
-  readonly steps: readonly CalmStep[];
+export interface Livelock {
+  readonly steps: readonly FaultFreeStep[];
   /** The number of times that time advances while all messages are still lost. */
   readonly silence: number;
   /** The part of the goal that is not reached. */
@@ -54,17 +54,17 @@ export interface Standstill {
    * step violates the contract (`breach`) or throws (`complaint`).
    */
   readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
-  readonly breach?: Breach;
-  readonly complaint?: Complaint;
+  readonly breach?: ContractViolation;
+  readonly complaint?: ImplementationError;
 }
 
-export class Calm {
-  readonly #calls: CalmCalls;
+export class FaultFreeRun {
+  readonly #calls: FaultFreeCalls;
   readonly #goal: Goal;
-  readonly #nodes: CalmNode[];
-  #first: CalmStart["first"];
+  readonly #nodes: FaultFreeNode[];
+  #first: FaultFreeStart["first"];
   /** In-flight messages, in the order sent. */
-  #letters: readonly Letter[];
+  #messages: readonly InFlightMessage[];
   readonly #timers: Countdown[][];
   readonly #silent: readonly number[];
   #shared: object | undefined;
@@ -74,13 +74,13 @@ export class Calm {
   #request = 0;
   #asked = 0;
 
-  constructor(calls: CalmCalls, goal: Goal, start: CalmStart) {
-    const { nodes, timers, first, letters, silent, shared, silence } = start;
+  constructor(calls: FaultFreeCalls, goal: Goal, start: FaultFreeStart) {
+    const { nodes, timers, first, messages, silent, shared, silence } = start;
     this.#calls = calls;
     this.#goal = goal;
     this.#nodes = [...nodes];
     this.#first = first.filter(([at]) => !silent.includes(at));
-    this.#letters = letters;
+    this.#messages = messages;
     this.#timers = timers.map((list, at) =>
       silent.includes(at) ? [] : list.map((timer) => this.#countdown(at, timer)).sort(byText),
     );
@@ -94,7 +94,7 @@ export class Calm {
     let key = "";
     for (const { id } of this.#nodes) key += `${id},`;
     for (const [at, { type }] of this.#first) key += `!${at}${type}`;
-    for (const { id } of this.#letters) key += `;${id}`;
+    for (const { id } of this.#messages) key += `;${id}`;
     for (const list of this.#timers) {
       key += "|";
       for (const { id, left } of list) key += `${id} ${left},`;
@@ -103,7 +103,7 @@ export class Calm {
   }
 
   /** Performs the next step. Returns undefined if time must advance first. */
-  advance(): CalmStep | undefined {
+  advance(): FaultFreeStep | undefined {
     return this.#begin() ?? this.#arrive() ?? this.#fire() ?? this.#ask();
   }
 
@@ -129,47 +129,49 @@ export class Calm {
     this.#asked = 0;
   }
 
-  #begin(): CalmStep | undefined {
+  #begin(): FaultFreeStep | undefined {
     const [next, ...rest] = this.#first;
     if (!next) return undefined;
     this.#first = rest;
     const [at, input] = next;
-    return this.#give(at, input, input.type);
+    return this.#applyInput(at, input, input.type);
   }
 
-  #arrive(): CalmStep | undefined {
-    const next = this.#letters.findIndex(({ to }) => !this.#silent.includes(to));
-    const letter = this.#letters[next];
-    if (!letter) return undefined;
-    this.#letters = this.#letters.slice(next + 1);
-    return this.#give(letter.to, letter.input, `${letter.id}`);
+  #arrive(): FaultFreeStep | undefined {
+    const next = this.#messages.findIndex(({ to }) => !this.#silent.includes(to));
+    const message = this.#messages[next];
+    if (!message) return undefined;
+    this.#messages = this.#messages.slice(next + 1);
+    return this.#applyInput(message.to, message.input, `${message.id}`);
   }
 
-  #fire(): CalmStep | undefined {
+  #fire(): FaultFreeStep | undefined {
     const at = this.#timers.findIndex((list) => list.some(({ left }) => left <= 0));
     const due = this.#timers[at]?.find(({ left }) => left <= 0);
     if (!due) return undefined;
     this.#timers[at] = this.#timers[at]!.filter((timer) => timer !== due);
-    return this.#give(at, { ...due.input, from: this.#nodes[at]!.node.name }, `timer ${due.id}`);
+    return this.#applyInput(at, { ...due.input, from: this.#nodes[at]!.node.name }, `timer ${due.id}`);
   }
 
-  #ask(): CalmStep | undefined {
+  #ask(): FaultFreeStep | undefined {
     const request = this.#goal.requests?.[this.#request];
     if (!request) return undefined;
     const { to, once, ...input } = request;
     while (this.#asked < this.#nodes.length) {
       const at = this.#asked++;
       const isLast = this.#asked === this.#nodes.length;
-      const isMeant = !this.#silent.includes(at) && (to === undefined || isCalled(this.#nodes[at]!, to));
-      const step = isMeant ? this.#give(at, { from: "client", ...input }, `request ${this.#request}`) : undefined;
-      if (once && isLast) this.#goOn();
+      const isTarget = !this.#silent.includes(at) && (to === undefined || isCalled(this.#nodes[at]!, to));
+      const step = isTarget
+        ? this.#applyInput(at, { from: "client", ...input }, `request ${this.#request}`)
+        : undefined;
+      if (once && isLast) this.#nextRequest();
       if (step) return step;
     }
     return undefined;
   }
 
   /** Applies an input to a node. `name` must be equal for equal inputs. */
-  #give(at: number, input: Input, name: string): CalmStep {
+  #applyInput(at: number, input: Input, name: string): FaultFreeStep {
     const before = this.#nodes[at]!;
     const call = this.#shared
       ? this.#calls.take(before, { ...input, shared: this.#shared }, `${name} ${this.#sharedText}`)
@@ -179,7 +181,7 @@ export class Calm {
       this.#shared = { ...this.#shared, ...writes };
       this.#sharedText = textOfShared(this.#shared);
     }
-    if (this.#silence === 0 && call.sent.length > 0) this.#letters = [...this.#letters, ...call.sent];
+    if (this.#silence === 0 && call.sent.length > 0) this.#messages = [...this.#messages, ...call.sent];
     for (const timer of call.timers) {
       const others = this.#timers[at]!.filter(({ text }) => text !== timer.text);
       this.#timers[at] = timer.after === null ? others : [...others, this.#countdown(at, timer)].sort(byText);
@@ -190,11 +192,11 @@ export class Calm {
       !request.once &&
       call.answers.some((answer) => guarded("isAnswer", () => this.#goal.isAnswer?.(answer, request) ?? true))
     )
-      this.#goOn();
-    return { before, input, call, isUnheard: this.#silence > 0 };
+      this.#nextRequest();
+    return { before, input, call, losesMessages: this.#silence > 0 };
   }
 
-  #goOn(): void {
+  #nextRequest(): void {
     this.#request++;
     this.#asked = 0;
   }
@@ -209,14 +211,14 @@ function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
   try {
     return call();
   } catch (problem) {
-    throw complaintOf("the goal", problem, `${name}(…)`);
+    throw wrapThrown("the goal", problem, `${name}(…)`);
   }
 }
 
-const textOfShared = (shared: object | undefined): string => (shared ? dataText(shared, "shared memory") : "");
+const textOfShared = (shared: object | undefined): string => (shared ? canonicalText(shared, "shared memory") : "");
 
 /** Whether a node has this name or this process type. */
-const isCalled = ({ node }: CalmNode, name: string): boolean =>
+const isCalled = ({ node }: FaultFreeNode, name: string): boolean =>
   node.isCalled(name) || node.parts.some(({ kind }) => kind.name === name);
 
 const byText = (one: Countdown, other: Countdown): number => (one.text < other.text ? -1 : 1);

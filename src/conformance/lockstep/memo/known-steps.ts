@@ -6,27 +6,27 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Changes, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import type { Actor } from "../model/adversary.ts";
-import { isOfCode, NodeView } from "./view.ts";
+import { isCodeAction, NodeView } from "./view.ts";
 
-interface Known {
+interface CacheEntry {
   readonly before: State;
   readonly steps: readonly Step[];
   /** The changes that each step makes, computed when the entry is first reused. */
   changes?: readonly Changes[];
 }
 
-export class KnownSteps {
+export class StepCache {
   readonly #machine: Machine;
   readonly #views = new Map<string, NodeView>();
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, CacheEntry>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
   }
 
   /** Returns the steps of all of the node's spontaneous actions. */
-  ofActions(state: State, actor: Actor, isMeant: (step: Step) => boolean): readonly Step[] {
-    return this.of(state, actor, "", isMeant, () =>
+  ofActions(state: State, actor: Actor, isWanted: (step: Step) => boolean): readonly Step[] {
+    return this.of(state, actor, "", isWanted, () =>
       actor.parts.flatMap(({ name: self, kind }) =>
         (["action", "step"] as const).flatMap((what) =>
           this.#machine.model.actions
@@ -45,24 +45,24 @@ export class KnownSteps {
     state: State,
     actor: Actor,
     which: string,
-    isMeant: (step: Step) => boolean,
+    isWanted: (step: Step) => boolean,
     find: () => readonly Step[],
   ): readonly Step[] {
-    const view = cached(this.#views, actor.name, () => new NodeView(this.#machine, actor, isOfCode));
+    const view = cached(this.#views, actor.name, () => new NodeView(this.#machine, actor, isCodeAction));
     const text = view.wholeTextOf(state);
-    if (text === undefined) return find().filter(isMeant);
+    if (text === undefined) return find().filter(isWanted);
     const key = `${actor.name} ${which}\n${text}`;
     const known = this.#known.get(key);
     if (!known) {
       const steps = find();
       this.#known.set(key, { before: state, steps });
-      return steps.filter(isMeant);
+      return steps.filter(isWanted);
     }
     const { before, steps } = known;
     known.changes ??= steps.map((step) => this.#machine.changes(before, [step]));
     const { changes } = known;
     return steps.flatMap((step, at) =>
-      isMeant(step) ? [{ ...step, target: this.#machine.changed(state, changes[at]!) }] : [],
+      isWanted(step) ? [{ ...step, target: this.#machine.changed(state, changes[at]!) }] : [],
     );
   }
 }

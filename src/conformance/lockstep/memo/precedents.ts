@@ -6,10 +6,10 @@
 import { cached } from "../../../base/source/index.ts";
 import type { Changes, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
-import { isOfCode, NodeView } from "./view.ts";
+import { isCodeAction, NodeView } from "./view.ts";
 
 /** The ways in which the model can follow a step, or `why` it cannot. */
-export interface Ruling<Why extends string> {
+export interface MatchResult<Why extends string> {
   readonly found: readonly Explained[];
   readonly why?: Why;
 }
@@ -26,14 +26,14 @@ export interface Query {
   readonly on: "steps" | "faults" | "memory";
 }
 
-interface Precedent {
-  readonly ruling: Ruling<string>;
+interface CachedTransition {
+  readonly result: MatchResult<string>;
   readonly changes: readonly Changes[];
 }
 
-export class Precedents {
+export class TransitionCache {
   readonly #machine: Machine;
-  readonly #known = new Map<object, Map<string, Precedent>>();
+  readonly #known = new Map<object, Map<string, CachedTransition>>();
   readonly #answers = new Map<object, Map<string, unknown>>();
   readonly #views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
 
@@ -41,7 +41,7 @@ export class Precedents {
     this.#machine = machine;
     this.#views = new Map(
       nodes.map((node) => {
-        const steps = new NodeView(machine, node, isOfCode);
+        const steps = new NodeView(machine, node, isCodeAction);
         const all = new NodeView(machine, node);
         return [
           node,
@@ -56,29 +56,29 @@ export class Precedents {
   }
 
   /** Memoizes `find`. `about` is a node state, or the effects of a step, which imply the state before it. */
-  rule<Why extends string>(
+  lookUp<Why extends string>(
     about: object,
     query: Query,
     states: readonly State[],
-    find: () => Ruling<Why>,
-  ): Ruling<Why> {
+    find: () => MatchResult<Why>,
+  ): MatchResult<Why> {
     const key = this.#keyOf(query, states);
     if (key === undefined) return find();
     const [state] = states;
-    const known = cached(this.#known, about, () => new Map<string, Precedent>());
-    const precedent = known.get(key);
-    if (precedent) {
-      const { ruling, changes } = precedent;
-      if (ruling.found.length === 0) return ruling as Ruling<Why>;
-      const found = ruling.found.map(({ steps }, at) => ({
+    const known = cached(this.#known, about, () => new Map<string, CachedTransition>());
+    const entry = known.get(key);
+    if (entry) {
+      const { result, changes } = entry;
+      if (result.found.length === 0) return result as MatchResult<Why>;
+      const found = result.found.map(({ steps }, at) => ({
         state: this.#machine.changed(state!, changes[at]!),
         steps,
       }));
-      return { ...(ruling as Ruling<Why>), found };
+      return { ...(result as MatchResult<Why>), found };
     }
-    const ruling = find();
-    known.set(key, { ruling, changes: ruling.found.map(({ steps }) => this.#machine.changes(state!, steps)) });
-    return ruling;
+    const result = find();
+    known.set(key, { result, changes: result.found.map(({ steps }) => this.#machine.changes(state!, steps)) });
+    return result;
   }
 
   /** Like `lookUp`, for answers that do not contain model steps. */

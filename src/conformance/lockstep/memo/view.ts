@@ -11,13 +11,13 @@ import { eachRead, eachStatement } from "../../logs/index.ts";
 import { comparedFields } from "../code/compared-fields.ts";
 import type { Actor } from "../model/adversary.ts";
 
-type Place = readonly [variable: Variable, owner?: string];
+type VariableSlot = readonly [variable: Variable, owner?: string];
 
 export class NodeView {
   readonly #machine: Machine;
   readonly #names: ReadonlySet<string>;
   /** The variables that the code exposes, and all others. Undefined if a step may depend on the whole state. */
-  readonly #places: { readonly shown: readonly Place[]; readonly others: readonly Place[] } | undefined;
+  readonly #slots: { readonly shown: readonly VariableSlot[]; readonly others: readonly VariableSlot[] } | undefined;
   /** The message types that actions query, regardless of sender. */
   readonly #messages: ReadonlySet<Message>;
   /** The networks on which the node's own messages matter, and those on which the number of messages matters. */
@@ -27,12 +27,12 @@ export class NodeView {
   readonly #numbers = new Map<string, number>();
 
   /** `isIncluded` selects the actions that may be taken. */
-  constructor(machine: Machine, actor: Actor, isMeant: (action: Action) => boolean = () => true) {
+  constructor(machine: Machine, actor: Actor, isIncluded: (action: Action) => boolean = () => true) {
     const { networks, actions, byzantine } = machine.model;
     const members = new Map(actor.parts.map(({ name, kind }) => [kind.name, name]));
     const own = actions
       .filter(({ process, kind }) => kind === "loss" || (process && members.has(process.name)))
-      .filter(isMeant);
+      .filter(isIncluded);
     const found = mentionedBy(own);
     // The Byzantine set determines what counts as sent and which messages vanish.
     if (byzantine) found.variables.set(byzantine.variable, false);
@@ -40,16 +40,16 @@ export class NodeView {
     const isSimple = networks.every(({ discipline }) => discipline !== "synchronous") && !found.looksFurther;
     this.#machine = machine;
     this.#names = new Set(members.values());
-    const places = [...found.variables].flatMap(([variable, isOwn]): readonly Place[] => {
+    const slots = [...found.variables].flatMap(([variable, isOwn]): readonly VariableSlot[] => {
       const { process } = variable;
       if (!process) return [[variable]];
       const self = members.get(process.name);
       return (isOwn && self !== undefined ? [self] : process.members).map((owner) => [variable, owner]);
     });
-    const isShown = ([variable, owner]: Place) =>
+    const isShown = ([variable, owner]: VariableSlot) =>
       compared.has(variable) && owner === members.get(variable.process?.name ?? "");
-    this.#places = isSimple
-      ? { shown: places.filter(isShown), others: places.filter((place) => !isShown(place)) }
+    this.#slots = isSimple
+      ? { shown: slots.filter(isShown), others: slots.filter((slot) => !isShown(slot)) }
       : undefined;
     this.#messages = found.messages;
     // A set ignores duplicates, a queue preserves order, and a capacity may leave room for only some messages.
@@ -62,8 +62,8 @@ export class NodeView {
    * are equal. Undefined if that cannot be determined.
    */
   textOf(state: State): string | undefined {
-    if (!this.#places) return undefined;
-    let text = this.#valuesOf(state, this.#places.others);
+    if (!this.#slots) return undefined;
+    let text = this.#valuesOf(state, this.#slots.others);
     for (const { id } of this.#counted) text += `${state.envelopes(id).reduce((sum, { count }) => sum + count, 0)};`;
     for (const network of this.#machine.model.networks) text += `${this.#numberOf(network, state)};`;
     return text;
@@ -72,7 +72,7 @@ export class NodeView {
   /** Like `textOf`, but also includes the exposed variables. */
   wholeTextOf(state: State): string | undefined {
     const text = this.textOf(state);
-    return text === undefined ? undefined : `${text}${this.#valuesOf(state, this.#places!.shown)}`;
+    return text === undefined ? undefined : `${text}${this.#valuesOf(state, this.#slots!.shown)}`;
   }
 
   /**
@@ -92,9 +92,9 @@ export class NodeView {
     });
   }
 
-  #valuesOf(state: State, places: readonly Place[]): string {
+  #valuesOf(state: State, slots: readonly VariableSlot[]): string {
     let text = "";
-    for (const [variable, owner] of places) text += `${this.#machine.show(state.get(variable, owner))};`;
+    for (const [variable, owner] of slots) text += `${this.#machine.show(state.get(variable, owner))};`;
     return text;
   }
 
@@ -106,7 +106,7 @@ export class NodeView {
 const faults: ReadonlySet<Action["kind"]> = new Set(["crash", "restart", "pause", "resume"]);
 
 /** Whether an action is performed by the node's code, as opposed to a fault that happens to the node. */
-export const isOfCode = ({ kind }: Action): boolean => !faults.has(kind);
+export const isCodeAction = ({ kind }: Action): boolean => !faults.has(kind);
 
 /**
  * Collects the variables that actions read or write, noting for each whether only the executing process's copy is
@@ -117,24 +117,24 @@ function mentionedBy(actions: readonly Action[]) {
   const messages = new Set<Message>();
   const mention = (variable: Variable, isOwn: boolean) =>
     variables.set(variable, isOwn && (variables.get(variable) ?? true));
-  let looksFurther = false;
+  let dependsOnWholeState = false;
   const reader = {
     read: mention,
     peek: (_kind: string, message?: Message) => {
       if (message) messages.add(message);
-      else looksFurther = true;
+      else dependsOnWholeState = true;
     },
   };
   for (const { conditions, guard, bound, parameters, body, rounds } of actions) {
-    looksFurther ||= rounds !== undefined;
+    dependsOnWholeState ||= rounds !== undefined;
     eachRead([conditions, guard, bound, parameters, body], reader);
     eachStatement(body, (statement) => {
-      if (statement.kind === "send" && statement.from.kind !== "self") looksFurther = true;
+      if (statement.kind === "send" && statement.from.kind !== "self") dependsOnWholeState = true;
       if (statement.kind !== "assign") return;
       const { root, path } = statement.place;
       mention(root.variable, root.owner?.kind === "self");
       eachRead(path, reader);
     });
   }
-  return { variables, messages, looksFurther };
+  return { variables, messages, looksFurther: dependsOnWholeState };
 }

@@ -29,11 +29,11 @@ export interface Actor {
   /** The global variables that its code reads and writes. */
   readonly uses?: readonly string[];
   /** Returns an error message if the node's value for a compared variable is not of the variable's type. */
-  misreading?(memory: unknown, at: number): string | undefined;
+  conversionErrorAt?(memory: unknown, at: number): string | undefined;
 }
 
 /** A node fault. The model applies it to each of the node's processes. */
-type Misfortune = "crash" | "restart" | "pause" | "resume";
+type NodeFault = "crash" | "restart" | "pause" | "resume";
 
 export class Adversary {
   readonly #machine: Machine;
@@ -59,17 +59,18 @@ export class Adversary {
       for (const action of this.#actions) {
         const attempt = this.#machine.take(state, { action });
         cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
-        const steps = attempt.steps.filter((step) => !this.#nodes.some((node) => this.#tearsApart(state, step, node)));
+        const steps = attempt.steps.filter((step) => !this.#nodes.some((node) => this.#splitsNode(state, step, node)));
         found.push(...steps.map((step) => ({ state: step.target, steps: [step] })));
       }
       for (const node of this.#nodes)
-        for (const fault of ["pause", "resume"] as const) found.push(...this.befall({ state, steps: [] }, node, fault));
+        for (const fault of ["pause", "resume"] as const)
+          found.push(...this.applyFault({ state, steps: [] }, node, fault));
     }
     return { found, cut };
   }
 
   /** Applies a fault to all processes of a node in turn, as one step. */
-  befall(explained: Explained, { parts }: Actor, fault: Misfortune): readonly Explained[] {
+  applyFault(explained: Explained, { parts }: Actor, fault: NodeFault): readonly Explained[] {
     return parts.reduce<readonly Explained[]>(
       (all, { name: self, kind }) =>
         all.flatMap(({ state, steps }) =>
@@ -84,7 +85,7 @@ export class Adversary {
   }
 
   /** Whether the fault is enabled, regardless of its outcome. */
-  mayBefall(state: State, { parts }: Actor, fault: Misfortune): boolean {
+  isFaultEnabled(state: State, { parts }: Actor, fault: NodeFault): boolean {
     return parts.every(({ name, kind }) =>
       this.actionsOf(kind, fault).some(({ conditions }) =>
         conditions.every(({ condition }) => this.#machine.value(condition, state, undefined, undefined, name)),
@@ -96,20 +97,20 @@ export class Adversary {
   isByzantine = (state: State, { parts }: Actor): boolean => this.#byzantineParts(state, parts).length > 0;
 
   /** Whether the state is consistent with the nodes: no node is Byzantine in only some of its processes. */
-  isOfNodes = (state: State): boolean =>
+  isConsistentWithNodes = (state: State): boolean =>
     this.#nodes.every(({ parts }) => [0, parts.length].includes(this.#byzantineParts(state, parts).length));
 
   #byzantineParts(state: State, parts: Actor["parts"]): Actor["parts"] {
     const { byzantine } = this.#machine.model;
-    const liars = byzantine && (state.get(byzantine.variable) as ImmutableSet<Value>);
-    return liars ? parts.filter(({ name }) => liars.has(name)) : [];
+    const byzantineSet = byzantine && (state.get(byzantine.variable) as ImmutableSet<Value>);
+    return byzantineSet ? parts.filter(({ name }) => byzantineSet.has(name)) : [];
   }
 
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
     this.#machine.model.actions.filter((action) => action.process?.name === kind.name && action.kind === what);
 
   /** Whether a fault would split a node. Its processes share one clock and are never partitioned from each other. */
-  #tearsApart(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
+  #splitsNode(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
     if (parts.length < 2 || (action.kind !== "partition" && action.kind !== "drift")) return false;
     const fault = this.#machine.model.faults.find(({ kind }) => kind === action.kind);
     const concerned = parts.filter(

@@ -12,8 +12,8 @@ import {
   type Value,
   type Variant,
 } from "../../../checker/interpreter/index.ts";
-import { type Action, mostTicks, type Variable } from "../../../language/ir/index.ts";
-import { Complaint, type Wait, waitOf } from "../../protocol/runtime/index.ts";
+import { type Action, maxTicks, type Variable } from "../../../language/ir/index.ts";
+import { ImplementationError, type Wait, waitOf } from "../../protocol/runtime/index.ts";
 import type { Actor, Explained } from "./adversary.ts";
 
 /** Named timer durations. */
@@ -79,7 +79,7 @@ export class Clocks {
    * Checks that a tick corresponds to the same real time for every timer that both sides start, because the search
    * takes the order of expiries from the model.
    */
-  measure(found: readonly Explained[], actor: Actor, started: CodeTimers["started"], waits: Waits): void {
+  checkDurations(found: readonly Explained[], actor: Actor, started: CodeTimers["started"], waits: Waits): void {
     for (const timer of this.#timersOf(actor)) {
       const after = started.get(timer.variable.name);
       const ticks = found.map(({ state }) => ticksLeft(state, timer)).filter((left) => left > 0);
@@ -90,7 +90,7 @@ export class Clocks {
       if (this.#durations.has(key)) continue;
       const other = [...this.#durations.values()].find((one) => isShorter(one, duration) || isShorter(duration, one));
       if (other)
-        throw new Complaint(
+        throw new ImplementationError(
           `the durations of the timers ${other.name} and ${name} are not in the same ratio as in the model`,
           [
             ...[other, duration].map(
@@ -114,14 +114,19 @@ export class Clocks {
       const left = ticksLeft(state, timer);
       // A timer that has expired or is not running in the model is private to the code.
       if (left === 0 || (!origin && variable.storage === "durable")) continue;
-      const told = { what: `timer ${owner}.${variable.name}`, variable };
+      const subject = { what: `timer ${owner}.${variable.name}`, variable };
       const isChanged = !origin || !equal(origin.get(variable, owner), state.get(variable, owner));
       if (code.started.has(variable.name)) {
-        if (!isChanged && !this.#isSetAnew(explained, timer))
-          yield { ...told, code: "restarts", model: `keeps running, ${left} left` };
+        if (!isChanged && !this.#wasRestarted(explained, timer))
+          yield { ...subject, code: "restarts", model: `keeps running, ${left} left` };
       } else if (isChanged)
-        yield { ...told, code: code.running.has(variable.name) ? "keeps running" : "is not running", model: "starts" };
-      else if (!code.running.has(variable.name)) yield { ...told, code: "stops", model: `keeps running, ${left} left` };
+        yield {
+          ...subject,
+          code: code.running.has(variable.name) ? "keeps running" : "is not running",
+          model: "starts",
+        };
+      else if (!code.running.has(variable.name))
+        yield { ...subject, code: "stops", model: `keeps running, ${left} left` };
     }
   }
 
@@ -129,10 +134,10 @@ export class Clocks {
    * Whether the steps restarted a timer with the value that it already had. This is tested by replaying them from a
    * different value.
    */
-  #isSetAnew({ steps, origin }: Explained, timer: Timer): boolean {
+  #wasRestarted({ steps, origin }: Explained, timer: Timer): boolean {
     const left = ticksLeft(origin!, timer);
     // The timer is at its maximum, so no time has passed since it was started.
-    if (left === mostTicks(timer.variable.type)) return true;
+    if (left === maxTicks(timer.variable.type)) return true;
     const value = origin!.get(timer.variable, timer.owner);
     let states: readonly State[] = [this.#with(origin!, timer, some(left + 1))];
     for (const { label, target } of steps) {

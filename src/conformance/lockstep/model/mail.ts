@@ -13,27 +13,29 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import type { Expr, Message } from "../../../language/ir/index.ts";
 
-const nobody = ImmutableSet<Value>();
+const noProcesses = ImmutableSet<Value>();
 
-export class Mail {
+export class InFlightMessages {
   /** Whether every network retains all messages forever. */
-  readonly keepsAll: boolean;
+  readonly retainsAll: boolean;
   readonly #machine: Machine;
   readonly #texts = new WeakMap<State, readonly string[]>();
   readonly #envelopeTexts = new WeakMap<Envelope, string>();
   /** Caches forged messages by Byzantine set and recipients. */
-  readonly #lies = new Map<string, readonly Envelope[]>();
+  readonly #forgeries = new Map<string, readonly Envelope[]>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
     const { networks, actions } = machine.model;
-    this.keepsAll = networks.every(({ discipline }) => discipline === "set") && !actions.some(({ befalls }) => befalls);
+    this.retainsAll =
+      networks.every(({ discipline }) => discipline === "set") &&
+      !actions.some(({ affectedMessages }) => affectedMessages);
   }
 
   /** Returns the distinct messages that may be delivered to these processes now, including forged ones. */
   deliverable(state: State, receivers: readonly string[]): readonly Envelope[] {
     return [...this.sentTo(state, receivers), ...this.forged(state, receivers)].filter(
-      (envelope) => !this.isOfRound(envelope) && this.#isConnected(state, envelope),
+      (envelope) => !this.isSynchronous(envelope) && this.#isConnected(state, envelope),
     );
   }
 
@@ -51,36 +53,37 @@ export class Mail {
   }
 
   /** Whether the message is delivered with the next synchronous round rather than individually. */
-  isOfRound = ({ message }: Envelope): boolean =>
+  isSynchronous = ({ message }: Envelope): boolean =>
     this.#machine.model.networks[message.network]?.discipline === "synchronous";
 
   /** Whether the network retains the message after delivery. */
-  keeps = ({ message }: Envelope): boolean => this.#machine.model.networks[message.network]?.discipline === "set";
+  retains = ({ message }: Envelope): boolean => this.#machine.model.networks[message.network]?.discipline === "set";
 
   /** Whether a `set` network already contains the message, so that sending it again has no effect. */
-  isKept = (state: State, envelope: Envelope): boolean =>
-    this.keeps(envelope) && this.inFlight(state).includes(this.textOf(envelope));
+  isAlreadyRetained = (state: State, envelope: Envelope): boolean =>
+    this.retains(envelope) && this.inFlight(state).includes(this.textOf(envelope));
 
   /** Whether the message blocks later ones on its channel until it is received. */
-  isAhead = ({ message }: Envelope): boolean => this.#machine.model.networks[message.network]?.discipline === "fifo";
+  blocksChannel = ({ message }: Envelope): boolean =>
+    this.#machine.model.networks[message.network]?.discipline === "fifo";
 
   /** Whether receiving the message leaves the network unchanged, because it is retained or was forged. */
-  isUnmoved = (state: State, envelope: Envelope): boolean =>
-    this.keeps(envelope) || this.byzantine(state).has(envelope.from);
+  leavesNetworkUnchanged = (state: State, envelope: Envelope): boolean =>
+    this.retains(envelope) || this.byzantine(state).has(envelope.from);
 
   /** Returns the messages that must be in flight after receiving `taken` and sending `sent`. */
   after(before: State, taken: readonly Envelope[], sent: readonly Envelope[]): readonly string[] {
     const texts = [...this.inFlight(before)];
     const byzantine = this.byzantine(before);
     for (const envelope of taken) {
-      const at = this.isUnmoved(before, envelope) ? -1 : texts.indexOf(this.textOf(envelope));
+      const at = this.leavesNetworkUnchanged(before, envelope) ? -1 : texts.indexOf(this.textOf(envelope));
       if (at >= 0) texts.splice(at, 1);
     }
     for (const envelope of sent) {
       const text = this.textOf(envelope);
       // A Byzantine process ignores what it is sent.
       if (byzantine.has(envelope.to)) continue;
-      const isOnce = this.keeps(envelope) || this.isOfRound(envelope);
+      const isOnce = this.retains(envelope) || this.isSynchronous(envelope);
       if (!isOnce || !texts.includes(text)) texts.push(text);
     }
     return this.#arranged(texts);
@@ -108,7 +111,7 @@ export class Mail {
       // Among equal messages in a queue, the last is the one that did not fit.
       if (dropped) {
         if (removeLast(droppable, text)) removeLast(texts, text);
-      } else if (isInner(envelope) && this.keeps(envelope) && !texts.includes(text) && received.includes(text))
+      } else if (isInner(envelope) && this.retains(envelope) && !texts.includes(text) && received.includes(text))
         texts.push(text);
     }
     return this.#arranged(texts);
@@ -148,29 +151,29 @@ export class Mail {
   /** Returns the Byzantine processes. */
   byzantine(state: State): ImmutableSet<Value> {
     const { byzantine } = this.#machine.model;
-    return byzantine ? (state.get(byzantine.variable) as ImmutableSet<Value>) : nobody;
+    return byzantine ? (state.get(byzantine.variable) as ImmutableSet<Value>) : noProcesses;
   }
 
   /** Returns every message that Byzantine processes may send to these recipients. */
   forged(state: State, receivers: readonly string[]): readonly Envelope[] {
     const { byzantine } = this.#machine.model;
-    const liars = this.byzantine(state);
-    if (!byzantine || liars.size === 0) return [];
+    const byzantineSet = this.byzantine(state);
+    if (!byzantine || byzantineSet.size === 0) return [];
     const among = (names: readonly string[], { kinds }: Message["to"]) =>
       names.filter((name) => kinds.some(({ members }) => members.includes(name)));
-    const key = `${liars.join()} ${receivers.join()}`;
-    const lies =
-      this.#lies.get(key) ??
+    const key = `${byzantineSet.join()} ${receivers.join()}`;
+    const forgeries =
+      this.#forgeries.get(key) ??
       byzantine.forges.flatMap((message) => {
         const contents = this.#contentsOf(message, state);
-        return among([...liars] as readonly string[], message.from).flatMap((from) =>
+        return among([...byzantineSet] as readonly string[], message.from).flatMap((from) =>
           among(receivers, message.to).flatMap((to) =>
             contents.map((fields) => ({ message, from, to, fields: List(fields) })),
           ),
         );
       });
-    this.#lies.set(key, lies);
-    return lies;
+    this.#forgeries.set(key, forgeries);
+    return forgeries;
   }
 
   /** Returns one example per sender of each message type that these processes can receive. */
@@ -216,8 +219,8 @@ export class Mail {
 
   #arranged(texts: readonly string[]): readonly string[] {
     if (!texts.some((text) => text.startsWith("#"))) return texts.toSorted();
-    const place = (text: string) => (text.startsWith("#") ? (/^#\d+ \S+/.exec(text)?.[0] ?? text) : text);
-    return [...texts].sort((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
+    const sortKey = (text: string) => (text.startsWith("#") ? (/^#\d+ \S+/.exec(text)?.[0] ?? text) : text);
+    return [...texts].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : sortKey(a) > sortKey(b) ? 1 : 0));
   }
 }
 

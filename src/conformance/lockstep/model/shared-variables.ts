@@ -8,7 +8,7 @@ import type { Model, Type, Variable } from "../../../language/ir/index.ts";
 /** The code's writes, keyed by location, such as `r1.vote`. */
 export type Writes = ReadonlyMap<string, Value>;
 
-interface Place {
+interface SharedLocation {
   readonly name: string;
   readonly variable: Variable;
   readonly owner?: string;
@@ -22,11 +22,11 @@ interface Difference {
 }
 
 export class SharedVariables {
-  readonly places: readonly Place[];
+  readonly locations: readonly SharedLocation[];
 
   /** `uses` names the global variables to include. */
   constructor({ variables }: Model, uses: readonly string[]) {
-    this.places = variables.flatMap((variable): readonly Place[] => {
+    this.locations = variables.flatMap((variable): readonly SharedLocation[] => {
       const { name, process, role, storage } = variable;
       if (role !== "field") return [];
       if (!process) return uses.includes(name) ? [{ name, variable }] : [];
@@ -36,16 +36,16 @@ export class SharedVariables {
     });
   }
 
-  has = (variable: Variable): boolean => this.places.some((place) => place.variable.id === variable.id);
+  has = (variable: Variable): boolean => this.locations.some((location) => location.variable.id === variable.id);
 
   /**
    * Returns the shared memory as the code sees it, such as `{ r1: { vote: "Prepared" }, turn: "r1" }`, or undefined if
    * there is none.
    */
   shown(state: State, write: (type: Type, value: Value) => unknown): object | undefined {
-    if (this.places.length === 0) return undefined;
+    if (this.locations.length === 0) return undefined;
     const shown: { [name: string]: unknown } = {};
-    for (const { variable, owner } of this.places) {
+    for (const { variable, owner } of this.locations) {
       const value = write(variable.type, state.get(variable, owner));
       if (owner === undefined) shown[variable.name] = value;
       else shown[owner] = { ...(shown[owner] as object), [variable.name]: value };
@@ -55,7 +55,7 @@ export class SharedVariables {
 
   /** Yields the locations at which the model's state `after` differs from `before` with the code's writes applied. */
   *differences(before: State, writes: Writes, after: State): Generator<Difference> {
-    for (const { name, variable, owner } of this.places) {
+    for (const { name, variable, owner } of this.locations) {
       const code = writes.get(name) ?? before.get(variable, owner);
       const value = after.get(variable, owner);
       if (!equal(code, value)) yield { name, variable, code, model: value };

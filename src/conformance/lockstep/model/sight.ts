@@ -8,14 +8,22 @@ import { cached } from "../../../base/source/index.ts";
 import type { Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../language/ir/index.ts";
 import type { Explained } from "./adversary.ts";
-import type { Mail } from "./mail.ts";
+import type { InFlightMessages } from "./mail.ts";
 import type { SharedVariables } from "./shared-variables.ts";
 
-const seen: ReadonlySet<Variable["role"]> = new Set(["up", "budget", "paused", "side", "byzantine", "round", "over"]);
+const observableRoles: ReadonlySet<Variable["role"]> = new Set([
+  "up",
+  "budget",
+  "paused",
+  "side",
+  "byzantine",
+  "round",
+  "over",
+]);
 
-export class Sight {
+export class ObservableProjection {
   readonly #machine: Machine;
-  readonly #mail: Mail;
+  readonly #messages: InFlightMessages;
   readonly #memory: SharedVariables;
   readonly #kinds: ReadonlySet<string>;
   readonly #ghosts: boolean;
@@ -23,45 +31,45 @@ export class Sight {
   readonly #hidden: ReadonlySet<Variable>;
 
   /** `kinds` holds the implemented process types. */
-  constructor(machine: Machine, mail: Mail, memory: SharedVariables, kinds: ReadonlySet<string>) {
+  constructor(machine: Machine, messages: InFlightMessages, memory: SharedVariables, kinds: ReadonlySet<string>) {
     const { variables } = machine.model;
     this.#machine = machine;
-    this.#mail = mail;
+    this.#messages = messages;
     this.#memory = memory;
     this.#kinds = kinds;
     this.#ghosts = variables.some(({ storage }) => storage === "ghost");
     this.#hidden = new Set(
       variables.filter((variable) => {
         const { process, role, storage } = variable;
-        if (storage === "ghost" || seen.has(role) || memory.has(variable)) return false;
+        if (storage === "ghost" || observableRoles.has(role) || memory.has(variable)) return false;
         return process ? kinds.has(process.name) && role !== "field" : true;
       }),
     );
   }
 
   /** Whether each implementation state corresponds to exactly one model state. */
-  get isClear(): boolean {
+  get isOneToOne(): boolean {
     return this.#hidden.size === 0;
   }
 
   /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
-    return groupsOf(list, ({ state }) => this.#outside(state)).map((group) => this.distinct(group));
+    return groupsOf(list, ({ state }) => this.#observableKey(state)).map((group) => this.distinct(group));
   }
 
   /**
    * Groups initial states by the state of the environment. The states in a group differ only in the implemented
    * processes and in unobservable variables.
    */
-  worlds(initial: readonly State[]): readonly (readonly State[])[] {
-    const isOfRest = (variable: Variable) =>
+  groupByEnvironment(initial: readonly State[]): readonly (readonly State[])[] {
+    const isEnvironment = (variable: Variable) =>
       !this.#hidden.has(variable) &&
       (this.#memory.has(variable) || !(variable.process && this.#kinds.has(variable.process.name)));
-    return groupsOf(initial, (state) => this.#textOf(state, isOfRest));
+    return groupsOf(initial, (state) => this.#textOf(state, isEnvironment));
   }
 
   /** Returns a key that is equal for states that the implementation cannot distinguish. */
-  #outside(state: State): string {
+  #observableKey(state: State): string {
     return this.#hidden.size === 0 ? this.key(state) : this.#textOf(state, (variable) => !this.#hidden.has(variable));
   }
 
@@ -87,7 +95,7 @@ export class Sight {
       for (const member of variable.process?.members ?? [undefined])
         texts.push(this.#machine.show(state.get(variable, member)));
     }
-    return [...texts, ...this.#mail.inFlight(state)].join(";");
+    return [...texts, ...this.#messages.inFlight(state)].join(";");
   }
 }
 

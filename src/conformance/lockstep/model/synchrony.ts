@@ -12,28 +12,28 @@ import {
   some,
 } from "../../../checker/interpreter/index.ts";
 import type { Explained } from "./adversary.ts";
-import type { Mail } from "./mail.ts";
+import type { InFlightMessages } from "./mail.ts";
 
 export class Synchrony {
   readonly #machine: Machine;
-  readonly #mail: Mail;
+  readonly #messages: InFlightMessages;
 
-  constructor(machine: Machine, mail: Mail) {
+  constructor(machine: Machine, messages: InFlightMessages) {
     this.#machine = machine;
-    this.#mail = mail;
+    this.#messages = messages;
   }
 
   /** Returns every possible outcome of the next round, or none after the last round. */
-  ways(states: readonly State[]): { readonly ways: readonly Explained[]; readonly cut: number } {
-    const ways: Explained[] = [];
+  outcomes(states: readonly State[]): { readonly outcomes: readonly Explained[]; readonly cut: number } {
+    const outcomes: Explained[] = [];
     let cut = 0;
     for (const action of this.#machine.model.actions.filter(({ kind }) => kind === "round"))
       for (const state of states) {
         const attempt = this.#machine.take(state, { action });
         cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
-        ways.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
+        outcomes.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
       }
-    return { ways, cut };
+    return { outcomes, cut };
   }
 
   /** The number of the next round. */
@@ -47,15 +47,15 @@ export class Synchrony {
    * messages.
    */
   inboxes(state: State, receivers: readonly string[]): readonly (readonly Envelope[])[] {
-    const { isOfRound } = this.#mail;
-    const sent = this.#mail.sentTo(state, receivers).filter(isOfRound);
+    const { isSynchronous } = this.#messages;
+    const sent = this.#messages.sentTo(state, receivers).filter(isSynchronous);
     // Nothing can have been sent before the first round.
     if (this.next(state) === 0) return [sent];
-    const lies = new Map<string, Envelope[]>();
-    for (const lie of this.#mail.forged(state, receivers).filter(isOfRound))
-      lies.set(channelOf(lie), [...(lies.get(channelOf(lie)) ?? []), lie]);
-    return [...lies.values()].reduce<readonly (readonly Envelope[])[]>(
-      (rows, some) => rows.flatMap((row) => [row, ...some.map((lie) => [...row, lie])]),
+    const forgeries = new Map<string, Envelope[]>();
+    for (const forgery of this.#messages.forged(state, receivers).filter(isSynchronous))
+      forgeries.set(channelOf(forgery), [...(forgeries.get(channelOf(forgery)) ?? []), forgery]);
+    return [...forgeries.values()].reduce<readonly (readonly Envelope[])[]>(
+      (rows, some) => rows.flatMap((row) => [row, ...some.map((forgery) => [...row, forgery])]),
       [sent],
     );
   }
@@ -64,8 +64,12 @@ export class Synchrony {
    * Returns the messages that must be in flight after a round that sent `sent`. The previous round's messages are gone.
    */
   after(before: State, sent: readonly Envelope[]): readonly string[] {
-    const everybody = this.#machine.model.processes.flatMap(({ members }) => members);
-    return this.#mail.after(before, this.#mail.sentTo(before, everybody).filter(this.#mail.isOfRound), sent);
+    const allProcesses = this.#machine.model.processes.flatMap(({ members }) => members);
+    return this.#messages.after(
+      before,
+      this.#messages.sentTo(before, allProcesses).filter(this.#messages.isSynchronous),
+      sent,
+    );
   }
 
   /**

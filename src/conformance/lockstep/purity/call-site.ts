@@ -24,7 +24,7 @@ export function framesAbove(hook: (...given: never[]) => unknown): readonly Node
 const fileOf = (frame: NodeJS.CallSite | undefined): string => frame?.getFileName() ?? "";
 
 /** `console.log` and `require` use clocks and callbacks for their own purposes, and must keep working. */
-export const isOfRuntime = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
+export const isRuntimeCall = (frames: readonly NodeJS.CallSite[], isTimer: boolean): boolean =>
   (isTimer && fileOf(frames[0]).startsWith("node:")) ||
   frames.some((frame) => /^node:internal\/(?:console|modules\/cjs)\//.test(fileOf(frame)));
 

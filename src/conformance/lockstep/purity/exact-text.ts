@@ -1,5 +1,5 @@
 /**
- * Serializes data with everything that code can observe but `dataText` omits: the order of keys and members,
+ * Serializes data with everything that code can observe but `canonicalText` omits: the order of keys and members,
  * `undefined` fields, holes, -0, prototypes, symbol keys, and aliasing.
  */
 import { isPersistentMap, isPlain } from "../../protocol/runtime/index.ts";
@@ -14,10 +14,10 @@ interface ExactOptions {
 /** The JSON that a child program wrote for an object, where `JSON.parse` has lost some of it. */
 export const sourceTexts = new WeakMap<object, string>();
 
-/** Deeper data is assumed to be cyclic, which `dataText` reports. */
+/** Deeper data is assumed to be cyclic, which `canonicalText` reports. */
 const maxDepth = 110;
 
-/** Never throws for non-plain data; rejecting that is left to `dataText`. */
+/** Never throws for non-plain data; rejecting that is left to `canonicalText`. */
 export function exactText(data: unknown, { aliases = true, constants }: ExactOptions = {}): string {
   const seen = new Map<object, number>();
   let depth = 0;

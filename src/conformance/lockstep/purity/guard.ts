@@ -4,7 +4,7 @@
  */
 
 import type { CodeWarning, Processes, Protocol } from "../../protocol/definition/index.ts";
-import { NoFunction, refuseDeferred } from "../../protocol/runtime/index.ts";
+import { assertSynchronous, ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { hookCaptured, hookPrivateFields, hookVariables } from "./captured.ts";
 import { exactText } from "./exact-text.ts";
 import { HiddenState, restoreHiddenState } from "./hidden-state.ts";
@@ -84,14 +84,14 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
     const what = `the return value of \`${name}\``;
     return ((...given) => {
       const result: unknown = Reflect.apply(fn, self, given);
-      refuseDeferred(result, what);
+      assertSynchronous(result, what);
       return result;
     }) as Fn;
   };
   /** Also notices clocks, random sources and timers. */
   const watched: typeof synchronous = (fn, name, self) => {
     const call = (...given: never[]) => {
-      if (observer.lateUse) throw new NoFunction(observer.lateUse.message);
+      if (observer.lateUse) throw new ImpureCodeError(observer.lateUse.message);
       return observed(observer, () => Reflect.apply(fn, self, given));
     };
     return synchronous(isProgramCall(fn) ? fn : (call as typeof fn), name, self);

@@ -7,7 +7,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import { Complaint, NoFunction } from "../../protocol/runtime/index.ts";
+import { ImplementationError, ImpureCodeError } from "../../protocol/runtime/index.ts";
 import type { Inspector } from "./inspector.ts";
 import type { AnyFunction, Observer } from "./interception.ts";
 import { type PrivateField, type Reachable, variablesIn } from "./reachable.ts";
@@ -68,7 +68,7 @@ export class HiddenState {
     if (this.#calls.length < maxCalls) this.#calls.push(call);
   }
 
-  /** Throws `NoFunction` if a recorded call depends on hidden state. */
+  /** Throws `ImpureCodeError` if a recorded call depends on hidden state. */
   check(): void {
     if (this.#checked === this.#calls.length) return;
     this.#checked = this.#calls.length;
@@ -144,8 +144,10 @@ export class HiddenState {
       this.#inspector.onEntry(holder, (entry) => {
         for (const change of changes.filter(({ cell, holders }) => !cell && holders.includes(holder))) {
           const { name, field } = change;
-          const place = field ? `owner$.${field.key}` : name;
-          const make = entry.evaluate(`(owner$) => ({ get: () => ${place}, set: (value$) => { ${place} = value$; } })`);
+          const target = field ? `owner$.${field.key}` : name;
+          const make = entry.evaluate(
+            `(owner$) => ({ get: () => ${target}, set: (value$) => { ${target} = value$; } })`,
+          );
           const cell = (make as ((owner?: object) => Cell) | undefined)?.(field?.owner);
           if (cell && isAssignable(cell)) change.cell = { ...cell, name };
         }
@@ -176,11 +178,11 @@ export class HiddenState {
       }
     } catch (problem) {
       if (changes.some(({ cell }) => !cell)) this.#warn(names);
-      else if (problem instanceof NoFunction) throw problem;
+      else if (problem instanceof ImpureCodeError) throw problem;
       else {
-        const details = problem instanceof Complaint ? problem.details : [];
+        const details = problem instanceof ImplementationError ? problem.details : [];
         const message = problem instanceof Error ? problem.message : String(problem);
-        throw new NoFunction(`${message}, although the same call succeeded earlier`, [
+        throw new ImpureCodeError(`${message}, although the same call succeeded earlier`, [
           ...details,
           `why    ${dependsOn(names)}`,
         ]);
@@ -245,7 +247,7 @@ function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): vo
             `it depends on \`${cell.name}\`, a counter outside its state; the second result is with the counter at ${value}`,
           );
         } catch (problem) {
-          if (problem instanceof NoFunction) throw problem;
+          if (problem instanceof ImpureCodeError) throw problem;
           // A test may count calls in order to end a search that runs away.
           return;
         }

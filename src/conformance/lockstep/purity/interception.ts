@@ -7,7 +7,7 @@
 import type { CodeWarning } from "../../protocol/definition/index.ts";
 import { isLateUse } from "../../protocol/definition/index.ts";
 import { builtin } from "./builtins.ts";
-import { framesAbove, isOfRuntime, siteOf, userFrame } from "./call-site.ts";
+import { framesAbove, isRuntimeCall, siteOf, userFrame } from "./call-site.ts";
 import { currentSources, type Readings, type Source } from "./sources.ts";
 
 export type AnyFunction = (...given: never[]) => unknown;
@@ -221,7 +221,7 @@ function record(
   const { warnings } = running!;
   return unobserved(() => {
     const frames = framesAbove(hook);
-    if (isOfRuntime(frames, isTimer)) return false;
+    if (isRuntimeCall(frames, isTimer)) return false;
     const frame = userFrame(frames);
     const key = `${name} ${frame?.getFileName()}:${frame?.getLineNumber()}`;
     if (!warnings.has(key)) {

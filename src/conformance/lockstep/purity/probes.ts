@@ -1,5 +1,5 @@
 /** Finds out whether a call that has read a clock or a random source depends on the value, by repeating it with other values. */
-import { NoFunction } from "../../protocol/runtime/index.ts";
+import { ImpureCodeError } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 import { isProbing, sourceCalls, withReadings } from "./interception.ts";
 import type { Readings } from "./sources.ts";
@@ -92,7 +92,7 @@ export class Prober {
       const other = outcomeOf(probe);
       if (other === undefined) continue;
       const names = [...new Set(calls.map(({ call: name }) => `\`${name}()\``))].join(" or ");
-      throw new NoFunction(`${subject} is not deterministic: its result depends on ${names}`, [
+      throw new ImpureCodeError(`${subject} is not deterministic: its result depends on ${names}`, [
         `call   ${describe()}`,
         `first  ${resultText(result)}`,
         `then   ${other}`,

@@ -141,7 +141,7 @@ export class Reachable {
   }
 
   #visitObject(object: object, name: string): void {
-    if (isModule(object) || isImmutable(object) || isOfRuntime(object)) return;
+    if (isModule(object) || isImmutable(object) || isRuntimeObject(object)) return;
     const prototype = Object.getPrototypeOf(object) as object | null;
     if (prototype && isUserClass(prototype)) {
       this.#add(prototype, name);
@@ -225,7 +225,7 @@ const isModule = (value: unknown): value is object =>
 const isImmutable = (object: object): boolean => "@@__IMMUTABLE_ITERABLE__@@" in object;
 
 /** Streams, sockets and the like. */
-const isOfRuntime = (object: object): boolean =>
+const isRuntimeObject = (object: object): boolean =>
   object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object);
 
 function isUserClass(prototype: object): boolean {

@@ -1,7 +1,7 @@
 /**
  * Decides which data may count as the same state.
  *
- * Data with the same `dataText` form a class, and those of a class with different `exactText` are its variants: a set in another
+ * Data with the same `canonicalText` form a class, and those of a class with different `exactText` are its variants: a set in another
  * order, an object with a field that is `undefined`. A search keeps one variant for each class. That is sound because every
  * function that is applied to a class is also run on every variant of it that ever turns up, and must give an equivalent result,
  * whose variants are then treated the same way. If one result differs, the domain becomes exact: each variant is a class of its
@@ -9,7 +9,7 @@
  */
 
 import { cached } from "../../../base/source/index.ts";
-import { dataText } from "../../protocol/runtime/index.ts";
+import { canonicalText } from "../../protocol/runtime/index.ts";
 import { exactText } from "./exact-text.ts";
 
 /**
@@ -154,7 +154,7 @@ export class Domain {
     const exact = exactText(data, { constants: this.#all.constants });
     const known = this.#byExactText.get(exact);
     if (known) return known;
-    const text = dataText(data, what);
+    const text = canonicalText(data, what);
     const create = (): DataClass => ({ id: this.#all.nextId(), text, domain: this, variants: [], uses: [] });
     const variant = { data, of: this.isExact ? create() : cached(this.#byText, text, create) };
     const { variants, uses } = variant.of;

@@ -17,7 +17,7 @@ import {
 
 const kindNames = Object.keys(kinds) as readonly Kind[];
 const has = (value: Json | undefined): boolean => value !== undefined && value !== null;
-const howMany = (...facts: readonly boolean[]): number => facts.filter(Boolean).length;
+const countTrue = (...facts: readonly boolean[]): number => facts.filter(Boolean).length;
 
 /**
  * Returns the kind of log line, or undefined for other output. `nodes` holds the header's nodes once the header has
@@ -34,13 +34,13 @@ function kindByContent(record: JsonObject, nodes: ReadonlySet<Json | undefined>)
   if (isObject(record.logged) && (has(record.nodes) || has(record.model))) return "trace";
   if (isFault(fault) || (has(fault) && ((has(node) && has(i)) || has(record.side) || isObject(msg)))) return "fault";
   if (nodes.has(gap) || (typeof gap === "string" && has(record.from))) return "gap";
-  if (has(operation) && howMany(isOperationType(operation), has(record.client), has(record.id)) >= 2) {
+  if (has(operation) && countTrue(isOperationType(operation), has(record.client), has(record.id)) >= 2) {
     if (isOperationType(operation) || has(record.call) || has(record.result)) return "operation";
   }
   if (isObject(end) && Object.keys(end).some((name) => nodes.has(name))) return "end";
   const hasMessages = isObject(msg) && (has(msg.sent) || has(msg.received));
-  const content = howMany(isObject(record.set), isObject(record.pre), isObject(record.vc), hasMessages);
-  if (howMany(nodes.has(node), has(i), has(action)) + content >= 2) return "action";
+  const content = countTrue(isObject(record.set), isObject(record.pre), isObject(record.vc), hasMessages);
+  if (countTrue(nodes.has(node), has(i), has(action)) + content >= 2) return "action";
   return isObject(end) && Object.keys(end).length === 0 ? "end" : undefined;
 }
 

@@ -7,11 +7,11 @@ import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import { lineSpan } from "../../input/index.ts";
 
 /** The maximum number of diagnostics to keep: a file that is not a log has an error on every line. */
-const mostTold = 20;
+const maxDiagnostics = 20;
 /** The number of characters of a line that are kept for display. */
-const mostShown = 400;
+const maxShown = 400;
 
-export class Damage {
+export class LogErrors {
   readonly diagnostics: Diagnostic[] = [];
   readonly path: string;
   /** The number of errors, including those beyond `maxDiagnostics`. */
@@ -31,14 +31,14 @@ export class Damage {
     return this.#contradictions > 0;
   }
 
-  contradict(line: number | undefined, text: string, message: string, hint?: string): void {
+  reportContradiction(line: number | undefined, text: string, message: string, hint?: string): void {
     this.#contradictions += 1;
     this.report("trace-order", line, text, message, hint);
   }
 
   report(rule: RuleId, line: number | undefined, text: string, message: string, hint?: string): void {
     this.count += 1;
-    if (this.diagnostics.length >= mostTold) return;
+    if (this.diagnostics.length >= maxDiagnostics) return;
     const span = line === undefined ? undefined : spanOfLine(this.path, line, text);
     this.diagnostics.push({ rule, message, ...(span ? { span } : {}), ...(hint === undefined ? {} : { hint }) });
   }
@@ -46,4 +46,4 @@ export class Damage {
 
 /** Returns a source span for one line of a file that is not in memory. */
 export const spanOfLine = (path: string, line: number, text: string): Span =>
-  lineSpan(path, line, text.slice(0, mostShown).replace(/\s*\n\s*/g, " "));
+  lineSpan(path, line, text.slice(0, maxShown).replace(/\s*\n\s*/g, " "));

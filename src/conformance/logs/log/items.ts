@@ -14,8 +14,8 @@ type NodeFault = Extract<FaultLine, { readonly node: string }>;
 
 /** One entry in a node's sequence: an event, a fault or a gap. */
 export type Item =
-  | ({ readonly kind: "event"; readonly event: EventLine; readonly time?: Interval } & Origin & Whole)
-  | ({ readonly kind: "fault"; readonly fault: NodeFault } & Origin & Whole)
+  | ({ readonly kind: "event"; readonly event: EventLine; readonly time?: Interval } & Origin & JoinedStep)
+  | ({ readonly kind: "fault"; readonly fault: NodeFault } & Origin & JoinedStep)
   /** Events `from` through `to` happened but were not logged. Without `to`, their number is unknown. */
   | ({ readonly kind: "gap"; readonly from: number; readonly to?: number } & Origin);
 
@@ -39,7 +39,7 @@ export function isTimedBefore(one: Item, other: Item): boolean {
 }
 
 /** Fields of an item that joins several events belonging to one implementation step. */
-interface Whole {
+interface JoinedStep {
   /**
    * The sequence number of the first event. A clock that includes it can have received any message that the step sent.
    */
@@ -51,7 +51,7 @@ interface Whole {
 }
 
 /** The maximum number of buffered items. It is exceeded if some node's lines appear much too late in the file. */
-const mostKept = 4_000_000;
+const maxBuffered = 4_000_000;
 
 export class LogTooWide extends Error {
   override readonly name = "LogTooWide";
@@ -62,7 +62,7 @@ type Step = Extract<Item, { readonly kind: "event" | "fault" }>;
 interface Queue {
   readonly items: Item[];
   /** The number of items discarded from the front. */
-  forgotten: number;
+  discarded: number;
   /** The sequence number of the next expected event. */
   next: number;
   readonly early: Map<number, Item[]>;
@@ -75,20 +75,20 @@ interface Queue {
 export class LogItems {
   readonly #queues: readonly Queue[];
   readonly #lines: Iterator<Entry, undefined>;
-  readonly #places: ReadonlyMap<string, number>;
+  readonly #nodeIndexes: ReadonlyMap<string, number>;
   readonly #skipped: ReadonlySet<number>;
-  #kept = 0;
-  #over = false;
+  #buffered = 0;
+  #isAtEnd = false;
 
   /** Nodes are identified by their index in the header's list. */
   constructor(open: ByteSource, survey: Survey) {
     const names = [...survey.nodes.keys()];
-    this.#places = new Map(names.map((name, place) => [name, place]));
+    this.#nodeIndexes = new Map(names.map((name, nodeIndex) => [name, nodeIndex]));
     this.#skipped = survey.skipped;
     this.#queues = names.map((name) => {
       const node = survey.nodes.get(name);
       const missing = node && !node.openGap ? node.known.missing() : [];
-      return { items: [], forgotten: 0, next: 1, early: new Map(), open: undefined, missing };
+      return { items: [], discarded: 0, next: 1, early: new Map(), open: undefined, missing };
     });
     this.#lines = entries(open, survey.header);
   }
@@ -97,44 +97,44 @@ export class LogItems {
   at(node: number, position: number): Item | undefined {
     const queue = this.#queues[node];
     if (!queue) return undefined;
-    while (!this.#over && position - queue.forgotten >= queue.items.length) this.#readOn();
-    return queue.items[position - queue.forgotten];
+    while (!this.#isAtEnd && position - queue.discarded >= queue.items.length) this.#readNext();
+    return queue.items[position - queue.discarded];
   }
 
   /** Allows the items of `node` before `position` to be discarded. */
-  forget(node: number, position: number): void {
+  discard(node: number, position: number): void {
     const queue = this.#queues[node];
     // Discard in batches, because each removal shifts the remaining items.
-    if (!queue || position - queue.forgotten < 1000) return;
-    const count = position - queue.forgotten;
+    if (!queue || position - queue.discarded < 1000) return;
+    const count = position - queue.discarded;
     queue.items.splice(0, count);
-    queue.forgotten = position;
-    this.#kept -= count;
+    queue.discarded = position;
+    this.#buffered -= count;
   }
 
-  #readOn(): void {
+  #readNext(): void {
     const { value, done } = this.#lines.next();
     if (done || !value) {
-      this.#over = true;
-      for (const queue of this.#queues) this.#cut(queue);
+      this.#isAtEnd = true;
+      for (const queue of this.#queues) this.#interruptOpenStep(queue);
       return;
     }
     if (this.#skipped.has(value.index)) return;
     const name = value.kind === "event" ? value.event.node : value.kind === "fault" ? value.fault.node : value.node;
-    const queue = this.#queues[this.#places.get(name) ?? -1];
+    const queue = this.#queues[this.#nodeIndexes.get(name) ?? -1];
     if (!queue) return;
-    if (value.kind === "event") this.#placeAt(queue, value.event.i, value);
+    if (value.kind === "event") this.#enqueueAt(queue, value.event.i, value);
     else if (value.kind === "fault") this.#put(queue, value);
     else {
       const { line, index, from, to } = value;
-      this.#placeAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
+      this.#enqueueAt(queue, from, { kind: "gap", line, index, from, ...(to === undefined ? {} : { to }) });
     }
-    if (this.#kept > mostKept)
-      throw new LogTooWide(`more than ${mostKept} events are waiting for events of other nodes`);
+    if (this.#buffered > maxBuffered)
+      throw new LogTooWide(`more than ${maxBuffered} events are waiting for events of other nodes`);
   }
 
   /** Enqueues an event or a gap that starts at sequence number `i`. */
-  #placeAt(queue: Queue, i: number, item: Item): void {
+  #enqueueAt(queue: Queue, i: number, item: Item): void {
     const missing = queue.missing.find(([from, to]) => from <= queue.next && queue.next <= to);
     if (i > queue.next && !missing && !this.#endsOpenGap(queue)) {
       queue.early.set(i, [...(queue.early.get(i) ?? []), item]);
@@ -144,14 +144,14 @@ export class LogItems {
       const to = Math.min(i - 1, missing[1]);
       this.#put(queue, { kind: "gap", line: item.line, index: item.index, from: queue.next, to });
       queue.next = to + 1;
-      this.#placeAt(queue, i, item);
+      this.#enqueueAt(queue, i, item);
       return;
     }
     this.#put(queue, item);
     queue.next = item.kind === "gap" ? (item.to ?? item.from) + 1 : i + 1;
     for (const waiting of queue.early.get(queue.next) ?? []) {
       queue.early.delete(queue.next);
-      this.#placeAt(queue, queue.next, waiting);
+      this.#enqueueAt(queue, queue.next, waiting);
     }
   }
 
@@ -162,25 +162,25 @@ export class LogItems {
 
   #put(queue: Queue, next: Item): void {
     const { open } = queue;
-    if (next.kind !== "event") this.#cut(queue);
+    if (next.kind !== "event") this.#interruptOpenStep(queue);
     queue.open = undefined;
     const item = open && next.kind === "event" ? joinEvents(open, next) : next;
-    if (goesOn(item)) queue.open = item;
+    if (isContinued(item)) queue.open = item;
     else this.#push(queue, item);
   }
 
-  #cut(queue: Queue): void {
+  #interruptOpenStep(queue: Queue): void {
     if (queue.open) this.#push(queue, { ...queue.open, isCut: true });
     queue.open = undefined;
   }
 
   #push(queue: Queue, item: Item): void {
     queue.items.push(item);
-    this.#kept += 1;
+    this.#buffered += 1;
   }
 }
 
-const goesOn = (item: Item): item is Step =>
+const isContinued = (item: Item): item is Step =>
   (item.kind === "event" && item.event.continues === true) ||
   (item.kind === "fault" && item.fault.fault === "restart" && item.fault.continues === true);
 

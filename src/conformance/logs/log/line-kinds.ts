@@ -4,7 +4,7 @@ import { isBigInteger, isObject, loggerTimeFields, parseTimestamp } from "../../
 
 type Shape = (value: Json | undefined) => boolean;
 
-const isText: Shape = (value) => typeof value === "string";
+const isString: Shape = (value) => typeof value === "string";
 const isCount: Shape = (value) => typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
 const isEventNumber: Shape = (value) => isCount(value) && value !== 0;
 const isBoolean: Shape = (value) => typeof value === "boolean";
@@ -15,21 +15,25 @@ const arrayOf =
   (shape: Shape): Shape =>
   (value) =>
     Array.isArray(value) && value.every(shape);
-const among =
+const oneOf =
   (...words: readonly string[]): Shape =>
   (value) =>
     typeof value === "string" && words.includes(value);
 const isInterval: Shape = (value) =>
   Array.isArray(value) && value.length === 2 && value.every((end) => parseTimestamp(end) !== undefined);
 export const isMessage: Shape = (value) =>
-  isObject(value) && isText(value.message) && isText(value.from) && isText(value.to) && isObject(value.fields ?? {});
+  isObject(value) &&
+  isString(value.message) &&
+  isString(value.from) &&
+  isString(value.to) &&
+  isObject(value.fields ?? {});
 const isMessageList = arrayOf(isMessage);
 const isClock: Shape = (value) => isObject(value) && Object.values(value).every(isCount);
 export const isMessages: Shape = (value) =>
   isObject(value) && orAbsent(isMessage, value.received) && orAbsent(isMessageList, value.sent);
-export const isFault = among("crash", "restart", "pause", "resume", "loss", "duplication", "partition", "heal");
-export const isOperationType = among("invoke", "ok", "fail", "info");
-const isNames = arrayOf(isText);
+export const isFault = oneOf("crash", "restart", "pause", "resume", "loss", "duplication", "partition", "heal");
+export const isOperationType = oneOf("invoke", "ok", "fail", "info");
+const isNames = arrayOf(isString);
 const isLogged: Shape = (value) =>
   isObject(value) &&
   (isNames(value.variables) || (isObject(value.variables) && Object.values(value.variables).every(isNames))) &&
@@ -53,13 +57,13 @@ const fields = (byName: Readonly<Record<string, Field>>): Fields =>
   Object.assign(new Map(Object.entries(byName)), {
     required: Object.keys(byName).filter((key) => !byName[key]?.optional),
   });
-const name = required(isText, "a name");
+const name = required(isString, "a name");
 const interval = optional(isInterval, "[from, to], with numbers or ISO 8601 times");
 
 /** Each kind is named after the field that only it has. */
 export const kinds: Readonly<Record<Kind, Fields>> = {
   trace: fields({
-    trace: required(among("lockstep/1"), '"lockstep/1"'),
+    trace: required(oneOf("lockstep/1"), '"lockstep/1"'),
     model: name,
     constants: required(isObject, "an object"),
     nodes: required(isNames, "a list of names"),
@@ -68,18 +72,18 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
       isLogged,
       "{variables: […], args, msg, pre: true or false, faults: true, false or a list of faults}",
     ),
-    order: required(arrayOf(among("vc", "ts", "lines")), 'a list of "vc", "ts", "lines"'),
+    order: required(arrayOf(oneOf("vc", "ts", "lines")), 'a list of "vc", "ts", "lines"'),
     watched: optional(isNames, "a list of names"),
-    source: optional(isText, "a string"),
+    source: optional(isString, "a string"),
   }),
   action: fields({
     action: optional(
-      (value) => isText(value) || isNames(value),
+      (value) => isString(value) || isNames(value),
       "a name, a list of names, or null if the action is unknown",
     ),
     node: name,
     i: required(isEventNumber, "a positive integer"),
-    input: optional(isText, "a name"),
+    input: optional(isString, "a name"),
     args: optional(isObject, "an object"),
     set: optional(isObject, "an object"),
     pre: optional(isObject, "an object"),
@@ -90,7 +94,7 @@ export const kinds: Readonly<Record<Kind, Fields>> = {
   }),
   fault: fields({
     fault: required(isFault, "one of crash, restart, pause, resume, loss, duplication, partition, heal"),
-    node: optional(isText, "a name"),
+    node: optional(isString, "a name"),
     i: optional(isCount, "a non-negative integer"),
     start: optional(isAnything, ""),
     set: optional(isObject, "an object"),

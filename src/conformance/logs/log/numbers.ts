@@ -2,7 +2,7 @@
  * A set of positive integers that mostly arrive in order. It is stored as ranges, so millions of them take almost no
  * memory.
  */
-export class Numbers {
+export class RangeSet {
   /** Inclusive ranges, sorted and non-adjacent. */
   readonly #ranges: [number, number][] = [];
   size = 0;
@@ -20,17 +20,17 @@ export class Numbers {
     if (this.has(number)) return;
     this.size += 1;
     const ranges = this.#ranges;
-    let place = ranges.length;
-    while (place > 0 && (ranges[place - 1]?.[0] ?? 0) > number) place -= 1;
-    const [before, after] = [ranges[place - 1], ranges[place]];
+    let index = ranges.length;
+    while (index > 0 && (ranges[index - 1]?.[0] ?? 0) > number) index -= 1;
+    const [before, after] = [ranges[index - 1], ranges[index]];
     const joinsBefore = before !== undefined && before[1] === number - 1;
     const joinsAfter = after !== undefined && after[0] === number + 1;
     if (joinsBefore && joinsAfter) {
       before[1] = after[1];
-      ranges.splice(place, 1);
+      ranges.splice(index, 1);
     } else if (joinsBefore) before[1] = number;
     else if (joinsAfter) after[0] = number;
-    else ranges.splice(place, 0, [number, number]);
+    else ranges.splice(index, 0, [number, number]);
   }
 
   /** Adds all integers from `from` through `to`. */
@@ -38,8 +38,8 @@ export class Numbers {
     const touching = this.#ranges.filter(([low, high]) => low <= to + 1 && high >= from - 1);
     const low = Math.min(from, ...touching.map(([start]) => start));
     const high = Math.max(to, ...touching.map(([, end]) => end));
-    const place = this.#ranges.findIndex(([, end]) => end >= from - 1);
-    this.#ranges.splice(place < 0 ? this.#ranges.length : place, touching.length, [low, high]);
+    const index = this.#ranges.findIndex(([, end]) => end >= from - 1);
+    this.#ranges.splice(index < 0 ? this.#ranges.length : index, touching.length, [low, high]);
     this.size += high - low + 1 - touching.reduce((sum, [start, end]) => sum + end - start + 1, 0);
   }
 

@@ -5,16 +5,16 @@
  */
 import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../base/log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
-import type { Damage } from "./damage.ts";
-import { Numbers } from "./numbers.ts";
+import type { LogErrors } from "./damage.ts";
+import { RangeSet } from "./numbers.ts";
 import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
 import { TimeCheck } from "./time-check.ts";
 
 interface NodeSurvey {
   /** The sequence numbers of the events that were read. */
-  readonly events: Numbers;
+  readonly events: RangeSet;
   /** `events` plus the numbers covered by `gap` lines. */
-  readonly known: Numbers;
+  readonly known: RangeSet;
   /** For each action name, the sequence number of the node's last such event. The key `null` is for unnamed events. */
   readonly lastOf: Map<string | null, number>;
   /** Whether the node has an open-ended gap. */
@@ -47,7 +47,7 @@ const maxIgnoredShown = 8;
  * Surveys a log. Returns undefined if nothing can be checked: there is no header, or it is unclear which lines are
  * events.
  */
-export function survey(open: ByteSource, damage: Damage): Survey | undefined {
+export function survey(open: ByteSource, damage: LogErrors): Survey | undefined {
   return new Surveyor(damage).read(open);
 }
 
@@ -59,7 +59,7 @@ const isBare = ({ line, record }: ParsedLine): boolean =>
   Object.keys(record).some((key) => !(key in line));
 
 class Surveyor {
-  readonly #damage: Damage;
+  readonly #damage: LogErrors;
   #header: HeaderLine | undefined;
   readonly #nodes = new Map<string, NodeSurvey>();
   readonly #last = new Map<string, EventLine>();
@@ -73,7 +73,7 @@ class Surveyor {
   readonly #ignored = new Set<string>();
   #times: TimeCheck | undefined;
   /** The first event that may really be an ordinary log line, and the number of such events. */
-  #doubtful: { readonly line: number; readonly text: string; count: number } | undefined;
+  #suspect: { readonly line: number; readonly text: string; count: number } | undefined;
   #hasRepeatedEvent = false;
   /** The number of non-blank entries skipped before the header, and between the header and `end`. */
   #skippedBefore = 0;
@@ -85,7 +85,7 @@ class Surveyor {
   #number = 0;
   #text = "";
 
-  constructor(damage: Damage) {
+  constructor(damage: LogErrors) {
     this.#damage = damage;
   }
 
@@ -106,8 +106,8 @@ class Surveyor {
       return undefined;
     }
     this.#text = "";
-    this.#checkWhole();
-    if (this.#reportDoubt()) return undefined;
+    this.#checkCompleteness();
+    if (this.#reportSuspectLine()) return undefined;
     const ignored = [...this.#ignored].map((name) => `\`${name}\``);
     const shown = `${ignored.slice(0, maxIgnoredShown).join(", ")}${ignored.length > maxIgnoredShown ? ", …" : ""}`;
     const notes = [
@@ -131,15 +131,15 @@ class Surveyor {
    * Reports a suspect line if it may have caused a contradiction: the system is not at fault if an ordinary log line
    * was mistaken for an event.
    */
-  #reportDoubt(): boolean {
-    const doubtful = this.#doubtful;
+  #reportSuspectLine(): boolean {
+    const suspect = this.#suspect;
     const damage = this.#damage;
-    if (!doubtful || !damage.hasContradiction) return false;
-    if (!this.#hasRepeatedEvent && doubtful.count === this.#events) return false;
+    if (!suspect || !damage.hasContradiction) return false;
+    if (!this.#hasRepeatedEvent && suspect.count === this.#events) return false;
     const message =
       "the log contradicts itself, possibly because this line was read as an event but is an ordinary log line";
     const hint = "remove lines that only quote or resemble events, or rename their fields `node` and `i`";
-    damage.report("trace-line", doubtful.line, doubtful.text, message, hint);
+    damage.report("trace-line", suspect.line, suspect.text, message, hint);
     return true;
   }
 
@@ -148,19 +148,19 @@ class Surveyor {
     return reasons.reduce((sum, { reason, entries }) => sum + (reason === skipReasons.blank ? 0 : entries), 0);
   }
 
-  #tell(rule: "trace-line" | "trace-order" | "trace-header", message: string, hint?: string): void {
+  #reportError(rule: "trace-line" | "trace-order" | "trace-header", message: string, hint?: string): void {
     this.#ledger.reject(this.#ledger.lines);
     this.#damage.report(rule, Math.max(1, this.#number), this.#text, message, hint);
   }
 
-  #contradict(message: string): void {
-    this.#damage.contradict(Math.max(1, this.#number), this.#text, message);
+  #reportContradiction(message: string): void {
+    this.#damage.reportContradiction(Math.max(1, this.#number), this.#text, message);
   }
 
   /** Reports missing events. This is a contradiction, unless a skipped line may be a damaged event. */
   #reportMissing(line: number | undefined, message: string, hint?: string): void {
     const text = line === undefined ? "" : this.#text;
-    if (this.#skippedInside === 0) this.#damage.contradict(line, text, message, hint);
+    if (this.#skippedInside === 0) this.#damage.reportContradiction(line, text, message, hint);
     else
       this.#damage.report(
         "trace-order",
@@ -183,14 +183,14 @@ class Surveyor {
     }
     const { line, ignored } = entry.value;
     if (this.#ended !== undefined) {
-      this.#tell("trace-order", `unexpected line after the \`end\` at line ${this.#ended}`);
+      this.#reportError("trace-order", `unexpected line after the \`end\` at line ${this.#ended}`);
       this.#skipped.add(this.#index);
       return true;
     }
     for (const name of ignored) if (this.#ignored.size <= maxIgnoredShown) this.#ignored.add(name.slice(0, 40));
     if ("action" in line && (entry.embedded || isBare(entry.value))) {
-      this.#doubtful ??= { line: entry.line, text: entry.text, count: 0 };
-      this.#doubtful.count += 1;
+      this.#suspect ??= { line: entry.line, text: entry.text, count: 0 };
+      this.#suspect.count += 1;
     }
     return this.#enter(entry.value, entry.loggedAt);
   }
@@ -199,7 +199,7 @@ class Surveyor {
     const { line } = parsed;
     if ("trace" in line) {
       if (this.#header) {
-        this.#tell(
+        this.#reportError(
           "trace-order",
           "the log has a second header",
           "check each log separately, or combine them with `check merge`",
@@ -213,7 +213,10 @@ class Surveyor {
       return true;
     }
     if (!this.#header) {
-      this.#tell("trace-header", "the first line must be the header, with the fields `trace`, `model`, `constants`, …");
+      this.#reportError(
+        "trace-header",
+        "the first line must be the header, with the fields `trace`, `model`, `constants`, …",
+      );
       return false;
     }
     if ("action" in line) {
@@ -234,14 +237,14 @@ class Surveyor {
     const node = this.#known(event.node);
     if (!node) return;
     if (node.events.has(event.i)) {
-      this.#contradict(`event ${event.i} of ${event.node} appears twice; this line is ignored`);
+      this.#reportContradiction(`event ${event.i} of ${event.node} appears twice; this line is ignored`);
       this.#hasRepeatedEvent = true;
       this.#skipped.add(this.#index);
       return;
     }
     const before = node.events.last;
     if (event.i < before)
-      this.#contradict(
+      this.#reportContradiction(
         `event ${event.i} of ${event.node} appears after event ${before}; it is checked in numerical order`,
       );
     node.events.add(event.i);
@@ -259,11 +262,11 @@ class Surveyor {
 
   #checkClock({ node, i, vc }: EventLine): void {
     if (!vc) {
-      this.#contradict("the header declares vector clocks (`vc`), but this event has none");
+      this.#reportContradiction("the header declares vector clocks (`vc`), but this event has none");
       return;
     }
     if (vc[node] !== i)
-      this.#contradict(
+      this.#reportContradiction(
         `the node's own entry in the vector clock is ${vc[node] ?? 0}, but must equal \`i\`, which is ${i}`,
       );
     const before = this.#last.get(node);
@@ -275,7 +278,9 @@ class Surveyor {
   #checkClockEntry(node: string, count: number, earlier: number): void {
     if (!this.#known(node)) return;
     if (count < earlier)
-      this.#contradict(`the vector clock goes backwards: the entry for ${node} drops from ${earlier} to ${count}`);
+      this.#reportContradiction(
+        `the vector clock goes backwards: the entry for ${node} drops from ${earlier} to ${count}`,
+      );
     if (count > (this.#clocks.get(node)?.count ?? 0)) this.#clocks.set(node, { count, line: this.#number });
   }
 
@@ -288,7 +293,7 @@ class Surveyor {
       if (!node) return;
       if (fault.fault === "crash") node.crashes += 1;
       if (node.events.last > fault.i)
-        this.#contradict(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
+        this.#reportContradiction(`this ${fault.fault} belongs before event ${fault.i + 1} of ${fault.node}`);
     }
   }
 
@@ -296,7 +301,7 @@ class Surveyor {
     const node = this.#known(name);
     if (!node) return;
     if (to !== undefined && to < from) {
-      this.#tell("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
+      this.#reportError("trace-line", `invalid gap: \`from\` (${from}) is greater than \`to\` (${to})`);
       this.#skipped.add(this.#index);
       return;
     }
@@ -307,7 +312,7 @@ class Surveyor {
   #known(name: string): NodeSurvey | undefined {
     const node = this.#nodes.get(name);
     if (!node) {
-      this.#tell(
+      this.#reportError(
         "trace-line",
         `the node \`${name}\` is not listed in the header`,
         `the header lists ${[...this.#nodes.keys()].join(", ")}`,
@@ -318,11 +323,11 @@ class Surveyor {
   }
 
   #nodeOf(name: string): void {
-    if (this.#nodes.has(name)) this.#tell("trace-header", `the node \`${name}\` is listed twice`);
+    if (this.#nodes.has(name)) this.#reportError("trace-header", `the node \`${name}\` is listed twice`);
     else
       this.#nodes.set(name, {
-        events: new Numbers(),
-        known: new Numbers(),
+        events: new RangeSet(),
+        known: new RangeSet(),
         lastOf: new Map(),
         openGap: false,
         crashes: 0,
@@ -331,17 +336,17 @@ class Surveyor {
 
   #checkEnd(end: { readonly [node: string]: number }): void {
     for (const [name, node] of this.#nodes) {
-      const told = end[name] ?? 0;
+      const declared = end[name] ?? 0;
       const read = node.events.size;
-      if (told !== read && this.#damage.count === 0)
+      if (declared !== read && this.#damage.count === 0)
         this.#reportMissing(
           this.#number,
-          `\`end\` says that ${name} logged ${told} events, but the log contains ${read}`,
+          `\`end\` says that ${name} logged ${declared} events, but the log contains ${read}`,
         );
-      else if (told > node.known.last && !node.openGap)
+      else if (declared > node.known.last && !node.openGap)
         this.#reportMissing(
           this.#number,
-          `\`end\` says that ${name} logged ${told} events, but its last event in the log is number ${node.events.last}`,
+          `\`end\` says that ${name} logged ${declared} events, but its last event in the log is number ${node.events.last}`,
         );
     }
   }
@@ -350,7 +355,7 @@ class Surveyor {
    * Runs the checks that need the whole log: missing sequence numbers, clocks that refer to nonexistent events, and a
    * missing `end`.
    */
-  #checkWhole(): void {
+  #checkCompleteness(): void {
     for (const [name, node] of this.#nodes) {
       for (const [from, to] of node.openGap ? [] : node.known.missing())
         this.#reportMissing(
@@ -361,7 +366,7 @@ class Surveyor {
       const clock = this.#clocks.get(name);
       const { last } = node.known;
       if (clock && clock.count > last && !node.openGap && this.#ended !== undefined)
-        this.#damage.contradict(
+        this.#damage.reportContradiction(
           clock.line,
           "",
           `this vector clock refers to event ${clock.count} of ${name}, which has only ${last}`,

@@ -1,12 +1,12 @@
 /** Checks during the survey that the times of events can be compared and agree with the other orders of the log. */
 import type { EventLine, HeaderLine, Json } from "../../../base/log/index.ts";
 import { loggerTimeFields, timeInFields } from "../../input/index.ts";
-import type { Damage } from "./damage.ts";
+import type { LogErrors } from "./damage.ts";
 import type { ParsedLine } from "./parse-line.ts";
 import { intervalOf, notationOf } from "./times.ts";
 
 export class TimeCheck {
-  readonly #damage: Damage;
+  readonly #damage: LogErrors;
   readonly #isOrdered: boolean;
   readonly #followsLines: boolean;
   #first: { readonly notation: string; readonly line: number } | undefined;
@@ -18,7 +18,7 @@ export class TimeCheck {
   /** The first event without `ts` that has a logger's time under another name. */
   #otherField: { readonly name: string; readonly line: number; readonly text: string } | undefined;
 
-  constructor({ order }: HeaderLine, damage: Damage) {
+  constructor({ order }: HeaderLine, damage: LogErrors) {
     this.#damage = damage;
     this.#isOrdered = order.includes("ts");
     this.#followsLines = order.includes("lines");

@@ -13,7 +13,10 @@ export function boundingParameters(unit: Unit): ReadonlySet<string> {
   const bounding = new Set(parameters.map(({ name }) => name.text));
   const lengths = lengthsOfTimers(unit.declarations);
   for (const name of bounding)
-    if (lengths.some((type) => namesIn(type).includes(name)) || unit.declarations.some((node) => decides(node, name)))
+    if (
+      lengths.some((type) => namesIn(type).includes(name)) ||
+      unit.declarations.some((node) => affectsBehaviour(node, name))
+    )
       bounding.delete(name);
   // A parameter from which a system parameter is computed is a system parameter too.
   for (let before = -1; before !== bounding.size; ) {
@@ -25,10 +28,10 @@ export function boundingParameters(unit: Unit): ReadonlySet<string> {
 }
 
 /** Whether the behaviour defined by this declaration depends on the parameter. */
-function decides(node: Declaration, name: string): boolean {
+function affectsBehaviour(node: Declaration, name: string): boolean {
   switch (node.kind) {
     case "process":
-      return mentions(node.range, name) || node.body.some((part) => decides(part, name));
+      return mentions(node.range, name) || node.body.some((part) => affectsBehaviour(part, name));
     case "field":
       return node.storage !== "ghost" && mentions(node.initial, name);
     case "initially":
@@ -38,13 +41,13 @@ function decides(node: Declaration, name: string): boolean {
     case "task":
     case "procedure":
     case "define":
-      return decidesCode(node, name);
+      return affectsCode(node, name);
     default:
       return false;
   }
 }
 
-function decidesCode(node: CodeDeclaration, name: string): boolean {
+function affectsCode(node: CodeDeclaration, name: string): boolean {
   switch (node.kind) {
     case "handler":
       return mentions([node.event, node.guard, node.body], name);

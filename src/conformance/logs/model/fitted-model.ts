@@ -7,17 +7,17 @@
 import type { Json } from "../../../base/log/index.ts";
 import { closest, type Diagnostic, type Phase } from "../../../base/source/index.ts";
 import {
-  isAboutHistory,
   lower,
   type Model,
   type Program,
   type Property,
+  propertyUsesHistory,
   settingName,
   type TemporalProperty,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
 import type { Survey } from "../log/survey.ts";
-import { isAlwaysTold } from "../log/told.ts";
+import { isAlwaysLogged } from "../log/told.ts";
 import { boundingParameters } from "./bounds.ts";
 import { leanModel, withoutBounds } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";
@@ -93,7 +93,7 @@ export class ModelFitter {
     const grown = lifted.filter(({ from, to }) => from !== to);
     // History monitors scale only to a few clients and values; use `check history` for the operations in a log.
     const needsMonitor = (one: Property | TemporalProperty) =>
-      value.histories.some((history) => isAboutHistory(one, history, value));
+      value.histories.some((history) => propertyUsesHistory(one, history, value));
     // Skip refinements: they are claims about the model, and a log would exceed the bounds of the abstract model.
     const properties = value.properties.filter(
       (one) => (one.kind === "invariant" || one.kind === "step invariant") && !needsMonitor(one),
@@ -174,15 +174,15 @@ function faultSettings(unit: Unit, given: readonly Setting[], survey: Survey): r
   if (declared.has("partition")) settings.push("partition.total = 0");
   if (declared.has("pause")) settings.push(`pause.total = ${pauses}`);
   // Logged faults did happen, whether or not the log records all of them.
-  if (declared.has("crash") && (isAlwaysTold("crash", survey) || count("crash") > 0))
+  if (declared.has("crash") && (isAlwaysLogged("crash", survey) || count("crash") > 0))
     settings.push(`crash.total = ${count("crash")}`, `crash.atOnce = ${Math.max(1, nodes.size)}`);
   if (declared.has("duplication") && count("duplication") > 0)
     settings.push(`duplication.total = ${count("duplication")}`);
-  if (declared.has("restart") && isAlwaysTold("restart", survey))
+  if (declared.has("restart") && isAlwaysLogged("restart", survey))
     settings.push(`restart.total = ${declared.has("crash") && count("crash") > 0 ? 0 : count("restart")}`);
-  if (declared.has("loss") && isAlwaysTold("loss", survey))
+  if (declared.has("loss") && isAlwaysLogged("loss", survey))
     settings.push(`loss.total = ${inOrder(unit.declarations) ? count("loss") : 0}`);
-  if (declared.has("duplication") && count("duplication") === 0 && isAlwaysTold("duplication", survey))
+  if (declared.has("duplication") && count("duplication") === 0 && isAlwaysLogged("duplication", survey))
     settings.push("duplication.total = 0");
   return parsed(settings);
 }

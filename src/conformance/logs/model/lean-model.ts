@@ -5,7 +5,7 @@
  * afterwards in the full model, along the path that was found.
  */
 import type { Action, Expr, Model, Place, Procedure, Stmt, Variable } from "../../../language/ir/index.ts";
-import { eachRead, eachStatement, looksFurther, variablesOf } from "./reads.ts";
+import { eachRead, eachStatement, readsBeyondVariables, variablesOf } from "./reads.ts";
 
 export function withoutBounds(model: Model): Model {
   return {
@@ -27,16 +27,16 @@ export const leanModel = (model: Model): Model => without(model, unneeded(model)
  * Over-approximates message duplication by turning unordered networks into sets, on which a message can be delivered
  * any number of times. Returns undefined if that would not be an over-approximation for this model.
  */
-export function withKeptMessages(model: Model): Model | undefined {
+export function withRetainedMessages(model: Model): Model | undefined {
   const isInOrder = model.networks.some(({ discipline }) => discipline === "fifo");
-  if (isInOrder || model.actions.some((action) => looksFurther(decisive(action)))) return undefined;
+  if (isInOrder || model.actions.some((action) => readsBeyondVariables(behaviouralParts(action)))) return undefined;
   const networks = model.networks.map((network) =>
     network.discipline === "unordered" ? { ...network, discipline: "set" as const } : network,
   );
   return { ...model, networks };
 }
 
-const decisive = ({ conditions, guard, parameters, body }: Action) => [conditions, guard, parameters, body];
+const behaviouralParts = ({ conditions, guard, parameters, body }: Action) => [conditions, guard, parameters, body];
 
 /** Removes the ghosts, unless a constraint reads one of them. */
 export function withoutGhosts(model: Model): Model {

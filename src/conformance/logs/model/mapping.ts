@@ -37,41 +37,41 @@ export function readMapping(
   model: Model,
 ): { readonly mapping?: Mapping; readonly diagnostics: readonly Diagnostic[] } {
   const diagnostics: Diagnostic[] = [];
-  const complain = (message: string, hint?: string) =>
+  const report = (message: string, hint?: string) =>
     diagnostics.push({ rule: "mapping", message, ...(hint === undefined ? {} : { hint }) });
   if (typeof value !== "object" || value === null) {
-    complain("the mapping file does not export `mapping`", "write `export const mapping: Mapping = { … }`");
+    report("the mapping file does not export `mapping`", "write `export const mapping: Mapping = { … }`");
     return { diagnostics };
   }
   const mapping = value as Mapping;
   for (const name of Object.keys(value))
-    if (!parts.includes(name)) complain(`unknown mapping key \`${name}\``, near(name, parts));
+    if (!parts.includes(name)) report(`unknown mapping key \`${name}\``, suggest(name, parts));
   const check = (what: string, known: ReadonlySet<string>, names: readonly unknown[]) => {
     for (const name of names) {
       if (typeof name === "string" && known.has(name)) continue;
-      complain(`the model \`${model.name}\` has no ${what} \`${String(name)}\``, near(String(name), known));
+      report(`the model \`${model.name}\` has no ${what} \`${String(name)}\``, suggest(String(name), known));
     }
   };
   const actions = new Set(model.actions.map(({ name }) => name));
-  const said = (record: object | undefined): readonly unknown[] =>
+  const targetsOf = (record: object | undefined): readonly unknown[] =>
     Object.values(record ?? {}).flatMap((item: unknown) => (isIgnored(item) ? [] : item));
-  check("action", actions, said(mapping.events));
+  check("action", actions, targetsOf(mapping.events));
   check("action", actions, Object.keys(mapping.silent ?? {}));
-  check("variable", new Set(model.variables.map(({ name }) => name)), said(mapping.variables));
-  check("message", new Set(model.messages.map(({ name }) => name)), said(mapping.messages));
-  check("process", new Set(model.processes.flatMap(({ members }) => members)), said(mapping.nodes));
+  check("variable", new Set(model.variables.map(({ name }) => name)), targetsOf(mapping.variables));
+  check("message", new Set(model.messages.map(({ name }) => name)), targetsOf(mapping.messages));
+  check("process", new Set(model.processes.flatMap(({ members }) => members)), targetsOf(mapping.nodes));
   check("parameter", new Set(model.parameters.map(({ name }) => name)), Object.keys(mapping.bounds ?? {}));
   for (const [name, bound] of Object.entries(mapping.bounds ?? {}))
-    if (!Number.isSafeInteger(bound)) complain(`the bound \`${name}\` must be an integer`);
+    if (!Number.isSafeInteger(bound)) report(`the bound \`${name}\` must be an integer`);
   if (mapping.silentAtMost !== undefined && !(Number.isSafeInteger(mapping.silentAtMost) && mapping.silentAtMost >= 0))
-    complain("`silentAtMost` must be a non-negative integer");
+    report("`silentAtMost` must be a non-negative integer");
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
 
 export const isIgnored = (value: unknown): value is Ignored =>
   typeof value === "object" && value !== null && "ignore" in value && typeof value.ignore === "string";
 
-function near(name: string, known: Iterable<string>): string | undefined {
+function suggest(name: string, known: Iterable<string>): string | undefined {
   const candidates = [...known];
   const found = closest(name, candidates);
   if (found !== undefined) return `did you mean \`${found}\`?`;

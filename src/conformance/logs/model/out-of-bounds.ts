@@ -21,15 +21,16 @@ export class OutOfBounds extends Error {
  * Throws `OutOfBounds` if a step failed on a range or capacity. `genuineErrors` holds the messages of errors that are
  * known not to be caused by a bound.
  */
-export function checkBounds(refusals: readonly Refusal[], real: ReadonlySet<string>): void {
-  for (const { failure } of refusals) if (failure && isOfBounds(failure, real)) throw new OutOfBounds(failure);
+export function checkBounds(refusals: readonly Refusal[], genuineErrors: ReadonlySet<string>): void {
+  for (const { failure } of refusals)
+    if (failure && isBoundsError(failure, genuineErrors)) throw new OutOfBounds(failure);
 }
 
-const isOfBounds = ({ rule, message }: Failure, real: ReadonlySet<string>): boolean =>
-  (rule === "range" || rule === "capacity") && !real.has(message);
+const isBoundsError = ({ rule, message }: Failure, genuineErrors: ReadonlySet<string>): boolean =>
+  (rule === "range" || rule === "capacity") && !genuineErrors.has(message);
 
 /** Thrown if the model has no initial state with the log's constants. */
-export class NoStart extends Error {
+export class NoInitialState extends Error {
   override readonly name = "NoInitialState";
   readonly failure: Failure | undefined;
 
@@ -40,10 +41,10 @@ export class NoStart extends Error {
 }
 
 /** Returns the model's initial states. Throws if there are none, or if a bound is too small for them. */
-export function initialStatesInBounds(machine: Machine, real: ReadonlySet<string>): readonly State[] {
+export function initialStatesInBounds(machine: Machine, genuineErrors: ReadonlySet<string>): readonly State[] {
   const { states, failures } = machine.initialStates();
-  const outgrown = failures.find((failure) => isOfBounds(failure, real));
+  const outgrown = failures.find((failure) => isBoundsError(failure, genuineErrors));
   if (outgrown) throw new OutOfBounds(outgrown);
-  if (states.length === 0) throw new NoStart(failures[0]);
+  if (states.length === 0) throw new NoInitialState(failures[0]);
   return states;
 }

@@ -11,7 +11,7 @@ import {
 } from "../../../language/ir/index.ts";
 
 /** Callbacks for `eachRead`. */
-interface Reader {
+interface ReadVisitor {
   /** Called for each variable read. `own` is true if the variable belongs to the executing process. */
   read(variable: Variable, own: boolean): void;
   /** Called for each expression that depends on more than variables: on sent messages, enabledness or urgency. */
@@ -19,7 +19,7 @@ interface Reader {
 }
 
 /** Visits every read in an expression, a statement or a list of them. Assignment targets are not visited. */
-export function eachRead(part: unknown, reader: Reader, seen: Set<object> = new Set()): void {
+export function eachRead(part: unknown, reader: ReadVisitor, seen: Set<object> = new Set()): void {
   if (Array.isArray(part)) {
     for (const item of part) eachRead(item, reader, seen);
     return;
@@ -43,10 +43,10 @@ const skipped = new Set(["type", "span", "local", "variable", "procedure", "mess
 const isExpression = (part: object): part is Expr => "kind" in part && "type" in part && "span" in part;
 
 /** Visits the body of a define or procedure. If it is applied to another process, none of its reads count as own. */
-function enter(code: Define | Procedure, own: boolean, reader: Reader, seen: Set<object>): void {
+function enter(code: Define | Procedure, own: boolean, reader: ReadVisitor, seen: Set<object>): void {
   if (own && seen.has(code)) return;
   if (own) seen.add(code);
-  const inside: Reader = own ? reader : { ...reader, read: (variable) => reader.read(variable, false) };
+  const inside: ReadVisitor = own ? reader : { ...reader, read: (variable) => reader.read(variable, false) };
   eachRead(code.body, inside, own ? seen : new Set());
 }
 
@@ -66,13 +66,13 @@ export function variablesOf(part: unknown): ReadonlySet<Variable> {
 }
 
 /** Whether a formula depends on sent messages, enabledness or urgency. */
-export function looksFurther(part: unknown): boolean {
-  let further = false;
+export function readsBeyondVariables(part: unknown): boolean {
+  let found = false;
   eachRead(part, {
     read: () => {},
     peek: () => {
-      further = true;
+      found = true;
     },
   });
-  return further;
+  return found;
 }

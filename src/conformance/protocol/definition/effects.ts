@@ -1,6 +1,6 @@
 /** Flattens the steps of a call into lists of messages, disk writes and timers, for use in contracts. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
-import type { Some } from "./process.ts";
+import type { OneOrMany } from "./process.ts";
 import type { Call } from "./protocol.ts";
 
 /** The side effects of one call of `step`, as flat lists. */
@@ -43,5 +43,5 @@ export function effectsOf({ steps }: Pick<Call, "steps">): Effects {
   return effects;
 }
 
-const listOf = (some: Some<any> | undefined): readonly any[] =>
+const listOf = (some: OneOrMany<any> | undefined): readonly any[] =>
   some === undefined ? [] : Array.isArray(some) ? some : [some];

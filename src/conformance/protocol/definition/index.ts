@@ -1,8 +1,9 @@
 /** The definition of a protocol, as users write it: its types, the `rules` helper, and its validation. */
+export type * from "./deprecated.ts";
 export { type Effects, effectsOf } from "./effects.ts";
 export { clientObjectOf } from "./object.ts";
-export { optionalParts, problemWithDefinition } from "./parts.ts";
+export { optionalProcessProperties, validateDefinition } from "./parts.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
 export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";
-export type { Loose, Model, ProcessesOf } from "./typed-model.ts";
+export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";

@@ -3,7 +3,7 @@
 import type { Json } from "../../../base/log/index.ts";
 import { cardinality, type Field, type Type } from "../../../language/ir/index.ts";
 import type { Specification } from "../../histories/index.ts";
-import { isCalled } from "../../histories/objects/index.ts";
+import { hasRole } from "../../histories/objects/index.ts";
 import { type ArgumentSource, type ClientObject, objectKindOf } from "../runtime/index.ts";
 import type { Protocol } from "./protocol.ts";
 
@@ -19,17 +19,17 @@ export function clientObjectOf({ object: wanted }: Protocol, specification?: Spe
     name,
     // The history records the caller, so it needs no argument.
     parameters: parameters
-      .filter((parameter) => !isCalled("Client", parameter))
+      .filter((parameter) => !hasRole("Client", parameter))
       .map(({ name, type }) => ({
         // The field `kind` holds the operation's name. A history passes `value` to the parameter that has no field of
         // its own.
         name: name === "kind" ? "value" : name,
-        draw: (source) => drawn(type, { open, indexes, source }),
+        draw: (source) => randomValue(type, { open, indexes, source }),
       })),
   }));
 }
 
-interface Drawing {
+interface RandomValueContext {
   /** Types that are declared without a definition. */
   readonly open: ReadonlySet<Type>;
   /** The types that the object uses as keys. They get few distinct values, so that clients contend. */
@@ -38,14 +38,14 @@ interface Drawing {
 }
 
 /** For ranges larger than this, small numbers are drawn instead. */
-const mostIntegers = 1000;
+const maxIntegers = 1000;
 
 /** Draws a random value of `type`, encoded as in a log. */
-function drawn(type: Type, drawing: Drawing): Json {
-  const { random, fresh, answered } = drawing.source;
+function randomValue(type: Type, context: RandomValueContext): Json {
+  const { random, fresh, answered } = context.source;
   const below = (count: number) => Math.floor(random() * count);
   const pick = <Item>(items: readonly Item[]) => items[below(items.length)]!;
-  const inner = (type: Type) => drawn(type, drawing);
+  const inner = (type: Type) => randomValue(type, context);
   const record = (fields: readonly Field[]) => Object.fromEntries(fields.map(({ name, type }) => [name, inner(type)]));
   const again = random() < 0.5 ? answered : undefined;
   switch (type.kind) {
@@ -53,12 +53,12 @@ function drawn(type: Type, drawing: Drawing): Json {
       return random() < 0.5;
     case "int": {
       const count = cardinality(type);
-      const wanted = again ?? (count <= mostIntegers ? type.low + below(count) : 1 + below(3));
+      const wanted = again ?? (count <= maxIntegers ? type.low + below(count) : 1 + below(3));
       return Math.max(type.low, Math.min(type.high, wanted));
     }
     case "symmetric":
-      if (!drawing.open.has(type)) return pick(type.members);
-      return drawing.indexes.includes(type) ? pick(["x", "y"]) : (again ?? fresh());
+      if (!context.open.has(type)) return pick(type.members);
+      return context.indexes.includes(type) ? pick(["x", "y"]) : (again ?? fresh());
     case "process":
       return pick(type.kinds.flatMap(({ members }) => members));
     case "option":
@@ -79,8 +79,8 @@ function drawn(type: Type, drawing: Drawing): Json {
     }
     case "map": {
       // A map needs every key. With this many draws, a missing one is very unlikely.
-      const length = 30 * Math.min(mostIntegers, cardinality(type.key));
-      const keys = Array.from({ length }, () => drawn(type.key, { ...drawing, indexes: [...drawing.open] }));
+      const length = 30 * Math.min(maxIntegers, cardinality(type.key));
+      const keys = Array.from({ length }, () => randomValue(type.key, { ...context, indexes: [...context.open] }));
       return distinct(keys).map((key) => [key, inner(type.value)]);
     }
     case "never":

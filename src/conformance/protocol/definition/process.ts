@@ -22,21 +22,21 @@
  *   },
  * };
  */
-export type Process<K extends Kind = Untyped, O extends Own = object> = Shown<K, O> & {
+export type Process<K extends Kind = Untyped, O extends Extensions = object> = WithAbstraction<K, O> & {
   /** Returns the node's in-memory state at startup or after a crash. `disk` is `{}` on the first start. */
-  recover(disk: Partial<DiskOf<K, O>>, me: Me<K>): StateOf<K, O>;
+  recover(disk: Partial<DiskOf<K, O>>, me: NodeContext<K>): StateOf<K, O>;
   /**
    * Handles one input: a message, a timer, a client request, `start` or `restart`. Returns the effects, or `undefined`
    * to ignore the input. An array of steps is applied in order.
    */
-  step(state: StateOf<K, O>, input: InputOf<K, O>, me: Me<K>): Some<Step<K, O>> | undefined;
+  step(state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
   /**
    * Additional roles of this node: the n-th node is also the n-th process of each listed type, as when a proposer is
    * also an acceptor and a learner.
    */
   readonly also?: readonly string[];
   /** The inputs that may arrive at any time. By default, these are all of the process's actions in the model. */
-  readonly inputs?: (me: Me<K>) => readonly InputOf<K, O>[];
+  readonly inputs?: (me: NodeContext<K>) => readonly InputOf<K, O>[];
   /**
    * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
    * same name determines when it may arrive.
@@ -52,7 +52,7 @@ export type Process<K extends Kind = Untyped, O extends Own = object> = Shown<K,
  * The effects of handling an input, applied in the order of these fields. A crash may occur between any two of them,
  * and between any two messages.
  */
-export interface Step<K extends Kind = Untyped, O extends Own = object> {
+export interface Step<K extends Kind = Untyped, O extends Extensions = object> {
   /** The complete new in-memory state. If absent, the state is unchanged. */
   readonly state?: StateOf<K, O>;
   /** Disk fields to replace; the others are kept. The write is durable, and atomic together with `append`. */
@@ -64,21 +64,21 @@ export interface Step<K extends Kind = Untyped, O extends Own = object> {
   /** Writes to shared memory, in the shape of the input's `shared` field: `{ r1: { vote: "Prepared" } }`. */
   readonly share?: object;
   /** Messages to send. A recipient that is not a process of the model is a client. */
-  readonly send?: Some<SendOf<K, O>>;
+  readonly send?: OneOrMany<SendOf<K, O>>;
   /**
    * Timers to set: inputs that the node receives after a delay. `after` is a number of milliseconds, a range, or a name
    * from the protocol's `waits`; `null` cancels the timer.
    */
-  readonly later?: Some<LaterOf<InputOf<K, O>>>;
+  readonly later?: OneOrMany<TimerOf<InputOf<K, O>>>;
   /**
    * The model actions that this step corresponds to, for logs. Optional: lock-step infers the actions, and verifies
    * these if they are given.
    */
-  readonly action?: Some<K["actions"]>;
+  readonly action?: OneOrMany<K["actions"]>;
 }
 
 /** The identity of a node and the membership of its cluster, passed to `recover` and `step`. */
-export interface Me<K extends Kind = Untyped> {
+export interface NodeContext<K extends Kind = Untyped> {
   /** This node's name. */
   readonly name: K["name"];
   /** The other nodes of the same process type. */
@@ -161,25 +161,25 @@ export interface Kind {
   readonly state: object;
   readonly disk: object;
   readonly inputs: Typed & { readonly from: string };
-  readonly sends: Typed & { readonly to: Some<string> };
+  readonly sends: Typed & { readonly to: OneOrMany<string> };
   readonly actions: string;
   readonly nodes: object;
 }
 
 /** What an implementation adds to its model's types (`inputs`, `sends`) or uses instead of them (`state`, `disk`). */
-export interface Own {
+export interface Extensions {
   readonly state?: unknown;
   readonly disk?: object;
   readonly inputs?: Typed;
-  readonly sends?: Typed & { readonly to: Some<string> };
+  readonly sends?: Typed & { readonly to: OneOrMany<string> };
 }
 
 /** A single value, or an ordered list of values. */
-export type Some<T> = T | readonly T[];
+export type OneOrMany<T> = T | readonly T[];
 
 /** The implementation of each process type, keyed by its name in the model: `{ Server: server }`. */
 export interface Processes {
-  readonly [kind: string]: Playing;
+  readonly [kind: string]: AnyProcess;
 }
 
 interface Typed {
@@ -197,9 +197,9 @@ export interface Untyped extends Kind {
 }
 
 /** A `Process` with any type arguments. */
-interface Playing {
+interface AnyProcess {
   recover(disk: any, me: any): unknown;
-  step(state: any, input: any, me: any): Some<object> | undefined;
+  step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
   readonly detector?: (failed: any) => Typed;
@@ -210,35 +210,44 @@ interface Playing {
 type NamesOf<N> = { readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : any };
 
 /** Turns a union into an intersection: a node with several roles has the variables of all of them. */
-type All<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
-export type StateOf<K extends Kind, O extends Own> = O extends { readonly state: infer S } ? S : All<K["state"]>;
-export type DiskOf<K extends Kind, O extends Own> = O extends { readonly disk: infer D } ? D : All<K["disk"]>;
-export type InputOf<K extends Kind, O extends Own> = Circumstances &
+type Intersection<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
+export type StateOf<K extends Kind, O extends Extensions> = O extends { readonly state: infer S }
+  ? S
+  : Intersection<K["state"]>;
+export type DiskOf<K extends Kind, O extends Extensions> = O extends { readonly disk: infer D }
+  ? D
+  : Intersection<K["disk"]>;
+export type InputOf<K extends Kind, O extends Extensions> = InputContext &
   (
     | K["inputs"]
     | { readonly type: "start" | "restart"; readonly from: string }
     | (O extends { readonly inputs: infer I extends Typed } ? From<I> : never)
   );
-interface Circumstances {
+interface InputContext {
   /** For a node with several roles (`also`): the process that the message is addressed to. */
   readonly to?: string;
   /** The shared memory, if the model has any: `{ r1: { vote: "Working" } }`. */
   readonly shared?: any;
 }
 type From<I> = I extends unknown ? I & { readonly from: string } : never;
-export type SendOf<K extends Kind, O extends Own> = K["sends"] | (O extends { readonly sends: infer S } ? S : never);
-export type LaterOf<I> = I extends Typed
+export type SendOf<K extends Kind, O extends Extensions> =
+  | K["sends"]
+  | (O extends { readonly sends: infer S } ? S : never);
+export type TimerOf<I> = I extends Typed
   ? Omit<I, "from"> & { readonly after: number | string | readonly [from: number, to: number] | null }
   : never;
 /** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
-type Missing<K extends Kind, O extends Own> = Exclude<keyof All<K["state"]>, keyof StateOf<K, O>>;
+type MissingVariables<K extends Kind, O extends Extensions> = Exclude<
+  keyof Intersection<K["state"]>,
+  keyof StateOf<K, O>
+>;
 /**
  * The abstraction function: computes each model variable from the code's state. If two roles of a node have a variable
  * of the same name, qualify it, as in `"Acceptor.round"`.
  */
-type Shows<K extends Kind, O extends Own> = {
-  readonly [V in keyof All<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
+type Abstraction<K extends Kind, O extends Extensions> = {
+  readonly [V in keyof Intersection<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
 };
-type Shown<K extends Kind, O extends Own> = [Missing<K, O>] extends [never]
-  ? { readonly shows?: Shows<K, O> }
-  : { readonly shows: Shows<K, O> & Required<Pick<Shows<K, O>, Missing<K, O>>> };
+type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K, O>] extends [never]
+  ? { readonly shows?: Abstraction<K, O> }
+  : { readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>> };

@@ -1,7 +1,7 @@
 /** The `Protocol` type and the types of its properties. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
-import type { Me, Options, Step } from "./process.ts";
-import type { Loose, Model, ProcessesOf } from "./typed-model.ts";
+import type { NodeContext, Options, Step } from "./process.ts";
+import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 
 /**
  * The definition of a protocol, which is the default export of its folder. The same definition drives lock-step
@@ -11,7 +11,8 @@ import type { Loose, Model, ProcessesOf } from "./typed-model.ts";
  * @example
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
-export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
+export interface Protocol<Kinds = UntypedKinds>
+  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.
@@ -33,12 +34,12 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
    * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
    * returns the in-flight messages of a type.
    */
-  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: Me) => object;
+  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: NodeContext) => object;
   /**
    * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
-  readonly within?: (states: ReadonlyMap<string, any>, parameters: Me["parameters"]) => boolean | "edge";
+  readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**
@@ -59,7 +60,7 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
    * Whether the protocol promises linearizability for these model parameters (default: always). If not, clients still
    * run, but simulation does not check their history.
    */
-  readonly linearizable?: (parameters: Me["parameters"]) => boolean;
+  readonly linearizable?: (parameters: NodeContext["parameters"]) => boolean;
   /** Named timer delays, as ranges in milliseconds. A timer refers to one by name in `after`. */
   readonly waits?: { readonly [name: string]: readonly [from: number, to: number] };
   /**
@@ -81,7 +82,7 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
    * Named invariants over the states of all nodes, for simulations that exceed the model's bounds. Each returns an
    * error message, or `undefined` if it holds. Called once per run, so the invariants may keep state.
    */
-  readonly properties?: (parameters: Me["parameters"]) => {
+  readonly properties?: (parameters: NodeContext["parameters"]) => {
     readonly [name: string]: (states: ReadonlyMap<string, any>) => string | undefined;
   };
   /** The serialization of messages and disk records in a cluster (default: JSON). */
@@ -93,7 +94,7 @@ export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "repla
  * `input`.
  */
 export interface Call {
-  readonly me: Me;
+  readonly me: NodeContext;
   readonly before?: any;
   readonly input?: any;
   readonly steps: readonly Step[];

@@ -2,10 +2,22 @@
  * The `rules` helper: builds a `step` function from one handler per input type. A handler records its effects on a
  * `Turn`, so it reads like imperative pseudocode while `step` stays pure.
  */
-import type { DiskOf, InputOf, Kind, LaterOf, Me, Own, SendOf, Some, StateOf, Step, Untyped } from "./process.ts";
+import type {
+  DiskOf,
+  Extensions,
+  InputOf,
+  Kind,
+  NodeContext,
+  OneOrMany,
+  SendOf,
+  StateOf,
+  Step,
+  TimerOf,
+  Untyped,
+} from "./process.ts";
 
 /** A handler for each input type. An input that has no handler is ignored. */
-export type Rules<K extends Kind = Untyped, O extends Own = object> = {
+export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
   readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<InputOf<K, O>, T>) => void;
 };
 
@@ -13,10 +25,10 @@ export type Rules<K extends Kind = Untyped, O extends Own = object> = {
  * Records the effects of one handler, in program order. Its functions may be destructured, as in
  * `({ state, send }) => …`, and throw if they are called after the handler has returned.
  */
-export interface Turn<K extends Kind = Untyped, O extends Own = object> {
+export interface Turn<K extends Kind = Untyped, O extends Extensions = object> {
   /** The in-memory state, including the updates made so far. */
   readonly state: StateOf<K, O>;
-  readonly me: Me<K>;
+  readonly me: NodeContext<K>;
   /** Replaces fields of the in-memory state. */
   readonly update: (changes: Partial<StateOf<K, O>>) => void;
   /** Replaces fields on the disk. Consecutive writes with no `send` between them form one atomic write. */
@@ -28,7 +40,7 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
   /** Sends messages to nodes or clients. */
   readonly send: (...messages: readonly SendOf<K, O>[]) => void;
   /** Sets or cancels timers. */
-  readonly later: (...timers: readonly LaterOf<InputOf<K, O>>[]) => void;
+  readonly later: (...timers: readonly TimerOf<InputOf<K, O>>[]) => void;
   /** Names the model action that this step corresponds to, for logs. */
   readonly action: (name: K["actions"]) => void;
 }
@@ -37,11 +49,11 @@ export interface Turn<K extends Kind = Untyped, O extends Own = object> {
 type OfType<I, T> = I extends { readonly type: infer N } ? (T extends N ? I & { readonly type: T } : never) : never;
 
 /** The type of a `Process`'s `step` function. */
-type StepOf<K extends Kind, O extends Own> = (
+type StepOf<K extends Kind, O extends Extensions> = (
   state: StateOf<K, O>,
   input: InputOf<K, O>,
-  me: Me<K>,
-) => Some<Step<K, O>> | undefined;
+  me: NodeContext<K>,
+) => OneOrMany<Step<K, O>> | undefined;
 
 /**
  * Builds a `step` function from one handler per input type. Each handler receives a {@link Turn}, on which it records
@@ -55,25 +67,25 @@ type StepOf<K extends Kind, O extends Own> = (
  *   },
  * });
  */
-export function rules<K extends Kind = Untyped, O extends Own = object>(table: Rules<K, O>): StepOf<K, O> {
+export function rules<K extends Kind = Untyped, O extends Extensions = object>(table: Rules<K, O>): StepOf<K, O> {
   const known = new Map<string, unknown>(Object.entries(table));
   return (state, input, me) => {
     const rule = known.get(input.type) as ((turn: Turn<K, O>, input: InputOf<K, O>) => void) | undefined;
     if (!rule) return undefined;
     // An async rule is not started, because nothing could stop what it does after its first `await`.
     if (Symbol.toStringTag in Object(rule)) throw notSynchronous(input.type, rule);
-    const gathered = new Gathered<K, O>(state, input.type);
+    const collector = new EffectCollector<K, O>(state, input.type);
     let result: unknown;
     try {
-      result = rule(turnOf(gathered, me), input);
+      result = rule(turnOf(collector, me), input);
     } finally {
-      gathered.isClosed = true;
+      collector.isClosed = true;
     }
     if (isDeferred(result)) {
-      gathered.refusal = notSynchronous(input.type, result);
-      throw gathered.refusal;
+      collector.asyncError = notSynchronous(input.type, result);
+      throw collector.asyncError;
     }
-    return gathered.steps();
+    return collector.steps();
   };
 }
 
@@ -96,23 +108,26 @@ function notSynchronous(rule: string, deferred: object): TypeError {
 }
 
 /** `state` is a plain property because objects with their own getters are slow to create. */
-function turnOf<K extends Kind, O extends Own>(gathered: Gathered<K, O>, me: Me<K>): Turn<K, O> {
+function turnOf<K extends Kind, O extends Extensions>(
+  collector: EffectCollector<K, O>,
+  me: NodeContext<K>,
+): Turn<K, O> {
   const turn: Turn<K, O> & { state: StateOf<K, O> } = {
-    state: gathered.state,
+    state: collector.state,
     me,
     update(changes) {
-      gathered.update(changes);
-      turn.state = gathered.state;
+      collector.update(changes);
+      turn.state = collector.state;
     },
-    store: (fields) => gathered.write({ store: fields }),
+    store: (fields) => collector.write({ store: fields }),
     keep(changes) {
       turn.update(changes as Partial<StateOf<K, O>>);
       turn.store(changes);
     },
-    append: (items) => gathered.write({ append: items }),
-    send: (...messages) => gathered.send(messages),
-    later: (...timers) => gathered.later(timers),
-    action: (name) => gathered.action(name),
+    append: (items) => collector.write({ append: items }),
+    send: (...messages) => collector.send(messages),
+    later: (...timers) => collector.later(timers),
+    action: (name) => collector.action(name),
   };
   return turn;
 }
@@ -134,14 +149,14 @@ interface Draft {
  * Collects the effects of a turn. Writes and messages keep their order. The in-memory state, timers and actions apply
  * to the turn as a whole, because a crash discards them all; so a timer set between two writes does not split them.
  */
-class Gathered<K extends Kind, O extends Own> {
+class EffectCollector<K extends Kind, O extends Extensions> {
   state: StateOf<K, O>;
   /** Whether the rule has returned. */
   isClosed = false;
   /** Set if the rule returned a promise. Later uses of the turn throw this error. */
-  refusal: TypeError | undefined;
+  asyncError: TypeError | undefined;
   readonly #rule: string;
-  readonly #timers: LaterOf<InputOf<K, O>>[] = [];
+  readonly #timers: TimerOf<InputOf<K, O>>[] = [];
   readonly #actions: K["actions"][] = [];
   readonly #drafts: Draft[] = [{}];
   #isChanged = false;
@@ -162,7 +177,7 @@ class Gathered<K extends Kind, O extends Own> {
     const last = this.#drafts.at(-1)!;
     // Within a step, writes precede sends and `store` precedes `append`. Any other order needs a new step.
     const isLate = last.send || Object.keys(store).some((field) => last.append && field in last.append);
-    const draft = isLate ? this.#another() : last;
+    const draft = isLate ? this.#startDraft() : last;
     if (Object.keys(store).length > 0) draft.store = { ...draft.store, ...store };
     for (const [field, items] of Object.entries(append) as [string, readonly unknown[]][])
       draft.append = { ...draft.append, [field]: [...(draft.append?.[field] ?? []), ...items] };
@@ -174,7 +189,7 @@ class Gathered<K extends Kind, O extends Own> {
     if (messages.length > 0) last.send = [...(last.send ?? []), ...messages];
   }
 
-  later(timers: readonly LaterOf<InputOf<K, O>>[]): void {
+  later(timers: readonly TimerOf<InputOf<K, O>>[]): void {
     this.#requireOpen();
     this.#timers.push(...timers);
   }
@@ -184,7 +199,7 @@ class Gathered<K extends Kind, O extends Own> {
     this.#actions.push(name);
   }
 
-  steps(): Some<Step<K, O>> | undefined {
+  steps(): OneOrMany<Step<K, O>> | undefined {
     const drafts = this.#drafts;
     const timers = this.#timers;
     const actions = this.#actions;
@@ -198,7 +213,7 @@ class Gathered<K extends Kind, O extends Own> {
   }
 
   #requireOpen(): void {
-    if (this.refusal) throw this.refusal;
+    if (this.asyncError) throw this.asyncError;
     if (this.isClosed)
       throw Object.assign(
         new TypeError(
@@ -208,7 +223,7 @@ class Gathered<K extends Kind, O extends Own> {
       );
   }
 
-  #another(): Draft {
+  #startDraft(): Draft {
     const draft = {};
     this.#drafts.push(draft);
     return draft;

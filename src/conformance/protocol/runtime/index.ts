@@ -6,7 +6,7 @@ export * from "./live-node.ts";
 export * from "./operations.ts";
 export { type PersistentMap, persistentMap } from "./persistent-map.ts";
 export * from "./plain-data.ts";
-export { fieldsSeen, type Projections } from "./projections.ts";
+export { type Projections, projectFields } from "./projections.ts";
 export { isSame } from "./same-data.ts";
 export * from "./step-parts.ts";
 export * from "./trace-note.ts";

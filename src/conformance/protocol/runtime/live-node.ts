@@ -2,7 +2,7 @@
  * A running node: the code of a process together with its in-memory state and its disk. It applies the effects of each
  * step in order. Disk, network and clock are supplied by its environment, which is a simulation or an OS process.
  */
-import { Complaint, complaintOf, dataText, isRecord, refuseDeferred } from "./plain-data.ts";
+import { assertSynchronous, canonicalText, ImplementationError, isRecord, wrapThrown } from "./plain-data.ts";
 import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "./step-parts.ts";
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
@@ -45,7 +45,7 @@ export interface Timer {
 }
 
 /** The environment that a node runs in. */
-export interface Ground {
+export interface NodeBackend {
   /** Whether the node is still running. Checked before each effect. */
   isUp(): boolean;
   /**
@@ -61,7 +61,7 @@ export interface Ground {
 }
 
 /** How far a call got before the node crashed. */
-export interface CarriedOut {
+export interface ApplyResult {
   /** Whether the first step took effect. If not, the input counts as never delivered. */
   readonly happened: boolean;
   /** The messages of an applied step that were not sent. */
@@ -79,7 +79,7 @@ interface PreparedStep {
 export class LiveNode {
   readonly me: Self;
   readonly #code: Code;
-  readonly #ground: Ground;
+  readonly #backend: NodeBackend;
   /** Absent if no trace is written. */
   readonly #names: ModelNames | undefined;
   /** For a node with several roles: the process that sends each message type. */
@@ -87,18 +87,18 @@ export class LiveNode {
   #memory: unknown;
   #disk: DiskData = {};
   /** The parsed steps of the last call, which is usually applied next. */
-  #asked: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
+  #lastParsed: { readonly steps: readonly object[]; readonly parts: readonly (readonly StepPart[])[] } | undefined;
 
   constructor(
     code: Code,
     me: Self,
-    ground: Ground,
+    backend: NodeBackend,
     names?: ModelNames,
     senders: ReadonlyMap<string, string> = new Map(),
   ) {
     this.#code = code;
     this.me = me;
-    this.#ground = ground;
+    this.#backend = backend;
     this.#names = names;
     this.#senders = senders;
   }
@@ -115,14 +115,14 @@ export class LiveNode {
   }
 
   /** Calls the code's `step` and returns its effects without applying them. */
-  ask(input: TypedData): StepCall {
+  computeStep(input: TypedData): StepCall {
     const { me } = this;
     const before = this.#memory;
     const answer = this.#guarded("step", input, () => this.#code.step(before as never, input as never, me as never));
     const steps = stepsOf(answer) as readonly object[];
     if (steps.length === 0) return { me, before, input, steps, after: before };
     // Validate all steps first, so that an invalid one prevents the whole call.
-    this.#asked = { steps, parts: this.#partsOf(steps) };
+    this.#lastParsed = { steps, parts: this.#partsOf(steps) };
     const last = steps.findLast((step) => isRecord(step) && step.state !== undefined);
     return { me, before, input, steps, after: isRecord(last) ? last.state : before };
   }
@@ -131,22 +131,24 @@ export class LiveNode {
    * Applies the effects of a call, until they are done or the node crashes. `isMessage` says whether the input came
    * from another node.
    */
-  carryOut(call: StepCall, isMessage = false): CarriedOut {
+  apply(call: StepCall, isMessage = false): ApplyResult {
     // Fast path: most messages are retransmissions, which have no effect.
-    if (call.steps.length === 0 && !this.#names) return { happened: this.#ground.isUp(), unsent: [] };
+    if (call.steps.length === 0 && !this.#names) return { happened: this.#backend.isUp(), unsent: [] };
     for (const [at, step] of this.#prepare(call, isMessage).entries()) {
-      const unsent = this.#carryOutStep(step);
+      const unsent = this.#applyStep(step);
       if (unsent) return { happened: at > 0 || unsent !== notHappened, unsent };
     }
     return { happened: true, unsent: [] };
   }
 
   #partsOf(steps: readonly object[]): readonly (readonly StepPart[])[] {
-    if (steps === this.#asked?.steps) return this.#asked.parts;
+    if (steps === this.#lastParsed?.steps) return this.#lastParsed.parts;
     const { name } = this.me;
     const all = steps.map((step) => partsOfStep(step, name));
     if (all.some((parts) => parts.some(({ kind }) => kind === "share")))
-      throw new Complaint(`${name} writes to shared memory (\`share\`), which is not available to running nodes`);
+      throw new ImplementationError(
+        `${name} writes to shared memory (\`share\`), which is not available to running nodes`,
+      );
     return all;
   }
 
@@ -169,34 +171,34 @@ export class LiveNode {
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });
     if (prepared.length === 1) return prepared;
-    const goesOn = ({ node }: TraceNote, at: number) =>
+    const continuesAfter = ({ node }: TraceNote, at: number) =>
       prepared.slice(at + 1).some(({ notes }) => notes.some((later) => later.node === node));
     return prepared.map((step, at) => ({
       ...step,
-      notes: step.notes.map((note) => (goesOn(note, at) ? { ...note, continues: true } : note)),
+      notes: step.notes.map((note) => (continuesAfter(note, at) ? { ...note, continues: true } : note)),
     }));
   }
 
   /** Applies one step. Returns the unsent messages if the node crashed during it, and otherwise `undefined`. */
-  #carryOutStep({ parts, outgoing, memory, notes }: PreparedStep): readonly Outgoing[] | undefined {
+  #applyStep({ parts, outgoing, memory, notes }: PreparedStep): readonly Outgoing[] | undefined {
     const { me } = this;
-    const ground = this.#ground;
-    if (!ground.isUp()) return notHappened;
+    const backend = this.#backend;
+    if (!backend.isUp()) return notHappened;
     this.#memory = memory;
     const change = parts.find((part) => part.kind === "store");
     if (change) {
       this.#disk = diskAfter(this.#disk, change);
-      ground.write(change, this.#disk, notes);
-    } else for (const note of notes) ground.note(note);
+      backend.write(change, this.#disk, notes);
+    } else for (const note of notes) backend.note(note);
     for (const [at, one] of outgoing.entries()) {
-      if (!ground.isUp()) return outgoing.slice(at);
-      ground.send(one);
+      if (!backend.isUp()) return outgoing.slice(at);
+      backend.send(one);
     }
     for (const part of parts) {
       if (part.kind !== "later") continue;
-      if (!ground.isUp()) return [];
-      const key = dataText(part.input, `a timer of ${me.name}`);
-      ground.later({ key, input: Object.assign({}, part.input, { from: me.name }) }, part.after);
+      if (!backend.isUp()) return [];
+      const key = canonicalText(part.input, `a timer of ${me.name}`);
+      backend.later({ key, input: Object.assign({}, part.input, { from: me.name }) }, part.after);
     }
     return undefined;
   }
@@ -205,13 +207,15 @@ export class LiveNode {
     const receivers: readonly unknown[] = Array.isArray(to) ? to : [to];
     const { me } = this;
     const senders = this.#senders;
-    const isOwn = typeof message.from === "string" && Object.values(me.names).includes(message.from);
-    const from = isOwn ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
+    const isOwnSender = typeof message.from === "string" && Object.values(me.names).includes(message.from);
+    const from = isOwnSender ? (message.from as string) : (senders.get(message.type as string) ?? me.name);
     // Spreading and then adding a field would give each message its own hidden class, which slows down every reader.
     const sent = Object.assign(message as TypedData, { from });
     return receivers.map((receiver) => {
       if (typeof receiver !== "string")
-        throw new Complaint(`${from} sends ${message.type} to ${dataText(receiver, "`to`")}, which is not a node name`);
+        throw new ImplementationError(
+          `${from} sends ${message.type} to ${canonicalText(receiver, "`to`")}, which is not a node name`,
+        );
       return { to: receiver, message: sent };
     });
   }
@@ -219,10 +223,10 @@ export class LiveNode {
   #guarded<Answer>(name: "recover" | "step", given: object, call: () => Answer): Answer {
     try {
       const answer = call();
-      refuseDeferred(answer, name === "step" ? "the result of `step`" : "the result of `recover`");
+      assertSynchronous(answer, name === "step" ? "the result of `step`" : "the result of `recover`");
       return answer;
     } catch (problem) {
-      throw complaintOf(this.me.name, problem, `${name}(${dataText(given, `an argument of \`${name}\``)})`);
+      throw wrapThrown(this.me.name, problem, `${name}(${canonicalText(given, `an argument of \`${name}\``)})`);
     }
   }
 }

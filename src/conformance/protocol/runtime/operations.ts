@@ -35,7 +35,7 @@ export interface ObjectOperation {
 }
 
 /** Generates the operations of one client. `fresh` returns a value that no other client writes. */
-export class OperationDraw {
+export class OperationGenerator {
   readonly #object: ClientObject;
   readonly #random: () => number;
   readonly #fresh: () => number;

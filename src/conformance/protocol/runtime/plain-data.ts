@@ -7,7 +7,7 @@ import type { Map as ImmutableMap } from "immutable";
 /**
  * An error in the code under test that is detected without the model. Each entry of `details` is one line of context.
  */
-export class Complaint extends Error {
+export class ImplementationError extends Error {
   override readonly name = "ImplementationError";
   readonly details: readonly string[];
 
@@ -18,30 +18,30 @@ export class Complaint extends Error {
 }
 
 /** The code is not a pure function, so no result obtained with it can be trusted. */
-export class NoFunction extends Complaint {}
+export class ImpureCodeError extends ImplementationError {}
 
 /**
  * Wraps an exception thrown by a node's code. Errors from an external program already carry the request as their
  * details.
  */
-export const complaintOf = (node: string, thrown: unknown, call: string): Complaint =>
-  thrown instanceof Complaint
-    ? new Complaint(`${node}: ${thrown.message}`, thrown.details)
-    : new Complaint(`${node} throws ${String(thrown)}`, [`call   ${call}`]);
+export const wrapThrown = (node: string, thrown: unknown, call: string): ImplementationError =>
+  thrown instanceof ImplementationError
+    ? new ImplementationError(`${node}: ${thrown.message}`, thrown.details)
+    : new ImplementationError(`${node} throws ${String(thrown)}`, [`call   ${call}`]);
 
 /** Data nested deeper than this is assumed to be cyclic. */
-const mostDepth = 100;
+const maxDepth = 100;
 
 /** Most strings are simple names, for which `JSON.stringify` is needlessly slow. */
 const needsEscape = /[^ !#-[\]-~]/;
 
 /** A path into the data. It is formatted only when an error is reported. */
-type Place = string | { readonly within: Place; readonly at: unknown };
+type DataPath = string | { readonly within: DataPath; readonly at: unknown };
 
 /** Formats a path, as in "`log.0.lock` in the result of `recover`". */
-function placeText(place: Place): string {
+function formatPath(location: DataPath): string {
   const path: string[] = [];
-  let outer = place;
+  let outer = location;
   for (; typeof outer !== "string"; outer = outer.within) path.unshift(String(outer.at));
   const shown = path.length > maxPathLength ? `${path.slice(0, maxPathLength).join(".")}…` : path.join(".");
   return path.length === 0 ? outer : `\`${shown}\` in ${outer}`;
@@ -53,26 +53,27 @@ const maxPathLength = 8;
  * Throws if `result` is a promise or a generator, which would otherwise count as true or be dropped. `what` names the
  * result in the error message.
  */
-export function refuseDeferred(result: unknown, what: string): void {
+export function assertSynchronous(result: unknown, what: string): void {
   if (typeof result !== "object" || result === null) return;
   const { then, [Symbol.toStringTag]: tag } = result as { then?: unknown; [Symbol.toStringTag]?: unknown };
   const isPromise = typeof then === "function";
   if (!isPromise && tag !== "Generator" && tag !== "AsyncGenerator") return;
   // The error below reports the cause; a later rejection must not end the process.
   if (isPromise) then.call(result, undefined, () => {});
-  throw new Complaint(`${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`, [
-    'see    "Adapting existing code" in docs/your-code.md',
-  ]);
+  throw new ImplementationError(
+    `${what} is a ${isPromise ? "promise" : "generator"}: the function must be synchronous`,
+    ['see    "Adapting existing code" in docs/your-code.md'],
+  );
 }
 
 /**
  * Returns the canonical text of `data`: two values have the same text if and only if they are equal. `what` names the
  * value in the error for anything that is not plain data.
  */
-export const dataText = (data: unknown, what: string): string => textOf(data, what, 0);
+export const canonicalText = (data: unknown, what: string): string => textOf(data, what, 0);
 
 /** Fields, map entries and set members are sorted by their text. */
-function textOf(data: unknown, place: Place, depth: number): string {
+function textOf(data: unknown, location: DataPath, depth: number): string {
   switch (typeof data) {
     case "string":
       return needsEscape.test(data) ? JSON.stringify(data) : `"${data}"`;
@@ -84,32 +85,33 @@ function textOf(data: unknown, place: Place, depth: number): string {
     case "undefined":
       return String(data);
     case "object":
-      return data === null ? "null" : objectText(data, place, depth + 1);
+      return data === null ? "null" : objectText(data, location, depth + 1);
     default:
-      throw new Complaint(`${placeText(place)} is a ${typeof data}, which is not plain data`);
+      throw new ImplementationError(`${formatPath(location)} is a ${typeof data}, which is not plain data`);
   }
 }
 
-function objectText(data: object, place: Place, depth: number): string {
-  if (depth > mostDepth) throw new Complaint(`${placeText(place)} contains a cycle, so it is not plain data`);
-  const text = (item: unknown, at: unknown) => textOf(item, { within: place, at }, depth);
+function objectText(data: object, location: DataPath, depth: number): string {
+  if (depth > maxDepth)
+    throw new ImplementationError(`${formatPath(location)} contains a cycle, so it is not plain data`);
+  const text = (item: unknown, at: unknown) => textOf(item, { within: location, at }, depth);
   const listed = (texts: readonly string[]) => texts.toSorted().join(", ");
   if (Array.isArray(data)) return `[${data.map(text).join(", ")}]`;
-  if (isPlain(data)) return fieldsText(data, place, depth);
+  if (isPlain(data)) return fieldsText(data, location, depth);
   if (data instanceof Set) return `Set {${listed([...data].map(text))}}`;
   if (data instanceof Map || isPersistentMap(data))
     return `Map {${listed([...data].map(([key, item]) => `${text(key, "key")}: ${text(item, key)}`))}}`;
-  if ("then" in data || "next" in data) refuseDeferred(data, placeText(place));
-  return instanceText(data, place, depth);
+  if ("then" in data || "next" in data) assertSynchronous(data, formatPath(location));
+  return instanceText(data, location, depth);
 }
 
-function fieldsText(data: object, place: Place, depth: number): string {
+function fieldsText(data: object, location: DataPath, depth: number): string {
   const names = Object.keys(data);
   let fields = "";
   for (const name of sorted(names)) {
     const item = (data as { readonly [name: string]: unknown })[name];
     if (item !== undefined)
-      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: place, at: name }, depth)}`;
+      fields += `${fields === "" ? "" : ", "}${name}: ${textOf(item, { within: location, at: name }, depth)}`;
   }
   return fields === "" ? "{}" : `{ ${fields} }`;
 }
@@ -140,12 +142,12 @@ export const isPersistentMap = (data: object): data is ImmutableMap<unknown, unk
  * Private fields are invisible, so a class instance needs a `toJSON`; otherwise different instances would compare
  * equal.
  */
-function instanceText(data: object, place: Place, depth: number): string {
+function instanceText(data: object, location: DataPath, depth: number): string {
   const { name } = data.constructor;
   if (ArrayBuffer.isView(data) && !(data instanceof DataView)) return `${name} [${(data as Uint8Array).join(", ")}]`;
   const { toJSON } = data as { readonly toJSON?: unknown };
-  if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), place, depth)}`;
-  throw new Complaint(`${placeText(place)} is an instance of ${name}, which is not plain data`, [
+  if (typeof toJSON === "function") return `${name} ${textOf(toJSON.call(data), location, depth)}`;
+  throw new ImplementationError(`${formatPath(location)} is an instance of ${name}, which is not plain data`, [
     `instead  use a plain object, or give ${name} a \`toJSON\` that returns all of its state`,
   ]);
 }

@@ -2,7 +2,7 @@
  * Projects messages that carry more data than the model's onto the fields that the model sees. The recipient still gets
  * the whole message.
  */
-import { complaintOf, dataText } from "./plain-data.ts";
+import { canonicalText, wrapThrown } from "./plain-data.ts";
 
 /** The `messages` of a protocol. */
 export interface Projections {
@@ -10,11 +10,11 @@ export interface Projections {
 }
 
 /** Returns the fields of a message as the model sees them. */
-export function fieldsSeen(views: Projections | undefined, type: string, fields: object): object {
+export function projectFields(views: Projections | undefined, type: string, fields: object): object {
   if (!views || !Object.hasOwn(views, type)) return fields;
   try {
     return views[type]!(fields as never);
   } catch (problem) {
-    throw complaintOf("the definition", problem, `messages.${type}(${dataText(fields, type)})`);
+    throw wrapThrown("the definition", problem, `messages.${type}(${canonicalText(fields, type)})`);
   }
 }

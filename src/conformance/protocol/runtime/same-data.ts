@@ -1,5 +1,5 @@
 /** Deep equality of states and messages, for contracts and invariants. */
-import { dataText, isPlain } from "./plain-data.ts";
+import { canonicalText, isPlain } from "./plain-data.ts";
 
 /**
  * Whether two values are deeply equal. Field order is ignored, and so are fields that are `undefined`. Sets and maps
@@ -14,7 +14,7 @@ export function isSame(one: unknown, other: unknown): boolean {
   if (Array.isArray(one) && Array.isArray(other))
     return one.length === other.length && one.every((item, at) => isSame(item, other[at]));
   if (!isPlain(one) || !isPlain(other))
-    return dataText(one, "an argument of `isSame`") === dataText(other, "an argument of `isSame`");
+    return canonicalText(one, "an argument of `isSame`") === canonicalText(other, "an argument of `isSame`");
   for (const name in one) if (!isSame(one[name as keyof object], other[name as keyof object])) return false;
   for (const name in other) if (other[name as keyof object] !== undefined && !Object.hasOwn(one, name)) return false;
   return true;

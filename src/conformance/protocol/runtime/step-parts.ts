@@ -2,7 +2,7 @@
  * Splits a step into its individual effects and defines their meaning for state, disk and timers. Lock-step, simulation
  * and clusters all share these definitions.
  */
-import { Complaint, dataText, isRecord } from "./plain-data.ts";
+import { canonicalText, ImplementationError, isRecord } from "./plain-data.ts";
 
 /** One effect of a step. A crash may occur between any two effects. */
 export type StepPart =
@@ -31,10 +31,12 @@ export const stepsOf = (answer: unknown): readonly unknown[] =>
 /** Validates a step of `node` and splits it into effects, with one effect per message. */
 export function partsOfStep(step: unknown, node: string): readonly StepPart[] {
   const what = `the result of \`step\` of ${node}`;
-  if (!isRecord(step)) throw new Complaint(`${what} must be an object, but is ${dataText(step, what)}`);
+  if (!isRecord(step)) throw new ImplementationError(`${what} must be an object, but is ${canonicalText(step, what)}`);
   for (const name in step)
     if (!members.has(name))
-      throw new Complaint(`${what} has the unknown field \`${name}\`; a step may have ${[...members].join(", ")}`);
+      throw new ImplementationError(
+        `${what} has the unknown field \`${name}\`; a step may have ${[...members].join(", ")}`,
+      );
   const { state, store, append, share, send, later } = step;
   const parts: StepPart[] = [];
   if (state !== undefined) parts.push({ kind: "state", state });
@@ -55,7 +57,9 @@ export function diskAfter(disk: Fields, { fields, items }: StepPart & { readonly
   for (const [field, added] of Object.entries(items)) {
     const before = after[field] ?? [];
     if (!Array.isArray(before) || !Array.isArray(added))
-      throw new Complaint(`\`append\` to ${field} requires both the stored value and the new items to be arrays`);
+      throw new ImplementationError(
+        `\`append\` to ${field} requires both the stored value and the new items to be arrays`,
+      );
     after[field] = [...before, ...added];
   }
   return after;
@@ -65,7 +69,7 @@ export function diskAfter(disk: Fields, { fields, items }: StepPart & { readonly
  * The value of a model variable in a state of the code: from `shows`, possibly qualified by the process type `kind`, or
  * else the state's field of that name.
  */
-export function shownBy(
+export function modelValueOf(
   shows: { readonly [variable: string]: ((state: never) => unknown) | undefined } | undefined,
   variable: string,
   state: unknown,
@@ -79,12 +83,13 @@ const listOf = (some: unknown): readonly unknown[] => (some === undefined ? [] :
 
 function record(data: unknown, what: string, member: string): Fields {
   if (data === undefined) return {};
-  if (!isRecord(data)) throw new Complaint(`\`${member}\` in ${what} is not an object: ${dataText(data, member)}`);
+  if (!isRecord(data))
+    throw new ImplementationError(`\`${member}\` in ${what} is not an object: ${canonicalText(data, member)}`);
   return data;
 }
 
 function typed(data: unknown, what: string, member: string): TypedData {
   if (!isRecord(data) || typeof data.type !== "string")
-    throw new Complaint(`\`${member}\` in ${what} has no \`type\`: ${dataText(data, member)}`);
+    throw new ImplementationError(`\`${member}\` in ${what} has no \`type\`: ${canonicalText(data, member)}`);
   return data as TypedData;
 }

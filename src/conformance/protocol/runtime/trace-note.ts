@@ -5,9 +5,9 @@
 
 import type { FaultLine, Json, LoggedEvent, MessageView, Variables } from "../../../base/log/index.ts";
 import { isRecord } from "./plain-data.ts";
-import { fieldsSeen, type Projections } from "./projections.ts";
-import { shownBy, type TypedData } from "./step-parts.ts";
-import { isShownAlike, traceChange, traceEntries, traceValue } from "./trace-values.ts";
+import { type Projections, projectFields } from "./projections.ts";
+import { modelValueOf, type TypedData } from "./step-parts.ts";
+import { hasSameEncoding, traceChange, traceEntries, traceValue } from "./trace-values.ts";
 
 /** The model's names for a node's processes, variables and messages. */
 export interface ModelNames {
@@ -40,8 +40,8 @@ export interface Cause {
   readonly isMessage: boolean;
 }
 
-interface HappenedStep {
-  readonly shows: Parameters<typeof shownBy>[0];
+interface AppliedStep {
+  readonly shows: Parameters<typeof modelValueOf>[0];
   /** Set only for the first step of a call. */
   readonly cause?: Cause | undefined;
   readonly step: object;
@@ -54,7 +54,7 @@ interface HappenedStep {
  * Returns one event for each process that took part in the step, starting with the addressee. Returns none if the step
  * is invisible to the model.
  */
-export function notesOfStep(names: ModelNames, happened: HappenedStep): readonly TraceNote[] {
+export function notesOfStep(names: ModelNames, happened: AppliedStep): readonly TraceNote[] {
   const { parts } = names;
   const addressed = parts.length > 1 ? happened.cause?.input.to : undefined;
   const others = parts.filter(({ process }) => process !== addressed);
@@ -63,22 +63,22 @@ export function notesOfStep(names: ModelNames, happened: HappenedStep): readonly
   );
 }
 
-function noteOfPart(names: ModelNames, part: Part, happened: HappenedStep): TraceNote | undefined {
+function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): TraceNote | undefined {
   const { shows, cause, step, before, after, outgoing } = happened;
   const { process: node, variables } = part;
-  const isSeveral = names.parts.length > 1;
+  const hasSeveralRoles = names.parts.length > 1;
   const isOwn = ({ to, message }: Outgoing) =>
-    names.messages.has(message.type) && names.processes.has(to) && (!isSeveral || message.from === node);
+    names.messages.has(message.type) && names.processes.has(to) && (!hasSeveralRoles || message.from === node);
   const sent = outgoing.filter(isOwn).map((one) => viewOf(one, names.views));
   if (cause?.input.type === "restart" && !cause.isMessage) {
-    const set = Object.fromEntries(variables.map(({ name }) => [name, traceValue(shownBy(shows, name, after))]));
+    const set = Object.fromEntries(variables.map(({ name }) => [name, traceValue(modelValueOf(shows, name, after))]));
     return { fault: "restart", node, set, ...(sent.length > 0 ? { msg: { sent } } : {}) };
   }
   const set = changesOf(part, shows, before, after);
   const received =
-    cause?.isMessage && names.messages.has(cause.input.type) ? receivedBy(part, isSeveral, cause) : undefined;
+    cause?.isMessage && names.messages.has(cause.input.type) ? receivedBy(part, hasSeveralRoles, cause) : undefined;
   // A step does not say which role its action belongs to, so the name is used only for nodes with one role.
-  const named = isRecord(step) && !isSeveral ? (step.action as LoggedEvent["action"] | undefined) : undefined;
+  const named = isRecord(step) && !hasSeveralRoles ? (step.action as LoggedEvent["action"] | undefined) : undefined;
   const isIdle = Object.keys(set).length === 0 && sent.length === 0;
   if (isIdle && !received && named === undefined) return undefined;
   const msg = {
@@ -97,19 +97,19 @@ function noteOfPart(names: ModelNames, part: Part, happened: HappenedStep): Trac
 }
 
 /** For a node with several roles, the input's `to` names the receiving process. */
-function receivedBy({ process }: Part, isSeveral: boolean, { input }: Cause): Outgoing["message"] | undefined {
+function receivedBy({ process }: Part, hasSeveralRoles: boolean, { input }: Cause): Outgoing["message"] | undefined {
   const { to, ...message } = input;
-  return isSeveral && to !== process ? undefined : ((isSeveral ? message : input) as Outgoing["message"]);
+  return hasSeveralRoles && to !== process ? undefined : ((hasSeveralRoles ? message : input) as Outgoing["message"]);
 }
 
 const fieldsOf = ({ type: _, from: __, ...fields }: TypedData): object => fields;
 
-function changesOf({ variables }: Part, shows: HappenedStep["shows"], before: unknown, after: unknown): Variables {
+function changesOf({ variables }: Part, shows: AppliedStep["shows"], before: unknown, after: unknown): Variables {
   if (before === after) return {};
   const changes: { [variable: string]: Json } = {};
   for (const { name, isSequence, isMap } of variables) {
-    const [old, now] = [shownBy(shows, name, before), shownBy(shows, name, after)];
-    if (isShownAlike(old, now)) continue;
+    const [old, now] = [modelValueOf(shows, name, before), modelValueOf(shows, name, after)];
+    if (hasSameEncoding(old, now)) continue;
     changes[name] = isSequence ? traceChange(old, now) : isMap ? traceEntries(old, now) : traceValue(now);
   }
   return changes;
@@ -117,5 +117,5 @@ function changesOf({ variables }: Part, shows: HappenedStep["shows"], before: un
 
 /** Converts a message to its trace encoding. */
 export function viewOf({ to, message: { type, from, ...fields } }: Outgoing, views?: Projections): MessageView {
-  return { message: type, from, to, fields: traceValue(fieldsSeen(views, type, fields)) as Variables };
+  return { message: type, from, to, fields: traceValue(projectFields(views, type, fields)) as Variables };
 }

@@ -4,7 +4,7 @@
  */
 import { isCollection, isKeyed, isList, isMap, isSet, List } from "immutable";
 import type { Json } from "../../../base/log/index.ts";
-import { Complaint } from "./plain-data.ts";
+import { ImplementationError } from "./plain-data.ts";
 
 /** An option is its value or `null`, a set is a sorted array, and a map is an object. */
 export function traceValue(value: unknown): Json {
@@ -21,7 +21,7 @@ export function traceValue(value: unknown): Json {
   if (value instanceof Map) return { "#map": [...value].map(([key, item]) => [traceValue(key), traceValue(item)]) };
   if (typeof value === "object")
     return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, traceValue(item)]));
-  throw new Complaint(`a ${typeof value} cannot be written to a trace`);
+  throw new ImplementationError(`a ${typeof value} cannot be written to a trace`);
 }
 
 /**
@@ -31,9 +31,9 @@ export function traceValue(value: unknown): Json {
 export function traceChange(before: unknown, after: unknown): Json {
   const [old, now] = [itemsOf(before), itemsOf(after)];
   if (!old || !now) return traceValue(after);
-  const most = Math.min(old.length, now.length);
+  const common = Math.min(old.length, now.length);
   let kept = 0;
-  while (kept < most && isShownAlike(old[kept], now[kept])) kept++;
+  while (kept < common && hasSameEncoding(old[kept], now[kept])) kept++;
   return { "#keep": kept, "#append": now.slice(kept).map(traceValue) };
 }
 
@@ -41,12 +41,12 @@ export function traceChange(before: unknown, after: unknown): Json {
  * Whether two values have the same trace encoding. `shows` returns fresh objects, so this has shortcuts for arrays and
  * maps.
  */
-export function isShownAlike(one: unknown, other: unknown): boolean {
+export function hasSameEncoding(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (Array.isArray(one) && Array.isArray(other) && one.length !== other.length) return false;
   // A large map shares most entries with its predecessor, and those need not be serialized.
   if (isMap(one) && isMap(other))
-    return one.size === other.size && one.every((item, key) => other.has(key) && isShownAlike(item, other.get(key)));
+    return one.size === other.size && one.every((item, key) => other.has(key) && hasSameEncoding(item, other.get(key)));
   return JSON.stringify(traceValue(one)) === JSON.stringify(traceValue(other));
 }
 

@@ -1,5 +1,5 @@
 /** Resolves a timer's `after` (a number, a range, or a name in `waits`) to a range of milliseconds. */
-import { Complaint, dataText } from "./plain-data.ts";
+import { canonicalText, ImplementationError } from "./plain-data.ts";
 
 export type Wait = readonly [from: number, to: number];
 
@@ -7,11 +7,11 @@ export function waitOf(after: unknown, waits: { readonly [name: string]: Wait } 
   const wait = typeof after === "string" ? waits[after] : typeof after === "number" ? [after, after] : after;
   if (isWait(wait)) return wait;
   if (typeof after !== "string")
-    throw new Complaint(
-      `a timer has \`after: ${dataText(after, "`after`")}\`, which is not a duration in milliseconds`,
+    throw new ImplementationError(
+      `a timer has \`after: ${canonicalText(after, "`after`")}\`, which is not a duration in milliseconds`,
     );
   const names = Object.keys(waits);
-  throw new Complaint(
+  throw new ImplementationError(
     `a timer uses the delay \`${after}\`, which \`waits\` does not define${names.length > 0 ? `; it defines ${names.join(", ")}` : ""}`,
   );
 }

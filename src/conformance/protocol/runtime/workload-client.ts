@@ -3,8 +3,8 @@
  * performs the actions that it returns, and reports responses and timeouts to it.
  */
 import type { OperationLine } from "../../../base/log/index.ts";
-import { type ClientObject, type ObjectOperation, OperationDraw } from "./operations.ts";
-import { Complaint, dataText, isRecord } from "./plain-data.ts";
+import { type ClientObject, type ObjectOperation, OperationGenerator } from "./operations.ts";
+import { canonicalText, ImplementationError, isRecord } from "./plain-data.ts";
 import type { TypedData } from "./step-parts.ts";
 import type { Outgoing } from "./trace-note.ts";
 import { traceValue } from "./trace-values.ts";
@@ -18,28 +18,28 @@ export interface ClientSettings {
   /** Without an object, the client runs the workload once. */
   readonly object?: ClientObject | undefined;
   /** The source of operations, if they are not generated at random. */
-  readonly wishes?: Wishes | undefined;
+  readonly operationSource?: OperationSource | undefined;
   /** The number of operations to perform. */
   readonly operations: number;
   readonly nodes: { readonly [kind: string]: readonly string[] };
   /** The nodes to choose from when a request names no recipient. */
-  readonly everybody: readonly string[];
+  readonly recipients: readonly string[];
   readonly random: () => number;
   /** Returns a value that no other client writes. */
   readonly fresh: () => number;
 }
 
 /** What the caller must do next for the client, in the order of these fields. */
-export interface ClientMove {
+export interface ClientAction {
   /** History lines for the operations that start or finish. */
-  readonly told: readonly OperationLine[];
+  readonly historyLines: readonly OperationLine[];
   readonly ask?: Outgoing;
   /** How long to wait for a response, in milliseconds. If absent, the client is idle until `begin` is called. */
   readonly within?: number;
 }
 
 /** Supplies a client's operations and receives their results. */
-export type Wishes = Pick<OperationDraw, "next" | "ended">;
+export type OperationSource = Pick<OperationGenerator, "next" | "ended">;
 
 interface Running {
   readonly code: Iterator<unknown, unknown, never>;
@@ -50,19 +50,19 @@ interface Running {
 
 export class WorkloadClient {
   readonly #settings: ClientSettings;
-  readonly #draw: Wishes | undefined;
+  readonly #draw: OperationSource | undefined;
   #running: Running | undefined;
   #left: number;
   /** An operation with an unknown outcome may still take effect, so the client continues under a new name. */
-  #lives = 1;
+  #incarnation = 1;
   #ownName: string;
   #count = 0;
 
   constructor(settings: ClientSettings) {
-    const { object, wishes, operations, random, fresh } = settings;
+    const { object, operationSource, operations, random, fresh } = settings;
     this.#settings = settings;
     this.#ownName = settings.name;
-    this.#draw = wishes ?? (object && new OperationDraw(object, random, fresh));
+    this.#draw = operationSource ?? (object && new OperationGenerator(object, random, fresh));
     this.#left = object ? operations : 1;
   }
 
@@ -75,7 +75,7 @@ export class WorkloadClient {
   }
 
   /** Whether `name` is the client's current or an earlier name. */
-  goesBy(name: string): boolean {
+  hasName(name: string): boolean {
     return name === this.#settings.name || name.startsWith(`${this.#settings.name}.`);
   }
 
@@ -85,8 +85,8 @@ export class WorkloadClient {
   }
 
   /** Starts the next operation. */
-  begin(): ClientMove {
-    if (this.#left === 0 || this.#running) return { told: [] };
+  begin(): ClientAction {
+    if (this.#left === 0 || this.#running) return { historyLines: [] };
     this.#left--;
     this.#count++;
     const { workload, nodes, random } = this.#settings;
@@ -94,33 +94,33 @@ export class WorkloadClient {
     const client = { name: this.name, operation: this.#count, nodes, random };
     const code = this.#guarded(() => workload(operation as never, client as never));
     this.#running = { code, operation, hasBegun: false };
-    return this.#goOn(undefined);
+    return this.#resume(undefined);
   }
 
   /** Delivers a response. Responses addressed to an earlier name of the client are ignored. */
-  hear({ to, message }: Outgoing): ClientMove | undefined {
-    return this.#running && to === this.name ? this.#goOn(message) : undefined;
+  receive({ to, message }: Outgoing): ClientAction | undefined {
+    return this.#running && to === this.name ? this.#resume(message) : undefined;
   }
 
   /** Reports that no response arrived in time. */
-  giveUp(): ClientMove {
-    return this.#running ? this.#goOn(undefined) : { told: [] };
+  timeOut(): ClientAction {
+    return this.#running ? this.#resume(undefined) : { historyLines: [] };
   }
 
-  #goOn(answer: TypedData | undefined): ClientMove {
+  #resume(answer: TypedData | undefined): ClientAction {
     const running = this.#running as Running;
     const { name: client } = this;
     const id = this.#count;
     const { done, value } = this.#guarded(() => running.code.next(answer as never));
-    if (done) return { told: this.#end(running, value) };
-    const { to, request, within } = this.#asked(value);
-    if (!request) return { told: [], within };
+    if (done) return { historyLines: this.#end(running, value) };
+    const { to, request, within } = this.#validateRequest(value);
+    if (!request) return { historyLines: [], within };
     const ask = { to, message: Object.assign({}, request, { from: client }) };
-    if (running.hasBegun) return { told: [], ask, within };
+    if (running.hasBegun) return { historyLines: [], ask, within };
     running.hasBegun = true;
     const { type: kind, ...fields } = request;
     const call = running.operation ?? { kind, ...fields };
-    return { told: [{ operation: "invoke", client, id, call: traceValue(call) }], ask, within };
+    return { historyLines: [{ operation: "invoke", client, id, call: traceValue(call) }], ask, within };
   }
 
   #end({ operation, hasBegun }: Running, result: unknown): readonly OperationLine[] {
@@ -131,24 +131,24 @@ export class WorkloadClient {
     if (operation) this.#draw?.ended(operation, known);
     if (!hasBegun) return [];
     if (known !== undefined) return [{ operation: "ok", client, id, result: known }];
-    this.#lives++;
-    this.#ownName = `${this.#settings.name}.${this.#lives}`;
+    this.#incarnation++;
+    this.#ownName = `${this.#settings.name}.${this.#incarnation}`;
     this.#count = 0;
     return [{ operation: "info", client, id }];
   }
 
-  #asked(ask: unknown) {
-    const { everybody, nodes, random } = this.#settings;
+  #validateRequest(ask: unknown) {
+    const { recipients, nodes, random } = this.#settings;
     const problem = (what: string) =>
-      new Complaint(`the workload yields ${dataText(ask, "the yielded value")}, ${what}`);
+      new ImplementationError(`the workload yields ${canonicalText(ask, "the yielded value")}, ${what}`);
     if (!isRecord(ask) || typeof ask.within !== "number")
       throw problem("which has no `within` (a timeout in milliseconds)");
-    const { to = everybody[Math.floor(random() * everybody.length)], request, within } = ask;
+    const { to = recipients[Math.floor(random() * recipients.length)], request, within } = ask;
     if (request !== undefined && (!isRecord(request) || typeof request.type !== "string"))
       throw problem("whose `request` has no `type`");
     // A node with several roles has a name for each of them.
-    if (typeof to !== "string" || !(everybody.includes(to) || Object.values(nodes).flat().includes(to)))
-      throw problem(`whose \`to\` is not one of ${everybody.join(", ")}`);
+    if (typeof to !== "string" || !(recipients.includes(to) || Object.values(nodes).flat().includes(to)))
+      throw problem(`whose \`to\` is not one of ${recipients.join(", ")}`);
     return { to, request: request as TypedData | undefined, within };
   }
 
@@ -156,7 +156,9 @@ export class WorkloadClient {
     try {
       return call();
     } catch (problem) {
-      throw problem instanceof Complaint ? problem : new Complaint(`the workload throws ${String(problem)}`);
+      throw problem instanceof ImplementationError
+        ? problem
+        : new ImplementationError(`the workload throws ${String(problem)}`);
     }
   }
 }

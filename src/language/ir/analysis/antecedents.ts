@@ -9,7 +9,7 @@ import { isFixed, readsState } from "../model/mentions.ts";
 import type { Connective, Expr, MatchArm } from "../model/model.ts";
 import { bool } from "../model/types.ts";
 
-export interface ImpliedBy {
+export interface Antecedent {
   /** The span of the implication's left side. */
   readonly span: Span;
   readonly formula: Expr;
@@ -19,30 +19,30 @@ export interface ImpliedBy {
   readonly fixed: readonly Expr[];
 }
 
-interface Found extends ImpliedBy {
+interface Candidate extends Antecedent {
   /** Whether it depends on the state, and not only on parameters. */
   readonly varies: boolean;
 }
 
 /** The state-dependent antecedents of all implications in a property's formula. */
-export function antecedentsOf(formula: Expr): readonly ImpliedBy[] {
-  return found(formula, true).filter(({ varies }) => varies);
+export function antecedentsOf(formula: Expr): readonly Antecedent[] {
+  return collect(formula, true).filter(({ varies }) => varies);
 }
 
 /**
  * `isClaimed` means that `expr` holds, for all values of the enclosing bound variables, whenever the whole formula
  * holds.
  */
-function found(expr: Expr, isClaimed: boolean): readonly Found[] {
-  const rebuilt = (part: Expr, reads: boolean, build: (formula: Expr) => Expr): readonly Found[] =>
-    found(part, isClaimed && !(expr.kind === "quantifier" && expr.quantifier === "exists")).map((item) => ({
+function collect(expr: Expr, isClaimed: boolean): readonly Candidate[] {
+  const rebuilt = (part: Expr, reads: boolean, build: (formula: Expr) => Expr): readonly Candidate[] =>
+    collect(part, isClaimed && !(expr.kind === "quantifier" && expr.quantifier === "exists")).map((item) => ({
       ...item,
       formula: build(item.formula),
       varies: item.varies || reads,
     }));
   switch (expr.kind) {
     case "logic":
-      return inLogic(expr, isClaimed);
+      return collectInLogic(expr, isClaimed);
     case "quantifier": {
       const { binders, span } = expr;
       const reads = binders.some(({ domain }) => readsState(domain));
@@ -59,12 +59,12 @@ function found(expr: Expr, isClaimed: boolean): readonly Found[] {
       const { condition, then, otherwise } = expr;
       const reads = readsState(condition);
       return [
-        ...found(condition, false),
-        ...behind(
+        ...collect(condition, false),
+        ...guardedBy(
           condition,
           rebuilt(then, reads, (part) => both(condition, part)),
         ),
-        ...behind(
+        ...guardedBy(
           negation(condition),
           rebuilt(otherwise, reads, (part) => both(negation(condition), part)),
         ),
@@ -95,37 +95,37 @@ function found(expr: Expr, isClaimed: boolean): readonly Found[] {
   }
 }
 
-function inLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): readonly Found[] {
+function collectInLogic(expr: Extract<Expr, { kind: "logic" }>, isClaimed: boolean): readonly Candidate[] {
   const { operands, operator } = expr;
   switch (operator) {
     case "iff":
-      return operands.flatMap((operand) => found(operand, false));
+      return operands.flatMap((operand) => collect(operand, false));
     case "implies": {
       const [left, right] = operands as readonly [Expr, Expr];
-      const own: Found = { span: left.span, formula: left, fixed: [], varies: readsState(left) };
-      const inside = found(right, isClaimed).map((item) => ({ ...item, formula: both(left, item.formula) }));
-      return [own, ...behind(left, inside)];
+      const own: Candidate = { span: left.span, formula: left, fixed: [], varies: readsState(left) };
+      const inside = collect(right, isClaimed).map((item) => ({ ...item, formula: both(left, item.formula) }));
+      return [own, ...guardedBy(left, inside)];
     }
     case "and":
     case "or":
       return operands.flatMap((operand, at) => {
-        const inside = found(operand, isClaimed);
+        const inside = collect(operand, isClaimed);
         // Most operands contain no implication, so skip building their guards.
         if (inside.length === 0) return [];
         // In an asserted conjunction the earlier operands are known to hold. They are needed only to guard against an
         // evaluation error.
         if (isClaimed && operator === "and" && !inside.some(({ formula }) => canFail(formula))) return inside;
         const before = operands.slice(0, at).map((item) => (operator === "or" ? negation(item) : item));
-        const own: readonly Found[] = inside.map((item) => ({
+        const own: readonly Candidate[] = inside.map((item) => ({
           ...item,
           formula: before.reduceRight((rest, one) => both(one, rest), item.formula),
         }));
-        return before.reduce((all, item) => behind(item, all), own);
+        return before.reduce((all, item) => guardedBy(item, all), own);
       });
   }
 }
 
-const behind = (condition: Expr, all: readonly Found[]): readonly Found[] =>
+const guardedBy = (condition: Expr, all: readonly Candidate[]): readonly Candidate[] =>
   isFixed(condition) ? all.map((item) => ({ ...item, fixed: [...item.fixed, condition] })) : all;
 
 const both = (left: Expr, right: Expr): Expr => ({

@@ -8,9 +8,9 @@ import type { Span } from "../../../base/source/index.ts";
 import { readsState } from "../model/mentions.ts";
 import type { Action, Binder, Expr, Model, Stmt } from "../model/model.ts";
 import { blocksOf, partsOf } from "../model/parts.ts";
-import { antecedentsOf, type ImpliedBy } from "./antecedents.ts";
+import { type Antecedent, antecedentsOf } from "./antecedents.ts";
 
-export type Pick = Extract<Stmt, { kind: "pick" }>;
+export type PickStmt = Extract<Stmt, { kind: "pick" }>;
 
 /** The mark for a property's implications at one source location. */
 export interface ImplicationMark {
@@ -33,7 +33,7 @@ export interface CoverageMarks {
   /** Covered when a forged message is received. */
   readonly forged: number;
   /** Covered when the `pick` is reached with at least one choice (`reached`) and with more than one (`several`). */
-  readonly picks: ReadonlyMap<Pick, { readonly reached: number; readonly several: number }>;
+  readonly picks: ReadonlyMap<PickStmt, { readonly reached: number; readonly several: number }>;
   readonly implications: readonly ImplicationMark[];
 }
 
@@ -42,13 +42,13 @@ const known = new WeakMap<Model, CoverageMarks>();
 export function coverageMarksOf(model: Model): CoverageMarks {
   let marks = known.get(model);
   if (!marks) {
-    marks = survey(model);
+    marks = assignMarks(model);
     known.set(model, marks);
   }
   return marks;
 }
 
-function survey(model: Model): CoverageMarks {
+function assignMarks(model: Model): CoverageMarks {
   let count = 0;
   const take = (): number => count++;
   const actions = new Map(model.actions.map((action) => [action, take()]));
@@ -57,13 +57,13 @@ function survey(model: Model): CoverageMarks {
   const implications: ImplicationMark[] = [];
   for (const [property, { kind, formula }] of model.properties.entries()) {
     if (kind !== "invariant" && kind !== "step invariant") continue;
-    const places = new Map<string, ImpliedBy[]>();
+    const byLocation = new Map<string, Antecedent[]>();
     for (const item of antecedentsOf(formula)) {
       const { path } = item.span.source;
       const name = `${path} ${item.span.start} ${item.span.end}`;
-      places.set(name, [...(places.get(name) ?? []), item]);
+      byLocation.set(name, [...(byLocation.get(name) ?? []), item]);
     }
-    for (const items of places.values()) {
+    for (const items of byLocation.values()) {
       const [first] = items;
       if (!first) continue;
       const formulas = items.map((item) => item.formula);
@@ -74,15 +74,15 @@ function survey(model: Model): CoverageMarks {
 }
 
 /** All `pick` statements whose choices may depend on the state. */
-function picksOf({ actions }: Model): readonly Pick[] {
-  const found = new Set<Pick>();
+function picksOf({ actions }: Model): readonly PickStmt[] {
+  const found = new Set<PickStmt>();
   const visited = new Set<readonly Stmt[]>();
   const visit = (block: readonly Stmt[]): void => {
     // A procedure's body may be reached from many call sites.
     if (visited.has(block)) return;
     visited.add(block);
     for (const statement of block) {
-      if (statement.kind === "pick" && depends(statement)) found.add(statement);
+      if (statement.kind === "pick" && dependsOnState(statement)) found.add(statement);
       blocksOf(statement).forEach(visit);
     }
   };
@@ -93,15 +93,15 @@ function picksOf({ actions }: Model): readonly Pick[] {
   return [...found];
 }
 
-function depends({ binders, where }: Pick): boolean {
+function dependsOnState({ binders, where }: PickStmt): boolean {
   const own = new Set(binders.map(({ local }) => local.id));
   const parts = [...binders.map(({ domain }: Binder) => domain), ...(where ? [where] : [])];
-  return parts.some((part) => readsState(part) || mentionsOthers(part, own));
+  return parts.some((part) => readsState(part) || usesOuterLocal(part, own));
 }
 
 /** Whether `expr` uses a local that is not in `own`, whose value may come from the state. */
-function mentionsOthers(expr: Expr, own: ReadonlySet<number>): boolean {
+function usesOuterLocal(expr: Expr, own: ReadonlySet<number>): boolean {
   if (expr.kind === "local") return !own.has(expr.local.id);
   const bound = "binders" in expr ? new Set([...own, ...expr.binders.map(({ local }) => local.id)]) : own;
-  return partsOf(expr).some((part) => mentionsOthers(part, bound));
+  return partsOf(expr).some((part) => usesOuterLocal(part, bound));
 }

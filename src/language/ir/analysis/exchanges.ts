@@ -14,11 +14,11 @@
  * violates φ thus maps to one that violates π(φ), and vice versa.
  */
 import type { Model, Property } from "../model/model.ts";
-import { isInstance, type NameOf, type RenamableParts, renamableParts, transpositions } from "./renamable.ts";
+import { isInstance, type RenamableParts, type Renaming, renamableParts, transpositions } from "./renamable.ts";
 import { asymmetryOf, sortsOf } from "./symmetry.ts";
 
 /** The image of each predicate, event and fairness condition under a swap, by index in `Behaviours`. */
-interface Exchange {
+interface Swap {
   readonly atoms: readonly number[];
   readonly events: readonly number[];
   readonly fairness: readonly number[];
@@ -27,19 +27,19 @@ interface Exchange {
 /**
  * The swaps of adjacent members, which generate all permutations. Swaps that move no predicate or event are omitted.
  */
-export function exchanges(model: Model): readonly Exchange[] {
+export function symmetricSwaps(model: Model): readonly Swap[] {
   // Reachability goals become predicates only later, once the state graph is built.
   if (model.behaviours.goals.length > 0) return [];
   const parts = renamableParts(model.behaviours);
   const moves = (images: readonly number[]) => images.some((image, at) => image !== at);
-  return interchangeable(model)
+  return interchangeableMembers(model)
     .flatMap(transpositions)
-    .flatMap((nameOf) => exchangeOf(parts, nameOf) ?? [])
+    .flatMap((nameOf) => swapOf(parts, nameOf) ?? [])
     .filter(({ atoms, events }) => moves(atoms) || moves(events));
 }
 
 /** The member lists of the unordered types whose members the model never distinguishes. */
-export function interchangeable(model: Model): readonly (readonly string[])[] {
+export function interchangeableMembers(model: Model): readonly (readonly string[])[] {
   const predicates = model.behaviours.atoms.map((atom): Property => {
     const formula = isInstance(atom) ? atom.define.body : atom;
     return { name: "a property", kind: "invariant", formula, cites: [], span: atom.span };
@@ -50,7 +50,7 @@ export function interchangeable(model: Model): readonly (readonly string[])[] {
 }
 
 /** The effect of a renaming. Undefined if some image is not a predicate, event or fairness condition of the model. */
-export function exchangeOf(parts: RenamableParts, nameOf: NameOf): Exchange | undefined {
+export function swapOf(parts: RenamableParts, nameOf: Renaming): Swap | undefined {
   const [atoms, events, fairness] = [parts.atoms, parts.events, parts.fairness].map((items) => items.images(nameOf));
   return atoms && events && fairness && { atoms, events, fairness };
 }

@@ -8,23 +8,23 @@
  */
 import type { Formula, TemporalProperty } from "../model/behaviours.ts";
 import type { Model } from "../model/model.ts";
-import { exchangeOf, interchangeable } from "./exchanges.ts";
-import { type NameOf, type Renamable, type RenamableParts, renamableParts, transpositions } from "./renamable.ts";
+import { interchangeableMembers, swapOf } from "./exchanges.ts";
+import { type Renamable, type RenamableParts, type Renaming, renamableParts, transpositions } from "./renamable.ts";
 import type { Sort } from "./symmetry.ts";
 
 /**
  * A formula, and whether it must hold for all behaviours or only for some. In the second case, the clauses are those of
  * its negation.
  */
-type Question = readonly [formula: Formula, ofAll: boolean];
+type QuantifiedFormula = readonly [formula: Formula, ofAll: boolean];
 
 /** The sorted members that a clause refers to. */
 type Clause = readonly string[];
 
 /** A formula with more clauses is treated as a single clause. */
-const mostClauses = 2 ** 16;
+const maxClauses = 2 ** 16;
 
-export class Followed {
+export class TrackedMembers {
   /** The sorts that still have at least two renamable members, each with its number of tracked members. */
   readonly sorts: readonly Sort[];
   readonly parts: RenamableParts;
@@ -36,26 +36,26 @@ export class Followed {
     const { behaviours } = model;
     this.parts = renamableParts(behaviours);
     this.#goals = behaviours.goals;
-    const questions = questionsOf(model);
-    const owed = model.properties.flatMap(({ abstraction }) =>
+    const checkedFormulas = formulasToCheck(model);
+    const abstractFairness = model.properties.flatMap(({ abstraction }) =>
       abstraction ? [renamableParts(abstraction.model.behaviours).fairness] : [],
     );
     const clauses = [
-      ...questions.flatMap(([formula, ofAll]) => {
+      ...checkedFormulas.flatMap(([formula, ofAll]) => {
         const own = this.#clausesOf(formula, ofAll);
         return isCut && this.#mayContradict(formula, own) ? [this.#membersIn(formula)] : own;
       }),
-      ...owed.flatMap(({ members }) => members),
+      ...abstractFairness.flatMap(({ members }) => members),
     ];
-    const alike = interchangeable(model).flat();
+    const symmetricMembers = interchangeableMembers(model).flat();
     this.sorts = sorts.flatMap((sort) => {
       const { members } = sort;
       const count = (clause: Clause) => clause.filter((member) => members.includes(member)).length;
       const followed = clauses.reduce((most, clause) => Math.max(most, count(clause)), 0);
       const isRenamed =
         members.length - followed > 1 &&
-        alike.includes(members[0]!) &&
-        transpositions(members).every((nameOf) => this.#changesNothing(nameOf, questions, owed));
+        symmetricMembers.includes(members[0]!) &&
+        transpositions(members).every((nameOf) => this.#isInvariantUnder(nameOf, checkedFormulas, abstractFairness));
       return isRenamed ? [{ ...sort, followed }] : [];
     });
     this.#renamed = new Set(this.sorts.flatMap(({ members, followed }) => members.slice(followed)));
@@ -83,7 +83,7 @@ export class Followed {
    * The given fairness conditions and all their images, since what holds for a tracked member holds for every member.
    */
   withImages(conditions: readonly number[]): readonly number[] {
-    const images = this.sorts.flatMap(({ members }) => this.exchangesAlong(members));
+    const images = this.sorts.flatMap(({ members }) => this.adjacentSwaps(members));
     const all = new Set(conditions);
     for (const at of all) for (const image of images) all.add(image![at]!);
     return [...all];
@@ -93,7 +93,7 @@ export class Followed {
    * For each pair of adjacent members, the permutation of the fairness conditions that swapping them causes, or
    * undefined if they cannot be swapped.
    */
-  exchangesAlong(members: readonly string[]): readonly (readonly number[] | undefined)[] {
+  adjacentSwaps(members: readonly string[]): readonly (readonly number[] | undefined)[] {
     return transpositions(members).map((nameOf) => this.parts.fairness.images(nameOf));
   }
 
@@ -113,7 +113,7 @@ export class Followed {
     if ((formula.kind === "and") === ofAll) return distinct(ofOperands.flat());
     let clauses: readonly Clause[] = [[]];
     for (const more of ofOperands) {
-      if (clauses.length * more.length > mostClauses) return [this.#membersIn(formula)];
+      if (clauses.length * more.length > maxClauses) return [this.#membersIn(formula)];
       clauses = distinct(clauses.flatMap((one) => more.map((other) => clauseOf([...one, ...other]))));
     }
     return clauses;
@@ -145,9 +145,13 @@ export class Followed {
    * Whether a renaming preserves the model's fairness conditions, those of the models that it refines, and the checked
    * formulas.
    */
-  #changesNothing(nameOf: NameOf, questions: readonly Question[], owed: readonly Renamable[]): boolean {
-    const exchange = exchangeOf(this.parts, nameOf);
-    if (!exchange || !owed.every((conditions) => conditions.images(nameOf))) return false;
+  #isInvariantUnder(
+    nameOf: Renaming,
+    checkedFormulas: readonly QuantifiedFormula[],
+    abstractFairness: readonly Renamable[],
+  ): boolean {
+    const exchange = swapOf(this.parts, nameOf);
+    if (!exchange || !abstractFairness.every((conditions) => conditions.images(nameOf))) return false;
     const textOf = (formula: Formula, images?: typeof exchange): string => {
       if (formula.kind === "constant") return String(formula.value);
       if (formula.kind === "state") return `p${images?.atoms[formula.atom] ?? formula.atom}`;
@@ -156,15 +160,15 @@ export class Followed {
       const texts = operands.map((operand) => textOf(operand, images));
       return `${formula.kind}(${formula.kind === "until" ? texts : texts.sort()})`;
     };
-    return questions.every(([formula]) => textOf(formula) === textOf(formula, exchange));
+    return checkedFormulas.every(([formula]) => textOf(formula) === textOf(formula, exchange));
   }
 }
 
 /** The formulas to check. The timelock check is not included, because it refers to no member. */
-const questionsOf = ({ behaviours }: Model): readonly Question[] =>
-  behaviours.properties.flatMap(({ formula, kind, antecedents }): readonly Question[] => [
+const formulasToCheck = ({ behaviours }: Model): readonly QuantifiedFormula[] =>
+  behaviours.properties.flatMap(({ formula, kind, antecedents }): readonly QuantifiedFormula[] => [
     [formula, kind !== "possible"],
-    ...antecedents.map(({ formulas }): Question => [{ kind: "or", operands: formulas }, false]),
+    ...antecedents.map(({ formulas }): QuantifiedFormula => [{ kind: "or", operands: formulas }, false]),
   ]);
 
 /** □ (a ∧ b) is □ a ∧ □ b, and ◇ (a ∨ b) is ◇ a ∨ ◇ b. */

@@ -19,7 +19,7 @@ import { constantText, isConstant } from "../model/type-values.ts";
 import type { Type } from "../model/types.ts";
 
 /** Maps the locals in scope (by id) and `self` to the index of the iteration key that they hold. */
-type Names = ReadonlyMap<number | "self", number>;
+type KeyBindings = ReadonlyMap<number | "self", number>;
 
 interface Access {
   readonly root: Variable;
@@ -27,16 +27,16 @@ interface Access {
   readonly steps: readonly (Expr | string)[];
 }
 
-interface Writing {
+interface Write {
   /** The positions of the iteration keys in the path. Undefined if a key is missing. */
   readonly positions?: string;
   /** The kind of update, if it is commutative. */
   readonly update?: string;
 }
 
-interface Reading {
+interface Read {
   readonly expr: Expr;
-  readonly names: Names;
+  readonly names: KeyBindings;
 }
 
 export type Loop = Extract<Stmt, { kind: "for" }>;
@@ -45,28 +45,28 @@ type IsProved = (loop: Loop) => boolean;
 
 /** Whether the iterations of a loop provably commute. `isProved` answers the same question for nested loops. */
 export function iterationsCommute({ binders, body }: Loop, model: Model, isProved: IsProved): boolean {
-  const rows = new Rows(binders.length, model, isProved);
+  const effects = new IterationEffects(binders.length, model, isProved);
   // A sequence or bag may contain duplicates, so its loop variables do not identify an iteration.
   const distinct = binders.every(({ domain }) => domain.type.kind === "set");
   const names = new Map(distinct ? binders.map(({ local }, at) => [local.id, at] as const) : []);
-  return rows.run(body, names) && rows.commute();
+  return effects.run(body, names) && effects.commute();
 }
 
 /** Whether the processes of a round provably commute. */
 export function roundCommutes(rounds: readonly RoundHandler[], model: Model, isProved: IsProved): boolean {
-  const rows = new Rows(1, model, isProved);
-  return rounds.every(({ body }) => rows.run(body, new Map([["self", 0]]), true)) && rows.commute();
+  const effects = new IterationEffects(1, model, isProved);
+  return rounds.every(({ body }) => effects.run(body, new Map([["self", 0]]), true)) && effects.commute();
 }
 
 /** Collects the reads, writes and early exits of an iteration, statement by statement. */
-class Rows {
+class IterationEffects {
   readonly #nameCount: number;
   readonly #model: Model;
   readonly #isProved: IsProved;
-  readonly #written = new Map<Variable, Writing[]>();
-  readonly #readings: Reading[] = [];
+  readonly #written = new Map<Variable, Write[]>();
+  readonly #readings: Read[] = [];
   /** The ways in which an iteration can exit early. */
-  readonly #endings = new Set<"failed" | "blocked" | "cut">();
+  readonly #earlyExits = new Set<"failed" | "blocked" | "cut">();
 
   constructor(nameCount: number, model: Model, isProved: IsProved) {
     this.#nameCount = nameCount;
@@ -78,11 +78,11 @@ class Rows {
    * Records the effects of `statements`. Returns false for an unsupported statement. `leaves` means that an early
    * return ends only these statements, not the whole loop.
    */
-  run(statements: readonly Stmt[], names: Names, leaves = false): boolean {
+  run(statements: readonly Stmt[], names: KeyBindings, leaves = false): boolean {
     return statements.every((statement) => this.#runOne(statement, names, leaves));
   }
 
-  #runOne(statement: Stmt, names: Names, leaves: boolean): boolean {
+  #runOne(statement: Stmt, names: KeyBindings, leaves: boolean): boolean {
     const read = (...exprs: readonly Expr[]) => this.#readings.push(...exprs.map((expr) => ({ expr, names })));
     switch (statement.kind) {
       case "assign":
@@ -100,9 +100,9 @@ class Rows {
       case "for":
       case "pick": {
         read(...statement.binders.map(({ domain }) => domain), ...(statement.where ? [statement.where] : []));
-        if (statement.kind === "pick" && !alwaysFinds(statement)) this.#endings.add("blocked");
+        if (statement.kind === "pick" && !alwaysHasChoice(statement)) this.#earlyExits.add("blocked");
         // An order-dependent inner loop makes the iteration fail.
-        if (statement.kind === "for" && !this.#isProved(statement)) this.#endings.add("failed");
+        if (statement.kind === "for" && !this.#isProved(statement)) this.#earlyExits.add("failed");
         return this.run(statement.body, names, leaves);
       }
       case "send":
@@ -110,16 +110,16 @@ class Rows {
         return this.#send(statement, names);
       case "require":
         read(statement.condition);
-        this.#endings.add("blocked");
+        this.#earlyExits.add("blocked");
         return true;
       case "assert":
         read(statement.condition);
-        this.#endings.add("failed");
+        this.#earlyExits.add("failed");
         return true;
       case "call": {
         const { procedure } = statement;
         read(...statement.arguments);
-        return this.run(procedure.body, passed(procedure.parameters, statement.arguments, names), true);
+        return this.run(procedure.body, bindArguments(procedure.parameters, statement.arguments, names), true);
       }
       case "leave":
         return leaves;
@@ -128,7 +128,7 @@ class Rows {
     }
   }
 
-  #assign(place: Place, value: Expr, names: Names): void {
+  #assign(place: Place, value: Expr, names: KeyBindings): void {
     const access = accessTo(place);
     const writing = { positions: this.#positions(access.steps, names), update: undefined as string | undefined };
     const update = updateOf(access, value);
@@ -139,20 +139,20 @@ class Rows {
     const steps = access.steps.filter((step) => typeof step !== "string");
     // An update's read of its own target is covered by the write, so it is not recorded.
     for (const expr of [...steps, ...(update ? update.operands : [value])]) this.#readings.push({ expr, names });
-    if (canFail(value) || leadsAstray(place)) this.#endings.add("failed");
+    if (canFail(value) || mayNotExist(place)) this.#earlyExits.add("failed");
   }
 
   /** Unordered networks do not record the order of sends. A FIFO channel must be owned by the iteration. */
-  #send({ message, from, to }: Extract<Stmt, { kind: "send" }>, names: Names): boolean {
+  #send({ message, from, to }: Extract<Stmt, { kind: "send" }>, names: KeyBindings): boolean {
     const network = this.#model.networks[message.network];
     if (!network || network.overflow === "drop") return false;
-    if (network.discipline === "synchronous") this.#endings.add("failed");
+    if (network.discipline === "synchronous") this.#earlyExits.add("failed");
     else if (network.capacity !== undefined)
-      this.#endings.add(network.overflow === "block" ? "blocked" : network.overflow === "bound" ? "cut" : "failed");
+      this.#earlyExits.add(network.overflow === "block" ? "blocked" : network.overflow === "bound" ? "cut" : "failed");
     return network.discipline !== "fifo" || this.#positions([from, to], names) !== undefined;
   }
 
-  #positions(steps: Access["steps"], names: Names): string | undefined {
+  #positions(steps: Access["steps"], names: KeyBindings): string | undefined {
     const found = Array.from({ length: this.#nameCount }, (_none, name) =>
       steps.findIndex((step) => typeof step !== "string" && nameOf(step, names) === name),
     );
@@ -168,9 +168,10 @@ class Rows {
       if (!isOwn && !isUpdated) return false;
       own.set(root, isOwn ? first.positions : undefined);
     }
-    if (this.#readings.some(({ expr }) => canFail(expr))) this.#endings.add("failed");
+    if (this.#readings.some(({ expr }) => canFail(expr))) this.#earlyExits.add("failed");
     return (
-      this.#endings.size <= 1 && this.#readings.every(({ expr, names }) => this.#readsApart(expr, names, own, false))
+      this.#earlyExits.size <= 1 &&
+      this.#readings.every(({ expr, names }) => this.#readsAreIndependent(expr, names, own, false))
     );
   }
 
@@ -178,8 +179,13 @@ class Rows {
    * Whether `expr` reads nothing that another iteration writes. Reads of the network or of other actions' guards are
    * assumed to conflict.
    */
-  #readsApart(expr: Expr, names: Names, own: ReadonlyMap<Variable, string | undefined>, past: boolean): boolean {
-    const apart = (part: Expr, inner = names) => this.#readsApart(part, inner, own, past);
+  #readsAreIndependent(
+    expr: Expr,
+    names: KeyBindings,
+    own: ReadonlyMap<Variable, string | undefined>,
+    past: boolean,
+  ): boolean {
+    const apart = (part: Expr, inner = names) => this.#readsAreIndependent(part, inner, own, past);
     switch (expr.kind) {
       case "sent":
       case "enabled":
@@ -187,10 +193,10 @@ class Rows {
         return false;
       case "old":
         // Locals have the same values inside `old`.
-        return this.#readsApart(expr.operand, names, own, true);
+        return this.#readsAreIndependent(expr.operand, names, own, true);
       case "apply": {
         const { define, self } = expr;
-        const inner = passed(define.parameters, expr.arguments, names);
+        const inner = bindArguments(define.parameters, expr.arguments, names);
         const about = self ? nameOf(self, names) : names.get("self");
         if (about === undefined) inner.delete("self");
         else inner.set("self", about);
@@ -215,11 +221,15 @@ class Rows {
   }
 }
 
-const nameOf = (expr: Expr | undefined, names: Names): number | undefined =>
+const nameOf = (expr: Expr | undefined, names: KeyBindings): number | undefined =>
   expr?.kind === "local" ? names.get(expr.local.id) : expr?.kind === "self" ? names.get("self") : undefined;
 
 /** The key bindings inside a call, where each parameter holds its argument. */
-function passed(parameters: readonly Local[], values: readonly Expr[], names: Names): Map<number | "self", number> {
+function bindArguments(
+  parameters: readonly Local[],
+  values: readonly Expr[],
+  names: KeyBindings,
+): Map<number | "self", number> {
   const inner = new Map(names);
   for (const [at, { id }] of parameters.entries()) {
     const name = nameOf(values[at], names);
@@ -235,7 +245,7 @@ function accessTo({ root, path }: Place): Access {
 }
 
 /** Whether the location may not exist: an index past the end of a sequence, or a key outside a map's domain. */
-function leadsAstray({ root, path }: Place): boolean {
+function mayNotExist({ root, path }: Place): boolean {
   let type: Type | undefined = root.variable.type;
   for (const step of path) {
     if (step.kind === "index") {
@@ -255,7 +265,7 @@ function accessOf(expr: Expr): Access | undefined {
   return inner && { root: inner.root, steps: [...inner.steps, expr.kind === "index" ? expr.index : expr.name] };
 }
 
-function isSamePlace(left: Access, right: Access | undefined): boolean {
+function isSameLocation(left: Access, right: Access | undefined): boolean {
   return (
     right !== undefined &&
     left.root === right.root &&
@@ -276,13 +286,13 @@ function updateOf(
   if (isConstant(stored)) return { what: `:= ${constantText(stored)}`, operands: [] };
   if (stored.kind === "builtin" && (stored.name === "insert" || stored.name === "remove")) {
     const [collection, item] = stored.arguments;
-    if (!collection || !item || !isSamePlace(place, accessOf(collection)) || collection.type.kind === "seq")
+    if (!collection || !item || !isSameLocation(place, accessOf(collection)) || collection.type.kind === "seq")
       return undefined;
     return { what: stored.name, operands: [item] };
   }
   if (stored.kind === "arithmetic" && (stored.operator === "+" || stored.operator === "-")) {
     const { left, right, operator } = stored;
-    if (right.type.kind !== "int" || !isSamePlace(place, accessOf(left))) return undefined;
+    if (right.type.kind !== "int" || !isSameLocation(place, accessOf(left))) return undefined;
     const { low, high } = right.type;
     if (low < 0 && high > 0) return undefined;
     return { what: low >= 0 === (operator === "+") ? "up" : "down", operands: [right] };
@@ -291,5 +301,5 @@ function updateOf(
 }
 
 /** Whether there is always something to pick. */
-const alwaysFinds = ({ binders, where }: Extract<Stmt, { kind: "pick" }>): boolean =>
+const alwaysHasChoice = ({ binders, where }: Extract<Stmt, { kind: "pick" }>): boolean =>
   !where && binders.every(({ domain }) => domain.kind === "domain" && cardinality(domain.of) > 0);

@@ -7,7 +7,7 @@ import type { Expr } from "../model/model.ts";
 import { constantText, isConstant } from "../model/type-values.ts";
 
 /** A renaming of members. */
-export type NameOf = (member: string) => string;
+export type Renaming = (member: string) => string;
 
 /**
  * A list of items that refer to members. Each item is stored as a form (its text with placeholders) and the members
@@ -23,7 +23,7 @@ export class Renamable {
    * `texts` has one function per item, which renders it under a renaming. Two items must have the same text only if
    * they are equal.
    */
-  constructor(texts: readonly ((nameOf: NameOf) => string)[]) {
+  constructor(texts: readonly ((renaming: Renaming) => string)[]) {
     const forms = new Map<string, number>();
     const copies = new Map<string, number>();
     const members = texts.map((): string[] => []);
@@ -43,8 +43,8 @@ export class Renamable {
   }
 
   /** The index of each item's image. Undefined if some image is not in the list. */
-  images(nameOf: NameOf): readonly number[] | undefined {
-    const images = this.members.map((own, at) => this.#positions.get(`${this.#forms[at]} ${own.map(nameOf)}`));
+  images(renaming: Renaming): readonly number[] | undefined {
+    const images = this.members.map((own, at) => this.#positions.get(`${this.#forms[at]} ${own.map(renaming)}`));
     return images.every((image) => image !== undefined) ? images : undefined;
   }
 }
@@ -52,13 +52,15 @@ export class Renamable {
 export type RenamableParts = Readonly<Record<"atoms" | "events" | "fairness", Renamable>>;
 
 export const renamableParts = ({ atoms, events, fairness }: Behaviours): RenamableParts => ({
-  atoms: new Renamable(atoms.map((atom, at) => (nameOf) => atomText(atom, nameOf, at))),
-  events: new Renamable(events.map((patterns) => (nameOf) => patternsText(patterns, nameOf))),
-  fairness: new Renamable(fairness.map((one) => (nameOf) => `${one.strength} ${patternsText(one.patterns, nameOf)}`)),
+  atoms: new Renamable(atoms.map((atom, at) => (renaming) => atomText(atom, renaming, at))),
+  events: new Renamable(events.map((patterns) => (renaming) => patternsText(patterns, renaming))),
+  fairness: new Renamable(
+    fairness.map((one) => (renaming) => `${one.strength} ${patternsText(one.patterns, renaming)}`),
+  ),
 });
 
 /** The swaps of adjacent members, which generate all permutations of `members`. */
-export const transpositions = (members: readonly string[]): readonly NameOf[] =>
+export const transpositions = (members: readonly string[]): readonly Renaming[] =>
   members.slice(1).map((one, at) => (name) => (name === one ? members[at]! : name === members[at] ? one : name));
 
 /** Whether `atom` is an instance of an expanded quantifier, so that a renaming applies to its arguments. */
@@ -66,16 +68,16 @@ export function isInstance(atom: Expr): atom is Extract<Expr, { kind: "apply" }>
   return atom.kind === "apply" && [...atom.arguments, ...(atom.self ? [atom.self] : [])].every(isConstant);
 }
 
-function atomText(atom: Expr, nameOf: NameOf, at: number): string {
+function atomText(atom: Expr, renaming: Renaming, at: number): string {
   if (!isInstance(atom)) return `plain ${at}`;
   const values = [...(atom.self ? [atom.self] : []), ...atom.arguments];
-  return `${atom.define.id} ${values.map((value) => constantText(value, nameOf)).join(" ")}`;
+  return `${atom.define.id} ${values.map((value) => constantText(value, renaming)).join(" ")}`;
 }
 
-function patternsText(patterns: readonly StepPattern[], nameOf: NameOf): string {
+function patternsText(patterns: readonly StepPattern[], renaming: Renaming): string {
   const texts = patterns.map(({ action, self, where }) => {
-    const values = where.map(({ local, value }) => `${local.id}=${constantText(value, nameOf)}`);
-    return `${action.id} ${self === undefined ? "" : nameOf(self)} ${values.join(" ")}`;
+    const values = where.map(({ local, value }) => `${local.id}=${constantText(value, renaming)}`);
+    return `${action.id} ${self === undefined ? "" : renaming(self)} ${values.join(" ")}`;
   });
   return texts.join(";");
 }

@@ -17,30 +17,30 @@ import { iterationsCommute, type Loop, roundCommutes } from "./independence.ts";
 export type OrderProof = "text" | "all" | "some";
 
 /** The largest number of iterations for which all orders (120) are compared. */
-export const mostComparedRows = 5;
-const mostOrders = 120;
-const fewWays = 100;
+export const maxComparedIterations = 5;
+const maxOrders = 120;
+const freeForgeries = 100;
 
 const factorial = (count: number): number =>
   count > 10 ? Number.POSITIVE_INFINITY : count <= 1 ? 1 : count * factorial(count - 1);
 
-interface Known {
+interface OrderInfo {
   readonly proof: OrderProof;
   /** How many times the loop runs per execution in order to compare orders, including nested loops. */
   readonly orders: number;
 }
 
-const knownLoops = new WeakMap<Loop, Known>();
+const knownLoops = new WeakMap<Loop, OrderInfo>();
 const knownRounds = new WeakMap<Action, OrderProof>();
 
-export const proofOfLoop = (loop: Loop, model: Model): OrderProof => knownOf(loop, model).proof;
+export const proofOfLoop = (loop: Loop, model: Model): OrderProof => orderInfoOf(loop, model).proof;
 
-function knownOf(loop: Loop, model: Model): Known {
+function orderInfoOf(loop: Loop, model: Model): OrderInfo {
   let known = knownLoops.get(loop);
   if (!known) {
     known = prove(
       !loop.unordered || iterationsCommute(loop, model, (inner) => proofOfLoop(inner, model) === "text"),
-      mostRows(loop),
+      maxIterations(loop),
       ordersIn(loop.body, model),
     );
     knownLoops.set(loop, known);
@@ -54,7 +54,7 @@ export function proofOfRound(action: Action, model: Model): OrderProof {
   if (!known) {
     const rounds = action.rounds ?? [];
     const members = new Set(rounds.flatMap(({ process }) => process.members));
-    const inner = Math.max(1, ...rounds.map(({ body }) => ordersIn(body, model))) * waysToForge(rounds, model);
+    const inner = Math.max(1, ...rounds.map(({ body }) => ordersIn(body, model))) * forgeryCostFactor(rounds, model);
     known = prove(
       roundCommutes(rounds, model, (loop) => proofOfLoop(loop, model) === "text"),
       members.size,
@@ -69,34 +69,34 @@ export function proofOfRound(action: Action, model: Model): OrderProof {
  * The cost factor for Byzantine senders: each order runs once for every combination of forged messages. A small number
  * of combinations is not counted; with many, comparing 120 orders would take too long.
  */
-function waysToForge(rounds: readonly RoundHandler[], { byzantine }: Model): number {
-  const ways = rounds.reduce((product, { process, reads }) => {
+function forgeryCostFactor(rounds: readonly RoundHandler[], { byzantine }: Model): number {
+  const combinations = rounds.reduce((product, { process, reads }) => {
     const forged = reads.filter((message) => byzantine?.forges.includes(message));
     const contents = forged.map(({ fields }) => 1 + fields.reduce((all, { type }) => all * cardinality(type), 1));
     return product * contents.reduce((all, each) => all * each, 1) ** process.members.length;
   }, 1);
-  return Math.max(1, ways / fewWays);
+  return Math.max(1, combinations / freeForgeries);
 }
 
-function prove(byText: boolean, rows: number, inner: number): Known {
-  if (byText || rows <= 1) return { proof: "text", orders: inner };
-  const orders = factorial(rows) * inner;
-  return orders <= mostOrders ? { proof: "all", orders } : { proof: "some", orders: 2 * inner };
+function prove(isProved: boolean, iterations: number, inner: number): OrderInfo {
+  if (isProved || iterations <= 1) return { proof: "text", orders: inner };
+  const orders = factorial(iterations) * inner;
+  return orders <= maxOrders ? { proof: "all", orders } : { proof: "some", orders: 2 * inner };
 }
 
-function mostRows({ binders }: Loop): number {
+function maxIterations({ binders }: Loop): number {
   return binders.reduce((product, { domain: { type }, local }) => {
-    const most = type.kind === "seq" || type.kind === "bag" || type.kind === "set" ? type.max : undefined;
+    const capacity = type.kind === "seq" || type.kind === "bag" || type.kind === "set" ? type.max : undefined;
     const items = type.kind === "seq" || type.kind === "bag" ? Number.POSITIVE_INFINITY : cardinality(local.type);
     // `0 * Infinity` is NaN, which should count as 0.
-    return product * Math.min(most ?? Number.POSITIVE_INFINITY, items) || 0;
+    return product * Math.min(capacity ?? Number.POSITIVE_INFINITY, items) || 0;
   }, 1);
 }
 
 function ordersIn(block: readonly Stmt[], model: Model): number {
   const each = block.flatMap((statement) =>
     statement.kind === "for"
-      ? [knownOf(statement, model).orders]
+      ? [orderInfoOf(statement, model).orders]
       : blocksOf(statement).map((inner) => ordersIn(inner, model)),
   );
   return Math.max(1, ...each);
@@ -109,12 +109,12 @@ export interface NamedOrder {
   readonly span: Span;
 }
 
-export const nameOfLoop = ({ binders }: Loop): string =>
+export const describeLoop = ({ binders }: Loop): string =>
   `the loop over ${binders.map(({ domain }) => spanText(domain.span)).join(", ")}`;
 
 /** Describes the loop or round if it runs in name order, and returns undefined otherwise. */
 export function namedOrderOf(part: Loop | Action, model: Model): NamedOrder | undefined {
   const { span } = part;
-  if (part.kind === "for") return proofOfLoop(part, model) === "some" ? { what: nameOfLoop(part), span } : undefined;
+  if (part.kind === "for") return proofOfLoop(part, model) === "some" ? { what: describeLoop(part), span } : undefined;
   return part.rounds && proofOfRound(part, model) === "some" ? { what: "the round", span } : undefined;
 }

@@ -111,17 +111,17 @@ const stepParts = (model: Model): readonly Part[] => [
 
 /** The loops and rounds that run in name order although their members are unordered. */
 export function namedOrders(model: Model): readonly NamedOrder[] {
-  return [...reachableFrom(model.actions)].flatMap((node) => rowsIn(node, model) ?? []);
+  return [...reachableFrom(model.actions)].flatMap((node) => namedOrderIn(node, model) ?? []);
 }
 
 const isLoop = (node: object): node is Loop => "binders" in node && "unordered" in node;
 const isAction = (node: object): node is Action => "rounds" in node && "parameters" in node;
 
-const rowsIn = (node: object, model: Model): NamedOrder | undefined =>
+const namedOrderIn = (node: object, model: Model): NamedOrder | undefined =>
   isLoop(node) || isAction(node) ? namedOrderOf(node, model) : undefined;
 
 /** Whether a loop or round iterates over some of `members` in name order. */
-function goesThrough(node: ModelNode, members: readonly string[]): boolean {
+function iteratesOver(node: ModelNode, members: readonly string[]): boolean {
   if (!isAction(node)) return bindsUnordered(node, members);
   return (node.rounds ?? []).some(({ process }) => process.members.some((one) => members.includes(one)));
 }
@@ -139,9 +139,9 @@ export function asymmetryOf(
         return { type: name, reason: `${part.name} refers to ${String(node.name)} by name`, span };
       if (node.kind === "sequenceOf" && bindsUnordered(node, members))
         return { type: name, reason: `${part.name} builds a sequence from a set of members`, span };
-      const rows = part.steps && rowsIn(node, part.steps);
-      if (rows && goesThrough(node, members))
-        return { type: name, reason: `${rows.what} in ${part.name} runs in name order`, span };
+      const namedOrder = part.steps && namedOrderIn(node, part.steps);
+      if (namedOrder && iteratesOver(node, members))
+        return { type: name, reason: `${namedOrder.what} in ${part.name} runs in name order`, span };
     }
   }
   return undefined;

@@ -25,7 +25,7 @@ import { bool, integer, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { bindHidden, codeScope, declareLocal, type Scope } from "../names/scope.ts";
-import { block, moveControl } from "./statements.ts";
+import { block, setProgramCounter } from "./statements.ts";
 
 interface CodeActions {
   readonly actions: readonly ActionDraft[];
@@ -44,9 +44,9 @@ export function codeActions(context: Context, declared: Declared): CodeActions {
   const sends = (message: Message) => void sent.add(message);
   // Handlers that run in the same step keep their declaration order, which in a variant differs from their source
   // order.
-  const placeOf = ({ node }: Declared["code"][number]) =>
+  const sortKey = ({ node }: Declared["code"][number]) =>
     node.kind === "handler" && node.event.kind !== "message" ? 0 : node.span.start;
-  const inOrder = declared.code.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const inOrder = declared.code.toSorted((a, b) => sortKey(a) - sortKey(b));
   for (const { node, kind } of inOrder) {
     if (node.kind === "action") actions.push(lowerAction(context, names, node, kind, sends));
     else if (node.kind === "task") actions.push(...lowerTask(context, names, node, kind, sends));
@@ -129,22 +129,22 @@ function lowerTask(
       type,
       span: step.span,
     };
-    const stands: Expr = { kind: "is", operand: read, caseIndex: at, type: bool, span: step.span };
+    const isAtStep: Expr = { kind: "is", operand: read, caseIndex: at, type: bool, span: step.span };
     const guard = step.guard && condition(context, scope, step.guard);
     const body = [
       ...block(context, { control, sends }, scope, step.body),
-      moveControl(control, at + 1, scope, step.span),
+      setProgramCounter(control, at + 1, scope, step.span),
     ];
     const conditions = [
       ...processConditions(names, kind, step.span),
-      { condition: stands, blocked: `${node.name.text} is not at ${step.name.text}` },
+      { condition: isAtStep, blocked: `${node.name.text} is not at ${step.name.text}` },
     ];
     return draft(step.name.text, "step", step.span, { body, process: kind, guard, conditions });
   });
 }
 
 /** Creates the scope of a handler, which binds `msg` and the sender's name. */
-function receiving(
+function handlerScope(
   context: Context,
   names: Names,
   node: HandlerDeclaration,
@@ -186,7 +186,7 @@ function lowerHandler(
       expected: message.to.kinds.map((one) => one.name).join(" or "),
     });
   }
-  const { scope, receives } = receiving(context, names, node, kind, message);
+  const { scope, receives } = handlerScope(context, names, node, kind, message);
   const guard = node.guard && condition(context, scope, node.guard);
   const bound = node.bound && condition(context, scope, node.bound);
   const body = block(context, { sends }, scope, node.body);

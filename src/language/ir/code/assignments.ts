@@ -223,9 +223,11 @@ export function resetTimer(
     const none: Expr = { kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span: node.span };
     return [{ kind: "assign", place, value: none, span: node.span }];
   }
-  const most = variable.type.item;
-  const raw = node.at ? typed(context, scope, node.at, most, "the timer's duration") : literalOf(most.high, node.span);
-  const ticks = coerce(context, raw, most, "the timer's duration", includes(most, raw.type));
+  const tickRange = variable.type.item;
+  const raw = node.at
+    ? typed(context, scope, node.at, tickRange, "the timer's duration")
+    : literalOf(tickRange.high, node.span);
+  const ticks = coerce(context, raw, tickRange, "the timer's duration", includes(tickRange, raw.type));
   return [
     {
       kind: "assign",

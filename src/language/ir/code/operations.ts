@@ -36,9 +36,11 @@ export function operation(
     return [];
   }
   // Invocations and responses affect only ghosts, so they may read anything.
-  const ghostly: Scope = { ...scope, reads: "everything", ghosts: true };
+  const ghostScope: Scope = { ...scope, reads: "everything", ghosts: true };
   const values =
-    node.kind === "invoke" ? callOf(context, ghostly, node, entry) : answersOf(context, ghostly, node.value, entry);
+    node.kind === "invoke"
+      ? callOf(context, ghostScope, node, entry)
+      : responsesOf(context, ghostScope, node.value, entry);
   if (!values) return [];
   const event = { kind, client, values };
   const isOpen = readFor(pending, client, span);
@@ -58,14 +60,14 @@ function callOf(
   context: Context,
   scope: Scope,
   node: Extract<Statement, { kind: "invoke" }>,
-  { history: { object }, call, offered }: HistoryEntry,
+  { history: { object }, call, operationNames }: HistoryEntry,
 ): ClientEvent["values"] | undefined {
   const { text } = node.operation;
   const caseIndex = object.operations.findIndex(({ name }) => name === text);
   const found = object.operations[caseIndex];
   if (!found) {
     context.report("unknown-name", node.operation.span, `${object.name} has no operation \`${text}\``, {
-      expected: offered.join(", "),
+      expected: operationNames.join(", "),
     });
     return undefined;
   }
@@ -85,7 +87,7 @@ function callOf(
 /**
  * `respond` does not name its operation, so the value is lowered once for each operation whose result type it matches.
  */
-function answersOf(
+function responsesOf(
   context: Context,
   scope: Scope,
   node: Expression | undefined,
@@ -93,20 +95,20 @@ function answersOf(
 ): ClientEvent["values"] {
   if (!node) return [];
   const { operations } = history.object;
-  const mistakes: Diagnostic[][] = [];
-  const answers = operations.flatMap((one) => {
+  const failures: Diagnostic[][] = [];
+  const responses = operations.flatMap((one) => {
     if (!one.result) return [];
     const before = context.diagnostics.length;
     const value = typed(context, scope, node, one.result.type, "the response");
     if (context.diagnostics.length === before) return [{ operation: one, value }];
-    mistakes.push(context.diagnostics.slice(before));
-    context.takeBack(before);
+    failures.push(context.diagnostics.slice(before));
+    context.rollBack(before);
     return [];
   });
   // A definition is type-checked only on first use, so its errors must be reported now.
   const isElsewhere = ({ span }: Diagnostic) =>
     span?.source !== node.span.source || span.start < node.span.start || span.end > node.span.end;
-  context.diagnostics.push(...(answers.length > 0 ? mistakes.flat().filter(isElsewhere) : (mistakes[0] ?? [])));
-  if (answers.length + mistakes.length === 0) expression(context, scope, node);
-  return answers;
+  context.diagnostics.push(...(responses.length > 0 ? failures.flat().filter(isElsewhere) : (failures[0] ?? [])));
+  if (responses.length + failures.length === 0) expression(context, scope, node);
+  return responses;
 }

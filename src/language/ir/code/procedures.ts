@@ -9,13 +9,13 @@ import type { Context } from "../names/context.ts";
 import type { Names, ProcedureEntry } from "../names/names.ts";
 import { codeScope, declareLocal } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
-import { block, type CodeKind } from "./statements.ts";
+import { type BlockContext, block } from "./statements.ts";
 
 export function elaborateProcedure(
   context: Context,
   names: Names,
   entry: ProcedureEntry,
-  code: CodeKind,
+  code: BlockContext,
   span: Span,
 ): Procedure | undefined {
   const { node } = entry;

@@ -24,7 +24,7 @@ import { operation } from "./operations.ts";
 import { elaborateProcedure } from "./procedures.ts";
 
 /** The context that a block appears in, which determines the statements it may use. */
-export interface CodeKind {
+export interface BlockContext {
   /** In a task step, the task's program counter, which `goto` assigns. */
   readonly control?: Variable;
   /** In an object's operation, the variable that receives the `return` value. */
@@ -33,11 +33,11 @@ export interface CodeKind {
   readonly sends?: (message: Message) => void;
 }
 
-export function block(context: Context, code: CodeKind, scope: Scope, node: Block): Stmt[] {
+export function block(context: Context, code: BlockContext, scope: Scope, node: Block): Stmt[] {
   return list(context, code, scope, node.statements, 0);
 }
 
-function list(context: Context, code: CodeKind, scope: Scope, nodes: readonly Statement[], from: number): Stmt[] {
+function list(context: Context, code: BlockContext, scope: Scope, nodes: readonly Statement[], from: number): Stmt[] {
   const result: Stmt[] = [];
   let inner = scope;
   for (let at = from; at < nodes.length; at++) {
@@ -86,7 +86,7 @@ function declaration(
   };
 }
 
-function statement(context: Context, code: CodeKind, scope: Scope, node: Statement): Stmt[] {
+function statement(context: Context, code: BlockContext, scope: Scope, node: Statement): Stmt[] {
   const { span } = node;
   switch (node.kind) {
     case "assign":
@@ -158,7 +158,7 @@ function statement(context: Context, code: CodeKind, scope: Scope, node: Stateme
   }
 }
 
-function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "call" }>): Stmt[] {
+function call(context: Context, code: BlockContext, scope: Scope, node: Extract<Statement, { kind: "call" }>): Stmt[] {
   const { call: target, span } = node;
   if (target.kind !== "call" || target.callee.kind !== "name") {
     context.report("statement-expected", span, "expected a statement, found an expression", {
@@ -195,7 +195,7 @@ function call(context: Context, code: CodeKind, scope: Scope, node: Extract<Stat
 
 type Sending = Extract<Statement, { kind: "send" | "broadcast" | "reply" }>;
 
-function send(context: Context, code: CodeKind, scope: Scope, node: Sending, message: Message, to: Expr): Stmt[] {
+function send(context: Context, code: BlockContext, scope: Scope, node: Sending, message: Message, to: Expr): Stmt[] {
   const { span } = node;
   const { self } = scope;
   if (!self) {
@@ -215,7 +215,7 @@ function send(context: Context, code: CodeKind, scope: Scope, node: Sending, mes
 /** Sends to the given receivers, or by default to all possible receivers except the sender. */
 function broadcast(
   context: Context,
-  code: CodeKind,
+  code: BlockContext,
   scope: Scope,
   node: Extract<Statement, { kind: "broadcast" }>,
 ): Stmt[] {
@@ -239,7 +239,12 @@ function broadcast(
   });
 }
 
-function reply(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "reply" }>): Stmt[] {
+function reply(
+  context: Context,
+  code: BlockContext,
+  scope: Scope,
+  node: Extract<Statement, { kind: "reply" }>,
+): Stmt[] {
   const message = findMessage(context, scope, node.message);
   if (!message) return [];
   const { sender } = scope;
@@ -269,7 +274,7 @@ function reply(context: Context, code: CodeKind, scope: Scope, node: Extract<Sta
 
 function goto(
   context: Context,
-  code: CodeKind,
+  code: BlockContext,
   scope: Scope,
   node: Extract<Statement, { kind: "stop" | "goto" }>,
 ): Stmt[] {
@@ -286,11 +291,11 @@ function goto(
     });
     return [];
   }
-  return [moveControl(control, caseIndex, scope, node.span), { kind: "leave", span: node.span }];
+  return [setProgramCounter(control, caseIndex, scope, node.span), { kind: "leave", span: node.span }];
 }
 
 /** Sets the program counter of the current process's task to the step `caseIndex`. */
-export function moveControl(control: Variable, caseIndex: number, scope: Scope, span: Stmt["span"]): Stmt {
+export function setProgramCounter(control: Variable, caseIndex: number, scope: Scope, span: Stmt["span"]): Stmt {
   const kinds = scope.self ? [scope.self] : [];
   const owner: Expr = { kind: "self", type: { kind: "process", kinds }, span };
   const value: Expr = { kind: "construct", caseIndex, arguments: [], type: control.type, span };
@@ -302,7 +307,12 @@ export function moveControl(control: Variable, caseIndex: number, scope: Scope, 
   };
 }
 
-function leave(context: Context, code: CodeKind, scope: Scope, node: Extract<Statement, { kind: "return" }>): Stmt[] {
+function leave(
+  context: Context,
+  code: BlockContext,
+  scope: Scope,
+  node: Extract<Statement, { kind: "return" }>,
+): Stmt[] {
   const { result } = code;
   if (node.value && result) {
     const value = expression(context, scope, node.value, result.type);

@@ -6,10 +6,10 @@ import type { ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { constantSize, resolveFields } from "../names/type-nodes.ts";
-import { declaredTwice } from "../program/reporter.ts";
+import { reportDuplicate } from "../program/reporter.ts";
 
 /** The default number of in-flight messages that a network can hold. */
-const standardCapacity = 8;
+const defaultCapacity = 8;
 
 /** Declares the networks and messages of `unit`, and assigns each message to a network. */
 export function declareMessages(context: Context, unit: Unit, names: Names): void {
@@ -20,7 +20,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
     names.networks.push({
       id: 0,
       discipline: "unordered",
-      capacity: standardCapacity,
+      capacity: defaultCapacity,
       each: false,
       overflow: "error",
       slack: 0,
@@ -55,7 +55,8 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
       context.report("network-carries", node.span, `no network carries \`${node.name.text}\``, {
         hint: "add it to a `carries` list, or declare a network without one",
       });
-    if (names.messages.has(node.name.text)) declaredTwice(context, node.name, names.messages.get(node.name.text)?.span);
+    if (names.messages.has(node.name.text))
+      reportDuplicate(context, node.name, names.messages.get(node.name.text)?.span);
     names.messages.set(
       node.name.text,
       message(context, handlers.get(node.name.text) ?? new Set(), names, node, Math.max(0, at)),
@@ -102,7 +103,7 @@ function network(context: Context, names: Names, node: NetworkDeclaration): Netw
   return {
     id: names.networks.length,
     discipline: node.discipline,
-    capacity: capacity ?? (unlimited ? undefined : standardCapacity),
+    capacity: capacity ?? (unlimited ? undefined : defaultCapacity),
     each: node.each,
     overflow: node.overflow ?? "error",
     slack: 0,
@@ -137,8 +138,8 @@ function message(
     kind: "process",
     kinds: everyone.kinds.filter((kind) => handlers.has(kind.name)),
   };
-  const ends = (given: readonly Name[], standard: ProcessType): ProcessType => {
-    if (given.length === 0) return standard;
+  const ends = (given: readonly Name[], fallback: ProcessType): ProcessType => {
+    if (given.length === 0) return fallback;
     const kinds = given.flatMap((name) => {
       const kind = names.kinds.get(name.text);
       if (kind) return [kind];

@@ -24,10 +24,10 @@ import type { Context } from "../names/context.ts";
 import { Names } from "../names/names.ts";
 import { constantRange, resolveType } from "../names/type-nodes.ts";
 import { collidingName, redefinableBuiltins } from "../program/legacy.ts";
-import { declaredTwice } from "../program/reporter.ts";
+import { reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { declareMessages } from "./declare-messages.ts";
-import { reportHidden } from "./hidden-names.ts";
+import { reportShadowedNames } from "./hidden-names.ts";
 import { checkParameterTypes, declareParameters } from "./parameters.ts";
 
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
@@ -44,7 +44,7 @@ export interface Declared {
 }
 
 /** Types and process types from another model that replace the declarations with these names. */
-export interface Given {
+export interface TypeSubstitution {
   readonly types: ReadonlyMap<string, Type>;
   /** Each with the location of the mapping that binds it. */
   readonly kinds: ReadonlyMap<string, { readonly kind: ProcessKind; readonly span: Span }>;
@@ -55,7 +55,7 @@ export function declare(
   context: Context,
   unit: Unit,
   settings: Settings,
-  given: Given = { types: new Map(), kinds: new Map() },
+  given: TypeSubstitution = { types: new Map(), kinds: new Map() },
 ): Declared {
   const names = new Names(unit.name.text);
   for (const fault of settings.faults.keys()) names.faults.add(fault);
@@ -82,9 +82,9 @@ export function declare(
     }
   }
   for (const { node, kind } of code) declareCode(context, names, node, kind);
-  reportRepeatedSteps(context, unit, code);
+  reportDuplicateSteps(context, unit, code);
   declareMessages(context, unit, names);
-  reportHidden(context, unit, names);
+  reportShadowedNames(context, unit, names);
   return { names, variables, processes, code, structured };
 }
 
@@ -92,7 +92,7 @@ const isCode = (node: { readonly kind: string }): node is CodeDeclaration =>
   ["handler", "action", "task", "procedure", "define"].includes(node.kind);
 
 /** Reports duplicate action, task, step and scenario names. Each must be unique in its process or at the top level. */
-function reportRepeatedSteps(
+function reportDuplicateSteps(
   context: Context,
   unit: Unit,
   code: readonly { readonly node: CodeDeclaration; readonly kind?: ProcessKind }[],
@@ -101,7 +101,7 @@ function reportRepeatedSteps(
   const claim = (owner: string, name: Name) => {
     const key = `${owner} ${name.text}`;
     const first = seen.get(key);
-    if (first) declaredTwice(context, name, first);
+    if (first) reportDuplicate(context, name, first);
     else seen.set(key, name.span);
   };
   for (const { node, kind } of code) {
@@ -122,7 +122,7 @@ function declareProcesses(
   context: Context,
   unit: Unit,
   names: Names,
-  given: Given,
+  given: TypeSubstitution,
 ): { node: ProcessDeclaration; kind: ProcessKind }[] {
   const result: { node: ProcessDeclaration; kind: ProcessKind }[] = [];
   for (const node of unit.declarations) {
@@ -150,7 +150,7 @@ function declareProcesses(
       single: !node.range,
       firstIndex: range?.low ?? 0,
     };
-    if (names.kinds.has(node.name.text)) declaredTwice(context, node.name);
+    if (names.kinds.has(node.name.text)) reportDuplicate(context, node.name);
     names.kinds.set(node.name.text, kind);
     context.listener?.typed(node.alias.span, { kind: "process", kinds: [kind] });
     names.fields.set(kind, new Map());
@@ -180,7 +180,7 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
   for (const node of unit.declarations) {
     if (node.kind !== "type") continue;
     const { text } = node.name;
-    if (nodes.has(text) || names.kinds.has(text)) declaredTwice(context, node.name, nodes.get(text)?.name.span);
+    if (nodes.has(text) || names.kinds.has(text)) reportDuplicate(context, node.name, nodes.get(text)?.name.span);
     if (["Set", "Map", "Seq", "Bag", "Option", "Bool", "Int"].includes(text))
       context.report("duplicate-name", node.name.span, `\`${text}\` is a built-in type`);
     nodes.set(text, node);
@@ -201,7 +201,7 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
     const node = nodes.get(name.text);
     if (!chosen && !node) return undefined;
     names.types.set(name.text, "busy");
-    if (chosen) enter(names, chosen);
+    if (chosen) declareSubstitutedType(names, chosen);
     const type =
       chosen ??
       (node?.definition ? resolveType(context, names, node.definition, name.text) : abstractType(names, name.text));
@@ -219,7 +219,7 @@ function declareTypes(context: Context, unit: Unit, names: Names, given: Readonl
 }
 
 /** Declares the members and cases of a substituted type under their original names. */
-function enter(names: Names, type: Type): void {
+function declareSubstitutedType(names: Names, type: Type): void {
   names.borrowed.add(type);
   if (type.kind === "symmetric") for (const member of type.members) names.members.set(member, type);
   if (type.kind !== "variant") return;
@@ -250,7 +250,7 @@ export function declareField(
 ): MutableVariable {
   const { text } = node.name;
   if (kind ? names.fieldOf(kind, text) || names.isTaken(text, undefined) : names.isTaken(text, undefined))
-    declaredTwice(context, node.name);
+    reportDuplicate(context, node.name);
   if (!kind && node.storage !== "state" && node.storage !== "ghost") {
     context.report("field-storage", node.span, `a \`${node.storage}\` field must be declared in a process`, {
       expected: "`state` or `ghost` at the top level",
@@ -296,7 +296,7 @@ function declareCode(context: Context, names: Names, node: CodeDeclaration, kind
   if (node.kind === "procedure") {
     const table = names.procedures.get(kind) ?? new Map();
     names.procedures.set(kind, table);
-    if (table.has(node.name.text)) declaredTwice(context, node.name);
+    if (table.has(node.name.text)) reportDuplicate(context, node.name);
     table.set(node.name.text, { node, process: kind, state: "new" });
   }
 }
@@ -305,7 +305,7 @@ function declareDefine(context: Context, names: Names, node: DefineDeclaration, 
   const { text } = node.name;
   const table = (kind && names.processDefines.get(kind)) ?? names.defines;
   if (table.has(text) || names.fieldOf(kind, text) || names.isTaken(text, undefined))
-    declaredTwice(context, node.name, table.get(text)?.node.name.span);
+    reportDuplicate(context, node.name, table.get(text)?.node.name.span);
   if (redefinableBuiltins.has(text))
     context.deprecate(collidingName(node.name, `\`${text}\` shadows a built-in function`));
   else if (builtinNames.has(text))

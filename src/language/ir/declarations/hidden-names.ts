@@ -7,28 +7,29 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { collidingName } from "../program/legacy.ts";
 
-interface Claim {
+interface ValueName {
   readonly name: Name;
   readonly what: string;
 }
 
 /** The value names that `declarations` introduce: those that can appear alone in an expression. */
-function claimsOf(declarations: readonly Declaration[], owner?: string): readonly Claim[] {
-  return declarations.flatMap((node): readonly Claim[] => {
+function valueNamesOf(declarations: readonly Declaration[], owner?: string): readonly ValueName[] {
+  return declarations.flatMap((node): readonly ValueName[] => {
     if (node.kind === "param") return [{ name: node.name, what: "a parameter" }];
     if (node.kind === "define") return [{ name: node.name, what: "a definition" }];
     if (node.kind === "field") return [{ name: node.name, what: owner ? `a field of ${owner}` : "a variable" }];
-    return node.kind === "process" ? claimsOf(node.body, node.name.text) : [];
+    return node.kind === "process" ? valueNamesOf(node.body, node.name.text) : [];
   });
 }
 
 /** Reports the collisions. Call it after all declarations of `unit` have been entered in `names`. */
-export function reportHidden(context: Context, unit: Unit, names: Names): void {
-  const report = (name: Name, what: string, hidden: string) =>
-    context.deprecate(collidingName(name, `\`${name.text}\` is both ${what} and ${hidden}`));
-  for (const { name, what } of claimsOf(unit.declarations)) {
-    const hidden = names.constructed(name.text) ?? (what === "a parameter" ? names.memberOf(name.text) : undefined);
-    if (hidden !== undefined) report(name, what, hidden);
+export function reportShadowedNames(context: Context, unit: Unit, names: Names): void {
+  const report = (name: Name, what: string, shadowed: string) =>
+    context.deprecate(collidingName(name, `\`${name.text}\` is both ${what} and ${shadowed}`));
+  for (const { name, what } of valueNamesOf(unit.declarations)) {
+    const shadowed =
+      names.describeShadowed(name.text) ?? (what === "a parameter" ? names.memberOf(name.text) : undefined);
+    if (shadowed !== undefined) report(name, what, shadowed);
   }
   for (const node of unit.declarations) {
     if (node.kind !== "process") continue;
@@ -39,7 +40,7 @@ export function reportHidden(context: Context, unit: Unit, names: Names): void {
   }
   for (const node of unit.declarations) {
     if (node.kind !== "type" && node.kind !== "process") continue;
-    const hidden = names.caseOf(node.name.text);
-    if (hidden !== undefined) report(node.name, node.kind === "type" ? "a type" : "a process", hidden);
+    const shadowed = names.caseOf(node.name.text);
+    if (shadowed !== undefined) report(node.name, node.kind === "type" ? "a type" : "a process", shadowed);
   }
 }

@@ -25,9 +25,9 @@ export function orderParameters(
   const visit = (node: ParamDeclaration): void => {
     const start = path.indexOf(node);
     if (start >= 0) {
-      const circle = path.slice(start);
-      if (!circle.some((other) => circular.has(other))) tellCircle(context, node, circle);
-      for (const other of circle) circular.add(other);
+      const cycle = path.slice(start);
+      if (!cycle.some((other) => circular.has(other))) reportCycle(context, node, cycle);
+      for (const other of cycle) circular.add(other);
       return;
     }
     if (visited.has(node)) return;
@@ -45,8 +45,8 @@ export function orderParameters(
   return { nodes, circular };
 }
 
-function tellCircle(context: Context, { name }: ParamDeclaration, circle: readonly ParamDeclaration[]): void {
-  const others = circle.slice(1);
+function reportCycle(context: Context, { name }: ParamDeclaration, cycle: readonly ParamDeclaration[]): void {
+  const others = cycle.slice(1);
   context.report("recursion", name.span, `the parameter \`${name.text}\` depends on itself`, {
     hint: "break the cycle by giving one of these parameters an independent value",
     related: others.map((other) => ({ span: other.name.span, message: `through \`${other.name.text}\`` })),

@@ -10,7 +10,7 @@ import { propertyScope, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { evaluateConstant } from "../program/constants.ts";
-import { declaredTwice } from "../program/reporter.ts";
+import { reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { orderParameters } from "./parameter-order.ts";
 
@@ -22,7 +22,7 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
   const seen = new Map<string, Span>();
   const declared = unit.declarations.filter((node) => node.kind === "param");
   for (const { name } of declared) {
-    if (seen.has(name.text)) declaredTwice(context, name, seen.get(name.text));
+    if (seen.has(name.text)) reportDuplicate(context, name, seen.get(name.text));
     seen.set(name.text, name.span);
   }
   const ordered = orderParameters(context, declared, (name) => settings.parameters.get(name));
@@ -33,30 +33,31 @@ export function declareParameters(context: Context, unit: Unit, settings: Settin
       names.constants.set(text, 1);
       continue;
     }
-    const standard = evaluateConstant(node.value, names);
+    const defaultValue = evaluateConstant(node.value, names);
     const override = settings.parameters.get(text);
-    const value = override ? evaluateConstant(override, names) : standard;
+    const value = override ? evaluateConstant(override, names) : defaultValue;
     if (value !== undefined) {
       names.constants.set(text, value);
       context.listener?.constant(node.name, value);
     }
-    if (value === undefined || standard === undefined) structured.push(override ? { ...node, value: override } : node);
-    if (override && standard !== undefined && typeof value !== typeof standard) {
+    if (value === undefined || defaultValue === undefined)
+      structured.push(override ? { ...node, value: override } : node);
+    if (override && defaultValue !== undefined && typeof value !== typeof defaultValue) {
       context.report(
         "parameter-range",
         override.span,
-        `the parameter \`${text}\` must be ${typeof standard === "number" ? "an integer" : "True or False"}`,
+        `the parameter \`${text}\` must be ${typeof defaultValue === "number" ? "an integer" : "True or False"}`,
         {
-          expected: `a value of the same type as its default, ${shownConstant(standard)}`,
+          expected: `a value of the same type as its default, ${formatConstant(defaultValue)}`,
         },
       );
-      names.constants.set(text, standard);
+      names.constants.set(text, defaultValue);
     }
   }
   return structured.filter((node) => !names.constants.has(node.name.text));
 }
 
-const shownConstant = (value: number | boolean): string =>
+const formatConstant = (value: number | boolean): string =>
   typeof value === "boolean" ? (value ? "True" : "False") : String(value);
 
 /** Checks each parameter's value, whether default or overridden, against its declared type. */
@@ -74,7 +75,7 @@ export function checkParameterTypes(context: Context, unit: Unit, names: Names):
       context.report(
         "parameter-range",
         node.span,
-        `the parameter \`${node.name.text}\` cannot be ${shownConstant(value)}`,
+        `the parameter \`${node.name.text}\` cannot be ${formatConstant(value)}`,
         { expected: showType(type) },
       );
     }
@@ -110,7 +111,7 @@ export function shownParameters(unit: Unit, names: Names, settings: Settings): P
     const shown =
       constant === undefined
         ? spanText((settings.parameters.get(name) ?? node.value).span).replace(/\s+/g, " ")
-        : shownConstant(constant);
+        : formatConstant(constant);
     return [{ name, shown, span: node.span }];
   });
 }
@@ -125,7 +126,7 @@ export function checkAssumptions(context: Context, unit: Unit, names: Names): vo
         node.span,
         `the assumption \`${spanText(node.condition.span)}\` is false for these parameters`,
         {
-          found: [...names.constants].map(([name, constant]) => `${name} = ${shownConstant(constant)}`).join(", "),
+          found: [...names.constants].map(([name, constant]) => `${name} = ${formatConstant(constant)}`).join(", "),
         },
       );
     } else if (value !== true) {

@@ -102,7 +102,7 @@ export function declareEnvironment(
     }
   }
   declareRounds(names, add, value);
-  declareControls(declared, add);
+  declareProgramCounters(declared, add);
   return { plans, faults: plans.map(describe), hidden };
 }
 
@@ -160,7 +160,7 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
   }
   const total = count("total");
   // A budget of 0 removes the fault from the model.
-  if (onMessages && total !== 0) refuseOnSets(context, names, kind, given, messages);
+  if (onMessages && total !== 0) rejectOnSetNetworks(context, names, kind, given, messages);
   return {
     kind,
     span: given.span,
@@ -176,7 +176,7 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
  * Rejects loss on a `network set`, and deprecates duplication. Removing a message would make `sent(…)` false again,
  * after other processes may have acted on it.
  */
-function refuseOnSets(
+function rejectOnSetNetworks(
   context: Context,
   names: Names,
   kind: "loss" | "duplication",
@@ -289,7 +289,7 @@ function declareRounds(names: Names, add: Add, value: ValueOf): void {
 }
 
 /** Declares a program counter for each task. Its value is one of the task's steps, or `done`. */
-function declareControls(declared: Declared, add: Add): void {
+function declareProgramCounters(declared: Declared, add: Add): void {
   for (const { node, kind } of declared.code) {
     if (node.kind !== "task" || !kind) continue;
     const cases = [...node.steps.map((step) => ({ name: step.name.text, fields: [] })), { name: "done", fields: [] }];

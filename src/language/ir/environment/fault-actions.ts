@@ -42,7 +42,7 @@ function budget(plan: FaultPlan): { conditions: Condition[]; uses: Stmt[] } {
 }
 
 /** The condition that fewer than `atOnce` affected processes have the value `marked` in `table`. */
-function room(
+function concurrencyLimit(
   context: Context,
   plan: FaultPlan,
   table: ReadonlyMap<ProcessKind, Variable>,
@@ -164,7 +164,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
           ],
           body: [
             ...uses,
-            ...wake(hidden.paused, kind, span),
+            ...clearPaused(hidden.paused, kind, span),
             ...resets(context, kind, parts.variables, span),
             ...(parts.restarts.get(kind) ?? []),
           ],
@@ -182,7 +182,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
               ...is(hidden.paused, kind, false, span, "it is paused"),
               ...is(hidden.up, kind, true, span, "it is down"),
               ...honest(parts.names, kind, span),
-              ...room(context, plan, hidden.paused, true),
+              ...concurrencyLimit(context, plan, hidden.paused, true),
               ...conditions,
             ],
             body: [...uses, set(true)],
@@ -200,7 +200,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
     case "duplication":
       return [
         draft(plan.kind === "loss" ? "lose" : "duplicate", plan.kind, span, {
-          befalls: plan.messages,
+          affectedMessages: plan.messages,
           conditions,
           body: uses,
         }),
@@ -212,7 +212,7 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
 }
 
 /** Clears the paused flag of a process that crashes. */
-function wake(paused: ReadonlyMap<ProcessKind, Variable>, kind: ProcessKind, span: Span): Stmt[] {
+function clearPaused(paused: ReadonlyMap<ProcessKind, Variable>, kind: ProcessKind, span: Span): Stmt[] {
   const variable = paused.get(kind);
   return variable ? [assignment(variable, self(kind, span), literalOf(false, span), span)] : [];
 }
@@ -229,10 +229,10 @@ function crash(context: Context, parts: EnvironmentParts, plan: FaultPlan, kind:
     conditions: [
       ...is(up, kind, true, span, "it is down"),
       ...honest(parts.names, kind, span),
-      ...room(context, plan, up, false),
+      ...concurrencyLimit(context, plan, up, false),
       ...conditions,
     ],
-    body: [...uses, set(false), ...wake(paused, kind, span), ...resets(context, kind, parts.variables, span)],
+    body: [...uses, set(false), ...clearPaused(paused, kind, span), ...resets(context, kind, parts.variables, span)],
   });
   if (!plan.restarts) return [down];
   const back = draft("restart", "restart", span, {

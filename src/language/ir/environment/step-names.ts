@@ -25,9 +25,9 @@ const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
 };
 
 /** The kinds of actions that are written in the model, as opposed to generated. */
-export const ownKinds: ReadonlySet<Action["kind"]> = new Set<Action["kind"]>(["action", "step", "handler"]);
+export const userActionKinds: ReadonlySet<Action["kind"]> = new Set<Action["kind"]>(["action", "step", "handler"]);
 
-export function refuseNamesOfEnvironment(context: Context, unit: Unit, names: Names): void {
+export function checkEnvironmentStepNames(context: Context, unit: Unit, names: Names): void {
   const causes = new Map<string, string>();
   for (const [fault, steps] of Object.entries(stepsOfFaults))
     if (names.faults.has(fault)) for (const step of steps) causes.set(step, `the model has \`fault ${fault}\``);
@@ -36,7 +36,7 @@ export function refuseNamesOfEnvironment(context: Context, unit: Unit, names: Na
     if (kind === "round") causes.set(name, "the model has a synchronous network");
   }
   for (const { kind, name, span } of names.actions) {
-    const cause = ownKinds.has(kind) ? causes.get(name) : undefined;
+    const cause = userActionKinds.has(kind) ? causes.get(name) : undefined;
     if (cause === undefined) continue;
     const message = `\`${name}\` is already the name of an environment step, because ${cause}`;
     const declared = nameDeclaredAt(unit, span);

@@ -40,7 +40,7 @@ export function ticks(context: Context, parts: TimedParts): ActionDraft[] | unde
   const waits: Condition[] = parts.hasUrgent
     ? [{ condition: negation({ kind: "urgent", type: bool, span }, span), blocked: "an urgent action must run first" }]
     : [];
-  const some = anyRuns(context, timers, undefined, span);
+  const some = anyTimerRunning(context, timers, undefined, span);
   const tick = draft("tick", "tick", span, {
     conditions: [{ condition: some, blocked: "no timer is running" }, ...waits],
     body: countDown(context, timers, undefined, span),
@@ -50,7 +50,7 @@ export function ticks(context: Context, parts: TimedParts): ActionDraft[] | unde
 }
 
 /** ∃ p: p has a running timer. If `among` is given, p ranges only over that set. */
-function anyRuns(context: Context, timers: readonly Variable[], among: Expr | undefined, span: Span): Expr {
+function anyTimerRunning(context: Context, timers: readonly Variable[], among: Expr | undefined, span: Span): Expr {
   const operands = timers.flatMap((timer): Expr[] => {
     if (!timer.process) return [];
     const of: ProcessType = { kind: "process", kinds: [timer.process] };
@@ -124,8 +124,8 @@ function drift(
     type: { kind: "set", item: type },
     span,
   };
-  const least = comparison(">=", countOf(chosen, span), literalOf(1, span), span);
-  const limits: Expr[] = [least];
+  const nonEmpty = comparison(">=", countOf(chosen, span), literalOf(1, span), span);
+  const limits: Expr[] = [nonEmpty];
   if (plan.atOnce !== undefined)
     limits.push(comparison("<=", countOf(chosen, span), literalOf(plan.atOnce, span), span));
   if (used && total !== undefined)
@@ -138,7 +138,7 @@ function drift(
     kind: "quantifier",
     quantifier: "forall",
     binders: [{ local: member, domain: chosen }],
-    body: anyRuns(context, timers, one, span),
+    body: anyTimerRunning(context, timers, one, span),
     type: bool,
     span,
   });

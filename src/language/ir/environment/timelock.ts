@@ -22,12 +22,12 @@ export function timeIsBlocked(actions: readonly Action[], constraints: readonly 
 
 const isWaiting = (condition: Expr): boolean => condition.kind === "not" && condition.operand.kind === "urgent";
 
-const own = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
+const systemActionKinds = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);
 
 /**
  * Whether the action is part of the system's own behaviour. Faults, and recoveries that are not fair, may never happen,
  * so they do not end a timelock.
  */
-export function isOfSystem({ kind, fair }: Pick<Action, "kind" | "fair">): boolean {
-  return kind === "restart" || kind === "heal" ? fair : own.has(kind);
+export function isSystemAction({ kind, fair }: Pick<Action, "kind" | "fair">): boolean {
+  return kind === "restart" || kind === "heal" ? fair : systemActionKinds.has(kind);
 }

@@ -36,7 +36,7 @@ export function fieldExpression(context: Context, scope: Scope, node: Extract<Ex
     const near = closest(text, known);
     context.report("unknown-field", span, `${showType(type, false)} has no field \`${text}\``, {
       ...(known.length > 0 ? { expected: known.join(", ") } : {}),
-      ...(didYouMean(near, span) ?? { hint: wholeHint(type, text) }),
+      ...(didYouMean(near, span) ?? { hint: missingFieldHint(type, text) }),
     });
   }
   return context.poison(node.span);
@@ -63,7 +63,7 @@ function caseField(context: Context, operand: Expr, { field, span }: Extract<Exp
 }
 
 /** A hint for a field access on an option or a set of processes. */
-function wholeHint(type: Type, field: string): string | undefined {
+function missingFieldHint(type: Type, field: string): string | undefined {
   if (type.kind === "option") return "use `.value` to get the content of an option";
   if (type.kind !== "set" || type.item.kind !== "process") return undefined;
   return `access the field of a single process: \`∀ p ∈ ${showType(type.item)}: p.${field} …\``;
@@ -209,7 +209,7 @@ export function withExpression(
   let { type } = base;
   const changes: { path: PathStep[]; value: Expr }[] = [];
   for (const setting of node.settings) {
-    const change = changed(context, scope, base.type, setting);
+    const change = lowerUpdate(context, scope, base.type, setting);
     if (!change) continue;
     changes.push({ path: change.path, value: change.value });
     type = widenAt(type, change.path, change.value.type, join);
@@ -217,7 +217,7 @@ export function withExpression(
   return { kind: "with", base, changes, type, span: node.span };
 }
 
-function changed(
+function lowerUpdate(
   context: Context,
   scope: Scope,
   base: Type,

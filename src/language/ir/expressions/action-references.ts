@@ -5,12 +5,12 @@
 
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
-import { takersOf } from "../model/handshakes.ts";
+import { handshakeReceiversOf } from "../model/handshakes.ts";
 import type { Action, Expr } from "../model/model.ts";
 import { reachableFrom } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import { checkIsDelivered } from "../names/handshake-rules.ts";
+import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { expression } from "./expected.ts";
@@ -47,8 +47,8 @@ export function actionReference(
   const wanted = name;
   const actions = () =>
     names.actionsNamed(wanted ?? "").filter(({ process }) => process === undefined || process === kind);
-  context.later(() => {
-    checkIsDelivered(context, names, actions()[0]?.receives?.message, node.span);
+  context.postpone(() => {
+    rejectHandshakeDelivery(context, names, actions()[0]?.receives?.message, node.span);
     if (wanted === undefined || actions().length === 0) {
       context.report("unknown-action", node.span, "unknown action", {
         expected: "`action`, `P.action` or `P.on Message`",
@@ -62,17 +62,22 @@ export function actionReference(
  * Reports an `enabled(a)` that is evaluated again while evaluating `a`, either in its code or in a handler of a
  * handshake that it sends.
  */
-export function refuseCircle(context: Context, names: Names, asked: () => readonly Action[], span: Span): void {
-  const tried = new Set(asked());
+export function rejectEnabledCycle(
+  context: Context,
+  names: Names,
+  referenced: () => readonly Action[],
+  span: Span,
+): void {
+  const tried = new Set(referenced());
   for (const action of tried) {
-    for (const { handlers } of takersOf(names, action)) for (const handler of handlers) tried.add(handler);
+    for (const { handlers } of handshakeReceiversOf(names, action)) for (const handler of handlers) tried.add(handler);
     for (const { kind, actions } of reachableFrom(action)) {
       if (kind !== "enabled") continue;
-      if (actions === asked)
+      if (actions === referenced)
         context.report("recursion", span, "whether this action is enabled depends on itself", {
           hint: "name the intended condition with `define`, and use that instead",
         });
-      for (const other of (actions as typeof asked)()) tried.add(other);
+      for (const other of (actions as typeof referenced)()) tried.add(other);
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Lowers calls to constructors, definitions and built-in functions. */
 
-import { closest, didYouMean, habitAdvice, type Span } from "../../../base/source/index.ts";
+import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { type BitFunction, bitwiseBounds } from "../model/bits.ts";
 import { literalOf, negation, readFor, readOf } from "../model/builders.ts";
@@ -11,10 +11,19 @@ import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
-import { actionReference, refuseCircle } from "./action-references.ts";
+import { actionReference, rejectEnabledCycle } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
 import { correct, membership, partitioned, timerState } from "./environment-reads.ts";
-import { coerce, condition, expression, meet, mismatchKind, pair, typed, wrongCount } from "./expected.ts";
+import {
+  checkCommonType,
+  coerce,
+  condition,
+  expression,
+  lowerPair,
+  mismatchKind,
+  typed,
+  wrongCount,
+} from "./expected.ts";
 import { inboxExpression, inFlightCall } from "./messages.ts";
 import { findCase } from "./name-expressions.ts";
 
@@ -56,7 +65,7 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
   if (name === "inFlight") return inFlightCall(context, scope, node);
   const known = [...scope.names.defines.keys(), ...Object.keys(builtins), "inFlight", ...scope.names.cases.keys()];
   const near = closest(name, known);
-  const advice = didYouMean(near, callee.span) ?? habitAdvice(callee.span, "value");
+  const advice = didYouMean(near, callee.span) ?? foreignWordGuidance(callee.span, "value");
   context.report("unknown-name", callee.span, `unknown function \`${name}\``, advice);
   for (const argument of node.arguments) expression(context, scope, argument);
   return context.poison(span);
@@ -101,8 +110,8 @@ const tail = (type: Type): Type => (type.kind === "seq" ? { ...type, max: Math.m
 
 function absolute(type: Type): Type {
   if (type.kind !== "int") return type;
-  const most = Math.max(Math.abs(type.low), Math.abs(type.high));
-  return integer(type.low <= 0 && type.high >= 0 ? 0 : Math.min(Math.abs(type.low), Math.abs(type.high)), most);
+  const largest = Math.max(Math.abs(type.low), Math.abs(type.high));
+  return integer(type.low <= 0 && type.high >= 0 ? 0 : Math.min(Math.abs(type.low), Math.abs(type.high)), largest);
 }
 
 /** `min` or `max` of two or more integers, or of a set of integers. */
@@ -132,12 +141,15 @@ function extreme(name: "min" | "max"): BuiltIn {
 const isQuorum: BuiltIn = (context, scope, node) => {
   const [first, second] = node.arguments;
   if (!first || node.arguments.length > 2) return wrongCount(context, node, "isQuorum(set) or isQuorum(set, of)");
-  const [set, given] = second ? pair(context, scope, first, second) : [expression(context, scope, first), undefined];
+  const [set, given] = second
+    ? lowerPair(context, scope, first, second)
+    : [expression(context, scope, first), undefined];
   if (set.type.kind !== "set") {
     mismatchKind(context, set, "a set");
     return context.poison(node.span);
   }
-  if (given && !meet(context, set, given, "the two sets of `isQuorum`", node.span)) return context.poison(node.span);
+  if (given && !checkCommonType(context, set, given, "the two sets of `isQuorum`", node.span))
+    return context.poison(node.span);
   const all: Expr = given ?? { kind: "domain", of: set.type.item, type: set.type, span: node.span };
   return { kind: "builtin", name: "isQuorum", arguments: [set, all], type: bool, span: node.span };
 };
@@ -207,7 +219,7 @@ const old: BuiltIn = (context, scope, node) => {
  * A predicate on a process that queries the environment, such as `up`. Applied to a set of processes, it returns the
  * subset for which it holds.
  */
-function about(answer: (context: Context, scope: Scope, process: Expr, span: Span) => Expr): BuiltIn {
+function processPredicate(answer: (context: Context, scope: Scope, process: Expr, span: Span) => Expr): BuiltIn {
   return (context, scope, node) => {
     const [only] = node.arguments;
     if (!only || node.arguments.length > 1) return wrongCount(context, node, "one process");
@@ -287,7 +299,7 @@ const enabled: BuiltIn = (context, scope, node) => {
   const [only] = node.arguments;
   if (!only || node.arguments.length > 1) return wrongCount(context, node, "enabled(action)");
   const { actions, process } = actionReference(context, scope, only);
-  context.later(() => refuseCircle(context, scope.names, actions, node.span));
+  context.postpone(() => rejectEnabledCycle(context, scope.names, actions, node.span));
   return { kind: "enabled", actions, process, type: bool, span: node.span };
 };
 
@@ -333,10 +345,12 @@ const builtins: Readonly<Record<string, BuiltIn>> = Object.assign(Object.create(
   bitOr: bits("bitOr"),
   bitXor: bits("bitXor"),
   old,
-  up: about((context, scope, process, span) => membership(context, scope, "up", process, span)),
-  paused: about((context, scope, process, span) => membership(context, scope, "paused", process, span)),
-  byzantine: about((context, scope, process, span) => membership(context, scope, "byzantine", process, span)),
-  correct: about(correct),
+  up: processPredicate((context, scope, process, span) => membership(context, scope, "up", process, span)),
+  paused: processPredicate((context, scope, process, span) => membership(context, scope, "paused", process, span)),
+  byzantine: processPredicate((context, scope, process, span) =>
+    membership(context, scope, "byzantine", process, span),
+  ),
+  correct: processPredicate(correct),
   partitioned,
   running: timerState("running"),
   expired: timerState("expired"),

@@ -8,13 +8,13 @@ import type { Scope } from "../names/scope.ts";
 import { bindAll } from "./binders.ts";
 import { condition, expression, mismatch, mismatchKind, typed } from "./expected.ts";
 
-interface Ranged {
+interface BoundComprehension {
   readonly binders: Binder[];
   readonly inner: Scope;
   readonly where?: Expr;
 }
 
-function ranged(context: Context, scope: Scope, comprehension: Comprehension): Ranged {
+function bindComprehension(context: Context, scope: Scope, comprehension: Comprehension): BoundComprehension {
   const { binders, inner } = bindAll(context, scope, comprehension.binders);
   return { binders, inner, where: comprehension.where && condition(context, inner, comprehension.where) };
 }
@@ -26,7 +26,7 @@ export function comprehensionExpression(
   expected?: Type,
 ): Expr {
   const { span } = node;
-  const { binders, inner, where } = ranged(context, scope, node.comprehension);
+  const { binders, inner, where } = bindComprehension(context, scope, node.comprehension);
   switch (node.kind) {
     case "setOf": {
       const value = expression(context, inner, node.value, expected?.kind === "set" ? expected.item : undefined);
@@ -56,7 +56,7 @@ export function comprehensionExpression(
         value,
         binders,
         where,
-        type: { kind: "seq", item: value.type, max: most(binders) },
+        type: { kind: "seq", item: value.type, max: maxCombinations(binders) },
         span,
       };
     }
@@ -64,7 +64,7 @@ export function comprehensionExpression(
 }
 
 /** An upper bound on the number of value combinations of the binders. */
-function most(binders: readonly Binder[]): number {
+function maxCombinations(binders: readonly Binder[]): number {
   return binders.reduce(
     (product, { domain: { type }, local }) =>
       product * (type.kind === "seq" || type.kind === "bag" ? type.max : cardinality(local.type)),
@@ -98,8 +98,8 @@ export function aggregateExpression(
       span,
     };
   }
-  const { binders, inner, where } = ranged(context, scope, node.comprehension);
-  const times = most(binders);
+  const { binders, inner, where } = bindComprehension(context, scope, node.comprehension);
+  const times = maxCombinations(binders);
   if (node.operator === "count") {
     // `count(e for x in S where P)` also counts combinations. The value of `e` is unused, but it must type-check.
     if (node.value) expression(context, inner, node.value);

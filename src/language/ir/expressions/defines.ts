@@ -97,8 +97,8 @@ export function defineExpression(
   }
   // A theory's definition may depend on the mapping's bound variables. Pass them as extra arguments, so that it has no
   // free variables.
-  const handedOn = indices.map((local): Expr => ({ kind: "local", local, type: local.type, span }));
-  const values = [...nodes.map((node, i) => argument(context, scope, node, parameters[i])), ...handedOn];
+  const extraArguments = indices.map((local): Expr => ({ kind: "local", local, type: local.type, span }));
+  const values = [...nodes.map((node, i) => argument(context, scope, node, parameters[i])), ...extraArguments];
   const self: Expr | undefined =
     define.process && (owner ?? { kind: "self", type: { kind: "process", kinds: [define.process] }, span });
   return { kind: "apply", define, self, arguments: values, type: define.body.type, span };

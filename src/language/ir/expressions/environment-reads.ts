@@ -69,10 +69,10 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   if (!side) return literalOf(false, span);
   const cutOff = readOf(side.variable, undefined, span);
   const none: Expr = { kind: "set", items: [], type: side.variable.type, span };
-  const stands = comparison("!=", cutOff, none, span);
-  if (!first) return stands;
+  const isPartitioned = comparison("!=", cutOff, none, span);
+  if (!first) return isPartitioned;
   const of = domainOf(side.of, span);
-  if (!second) return conjunctionOf([stands, isIn(first, of, span)], span);
+  if (!second) return conjunctionOf([isPartitioned, isIn(first, of, span)], span);
   const apart = comparison("!=", isIn(first, cutOff, span), isIn(second, cutOff, span), span);
   return conjunctionOf([isIn(first, of, span), isIn(second, of, span), apart], span);
 }

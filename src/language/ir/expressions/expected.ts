@@ -10,7 +10,7 @@ import { join, showType } from "../model/relations.ts";
 import { bool, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
-import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
+import { isPlace, isSetLiteral, needsExpectedType } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
 /** Lowers `node` in `scope`. `expected` is a hint for type inference and is not enforced. */
@@ -26,7 +26,7 @@ export function expression(context: Context, scope: Scope, node: Expression, exp
  * this for incomplete code such as `f(msg.`.
  */
 export function typeSkipped(context: Context, scope: Scope, nodes: readonly Expression[]): void {
-  for (const node of nodes) if (context.listener?.hasHeardOf(node) === false) expression(context, scope, node);
+  for (const node of nodes) if (context.listener?.hasSeen(node) === false) expression(context, scope, node);
 }
 
 /** Lowers an expression that must be a Bool. */
@@ -68,7 +68,14 @@ export function mismatchKind(context: Context, found: Expr, expected: string, gu
 const shorten = (text: string) => (text.length > 60 ? `${text.slice(0, 57)}…` : text).replace(/\s+/g, " ");
 
 /** Checks that two expressions have a common type, and reports an error if not. */
-export function meet(context: Context, left: Expr, right: Expr, what: string, span: Span, needsOrder = false): boolean {
+export function checkCommonType(
+  context: Context,
+  left: Expr,
+  right: Expr,
+  what: string,
+  span: Span,
+  needsOrder = false,
+): boolean {
   if (context.fits(left.type, right.type)) return true;
   // Options are not ordered, so suggesting `Some(…)` would not help.
   const hintFor = needsOrder ? optionAsValueHint : missingSomeHint;
@@ -89,14 +96,14 @@ export function meet(context: Context, left: Expr, right: Expr, what: string, sp
  * Lowers two expressions that must have a common type. The one whose type is known provides the expected type for the
  * other.
  */
-export function pair(
+export function lowerPair(
   context: Context,
   scope: Scope,
   left: Expression,
   right: Expression,
   expected?: Type,
 ): [Expr, Expr] {
-  if (!expected && isOpen(scope, left)) {
+  if (!expected && needsExpectedType(scope, left)) {
     const second = expression(context, scope, right);
     return [expression(context, scope, left, second.type.kind === "never" ? undefined : second.type), second];
   }
@@ -120,11 +127,14 @@ export function itemList(
   what: string,
 ): { items: Expr[]; type: Type } {
   let type: Type = never;
-  const known = nodes.find((node) => !isOpen(scope, node));
-  const context_ =
-    hint ?? (known && nodes.some((node) => isOpen(scope, node)) ? expression(context, scope, known).type : undefined);
+  const known = nodes.find((node) => !needsExpectedType(scope, node));
+  const itemHint =
+    hint ??
+    (known && nodes.some((node) => needsExpectedType(scope, node))
+      ? expression(context, scope, known).type
+      : undefined);
   const items = nodes.map((node) => {
-    const item = expression(context, scope, node, context_ ?? (type.kind === "never" ? undefined : type));
+    const item = expression(context, scope, node, itemHint ?? (type.kind === "never" ? undefined : type));
     if (context.fits(type, item.type)) type = join(type, item.type);
     else mismatch(context, item, type, what);
     return item;

@@ -16,7 +16,7 @@ import { fieldExpression, indexExpression, withExpression } from "./access.ts";
 import { bindAll } from "./binders.ts";
 import { callExpression } from "./calls.ts";
 import { aggregateExpression, comprehensionExpression } from "./comprehensions.ts";
-import { condition, expression, itemList, meet, mismatch, mismatchKind, pair } from "./expected.ts";
+import { checkCommonType, condition, expression, itemList, lowerPair, mismatch, mismatchKind } from "./expected.ts";
 import { mapLiteral } from "./map-literals.ts";
 import { sentExpression } from "./messages.ts";
 import { nameExpression } from "./name-expressions.ts";
@@ -63,8 +63,8 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     }
     case "if": {
       const test = condition(context, scope, node.condition);
-      const [then, otherwise] = pair(context, scope, node.then, node.otherwise, expected);
-      if (!meet(context, then, otherwise, "the two branches of `if`", span)) return context.poison(span);
+      const [then, otherwise] = lowerPair(context, scope, node.then, node.otherwise, expected);
+      if (!checkCommonType(context, then, otherwise, "the two branches of `if`", span)) return context.poison(span);
       return { kind: "if", condition: test, then, otherwise, type: join(then.type, otherwise.type), span };
     }
     case "match":
@@ -107,7 +107,7 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
         type: {
           kind: "record",
           fields: fields.map(({ name, value }, at) =>
-            context.placed({ name, type: value.type }, node.fields[at]!.name.span),
+            context.withSpan({ name, type: value.type }, node.fields[at]!.name.span),
           ),
         },
         span,
@@ -167,7 +167,7 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
     mismatchKind(context, owner, "a process of a single type");
     return context.poison(node.span);
   }
-  const stands: Expr[] = [];
+  const stepTests: Expr[] = [];
   for (const variable of scope.names.hidden.controls.get(kind) ?? []) {
     if (variable.type.kind !== "variant") continue;
     const caseIndex = variable.type.cases.findIndex((one) => one.name === node.label.text);
@@ -182,10 +182,10 @@ function atExpression(context: Context, scope: Scope, node: Extract<Expression, 
         });
     }
     const read: Expr = { kind: "read", variable, owner, type: variable.type, span: node.span };
-    stands.push({ kind: "is", operand: read, caseIndex, type: bool, span: node.span });
+    stepTests.push({ kind: "is", operand: read, caseIndex, type: bool, span: node.span });
   }
-  if (stands.length > 1) return { kind: "logic", operator: "and", operands: stands, type: bool, span: node.span };
-  if (stands[0]) return stands[0];
+  if (stepTests.length > 1) return { kind: "logic", operator: "and", operands: stepTests, type: bool, span: node.span };
+  if (stepTests[0]) return stepTests[0];
   context.report("unknown-name", node.label.span, `${kind.name} has no step \`${node.label.text}\` in its tasks`);
   return context.poison(node.span);
 }

@@ -30,7 +30,7 @@ export function mapLiteral(
       hint?.[side],
       `this map ${side}`,
     );
-  const mistakes = context.diagnostics.length;
+  const errorsBefore = context.diagnostics.length;
   const [keys, values] = [column("key"), column("value")];
   const key = hint?.key ?? keys.type;
   const pair: Type = { kind: "tuple", items: [key, values.type] };
@@ -38,7 +38,7 @@ export function mapLiteral(
     const fitting = coerce(context, item, key, "this map key", includes(key, item.type));
     return { kind: "tuple", items: [fitting, values.items[at]!], type: pair, span };
   });
-  if (context.diagnostics.length === mistakes) checkKeys(context, keys.items, key, span);
+  if (context.diagnostics.length === errorsBefore) checkKeys(context, keys.items, key, span);
   const local = context.local("entry", pair);
   const part = (name: string, type: Type): Expr => ({ kind: "field", record: localOf(local, span), name, type, span });
   const domain: Expr = { kind: "sequence", items, type: { kind: "seq", item: pair, max: items.length }, span };
@@ -79,9 +79,9 @@ function checkKeys(context: Context, keys: readonly Expr[], type: Type, span: Sp
     }
     given.add(text);
   }
-  const lack = cardinality(type) - keys.length;
-  if (lack === 0) return;
-  const lacking = (valuesOf(type, span) ?? []).map(constantKey).filter((text) => !given.has(text));
-  if (lacking.length !== lack) report(span, `the map has too ${lack > 0 ? "few" : "many"} keys`);
-  else report(span, `the map has no value for ${lacking.slice(0, 5).join(", ")}${lack > 5 ? ", …" : ""}`);
+  const missingCount = cardinality(type) - keys.length;
+  if (missingCount === 0) return;
+  const missingKeys = (valuesOf(type, span) ?? []).map(constantKey).filter((text) => !given.has(text));
+  if (missingKeys.length !== missingCount) report(span, `the map has too ${missingCount > 0 ? "few" : "many"} keys`);
+  else report(span, `the map has no value for ${missingKeys.slice(0, 5).join(", ")}${missingCount > 5 ? ", …" : ""}`);
 }

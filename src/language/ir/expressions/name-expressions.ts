@@ -2,7 +2,14 @@
  * Resolves a bare name, trying in order: a local; a field or definition of the current process; a top-level variable,
  * parameter or definition; a member; a constructor; and a type, which denotes the set of its values.
  */
-import { closest, didYouMean, type Guidance, habitAdvice, replace, type Span } from "../../../base/source/index.ts";
+import {
+  closest,
+  didYouMean,
+  foreignWordGuidance,
+  type Guidance,
+  replace,
+  type Span,
+} from "../../../base/source/index.ts";
 import { literalOf, localOf } from "../model/builders.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { bool, never, type ProcessKind, type Type, type VariantType } from "../model/types.ts";
@@ -41,7 +48,7 @@ export function nameExpression(context: Context, scope: Scope, name: string, spa
   if (constructed) return constructed;
   const type = typeOf(scope, name, span);
   if (type) return { kind: "domain", of: type, type: { kind: "set", item: type }, span };
-  unknown(context, scope, name, span);
+  reportUnknownName(context, scope, name, span);
   return context.poison(span);
 }
 
@@ -51,7 +58,7 @@ function typeOf(scope: Scope, name: string, span: Span): Type | undefined {
   return scope.names.resolve({ text: name, span });
 }
 
-function unknown(context: Context, scope: Scope, name: string, span: Span): void {
+function reportUnknownName(context: Context, scope: Scope, name: string, span: Span): void {
   if (!context.suggests) {
     context.report("unknown-name", span, `\`${name}\` is not declared`);
     return;
@@ -68,7 +75,7 @@ function unknown(context: Context, scope: Scope, name: string, span: Span): void
   const elsewhere = [...scope.names.fields].find(([, fields]) => fields.has(name))?.[0];
   const advice = elsewhere
     ? { hint: `\`${name}\` is a field of ${elsewhere.name}; write \`p.${name}\`, where p is a process of that type` }
-    : (numberedMember(scope, name, span) ?? didYouMean(near, span) ?? habitAdvice(span, "value"));
+    : (numberedMember(scope, name, span) ?? didYouMean(near, span) ?? foreignWordGuidance(span, "value"));
   context.report("unknown-name", span, `\`${name}\` is not declared`, advice);
 }
 

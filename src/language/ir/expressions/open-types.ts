@@ -15,31 +15,31 @@ export function isPlace(node: Expression): boolean {
 /**
  * Whether the type of `node` depends on the expected type, as for `None`, `{}`, or a constructor shared by two types.
  */
-export function isOpen(scope: Scope, node: Expression): boolean {
+export function needsExpectedType(scope: Scope, node: Expression): boolean {
   switch (node.kind) {
     case "paren":
-      return isOpen(scope, node.inner);
+      return needsExpectedType(scope, node.inner);
     case "name": {
       if (node.name === "None") return true;
       return !scope.names.isTaken(node.name, scope.self) && (scope.names.cases.get(node.name)?.length ?? 0) > 1;
     }
     case "call":
       if (node.callee.kind === "name" && node.callee.name === "Some")
-        return node.arguments.some((item) => isOpen(scope, item));
-      return node.callee.kind === "name" && isOpen(scope, node.callee);
+        return node.arguments.some((item) => needsExpectedType(scope, item));
+      return node.callee.kind === "name" && needsExpectedType(scope, node.callee);
     case "set":
     case "sequence":
-      return node.items.length === 0 || node.items.some((item) => isOpen(scope, item));
+      return node.items.length === 0 || node.items.some((item) => needsExpectedType(scope, item));
     case "tuple":
-      return node.items.some((item) => isOpen(scope, item));
+      return node.items.some((item) => needsExpectedType(scope, item));
     case "record":
-      return node.fields.some((field) => isOpen(scope, field.value));
+      return node.fields.some((field) => needsExpectedType(scope, field.value));
     case "map":
-      return node.entries.some(({ key, value }) => isOpen(scope, key) || isOpen(scope, value));
+      return node.entries.some(({ key, value }) => needsExpectedType(scope, key) || needsExpectedType(scope, value));
     case "binary":
-      return node.operator === "+" && isOpen(scope, node.right) && isOpen(scope, node.left);
+      return node.operator === "+" && needsExpectedType(scope, node.right) && needsExpectedType(scope, node.left);
     case "if":
-      return isOpen(scope, node.then) && isOpen(scope, node.otherwise);
+      return needsExpectedType(scope, node.then) && needsExpectedType(scope, node.otherwise);
     default:
       return false;
   }

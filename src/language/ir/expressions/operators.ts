@@ -10,8 +10,8 @@ import { bool, integer, never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
 import { euclidean } from "../program/constants.ts";
-import { condition, expression, meet, mismatch, mismatchKind, pair, typed } from "./expected.ts";
-import { isOpen, isPlace, isSetLiteral } from "./open-types.ts";
+import { checkCommonType, condition, expression, lowerPair, mismatch, mismatchKind, typed } from "./expected.ts";
+import { isPlace, isSetLiteral, needsExpectedType } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
 
 type Binary = Extract<Expression, { kind: "binary" }>;
@@ -66,9 +66,10 @@ export function binaryExpression(context: Context, scope: Scope, node: Binary, e
 
 function comparison(context: Context, scope: Scope, node: Binary, operator: ComparisonOperator): Expr {
   const { span } = node;
-  const [left, right] = pair(context, scope, node.left, node.right);
+  const [left, right] = lowerPair(context, scope, node.left, node.right);
   const needsOrder = operator !== "=" && operator !== "!=";
-  if (!meet(context, left, right, `the two sides of \`${node.symbol}\``, span, needsOrder)) return context.poison(span);
+  if (!checkCommonType(context, left, right, `the two sides of \`${node.symbol}\``, span, needsOrder))
+    return context.poison(span);
   if (needsOrder) {
     for (const side of [left, right]) {
       if (!isOrdered(side.type)) {
@@ -93,11 +94,16 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
   const { span } = node;
   let left: Expr;
   let right: Expr;
-  if (isOpen(scope, node.left) || (isSetLiteral(node.left) && isPlace(node.right))) {
+  if (needsExpectedType(scope, node.left) || (isSetLiteral(node.left) && isPlace(node.right))) {
     right = expression(context, scope, node.right);
     const { type } = right;
     const item = type.kind === "set" || type.kind === "bag" || type.kind === "seq" ? type.item : undefined;
-    left = expression(context, scope, node.left, isOpen(scope, node.left) || item?.kind === "bag" ? item : undefined);
+    left = expression(
+      context,
+      scope,
+      node.left,
+      needsExpectedType(scope, node.left) || item?.kind === "bag" ? item : undefined,
+    );
   } else {
     left = expression(context, scope, node.left);
     right = expression(
@@ -125,14 +131,14 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
 }
 
 function sets(context: Context, scope: Scope, node: Binary, expected?: Type): [Expr, Expr] {
-  const [left, right] = pair(context, scope, node.left, node.right, expected);
+  const [left, right] = lowerPair(context, scope, node.left, node.right, expected);
   for (const side of [left, right]) {
     if (side.type.kind !== "set" && side.type.kind !== "bag" && side.type.kind !== "never") {
       mismatchKind(context, side, "a set or a bag");
       return [context.poison(node.span), context.poison(node.span)];
     }
   }
-  if (!meet(context, left, right, `the two sides of \`${node.symbol}\``, node.span)) {
+  if (!checkCommonType(context, left, right, `the two sides of \`${node.symbol}\``, node.span)) {
     return [context.poison(node.span), context.poison(node.span)];
   }
   return [left, right];
@@ -148,7 +154,7 @@ function unionType(left: Type, right: Type): Type {
 /** `+`, which adds integers or concatenates sequences. */
 function plus(context: Context, scope: Scope, node: Binary, expected?: Type): Expr {
   const { span } = node;
-  const sides = pair(context, scope, node.left, node.right, expected?.kind === "seq" ? expected : undefined);
+  const sides = lowerPair(context, scope, node.left, node.right, expected?.kind === "seq" ? expected : undefined);
   if (sides.some(({ type }) => type.kind === "seq")) return concatenation(context, ...sides, span);
   const [left, right] = sides;
   for (const side of sides)
@@ -167,7 +173,7 @@ function concatenation(context: Context, left: Expr, right: Expr, span: Span): E
   }
   const isItemOf = ({ type }: Expr, item: Expr) => type.kind === "seq" && compatible(type.item, item.type);
   const item = isItemOf(left, right) ? right : isItemOf(right, left) ? left : undefined;
-  if (!item) meet(context, left, right, "the two sides of `+`", span);
+  if (!item) checkCommonType(context, left, right, "the two sides of `+`", span);
   else if (item.type.kind !== "never")
     context.report("type-mismatch", item.span, "`+` concatenates two sequences, but this is a single element", {
       hint: `write \`[${spanText(item.span)}]\` for a sequence of one element`,

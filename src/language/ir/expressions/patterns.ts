@@ -8,7 +8,7 @@ import type { Expression, Name, Pattern } from "../../syntax/tree.ts";
 import { localOf } from "../model/builders.ts";
 import type { Expr, Local, MatchArm } from "../model/model.ts";
 import { showType } from "../model/relations.ts";
-import { placesOfCases } from "../model/type-facts.ts";
+import { caseIndicesOf } from "../model/type-facts.ts";
 import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { bindHidden, declareLocal, type Scope } from "../names/scope.ts";
@@ -115,7 +115,7 @@ function readPattern(context: Context, scope: Scope, subject: Part, arm: Written
     const { name } = pattern;
     const { type } = part.local;
     context.listener?.case(name.span, type);
-    const cases = placesOfCases(type);
+    const cases = caseIndicesOf(type);
     const isNew = !pattern.arguments && !cases?.has(name.text);
     const isCapitalized = /^\p{Lu}/u.test(name.text);
     const legacy = isNew && isCapitalized && mayBeLegacy && capitalizedName(name, arm, cases?.keys() ?? []);
@@ -176,7 +176,7 @@ function decisionTree<Body>(all: readonly Row<Body>[], match: Builder<never, Bod
   return { tree: decide(all, new Map()), taken, open };
 }
 
-const caseNames = ({ value }: Part): readonly string[] => [...(placesOfCases(value.type)?.keys() ?? [])];
+const caseNames = ({ value }: Part): readonly string[] => [...(caseIndicesOf(value.type)?.keys() ?? [])];
 
 /** Formats an uncovered pattern, such as `Some(Inside(_))`. */
 function patternText(part: Part | undefined, known: Cases): string {
@@ -199,7 +199,7 @@ function argumentTypes(type: Type, caseIndex: number | undefined): readonly Type
 export function caseOf(context: Context, operand: Expr, name: Name): number | undefined {
   const { type } = operand;
   context.listener?.case(name.span, type);
-  const places = placesOfCases(type);
+  const places = caseIndicesOf(type);
   if (!places) {
     if (type.kind !== "never") mismatchKind(context, operand, "a variant or an option");
     return undefined;
@@ -210,7 +210,7 @@ export function caseOf(context: Context, operand: Expr, name: Name): number | un
 }
 
 function unknownCase(context: Context, type: Type, { text, span }: Name, otherwise?: string): void {
-  const cases = [...(placesOfCases(type)?.keys() ?? [])];
+  const cases = [...(caseIndicesOf(type)?.keys() ?? [])];
   const near = closest(text, cases);
   context.report("unknown-case", span, `${showType(type)} has no case \`${text}\``, {
     expected: cases.join(", ") || undefined,

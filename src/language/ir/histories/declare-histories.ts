@@ -12,18 +12,18 @@ import type { Context } from "../names/context.ts";
 import type { HistoryEntry, Names } from "../names/names.ts";
 import { constantSize } from "../names/type-nodes.ts";
 import type { Program } from "../program/program.ts";
-import { declaredTwice } from "../program/reporter.ts";
+import { reportDuplicate } from "../program/reporter.ts";
 import { objectOfHistory, objectsIn, settingsOfHistory } from "./instance.ts";
-import { monitorOf, wayType } from "./monitor.ts";
+import { candidateTypeOf, monitorOf } from "./monitor.ts";
 import { typeObject } from "./object.ts";
 import { performOf, signatureOf } from "./perform.ts";
-import { Terms } from "./terms.ts";
+import { ExprBuilder } from "./terms.ts";
 
 /**
  * The limit on the number of object states, calls and results. A model that exceeds it has probably not bounded them.
  */
-const mostValues = 2 ** 48;
-const mostClients = 2 ** 16;
+const maxValues = 2 ** 48;
+const maxClients = 2 ** 16;
 
 /**
  * Returns the hidden variables, numbered from `firstId`. `unmonitored` lists the histories that need no monitor,
@@ -40,7 +40,7 @@ export function declareHistories(
   const variables: Variable[] = [];
   const add = (role: "pending" | "monitor", name: string, first: Expr, clients?: Type): Variable => {
     const process = clients?.kind === "process" ? clients.kinds[0] : undefined;
-    const value = clients && !process ? new Terms(context, first.span).forEach(clients, first) : first;
+    const value = clients && !process ? new ExprBuilder(context, first.span).forEach(clients, first) : first;
     const storage = role === "monitor" ? "ghost" : "state";
     const { type, span } = value;
     variables.push({
@@ -59,17 +59,17 @@ export function declareHistories(
   const declareHistory = (node: HistoryDeclaration): HistoryEntry | undefined => {
     const { span } = node;
     const name = node.name.text;
-    const mistakes = context.diagnostics.length;
+    const errorsBefore = context.diagnostics.length;
     const by = names.resolve(node.by);
     if (!by) context.report("unknown-name", node.by.span, `unknown process or type \`${node.by.text}\``);
-    else if (cardinality(by) > mostClients)
-      context.report("too-many-members", node.by.span, `a history can have at most ${mostClients} clients`);
+    else if (cardinality(by) > maxClients)
+      context.report("too-many-members", node.by.span, `a history can have at most ${maxClients} clients`);
     const whole = by && objectOfHistory(context, program, unit, names, node);
-    if (!by || !whole || context.diagnostics.length > mistakes) return undefined;
-    const object = invokedPart(whole, name, unit);
+    if (!by || !whole || context.diagnostics.length > errorsBefore) return undefined;
+    const object = withInvokedOperations(whole, name, unit);
     const signature = signatureOf(object);
     const { holds, call, effect } = signature;
-    if (!context.largeSets && [holds, call, effect].some((type) => cardinality(type) > mostValues)) {
+    if (!context.largeSets && [holds, call, effect].some((type) => cardinality(type) > maxValues)) {
       context.report(
         "object",
         span,
@@ -81,7 +81,7 @@ export function declareHistories(
       );
       return undefined;
     }
-    const terms = new Terms(context, span);
+    const terms = new ExprBuilder(context, span);
     const initial = terms.as(
       holds,
       terms.record(Object.fromEntries(object.fields.map((one) => [one.name, one.initial.value]))),
@@ -92,22 +92,24 @@ export function declareHistories(
       object,
       initial,
       perform,
-      witness: context.local("way", wayType(signature, by)),
+      witness: context.local("way", candidateTypeOf(signature, by)),
       events: new Map(),
       span,
     };
     const pending = add("pending", name, literalOf(false, span), by);
-    const said = settingsOfHistory(node).get("ways");
-    const room = said && Math.max(1, constantSize(context, names, said, "the `ways` setting") ?? 1);
+    const waysSetting = settingsOfHistory(node).get("ways");
+    const capacity = waysSetting && Math.max(1, constantSize(context, names, waysSetting, "the `ways` setting") ?? 1);
     const monitor = unmonitored.includes(name)
       ? undefined
-      : monitorOf(terms, history, signature, by, room, (part, ...rest) => add("monitor", `${name}.${part}`, ...rest));
-    return { history, by, call, offered: whole.operations.map((one) => one.name), pending, monitor };
+      : monitorOf(terms, history, signature, by, capacity, (part, ...rest) =>
+          add("monitor", `${name}.${part}`, ...rest),
+        );
+    return { history, by, call, operationNames: whole.operations.map((one) => one.name), pending, monitor };
   };
 
   const nodes = unit.declarations.filter((node) => node.kind === "history");
   for (const node of nodes) {
-    if (names.histories.has(node.name.text)) declaredTwice(context, node.name);
+    if (names.histories.has(node.name.text)) reportDuplicate(context, node.name);
     names.histories.set(node.name.text, declareHistory(node));
   }
   // Type-check unused objects too, so that their errors are reported.
@@ -117,7 +119,7 @@ export function declareHistories(
 }
 
 /** Removes the operations that are never invoked, which would only make states larger. */
-function invokedPart(object: TypedObject, history: string, unit: Unit): TypedObject {
+function withInvokedOperations(object: TypedObject, history: string, unit: Unit): TypedObject {
   const invoked = (nodesIn(unit.declarations) as readonly Statement[]).flatMap((node) =>
     node.kind === "invoke" && node.history.text === history ? [node.operation.text] : [],
   );

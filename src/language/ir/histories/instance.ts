@@ -65,7 +65,7 @@ export function objectOfHistory(
   const found = findObject(context, objectsIn([model, ...program.theories.values()]), history);
   if (!found) return undefined;
   const { unit, node } = found;
-  const mistakes = context.diagnostics.length;
+  const errorsBefore = context.diagnostics.length;
   const settings = settingsOfHistory(history);
   const outer = unit === model ? [] : unit.declarations.filter((one) => one.kind === "type" || one.kind === "param");
   const settable = [...[...outer, ...node.fields].map(({ name }) => name.text), "ways"];
@@ -79,22 +79,22 @@ export function objectOfHistory(
   const parameters = new Map<string, Expression>();
   for (const one of outer) {
     const { text } = one.name;
-    const said = settings.get(text);
+    const setting = settings.get(text);
     if (one.kind === "param") {
-      if (said) parameters.set(text, computed(said, names));
+      if (setting) parameters.set(text, foldConstant(setting, names));
       continue;
     }
-    const type = said ? mappedType(context, names, said) : namesake(one, names, history);
-    if (type && !said) context.listener?.namesake(history, one.name, type);
+    const type = setting ? mappedType(context, names, setting) : namesake(one, names, history);
+    if (type && !setting) context.listener?.namesake(history, one.name, type);
     if (type) types.set(text, type);
-    else if (isOpen(one))
+    else if (isAbstract(one))
       context.report("missing-symbol", history.span, `${node.name.text} needs a definition of the type \`${text}\``, {
         hint: `declare \`type ${text} = …\`, or add \`with { ${text} = … }\``,
       });
   }
-  if (context.diagnostics.length > mistakes) return undefined;
-  const instead = new Map([...settings].map(([name, value]) => [name, { value, names }]));
-  return typeObject(context, unit === model ? names : namesOf(context, unit, types, parameters), node, instead);
+  if (context.diagnostics.length > errorsBefore) return undefined;
+  const initialValues = new Map([...settings].map(([name, value]) => [name, { value, names }]));
+  return typeObject(context, unit === model ? names : namesOf(context, unit, types, parameters), node, initialValues);
 }
 
 function findObject(context: Context, all: readonly DeclaredObject[], { object }: HistoryDeclaration) {
@@ -116,7 +116,7 @@ function findObject(context: Context, all: readonly DeclaredObject[], { object }
 }
 
 /** Whether the theory leaves the type abstract: it has no definition, or is `Int`. */
-const isOpen = ({ definition }: TypeDeclaration): boolean =>
+const isAbstract = ({ definition }: TypeDeclaration): boolean =>
   !definition || (definition.kind === "namedType" && definition.name.text === "Int");
 
 /**
@@ -124,10 +124,10 @@ const isOpen = ({ definition }: TypeDeclaration): boolean =>
  * type.
  */
 const namesake = (type: TypeDeclaration, names: Names, { by }: HistoryDeclaration): Type | undefined =>
-  isOpen(type) ? names.resolve(type.name.text === "Client" ? by : type.name) : undefined;
+  isAbstract(type) ? names.resolve(type.name.text === "Client" ? by : type.name) : undefined;
 
 /** Folds a constant expression to a literal, because the model's parameters are not in scope in the theory. */
-function computed(node: Expression, names: Names): Expression {
+function foldConstant(node: Expression, names: Names): Expression {
   const value = evaluateConstant(node, names);
   if (value === undefined) return node;
   return typeof value === "number"

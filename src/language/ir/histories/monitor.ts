@@ -11,22 +11,22 @@ import { cardinality, sizeOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Monitor } from "../names/names.ts";
 import type { Signature } from "./perform.ts";
-import type { Terms } from "./terms.ts";
+import type { ExprBuilder } from "./terms.ts";
 
 /** Declares a ghost with the given initial value and its type. With `clients`, declares one for each client. */
 type AddGhost = (name: string, initial: Expr, clients?: Type) => Variable;
 
 /** If there are at most this many possible candidates, the set needs no capacity limit. */
-const fewWays = 256;
+const maxUnlimitedCandidates = 256;
 /** The default capacity of the candidate set for 1, 2, 3, and 4 or more clients. */
-const usualRoom = [1, 16, 32, 64];
+const defaultCapacities = [1, 16, 32, 64];
 /**
  * The average number of candidates that one may expand to during a response: all orderings of all subsets of three
  * calls.
  */
-const mostPerWay = 16;
+const maxExpansionFactor = 16;
 
-export const wayType = ({ holds, effect }: Signature, clients: Type): Type => ({
+export const candidateTypeOf = ({ holds, effect }: Signature, clients: Type): Type => ({
   kind: "record",
   fields: [
     { name: "holds", type: holds },
@@ -38,27 +38,31 @@ export const wayType = ({ holds, effect }: Signature, clients: Type): Type => ({
  * Declares the monitor's ghosts. `capacity` is the maximum number of candidates per state, if the model sets `ways`.
  */
 export function monitorOf(
-  terms: Terms,
+  terms: ExprBuilder,
   history: ModelHistory,
   signature: Signature,
   clients: Type,
-  room: number | undefined,
+  capacity: number | undefined,
   add: AddGhost,
 ): Monitor {
   const { span } = terms;
   const notYet = terms.case(signature.effect, 0);
-  const anybody = terms.name("c", clients);
-  const everybody = { local: anybody.local, domain: terms.all(clients) };
+  const anyClient = terms.name("c", clients);
+  const clientBinder = { local: anyClient.local, domain: terms.all(clients) };
   const effects: Type = { kind: "map", key: clients, value: signature.effect };
   const first = terms.record({
     holds: history.initial,
     effects: terms.forEach(clients, notYet),
   });
-  const way = history.witness.type;
-  const max = room ?? (cardinality(way) <= fewWays ? undefined : usualRoom.slice(0, cardinality(clients)).at(-1));
+  const candidateType = history.witness.type;
+  const max =
+    capacity ??
+    (cardinality(candidateType) <= maxUnlimitedCandidates
+      ? undefined
+      : defaultCapacities.slice(0, cardinality(clients)).at(-1));
   const closed = terms.case({ kind: "option", item: signature.call }, 0);
   const open = add("open", closed, clients);
-  const ways = add("ways", { kind: "set", items: [first], type: { kind: "set", item: way, max }, span });
+  const ways = add("ways", { kind: "set", items: [first], type: { kind: "set", item: candidateType, max }, span });
 
   const effectIn = (one: Expr, index: Expr): Expr => ({
     kind: "index",
@@ -70,7 +74,7 @@ export function monitorOf(
   const changed = (one: Expr, holds: Expr, index: Expr, value: Expr): Expr => {
     const changes = [{ path: [{ kind: "index" as const, index, span }], value }];
     return terms.as(
-      way,
+      candidateType,
       terms.record({
         holds,
         effects: { kind: "with", base: terms.field(one, "effects"), changes, type: effects, span },
@@ -80,27 +84,27 @@ export function monitorOf(
 
   /** The candidates in which one more pending call has taken effect. */
   const next = (known: Expr): Expr => {
-    const one = terms.name("w", way);
+    const one = terms.name("w", candidateType);
     const outcome = terms.name("outcome", history.perform.body.type);
     const nothing = terms.case(outcome.type, 0);
     const performed = (call: Expr) => terms.apply(history.perform, terms.field(one, "holds"), call);
     const tried = terms.if(
-      terms.is(effectIn(one, anybody), 0),
-      terms.unwrap(readFor(open, anybody, span), performed, nothing),
+      terms.is(effectIn(one, anyClient), 0),
+      terms.unwrap(readFor(open, anyClient, span), performed, nothing),
       nothing,
     );
     const once: Expr = { kind: "sequence", items: [tried], type: { kind: "seq", item: outcome.type, max: 1 }, span };
     return terms.setOf(
       terms.unwrap(outcome, (after) =>
-        changed(one, terms.field(after, "holds"), anybody, terms.field(after, "effect")),
+        changed(one, terms.field(after, "holds"), anyClient, terms.field(after, "effect")),
       ),
-      [{ local: one.local, domain: known }, everybody, { local: outcome.local, domain: once }],
+      [{ local: one.local, domain: known }, clientBinder, { local: outcome.local, domain: once }],
       terms.is(outcome, 1),
     );
   };
   // Limit intermediate sets, because the engine reserves memory for the worst case, which is factorial in the number of
   // clients.
-  const atOnce: Type = { kind: "set", item: way, max: sizeOf(ways.type) * mostPerWay };
+  const atOnce: Type = { kind: "set", item: candidateType, max: sizeOf(ways.type) * maxExpansionFactor };
   const limited = (set: Expr) => (sizeOf(set.type) > sizeOf(atOnce) ? terms.as(atOnce, set) : set);
   // The current candidates, then those with one more call applied, and so on up to one call per client.
   let deepest = readOf(ways, undefined, span);
@@ -116,39 +120,40 @@ export function monitorOf(
 
   return {
     ways,
-    invoke: ({ client, values }, place) => values.map(({ value }) => assignFor(open, client, terms.some(value), place)),
-    respond({ client, values }, place) {
+    invoke: ({ client, values }, location) =>
+      values.map(({ value }) => assignFor(open, client, terms.some(value), location)),
+    respond({ client, values }, location) {
       const { operations } = history.object;
-      const answers = operations.map((wanted) => values.find(({ operation }) => operation === wanted)?.value);
-      const isAnswerable = operations.flatMap(({ name, result }, at): Stmt[] => {
-        if (!result || answers[at]) return [];
+      const responses = operations.map((wanted) => values.find(({ operation }) => operation === wanted)?.value);
+      const resultChecks = operations.flatMap(({ name, result }, at): Stmt[] => {
+        if (!result || responses[at]) return [];
         const isOpen = terms.unwrap(readFor(open, client, span), (call) => terms.is(call, at));
         const why = `\`${name}\` is pending, but this response is not a valid result for it; use \`respond ${history.name} with …\``;
-        return [{ kind: "assert", condition: negation(isOpen, span), why, span: place }];
+        return [{ kind: "assert", condition: negation(isOpen, span), why, span: location }];
       });
-      const one = terms.name("w", way);
-      const isRight = signature.effect.cases.map(({ fields: [field] }, caseIndex) => {
+      const one = terms.name("w", candidateType);
+      const matchesResponse = signature.effect.cases.map(({ fields: [field] }, caseIndex) => {
         if (!field) return { caseIndex, binds: [], body: literalOf(caseIndex > 0, span) };
         const result = terms.name("result", field.type);
-        const answer = answers[signature.effects.indexOf(caseIndex)];
+        const response = responses[signature.effects.indexOf(caseIndex)];
         return {
           caseIndex,
           binds: [result.local],
-          body: answer ? comparison("=", result, answer, span) : literalOf(false, span),
+          body: response ? comparison("=", result, response, span) : literalOf(false, span),
         };
       });
       const kept = terms.setOf(
         changed(one, terms.field(one, "holds"), client, notYet),
         [{ local: one.local, domain: closure }],
-        terms.match(effectIn(one, client), isRight),
+        terms.match(effectIn(one, client), matchesResponse),
       );
       // Drop candidates that can be derived from another one. The next response regenerates them, and omitting them
       // reduces the state count.
-      const least = terms.let(kept, (all) => terms.sets("minus", all, next(all)));
+      const minimal = terms.let(kept, (all) => terms.sets("minus", all, next(all)));
       return [
-        ...isAnswerable,
-        assignment(ways, undefined, terms.as(ways.type, least), place),
-        assignFor(open, client, closed, place),
+        ...resultChecks,
+        assignment(ways, undefined, terms.as(ways.type, minimal), location),
+        assignFor(open, client, closed, location),
       ];
     },
   };

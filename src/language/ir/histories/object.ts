@@ -15,7 +15,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { codeScope, declareLocal, type Scope } from "../names/scope.ts";
 import { resolveType } from "../names/type-nodes.ts";
-import { declaredTwice } from "../program/reporter.ts";
+import { reportDuplicate } from "../program/reporter.ts";
 
 /** Initial values that the model sets in place of the object's own. */
 type InitialValues = ReadonlyMap<string, { readonly value: Expression; readonly names: Names }>;
@@ -27,7 +27,7 @@ export function typeObject(
   context: Context,
   names: Names,
   node: ObjectDeclaration,
-  instead?: InitialValues,
+  initialValues?: InitialValues,
 ): TypedObject {
   const inner = names.inObject();
   if (node.fields.length === 0 || node.operations.length === 0)
@@ -35,7 +35,7 @@ export function typeObject(
   const fields = node.fields.map((field, id) => {
     const variable = declareField(context, inner, field, undefined, id);
     const { name, type } = variable;
-    const first = instead?.get(name) ?? (field.initial?.mode === "=" && { value: field.initial.value, names });
+    const first = initialValues?.get(name) ?? (field.initial?.mode === "=" && { value: field.initial.value, names });
     if (!first) {
       context.report("missing-initial", field.span, `\`${name}\` needs a single initial value`, { expected: "`= e`" });
       return variable;
@@ -47,16 +47,26 @@ export function typeObject(
   });
   const operations = node.operations.map((operation) => {
     const first = node.operations.find(({ name }) => name.text === operation.name.text);
-    if (first !== operation) declaredTwice(context, operation.name, first?.name.span);
+    if (first !== operation) reportDuplicate(context, operation.name, first?.name.span);
     return typeOperation(context, inner, operation, fields.length);
   });
   const object = { name: node.name.text, fields, operations, span: node.span };
-  refuseOutside(context, object);
+  rejectExternalDependencies(context, object);
   return object;
 }
 
 /** Statements that are nondeterministic or have effects outside the object. */
-const refused = new Set(["pick", "assert", "send", "broadcast", "reply", "invoke", "respond", "start", "stop"]);
+const forbiddenStatements = new Set([
+  "pick",
+  "assert",
+  "send",
+  "broadcast",
+  "reply",
+  "invoke",
+  "respond",
+  "start",
+  "stop",
+]);
 
 function typeOperation(
   context: Context,
@@ -81,7 +91,7 @@ function typeOperation(
     initial: { mode: "value", value: context.poison(span) },
     span,
   };
-  const foreign = nodesIn(node.body).find((part) => refused.has(part.kind) || "call" in part);
+  const foreign = nodesIn(node.body).find((part) => forbiddenStatements.has(part.kind) || "call" in part);
   if (foreign) {
     context.report("object", foreign.span as Span, "this statement is not allowed in an operation of an object", {
       expected: "assignments to the object's fields, `let`, `if`, `match`, `for`, `require` or `return`",
@@ -102,7 +112,7 @@ const returns = (statements: readonly Stmt[]): boolean =>
   );
 
 /** Reports dependencies on anything but the object's fields: the model's state, or the order of unordered members. */
-function refuseOutside(context: Context, object: TypedObject): void {
+function rejectExternalDependencies(context: Context, object: TypedObject): void {
   const own = new Set<unknown>([...object.fields, ...object.operations.map(({ result }) => result)]);
   for (const part of reachableFrom(object)) {
     const span = (part.span as Span | undefined) ?? object.span;

@@ -9,7 +9,7 @@ import { blocksOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { sizeOf } from "../model/type-facts.ts";
 import type { Case, Type, VariantType } from "../model/types.ts";
-import type { Terms } from "./terms.ts";
+import type { ExprBuilder } from "./terms.ts";
 
 /** The types of `ModelHistory.perform`. `holds` is the object's state. */
 export interface Signature {
@@ -44,9 +44,9 @@ export function signatureOf({ name, fields, operations }: TypedObject): Signatur
 
 /** The current expression for each field, and for each local by id, at some point in an operation. */
 type Values = ReadonlyMap<Variable | number, Expr>;
-type Rest = (values: Values) => Expr;
+type Continuation = (values: Values) => Expr;
 
-export function performOf(terms: Terms, object: TypedObject, signature: Signature): Define {
+export function performOf(terms: ExprBuilder, object: TypedObject, signature: Signature): Define {
   const fields = [
     { name: "holds", type: signature.holds },
     { name: "effect", type: signature.effect },
@@ -54,13 +54,13 @@ export function performOf(terms: Terms, object: TypedObject, signature: Signatur
   const outcome: Type = { kind: "record", fields };
   const impossible = terms.case({ kind: "option", item: outcome }, 0);
   const bodyOf = ({ name, result, body, span }: TypedOperation, at: number, before: Expr): Expr => {
-    if (pathsOf(body) > mostPaths) {
-      terms.context.report("object", span, `\`${name}\` has more than ${mostPaths} execution paths`, {
+    if (pathsOf(body) > maxPaths) {
+      terms.context.report("object", span, `\`${name}\` has more than ${maxPaths} execution paths`, {
         hint: "use shorter loops, or replace statements with `if … then … else` expressions and comprehensions",
       });
       return impossible;
     }
-    const done: Rest = (values) => {
+    const done: Continuation = (values) => {
       const holds = terms.record(Object.fromEntries(object.fields.map((one) => [one.name, values.get(one)!])));
       const effect = terms.case(signature.effect, signature.effects[at]!, ...(result ? [values.get(result)!] : []));
       return terms.some(terms.as(outcome, terms.record({ holds, effect })));
@@ -76,9 +76,10 @@ export function performOf(terms: Terms, object: TypedObject, signature: Signatur
   );
 }
 
-const mostPaths = 256;
+const maxPaths = 256;
 type Loop = Extract<Stmt, { kind: "for" }>;
-const turnsOf = ({ binders }: Loop): number => binders.reduce((all, { domain }) => all * sizeOf(domain.type), 1);
+const maxIterationsOf = ({ binders }: Loop): number =>
+  binders.reduce((all, { domain }) => all * sizeOf(domain.type), 1);
 
 /** Counts the execution paths through `statements`. `after` is the number of paths through the code that follows. */
 function pathsOf(statements: readonly Stmt[], after = 1): number {
@@ -86,36 +87,36 @@ function pathsOf(statements: readonly Stmt[], after = 1): number {
     if (statement.kind === "leave") return 1;
     if (statement.kind !== "for") return blocksOf(statement).reduce((sum, one) => sum + pathsOf(one, rest), 0) || rest;
     let paths = rest;
-    for (let turn = turnsOf(statement); turn > 0 && paths <= mostPaths; turn--)
+    for (let iteration = maxIterationsOf(statement); iteration > 0 && paths <= maxPaths; iteration--)
       paths = rest + pathsOf(statement.body, paths);
     return paths;
   }, after);
 }
 
 class Translation {
-  readonly #terms: Terms;
-  readonly #done: Rest;
+  readonly #terms: ExprBuilder;
+  readonly #done: Continuation;
   readonly #impossible: Expr;
 
-  constructor(terms: Terms, done: Rest, impossible: Expr) {
+  constructor(terms: ExprBuilder, done: Continuation, impossible: Expr) {
     this.#terms = terms;
     this.#done = done;
     this.#impossible = impossible;
   }
 
-  block([statement, ...others]: readonly Stmt[], values: Values, after: Rest): Expr {
+  block([statement, ...others]: readonly Stmt[], values: Values, after: Continuation): Expr {
     if (!statement) return after(values);
     const terms = this.#terms;
-    const rest: Rest = (changed) => this.block(others, changed, after);
+    const rest: Continuation = (changed) => this.block(others, changed, after);
     const named = (name: Variable | number, value: Expr) =>
       terms.let(value, (known) => rest(new Map(values).set(name, known)));
     switch (statement.kind) {
       case "let":
-        return this.#fitting(substitute(statement.value, values), (value) => named(statement.local.id, value));
+        return this.#ifInRange(substitute(statement.value, values), (value) => named(statement.local.id, value));
       case "assign": {
         const { root, path, span } = statement.place;
         const { type } = root.variable;
-        return this.#fitting(substitute(statement.value, values), (value) => {
+        return this.#ifInRange(substitute(statement.value, values), (value) => {
           if (path.length === 0) return named(root.variable, terms.as(type, value));
           const changes = [{ path: substitute(path, values), value }];
           return named(root.variable, { kind: "with", base: values.get(root.variable)!, changes, type, span });
@@ -155,7 +156,7 @@ class Translation {
   }
 
   /** A range or capacity violation is not a model error here. It only rules out this order of operations. */
-  #fitting(value: Expr, rest: (value: Expr) => Expr): Expr {
+  #ifInRange(value: Expr, rest: (value: Expr) => Expr): Expr {
     if (value.kind !== "checked") return rest(value);
     const terms = this.#terms;
     return terms.let(value.operand, (raw) =>
@@ -163,10 +164,10 @@ class Translation {
     );
   }
 
-  #unrolled(loop: Loop, values: Values, rest: Rest): Expr {
+  #unrolled(loop: Loop, values: Values, rest: Continuation): Expr {
     const terms = this.#terms;
     const { binders, where, span } = loop;
-    const max = turnsOf(loop);
+    const max = maxIterationsOf(loop);
     const row = terms.record(Object.fromEntries(binders.map(({ local }) => [local.name, localOf(local, span)])));
     const all: Expr = {
       kind: "sequenceOf",
@@ -179,13 +180,13 @@ class Translation {
     const outer = new Map(values);
     for (const { local } of binders) outer.delete(local.id);
     return terms.let(substitute(all, outer), (rows) => {
-      const from = (turn: number, before: Values): Expr => {
-        if (turn > max) return rest(before);
-        const index = literalOf(turn, span);
+      const from = (iteration: number, before: Values): Expr => {
+        if (iteration > max) return rest(before);
+        const index = literalOf(iteration, span);
         const item: Expr = { kind: "index", collection: rows, index, type: row.type, span };
         const inner = new Map(before);
         for (const { local } of binders) inner.set(local.id, terms.field(item, local.name));
-        const more = this.block(loop.body, inner, (changed) => from(turn + 1, changed));
+        const more = this.block(loop.body, inner, (changed) => from(iteration + 1, changed));
         return terms.if(comparison("<=", index, countOf(rows, span), span), more, rest(before));
       };
       return from(1, values);

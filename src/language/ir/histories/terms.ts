@@ -9,7 +9,7 @@ import type { Context } from "../names/context.ts";
 
 type Name = Extract<Expr, { kind: "local" }>;
 
-export class Terms {
+export class ExprBuilder {
   constructor(
     readonly context: Context,
     readonly span: Span,

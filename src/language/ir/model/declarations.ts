@@ -92,7 +92,7 @@ export interface Action {
   /**
    * For loss and duplication: the affected message types. There is one action instance per distinct message in flight.
    */
-  readonly befalls?: readonly Message[];
+  readonly affectedMessages?: readonly Message[];
   /** For a round: the handlers that the processes run before `body`. */
   readonly rounds?: readonly RoundHandler[];
   readonly urgent: boolean;

@@ -8,7 +8,7 @@ import { cardinality } from "./type-facts.ts";
 import { fieldNamed, type Type } from "./types.ts";
 
 /** The maximum number of elements that evaluators enumerate. Exceeding it is a model error. */
-const mostItems = 2 ** 20;
+const maxItems = 2 ** 20;
 
 const isAlwaysInteger = (type: Type): boolean =>
   type.kind === "int" && type.low >= -Number.MAX_SAFE_INTEGER && type.high <= Number.MAX_SAFE_INTEGER;
@@ -50,7 +50,7 @@ export function canFail(expr: Expr): boolean {
       break;
     case "range":
     case "domain":
-      if (expr.type.kind !== "set" || cardinality(expr.type.item) > mostItems) return true;
+      if (expr.type.kind !== "set" || cardinality(expr.type.item) > maxItems) return true;
       break;
     case "builtin":
       if (!isTotal(expr)) return true;

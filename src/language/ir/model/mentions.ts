@@ -39,10 +39,10 @@ export function readsState(expr: Expr): boolean {
 }
 
 /** Evaluates a predicate on the body of a definition, with memoization. */
-function inDefine(define: Define, known: WeakMap<Define, boolean>, isSo: (expr: Expr) => boolean): boolean {
+function inDefine(define: Define, known: WeakMap<Define, boolean>, predicate: (expr: Expr) => boolean): boolean {
   let answer = known.get(define);
   if (answer === undefined) {
-    answer = isSo(define.body);
+    answer = predicate(define.body);
     known.set(define, answer);
   }
   return answer;

@@ -3,7 +3,7 @@ import { unreachable } from "../../../base/source/index.ts";
 import type { Type } from "./types.ts";
 
 /** The maximum duration of a timer of this type, in ticks. */
-export const mostTicks = (type: Type): number =>
+export const maxTicks = (type: Type): number =>
   type.kind === "option" && type.item.kind === "int" ? type.item.high : 0;
 
 /** The number of values of a type. Inexact above 2^53, and possibly Infinity. */
@@ -44,9 +44,9 @@ export function cardinality(type: Type): number {
   }
 }
 
-function sums(items: number, most: number, count: (items: number, size: number) => number): number {
+function sums(items: number, maxSize: number, count: (items: number, size: number) => number): number {
   let sum = 0;
-  for (let size = 0; size <= most && sum < Number.MAX_SAFE_INTEGER; size++) sum += count(items, size);
+  for (let size = 0; size <= maxSize && sum < Number.MAX_SAFE_INTEGER; size++) sum += count(items, size);
   return sum;
 }
 
@@ -85,19 +85,19 @@ export function hasInterchangeable(type: Type): boolean {
   }
 }
 
-const placesInOption: ReadonlyMap<string, number> = new Map([
+const optionCaseIndices: ReadonlyMap<string, number> = new Map([
   ["None", 0],
   ["Some", 1],
 ]);
-const placesInVariants = new WeakMap<Type, ReadonlyMap<string, number>>();
+const variantCaseIndices = new WeakMap<Type, ReadonlyMap<string, number>>();
 
 /** Maps the case names of a variant or option to their indices. Undefined for other types. */
-export function placesOfCases(type: Type): ReadonlyMap<string, number> | undefined {
-  if (type.kind === "option") return placesInOption;
+export function caseIndicesOf(type: Type): ReadonlyMap<string, number> | undefined {
+  if (type.kind === "option") return optionCaseIndices;
   if (type.kind !== "variant") return undefined;
-  const places = placesInVariants.get(type) ?? new Map(type.cases.map(({ name }, at) => [name, at]));
-  placesInVariants.set(type, places);
-  return places;
+  const indices = variantCaseIndices.get(type) ?? new Map(type.cases.map(({ name }, at) => [name, at]));
+  variantCaseIndices.set(type, indices);
+  return indices;
 }
 
 /** Whether the type's members are ordered and have indices. */

@@ -6,11 +6,11 @@ import { cardinality } from "./type-facts.ts";
 import { bool, type Field, type Type } from "./types.ts";
 
 /** The maximum number of values to expand a temporal formula for. */
-const mostValues = 4096;
+const maxValues = 4096;
 
 /** The values of `type` in order. Undefined if there are too many, or if it contains a collection type. */
 export function valuesOf(type: Type, span: Span): readonly Expr[] | undefined {
-  if (!(cardinality(type) <= mostValues)) return undefined;
+  if (!(cardinality(type) <= maxValues)) return undefined;
   switch (type.kind) {
     case "bool":
       return [false, true].map((value): Expr => ({ kind: "literal", value, type: bool, span }));

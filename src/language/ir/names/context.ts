@@ -34,12 +34,12 @@ export class Context extends Reporter {
   /** Whether the types are compatible. If so, tells the listener that they were unified. */
   fits(one: Type, other: Type): boolean {
     if (!compatible(one, other)) return false;
-    this.listener?.met(one, other);
+    this.listener?.unified(one, other);
     return true;
   }
 
   /** Attaches `span` to a field or case if there is a listener. */
-  placed<Part>(part: Part, span: Span): Part {
+  withSpan<Part>(part: Part, span: Span): Part {
     return this.listener ? { ...part, span } : part;
   }
 
@@ -52,7 +52,7 @@ export class Context extends Reporter {
   }
 
   /** Postpones a check until everything is declared and lowered. */
-  later(check: () => void): void {
+  postpone(check: () => void): void {
     this.#postponed.push(check);
   }
 

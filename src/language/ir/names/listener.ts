@@ -9,7 +9,7 @@ import type { Type } from "../model/types.ts";
 /** If a listener is present, the fields and cases of types carry their source spans. */
 export interface LoweringListener {
   expression(node: Expression, type: Type, expected: Type | undefined): void;
-  hasHeardOf(node: Expression): boolean;
+  hasSeen(node: Expression): boolean;
   /** Reports the type of a type expression, a local's name, or a process alias. */
   typed(span: Span, type: Type): void;
   constant(parameter: Name, value: number | boolean): void;
@@ -17,7 +17,7 @@ export interface LoweringListener {
   field(span: Span, owner: Type): void;
   case(span: Span, owner: Type): void;
   /** Reports that two types were unified, so the records in them must keep the same field names. */
-  met(one: Type, other: Type): void;
+  unified(one: Type, other: Type): void;
   /** Reports that `with` omits this name of the other unit, so it is implicitly mapped to the same name here. */
   namesake(node: MappingDeclaration | HistoryDeclaration, name: Name, type?: Type): void;
 }

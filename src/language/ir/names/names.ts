@@ -50,7 +50,7 @@ export interface HistoryEntry {
   readonly by: Type;
   readonly call: VariantType;
   /** The names of all operations of its object. */
-  readonly offered: readonly string[];
+  readonly operationNames: readonly string[];
   /** Whether a client has a pending operation. */
   readonly pending: Variable;
   readonly monitor?: Monitor;
@@ -155,11 +155,11 @@ export class Names implements ConstantNames {
 
   /** Whether a local with this name would shadow something that is visible in the code of `self`. */
   isTaken(name: string, self: ProcessKind | undefined): boolean {
-    return this.meaningOf(name, self) !== undefined;
+    return this.describeName(name, self) !== undefined;
   }
 
   /** Describes what `name` refers to in the code of `self`, for use in messages. */
-  meaningOf(name: string, self: ProcessKind | undefined): string | undefined {
+  describeName(name: string, self: ProcessKind | undefined): string | undefined {
     if (this.variables.has(name)) return "a variable";
     if (this.constants.has(name) || this.structured.has(name)) return "a parameter";
     const member = this.memberOf(name);
@@ -182,7 +182,7 @@ export class Names implements ConstantNames {
   }
 
   /** Describes the constructor, type or `self` that a value with this name would shadow. */
-  constructed(name: string): string | undefined {
+  describeShadowed(name: string): string | undefined {
     if (name === "None" || name === "Some") return "a case of Option";
     if (name === "self") return "the current process";
     return this.caseOf(name) ?? ([...this.typeNames()].includes(name) ? "a type" : undefined);

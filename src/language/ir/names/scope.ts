@@ -51,8 +51,8 @@ export function declareLocal(
   local: Local,
 ): Scope {
   reporter.listener?.typed(name.span, local.type);
-  const meaning = findLocal(scope, name.text) ? "a local name" : scope.names.meaningOf(name.text, scope.self);
-  const hidden = meaning === undefined ? scope.names.constructed(name.text) : undefined;
+  const meaning = findLocal(scope, name.text) ? "a local name" : scope.names.describeName(name.text, scope.self);
+  const hidden = meaning === undefined ? scope.names.describeShadowed(name.text) : undefined;
   if (hidden !== undefined) reporter.deprecate(collidingName(name, `\`${name.text}\` shadows ${hidden}`));
   if (name.text !== "_" && meaning !== undefined) {
     reporter.report("shadowed-name", name.span, `\`${name.text}\` is already ${meaning}`, {

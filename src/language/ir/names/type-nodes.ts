@@ -1,5 +1,5 @@
 /** Resolves type expressions to types: looks up names, evaluates sizes and reports invalid types. */
-import { closest, didYouMean, habitAdvice, type Span } from "../../../base/source/index.ts";
+import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { bool, type Case, type Field, integer, never, type Type } from "../model/types.ts";
@@ -8,13 +8,13 @@ import type { Context } from "./context.ts";
 import type { Names } from "./names.ts";
 
 /** The limit for capacities and member indices. */
-const largest = 2 ** 31 - 1;
+const maxSize = 2 ** 31 - 1;
 /** The largest integer that is represented exactly. */
-const largestInteger = Number.MAX_SAFE_INTEGER;
+const maxInteger = Number.MAX_SAFE_INTEGER;
 /** A set over a type with up to this many values is a bit set. Larger ones need a maximum size. */
-const bitset = 128;
+const maxBitSetValues = 128;
 /** Every member's name is allocated, so a mistyped range must not exhaust memory. */
-const mostMembers = 1_000_000;
+const maxMembers = 1_000_000;
 
 /** Evaluates a constant integer expression, or reports an error. `what` describes it in the message. */
 export function constantSize(
@@ -22,10 +22,10 @@ export function constantSize(
   names: Names,
   node: Expression,
   what: string,
-  most = largest,
+  limit = maxSize,
 ): number | undefined {
   const value = evaluateConstant(node, names);
-  if (typeof value === "number" && Number.isInteger(value) && Math.abs(value) <= most) return value;
+  if (typeof value === "number" && Number.isInteger(value) && Math.abs(value) <= limit) return value;
   context.report("constant-expected", node.span, `${what} must be a constant integer`, {
     expected: "an integer, or arithmetic on parameters",
     found: value === undefined ? "an expression that is not constant" : String(value),
@@ -68,8 +68,8 @@ export function resolveType(context: Context, names: Names, node: TypeNode, hint
 function describedType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   switch (node.kind) {
     case "rangeType": {
-      const low = constantSize(context, names, node.low, "the lower bound of a range", largestInteger);
-      const high = constantSize(context, names, node.high, "the upper bound of a range", largestInteger);
+      const low = constantSize(context, names, node.low, "the lower bound of a range", maxInteger);
+      const high = constantSize(context, names, node.high, "the upper bound of a range", maxInteger);
       if (low === undefined || high === undefined) return never;
       if (low > high) {
         context.report("empty-type", node.span, `the range ${low}..${high} is empty`, {
@@ -97,8 +97,8 @@ function describedType(context: Context, names: Names, node: TypeNode, hint: str
     case "memberType": {
       const range = constantRange(context, names, node.range, `the members of ${hint}`);
       if (!range) return never;
-      if (range.high - range.low >= mostMembers) {
-        const message = `${hint} has more than ${mostMembers.toLocaleString("en")} members`;
+      if (range.high - range.low >= maxMembers) {
+        const message = `${hint} has more than ${maxMembers.toLocaleString("en")} members`;
         context.report("too-many-members", node.span, message, { hint: "use an integer range instead" });
         return never;
       }
@@ -120,7 +120,7 @@ export function resolveFields(context: Context, names: Names, fields: readonly T
       context.report("duplicate-name", field.name.span, `the field \`${field.name.text}\` is declared twice`);
     seen.add(field.name.text);
     const { text, span } = field.name;
-    return context.placed({ name: text, type: resolveType(context, names, field.type, text) }, span);
+    return context.withSpan({ name: text, type: resolveType(context, names, field.type, text) }, span);
   });
 }
 
@@ -139,7 +139,7 @@ function variant(context: Context, names: Names, nodes: readonly CaseNode[], nam
       });
     }
     cases.push(
-      context.placed({ name: node.name.text, fields: resolveFields(context, names, node.fields) }, node.name.span),
+      context.withSpan({ name: node.name.text, fields: resolveFields(context, names, node.fields) }, node.name.span),
     );
     const others = names.cases.get(node.name.text);
     if (others) others.push(type);
@@ -187,7 +187,7 @@ function named(context: Context, names: Names, node: Extract<TypeNode, { kind: "
     "unknown-name",
     node.name.span,
     `unknown type \`${word}\``,
-    habitAdvice(node.name.span, "type") ?? didYouMean(near, node.name.span),
+    foreignWordGuidance(node.name.span, "type") ?? didYouMean(near, node.name.span),
   );
   return never;
 }
@@ -216,18 +216,18 @@ function collection(
     case "Option":
       return second ? wrong() : { kind: "option", item };
     case "Set": {
-      const most = max();
-      if (most === undefined && !context.largeSets && cardinality(item) > bitset) {
+      const limit = max();
+      if (limit === undefined && !context.largeSets && cardinality(item) > maxBitSetValues) {
         context.report(
           "large-set",
           node.span,
-          `a set over a type with more than ${bitset} values needs a maximum size`,
+          `a set over a type with more than ${maxBitSetValues} values needs a maximum size`,
           {
             expected: "Set<T, max>",
           },
         );
       }
-      return most === undefined ? { kind: "set", item } : { kind: "set", item, max: most };
+      return limit === undefined ? { kind: "set", item } : { kind: "set", item, max: limit };
     }
     case "Map": {
       const value = second && argumentType(context, names, second);

@@ -20,7 +20,7 @@ export function configurations(unit: Unit): readonly Configuration[] {
 }
 
 /** The configuration to use if none is named. */
-export function standardOf(all: readonly Configuration[]): Configuration {
+export function defaultConfiguration(all: readonly Configuration[]): Configuration {
   const single = all.filter(({ family }) => !family);
   return single.find(({ name }) => name === "default") ?? single[0]!;
 }
@@ -29,7 +29,7 @@ export function standardOf(all: readonly Configuration[]): Configuration {
  * The properties listed after `expect violates`, plus `deadlock` if that is also expected. Undefined if there is no
  * `violates`.
  */
-export function violationsOf({ outcomes }: Configuration): readonly string[] | undefined {
+export function expectedViolations({ outcomes }: Configuration): readonly string[] | undefined {
   const names = outcomes.flatMap((one) => (one.kind === "violates" ? one.properties.map(({ text }) => text) : []));
   if (names.length === 0) return undefined;
   return outcomes.some(({ kind }) => kind === "deadlocks") ? [...names, "deadlock"] : names;

@@ -23,11 +23,11 @@ export function euclidean(a: number, b: number): { readonly quotient: number; re
   return { quotient: b > 0 ? quotient - 1 : quotient + 1, remainder: rest + Math.abs(b) };
 }
 
-const deepest = 200;
+const maxDepth = 200;
 
 /** The value of `node`. Undefined if it is not a constant expression or divides by zero. */
 export function evaluateConstant(node: Expression, names: ConstantNames, depth = 0): Constant | undefined {
-  if (depth > deepest) return undefined;
+  if (depth > maxDepth) return undefined;
   const value = (inner: Expression) => evaluateConstant(inner, names, depth + 1);
   const number = (inner: Expression) => {
     const result = value(inner);
@@ -122,12 +122,12 @@ function binary(
   right: Constant | undefined,
 ): Constant | undefined {
   if (left === undefined || right === undefined) return undefined;
-  const ofTruths = (apply: (a: boolean, b: boolean) => boolean) =>
+  const onBooleans = (apply: (a: boolean, b: boolean) => boolean) =>
     typeof left === "boolean" && typeof right === "boolean" ? apply(left, right) : undefined;
-  const ofNumbers = (apply: (a: number, b: number) => Constant) =>
+  const onNumbers = (apply: (a: number, b: number) => Constant) =>
     typeof left === "number" && typeof right === "number" ? apply(left, right) : undefined;
   const exact = (apply: (a: number, b: number) => number) => {
-    const result = ofNumbers(apply);
+    const result = onNumbers(apply);
     return Number.isSafeInteger(result) ? result : undefined;
   };
   switch (operator) {
@@ -136,9 +136,9 @@ function binary(
     case "!=":
       return left !== right;
     case "implies":
-      return ofTruths((a, b) => !a || b);
+      return onBooleans((a, b) => !a || b);
     case "iff":
-      return ofTruths((a, b) => a === b);
+      return onBooleans((a, b) => a === b);
     case "+":
       return exact((a, b) => a + b);
     case "-":
@@ -146,17 +146,17 @@ function binary(
     case "*":
       return exact((a, b) => a * b);
     case "div":
-      return right === 0 ? undefined : ofNumbers((a, b) => euclidean(a, b).quotient);
+      return right === 0 ? undefined : onNumbers((a, b) => euclidean(a, b).quotient);
     case "mod":
-      return right === 0 ? undefined : ofNumbers((a, b) => euclidean(a, b).remainder);
+      return right === 0 ? undefined : onNumbers((a, b) => euclidean(a, b).remainder);
     case "<":
-      return ofNumbers((a, b) => a < b);
+      return onNumbers((a, b) => a < b);
     case "<=":
-      return ofNumbers((a, b) => a <= b);
+      return onNumbers((a, b) => a <= b);
     case ">":
-      return ofNumbers((a, b) => a > b);
+      return onNumbers((a, b) => a > b);
     case ">=":
-      return ofNumbers((a, b) => a >= b);
+      return onNumbers((a, b) => a >= b);
     case "leadsto":
     case "until":
     case "in":

@@ -4,12 +4,12 @@
  * earlier, in `syntax/legacy`.
  */
 import {
-  before,
   closest,
   type Diagnostic,
   deprecation,
   replace,
   type Span,
+  spanBefore,
   spanText,
 } from "../../../base/source/index.ts";
 import {
@@ -122,7 +122,7 @@ export const privateTask = (
     `\`${name}\` reads the step of another process's task that is not shared; doing so in code is deprecated`,
     `declare \`shared task ${task.name}\``,
   ),
-  fix: replace(before(task.span), "shared "),
+  fix: replace(spanBefore(task.span), "shared "),
 });
 
 /**

@@ -17,7 +17,7 @@ export function link(path: string, library: Library): Phase<Program> {
   const theories = new Map<string, Unit>();
   const models = new Map<string, Unit>();
   const done = new Map<string, File | undefined>();
-  const unread = new Set<string>();
+  const skippedNames = new Set<string>();
 
   const visit = (at: string, file: File, chain: readonly string[]): void => {
     for (const use of file.uses) {
@@ -41,7 +41,7 @@ export function link(path: string, library: Library): Phase<Program> {
         });
       } else if (loaded.file) visit(target, loaded.file, [...chain, target]);
     }
-    for (const { text } of file.skippedNames ?? []) unread.add(text);
+    for (const { text } of file.skippedNames ?? []) skippedNames.add(text);
     for (const unit of file.units) {
       const table = unit.kind === "theory" ? theories : models;
       const first = table.get(unit.name.text);
@@ -61,11 +61,11 @@ export function link(path: string, library: Library): Phase<Program> {
     reporter,
     [...done.values()].filter((file) => file !== undefined),
   );
-  const variants = deriveVariants(reporter, models, theories, unread);
+  const variants = deriveVariants(reporter, models, theories, skippedNames);
   const units = entry.file.units.map((unit) => (unit.variant ? (models.get(unit.name.text) ?? unit) : unit));
   const deprecations = [...done.values()].flatMap((file) => file?.deprecations ?? []);
   return {
-    value: { path, units, theories, models, variants, unread, deprecations },
+    value: { path, units, theories, models, variants, skippedNames, deprecations },
     diagnostics: reporter.diagnostics,
   };
 }

@@ -1,5 +1,5 @@
 /** Reports names that look identical, across all files of a program, since a property could refer to the wrong one. */
-import { codesOf, lookingAlike, mixesAlike, type Span } from "../../../base/source/index.ts";
+import { codePointsOf, confusablePairs, mixesConfusableScripts, type Span } from "../../../base/source/index.ts";
 import type { File } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 
@@ -23,23 +23,23 @@ export function reportLookAlikes(reporter: Reporter, files: readonly File[]): vo
   for (const file of files) for (const word of wordsOf(file)) if (!words.has(word.text)) words.set(word.text, word);
   // ASCII-only names are never reported.
   if (![...words.keys()].some((text) => /[^\0-\x7f]/.test(text))) return;
-  const told = new Set<Word>();
-  for (const [first, second] of lookingAlike(words.values())) {
-    told.add(first).add(second);
-    const codes = [first, second].map(({ text }) => `\`${text}\` (${codesOf(text)})`);
+  const reported = new Set<Word>();
+  for (const [first, second] of confusablePairs(words.values())) {
+    reported.add(first).add(second);
+    const codes = [first, second].map(({ text }) => `\`${text}\` (${codePointsOf(text)})`);
     reporter.report("look-alike", second.span, `${codes[1]} looks like ${codes[0]}, but is a different name`, {
       hint: "rename one of them, or spell both with the same characters",
       related: [{ span: first.span, message: "the other name" }],
     });
   }
   for (const word of words.values()) {
-    if (told.has(word) || !mixesAlike(word.text)) continue;
+    if (reported.has(word) || !mixesConfusableScripts(word.text)) continue;
     reporter.report(
       "look-alike",
       word.span,
       `\`${word.text}\` mixes Latin letters with look-alikes from another script`,
       {
-        found: codesOf(word.text),
+        found: codePointsOf(word.text),
         hint: "use letters from a single alphabet",
       },
     );

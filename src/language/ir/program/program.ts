@@ -17,7 +17,7 @@ export interface Program {
   /** The derivation of each model that is a variant. In `models`, variants are already expanded. */
   readonly variants: ReadonlyMap<string, Derivation>;
   /** The names in text that the parser skipped because of syntax errors. */
-  readonly unread: ReadonlySet<string>;
+  readonly skippedNames: ReadonlySet<string>;
   /** Warnings about deprecated syntax in these files. */
   readonly deprecations: readonly Diagnostic[];
 }

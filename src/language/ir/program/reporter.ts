@@ -3,10 +3,9 @@ import type { Diagnostic, RuleId, Span } from "../../../base/source/index.ts";
 import type { Name } from "../../syntax/tree.ts";
 import type { Deprecation } from "../model/model.ts";
 
-const mostSuggestions = 100;
+const maxSuggestions = 100;
 
-const placeOf = ({ rule, span, message }: Diagnostic): string =>
-  `${rule} ${span?.start} ${span?.source.path} ${message}`;
+const keyOf = ({ rule, span, message }: Diagnostic): string => `${rule} ${span?.start} ${span?.source.path} ${message}`;
 
 export class Reporter {
   readonly diagnostics: Diagnostic[] = [];
@@ -21,31 +20,31 @@ export class Reporter {
     more: Partial<Omit<Diagnostic, "rule" | "span" | "message">> = {},
   ): void {
     const found = { rule, span, message, ...more };
-    if (this.#reported.has(placeOf(found))) return;
-    this.#reported.add(placeOf(found));
+    if (this.#reported.has(keyOf(found))) return;
+    this.#reported.add(keyOf(found));
     this.diagnostics.push(found);
   }
 
   /** Reports a deprecation warning, which does not make the model invalid. */
   deprecate(warning: Deprecation): void {
-    if (this.#reported.has(placeOf(warning))) return;
-    this.#reported.add(placeOf(warning));
+    if (this.#reported.has(keyOf(warning))) return;
+    this.#reported.add(keyOf(warning));
     this.deprecations.push(warning);
   }
 
   /** Discards all diagnostics after the first `count`. */
-  takeBack(count: number): void {
-    for (const taken of this.diagnostics.splice(count)) this.#reported.delete(placeOf(taken));
+  rollBack(count: number): void {
+    for (const taken of this.diagnostics.splice(count)) this.#reported.delete(keyOf(taken));
   }
 
   /** Whether to compute spelling suggestions. They stop after many errors, because each one scans all names. */
   get suggests(): boolean {
-    return this.diagnostics.length < mostSuggestions;
+    return this.diagnostics.length < maxSuggestions;
   }
 }
 
 /** Reports a duplicate declaration of a name. */
-export function declaredTwice(reporter: Reporter, name: Name, first?: Span): void {
+export function reportDuplicate(reporter: Reporter, name: Name, first?: Span): void {
   reporter.report(
     "duplicate-name",
     name.span,

@@ -4,7 +4,7 @@
  */
 import { type Diagnostic, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
 import type { Unit } from "../../syntax/tree.ts";
-import { type Derivation, type ModelPart, nameSpan, type Passage, partName } from "./variant-parts.ts";
+import { type DeclarationSlot, type Derivation, type ModelPart, nameSpan, partName } from "./variant-parts.ts";
 
 /** A declaration that the variant adds, replaces or removes. */
 interface Change {
@@ -29,17 +29,17 @@ export function blameChanges(
   ofBase: () => readonly Diagnostic[],
 ): readonly Diagnostic[] {
   if (!derivation || diagnostics.length === 0) return diagnostics;
-  const own = new Set(ofBase().map(placeAndMessage));
-  return diagnostics.map((item) => (own.has(placeAndMessage(item)) ? item : blameChange(item, unit, derivation)));
+  const own = new Set(ofBase().map(keyOf));
+  return diagnostics.map((item) => (own.has(keyOf(item)) ? item : blameChange(item, unit, derivation)));
 }
 
-const placeAndMessage = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
+const keyOf = ({ span, message }: Diagnostic): string => `${span?.source.path} ${span?.start} ${message}`;
 
 function blameChange(diagnostic: Diagnostic, unit: Unit, derivation: Derivation): Diagnostic {
   const { span, message, related = [] } = diagnostic;
-  const inherited = span && partAround(span, derivation.passages);
+  const inherited = span && partAround(span, derivation.slots);
   if (!inherited || within(span, unit.span)) return diagnostic;
-  const changes = changesOf(derivation.passages, unit.span);
+  const changes = changesOf(derivation.slots, unit.span);
   const near = new Set(wordsOfText(`${spanText(span)} ${message}`));
   const around = new Set(wordsOfText(spanText(inherited.span)));
   const guesses: readonly ((change: Change) => boolean)[] = [
@@ -48,41 +48,41 @@ function blameChange(diagnostic: Diagnostic, unit: Unit, derivation: Derivation)
     ({ name }) => around.has(name),
   ];
   for (const guess of guesses) {
-    const guilty = changes.filter(guess);
-    if (guilty.length > 0) return { ...diagnostic, related: [...related, ...guilty.slice(0, 3)] };
+    const suspects = changes.filter(guess);
+    if (suspects.length > 0) return { ...diagnostic, related: [...related, ...suspects.slice(0, 3)] };
   }
   const whole = { span: unit.name.span, message: `caused by a change in this variant of ${derivation.base}` };
   return { ...diagnostic, related: [...related, whole] };
 }
 
 /** The innermost declaration that contains `span`. */
-function partAround(span: Span, passages: readonly Passage[]): ModelPart | undefined {
-  for (const { now, within: inner } of passages) {
+function partAround(span: Span, slots: readonly DeclarationSlot[]): ModelPart | undefined {
+  for (const { now, within: inner } of slots) {
     const found = (inner && partAround(span, inner)) ?? now.find((part) => within(span, part.span));
     if (found) return found;
   }
   return undefined;
 }
 
-function changesOf(passages: readonly Passage[], variant: Span): readonly Change[] {
-  return passages.flatMap((passage): readonly Change[] => {
-    const own = passage.before.filter((former) => within(former.span, variant));
+function changesOf(slots: readonly DeclarationSlot[], variant: Span): readonly Change[] {
+  return slots.flatMap((slot): readonly Change[] => {
+    const own = slot.before.filter((former) => within(former.span, variant));
     const changed = own.map(({ parts, span, because }): Change => {
       const name = bareName(parts[0]);
       // The words that the edit removed, such as the cases of a type.
-      const kept = new Set(passage.now.flatMap((part) => wordsOfText(spanText(part.span))));
+      const kept = new Set(slot.now.flatMap((part) => wordsOfText(spanText(part.span))));
       const words = new Set(
         parts.flatMap((part) => wordsOfText(spanText(part.span))).filter((word) => !kept.has(word)),
       );
       const verb = because === undefined ? "replaced" : "removed";
       return { name, words, span: nameIn(span, name), message: `\`${name}\` is ${verb} here` };
     });
-    const added = own.length > 0 ? [] : passage.now.filter((part) => within(part.span, variant));
+    const added = own.length > 0 ? [] : slot.now.filter((part) => within(part.span, variant));
     const isNew = added.map((part): Change => {
       const name = bareName(part);
       return { name, words: new Set(), span: nameSpan(part, part.span), message: `\`${name}\` is added here` };
     });
-    return [...changed, ...(passage.within ? changesOf(passage.within, variant) : isNew)];
+    return [...changed, ...(slot.within ? changesOf(slot.within, variant) : isNew)];
   });
 }
 

@@ -1,8 +1,16 @@
 /** Reports invalid edits in a variant, each with a hint. */
-import { before, closest, didYouMean, replace, type Span } from "../../../base/source/index.ts";
+import { closest, didYouMean, replace, type Span, spanBefore } from "../../../base/source/index.ts";
 import type { Edit, Name, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
-import { kindOf, type ModelPart, nameSpan, type Passage, partName, partsIn, targetName } from "./variant-parts.ts";
+import {
+  type DeclarationSlot,
+  kindOf,
+  type ModelPart,
+  nameSpan,
+  partName,
+  partsIn,
+  targetName,
+} from "./variant-parts.ts";
 
 /** A declaration of the base, and the index of its slot. */
 export interface Found {
@@ -10,18 +18,18 @@ export interface Found {
   readonly part: ModelPart;
 }
 
-export class VariantMistakes {
+export class VariantErrors {
   readonly #reporter: Reporter;
   /** The names in text that the parser skipped, which are not reported as missing. */
-  readonly #unread: ReadonlySet<string>;
+  readonly #skippedNames: ReadonlySet<string>;
 
-  constructor(reporter: Reporter, unread: ReadonlySet<string>) {
+  constructor(reporter: Reporter, skippedNames: ReadonlySet<string>) {
     this.#reporter = reporter;
-    this.#unread = unread;
+    this.#skippedNames = skippedNames;
   }
 
   /** Reports a cycle of `from` clauses. */
-  circle(base: Name, chain: readonly string[]): void {
+  cycle(base: Name, chain: readonly string[]): void {
     const found = [...chain.slice(Math.max(0, chain.indexOf(base.text))), base.text].join(" from ");
     this.#reporter.report("variant", base.span, `\`${base.text}\` is a variant of itself`, { found });
   }
@@ -41,7 +49,7 @@ export class VariantMistakes {
    * Finds the targets of `edit`: all declarations with its name, preferring those of the same kind. Reports an error if
    * there are none.
    */
-  find(edit: Edit<ModelPart>, passages: readonly Passage[], owner: string): readonly Found[] {
+  find(edit: Edit<ModelPart>, slots: readonly DeclarationSlot[], owner: string): readonly Found[] {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
     const kind = edit.kind === "replace" ? kindOf(edit.by) : undefined;
     const span = nameSpan(edit.kind === "replace" ? edit.by : edit.target, edit.span);
@@ -57,11 +65,11 @@ export class VariantMistakes {
       });
       return [];
     }
-    const found = findNamed(passages, name, kind);
+    const found = findNamed(slots, name, kind);
     const kinds = [...new Set(found.map(({ part }) => kindOf(part)))];
     if (found.length === 0) {
-      const names = partsIn(passages).flatMap((part) => partName(part) ?? []);
-      this.#missing(name, span, `${owner} has no \`${name}\` to ${edit.kind}`, names, elsewhere(name, passages));
+      const names = partsIn(slots).flatMap((part) => partName(part) ?? []);
+      this.#missing(name, span, `${owner} has no \`${name}\` to ${edit.kind}`, names, insideProcessHint(name, slots));
     }
     if (kinds.length < 2) return found;
     const hint = "give them different names in the base model";
@@ -72,26 +80,31 @@ export class VariantMistakes {
   }
 
   /** Reports that there is no process or task with this name to reopen. */
-  closed(word: "process" | "task", { text, span }: Name, passages: readonly Passage[], owner: string): void {
-    const names = partsIn(passages).flatMap((part) => (kindOf(part) === word ? (partName(part) ?? []) : []));
+  nothingToReopen(
+    word: "process" | "task",
+    { text, span }: Name,
+    slots: readonly DeclarationSlot[],
+    owner: string,
+  ): void {
+    const names = partsIn(slots).flatMap((part) => (kindOf(part) === word ? (partName(part) ?? []) : []));
     const hint = `to add a new ${word}, declare it as usual${word === "process" ? ": `process Name as n[1..3] { … }`" : ""}`;
     this.#missing(text, span, `${owner} has no ${word} \`${text}\` to reopen`, names, hint);
   }
 
-  twice(edit: Edit<ModelPart>, first: Edit<ModelPart>): void {
+  changedTwice(edit: Edit<ModelPart>, first: Edit<ModelPart>): void {
     const name = edit.kind === "replace" ? partName(edit.by) : targetName(edit.target);
     const related = [{ span: first.span, message: "first changed here" }];
     this.#reporter.report("variant", edit.span, `\`${name}\` is changed twice`, { related });
   }
 
   /** Reports a new declaration whose name the base already uses. */
-  taken(part: ModelPart, known: ModelPart, owner: string): void {
+  alreadyDeclared(part: ModelPart, known: ModelPart, owner: string): void {
     const name = partName(part);
     const isProcess = kindOf(part) === "process" && kindOf(known) === "process";
     const hint = isProcess
       ? `write \`process ${name} { … }\` without \`as\` to reopen it, or use \`replace\` to redefine it`
       : "write `replace` to change it";
-    const fix = isProcess ? undefined : replace(before(part.span), "replace ");
+    const fix = isProcess ? undefined : replace(spanBefore(part.span), "replace ");
     const related = [{ span: nameSpan(known, known.span), message: "declared here" }];
     this.#reporter.report("variant", nameSpan(part, part.span), `${owner} already declares \`${name}\``, {
       hint,
@@ -101,22 +114,22 @@ export class VariantMistakes {
   }
 
   #missing(name: string, span: Span, message: string, names: Iterable<string>, otherwise?: string): void {
-    if (this.#unread.has(name.slice(name.lastIndexOf(" ") + 1))) return;
+    if (this.#skippedNames.has(name.slice(name.lastIndexOf(" ") + 1))) return;
     const near = closest(name, names);
     this.#reporter.report("variant", span, message, didYouMean(near, span, name) ?? { hint: otherwise });
   }
 }
 
 /** All declarations with this name, restricted to those of `kind` if there are any. */
-export function findNamed(passages: readonly Passage[], name: string, kind: string | undefined): readonly Found[] {
-  const all = passages.flatMap(({ now }, at) => now.flatMap((part) => (partName(part) === name ? [{ at, part }] : [])));
+export function findNamed(slots: readonly DeclarationSlot[], name: string, kind: string | undefined): readonly Found[] {
+  const all = slots.flatMap(({ now }, at) => now.flatMap((part) => (partName(part) === name ? [{ at, part }] : [])));
   const alike = all.filter(({ part }) => kindOf(part) === kind);
   return alike.length > 0 ? alike : all;
 }
 
 /** A hint for a name that is declared inside a process, and so must be edited there. */
-function elsewhere(name: string, passages: readonly Passage[]): string | undefined {
-  for (const part of partsIn(passages)) {
+function insideProcessHint(name: string, slots: readonly DeclarationSlot[]): string | undefined {
+  for (const part of partsIn(slots)) {
     if (!("kind" in part) || part.kind !== "process" || !part.body.some((inner) => partName(inner) === name)) continue;
     return `it is declared in ${part.name.text}; wrap the change in \`process ${part.name.text} { … }\``;
   }

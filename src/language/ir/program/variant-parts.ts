@@ -9,16 +9,16 @@ import type { Removed } from "../model/model.ts";
 /** Anything that can be replaced, removed or added. */
 export type ModelPart = Declaration | TaskStep;
 
-export interface Passage {
+export interface DeclarationSlot {
   /** The current contents: empty after a removal, and several if a message has several handlers. */
   readonly now: readonly ModelPart[];
   /** The earlier contents, oldest first. */
-  readonly before: readonly Former[];
+  readonly before: readonly FormerContents[];
   /** The slots inside a reopened process or task. */
-  readonly within?: readonly Passage[];
+  readonly within?: readonly DeclarationSlot[];
 }
 
-export interface Former {
+export interface FormerContents {
   readonly parts: readonly ModelPart[];
   /** The model that declared them. */
   readonly model: string;
@@ -32,13 +32,13 @@ export interface Former {
 export interface Derivation {
   /** The name of the base model. */
   readonly base: string;
-  readonly passages: readonly Passage[];
+  readonly slots: readonly DeclarationSlot[];
   /** Warnings about replacements that change nothing. */
   readonly warnings: readonly Diagnostic[];
 }
 
-export const passageOf = (part: ModelPart): Passage => ({ now: [part], before: [] });
-export const partsIn = (passages: readonly Passage[]): readonly ModelPart[] => passages.flatMap(({ now }) => now);
+export const slotOf = (part: ModelPart): DeclarationSlot => ({ now: [part], before: [] });
+export const partsIn = (slots: readonly DeclarationSlot[]): readonly ModelPart[] => slots.flatMap(({ now }) => now);
 
 export const kindOf = (part: ModelPart): Declaration["kind"] | "step" => ("kind" in part ? part.kind : "step");
 
@@ -97,17 +97,17 @@ export function nameSpan(part: ModelPart | RemovalTarget, otherwise: Span): Span
 }
 
 /** The node properties that do not affect meaning: location, documentation and operator spelling. */
-const besides = new Set(["span", "doc", "symbol", "leading"]);
+const ignoredKeys = new Set(["span", "doc", "symbol", "leading"]);
 
 /** Whether two trees are equal, ignoring layout. */
-export function saysTheSame(left: unknown, right: unknown): boolean {
-  const text = (tree: unknown) => JSON.stringify(tree, (key, value) => (besides.has(key) ? undefined : value));
+export function isSameTree(left: unknown, right: unknown): boolean {
+  const text = (tree: unknown) => JSON.stringify(tree, (key, value) => (ignoredKeys.has(key) ? undefined : value));
   return text(left) === text(right);
 }
 
 /** The removed declarations (`apply`, `Server.apply`), with their reasons. */
-export function removals(passages: readonly Passage[], owner = ""): readonly Removed[] {
-  return passages.flatMap(({ now, before, within }) => [
+export function removals(slots: readonly DeclarationSlot[], owner = ""): readonly Removed[] {
+  return slots.flatMap(({ now, before, within }) => [
     ...before.flatMap(({ parts, model, because, span }) =>
       because === undefined
         ? []

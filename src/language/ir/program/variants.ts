@@ -6,16 +6,16 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Cites, Declaration, Edit, OpenedProcess, OpenedTask, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
-import { type Found, findNamed, VariantMistakes } from "./variant-mistakes.ts";
+import { type Found, findNamed, VariantErrors } from "./variant-mistakes.ts";
 import {
+  type DeclarationSlot,
   type Derivation,
+  isSameTree,
   kindOf,
   type ModelPart,
-  type Passage,
   partName,
   partsIn,
-  passageOf,
-  saysTheSame,
+  slotOf,
 } from "./variant-parts.ts";
 
 /** Replaces each variant in `models` with its expanded unit, and returns the derivations. */
@@ -23,28 +23,28 @@ export function deriveVariants(
   reporter: Reporter,
   models: Map<string, Unit>,
   theories: ReadonlyMap<string, Unit>,
-  unread: ReadonlySet<string>,
+  skippedNames: ReadonlySet<string>,
 ): ReadonlyMap<string, Derivation> {
   const derived = new Map<string, Derivation>();
-  const mistakes = new VariantMistakes(reporter, unread);
+  const errors = new VariantErrors(reporter, skippedNames);
   const derive = ({ variant, ...unit }: Unit, below: readonly string[]): void => {
     if (!variant) return;
     const chain = [...below, unit.name.text];
     // Mark the variant as processed first, so that it is visited only once even if its base is invalid.
     models.set(unit.name.text, unit);
     const base = models.get(variant.base.text);
-    if (chain.includes(variant.base.text)) mistakes.circle(variant.base, chain);
-    else if (!base) mistakes.unknownBase(variant.base, models, theories);
+    if (chain.includes(variant.base.text)) errors.cycle(variant.base, chain);
+    else if (!base) errors.unknownBase(variant.base, models, theories);
     else {
       derive(base, chain);
       const from = models.get(variant.base.text) ?? base;
-      const editor = new Editor(mistakes, from.name.text);
-      const inherited = inheritedPassages(from, derived.get(from.name.text));
-      const passages = editor.change(inherited, variant.edits, unit.declarations, from.name.text);
-      derived.set(unit.name.text, { base: from.name.text, passages, warnings: editor.warnings });
+      const editor = new Editor(errors, from.name.text);
+      const inherited = inheritedSlots(from, derived.get(from.name.text));
+      const slots = editor.change(inherited, variant.edits, unit.declarations, from.name.text);
+      derived.set(unit.name.text, { base: from.name.text, slots, warnings: editor.warnings });
       const cites = unit.cites.length > 0 ? unit.cites : from.cites;
       // The grammar allows steps only inside tasks, so these are all declarations.
-      models.set(unit.name.text, { ...unit, cites, declarations: partsIn(passages) as readonly Declaration[] });
+      models.set(unit.name.text, { ...unit, cites, declarations: partsIn(slots) as readonly Declaration[] });
     }
   };
   for (const name of [...models.keys()]) derive(models.get(name)!, []);
@@ -55,10 +55,10 @@ export function deriveVariants(
  * The inherited declarations. Checks and runs are not inherited, because their expected results are specific to the
  * base. Properties keep the base's citations.
  */
-function inheritedPassages({ declarations, cites }: Unit, derivation: Derivation | undefined): readonly Passage[] {
-  return (derivation?.passages ?? declarations.map(passageOf)).flatMap((passage) => {
-    const now = passage.now.filter((part) => !isOwn(part)).map((part) => cited(part, cites));
-    return now.length === 0 && passage.before.length === 0 ? [] : [{ ...passage, now }];
+function inheritedSlots({ declarations, cites }: Unit, derivation: Derivation | undefined): readonly DeclarationSlot[] {
+  return (derivation?.slots ?? declarations.map(slotOf)).flatMap((slot) => {
+    const now = slot.now.filter((part) => !isOwn(part)).map((part) => cited(part, cites));
+    return now.length === 0 && slot.before.length === 0 ? [] : [{ ...slot, now }];
   });
 }
 
@@ -78,12 +78,12 @@ interface Change {
 
 class Editor {
   readonly warnings: Diagnostic[] = [];
-  readonly #mistakes: VariantMistakes;
+  readonly #errors: VariantErrors;
   /** The base's name. */
   readonly #model: string;
 
-  constructor(mistakes: VariantMistakes, model: string) {
-    this.#mistakes = mistakes;
+  constructor(errors: VariantErrors, model: string) {
+    this.#errors = errors;
     this.#model = model;
   }
 
@@ -92,13 +92,13 @@ class Editor {
    * `Raft's Server`.
    */
   change(
-    passages: readonly Passage[],
+    slots: readonly DeclarationSlot[],
     edits: readonly AnyEdit[],
     added: readonly ModelPart[],
     owner: string,
-  ): readonly Passage[] {
-    const result = [...passages];
-    for (const change of this.#changes(passages, edits, owner)) this.#replace(result, change);
+  ): readonly DeclarationSlot[] {
+    const result = [...slots];
+    for (const change of this.#changes(slots, edits, owner)) this.#replace(result, change);
     for (const edit of edits) {
       if (edit.kind === "open process") this.#open(result, "process", edit, edit.body, owner);
       if (edit.kind === "open task") this.#open(result, "task", edit, edit.steps, owner);
@@ -111,65 +111,65 @@ class Editor {
    * Groups the edits by target. The handlers of a message are replaced together, by any number of handlers; anything
    * else can be edited only once.
    */
-  #changes(passages: readonly Passage[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
+  #changes(slots: readonly DeclarationSlot[], edits: readonly AnyEdit[], owner: string): Iterable<Change> {
     const changes = new Map<number, Change>();
     for (const edit of edits) {
       if (edit.kind !== "replace" && edit.kind !== "remove") continue;
-      const found = this.#mistakes.find(edit, passages, owner);
+      const found = this.#errors.find(edit, slots, owner);
       const [first] = found;
       if (!first) continue;
       const known = changes.get(first.at);
       if (!known) changes.set(first.at, { edits: [edit], found });
       else if (known.edits.every((one) => one.kind === edit.kind) && kindOf(first.part) === "handler")
         known.edits.push(edit);
-      else this.#mistakes.twice(edit, known.edits[0]);
+      else this.#errors.changedTwice(edit, known.edits[0]);
     }
     return changes.values();
   }
 
-  #replace(passages: Passage[], { edits, found }: Change): void {
+  #replace(slots: DeclarationSlot[], { edits, found }: Change): void {
     const [edit] = edits;
     const by = edits.flatMap((one) => (one.kind === "replace" ? [one.by] : []));
     const because = edit.kind === "remove" ? { because: edit.because.value } : {};
     for (const at of new Set(found.map((one) => one.at))) {
-      const { now, before } = passages[at]!;
+      const { now, before } = slots[at]!;
       const former = { parts: now, model: this.#model, span: edit.span, ...because };
-      passages[at] = { now: at === found[0]?.at ? by : [], before: [...before, former] };
+      slots[at] = { now: at === found[0]?.at ? by : [], before: [...before, former] };
     }
     const old = found.map(({ part }) => part);
-    if (!saysTheSame(old, by)) return;
+    if (!isSameTree(old, by)) return;
     const message = `this replacement is identical to the declaration in ${this.#model}, so it changes nothing`;
     this.warnings.push({ rule: "unchanged", span: edit.span, message });
   }
 
   #open(
-    passages: Passage[],
+    slots: DeclarationSlot[],
     word: "process" | "task",
     { name, edits }: Opened,
     added: readonly ModelPart[],
     owner: string,
   ): void {
-    const found = findNamed(passages, name.text, word).find(({ part }) => kindOf(part) === word);
+    const found = findNamed(slots, name.text, word).find(({ part }) => kindOf(part) === word);
     if (!found) {
-      this.#mistakes.closed(word, name, passages, owner);
+      this.#errors.nothingToReopen(word, name, slots, owner);
       return;
     }
     const { at, part } = found;
-    const passage = passages[at]!;
+    const slot = slots[at]!;
     const inner = `${owner}${owner.includes("'") ? "." : "'s "}${name.text}`;
-    const within = this.change(passage.within ?? innerParts(part).map(passageOf), edits, added, inner);
-    passages[at] = { ...passage, now: [withInnerParts(part, partsIn(within))], within };
+    const within = this.change(slot.within ?? innerParts(part).map(slotOf), edits, added, inner);
+    slots[at] = { ...slot, now: [withInnerParts(part, partsIn(within))], within };
   }
 
-  #add(passages: Passage[], part: ModelPart, owner: string): void {
+  #add(slots: DeclarationSlot[], part: ModelPart, owner: string): void {
     const name = partName(part);
-    const known = name === undefined ? undefined : findNamed(passages, name, kindOf(part))[0];
-    if (!known) passages.push(passageOf(part));
+    const known = name === undefined ? undefined : findNamed(slots, name, kindOf(part))[0];
+    if (!known) slots.push(slotOf(part));
     // A task with only new steps looks like a new task, so reopen it if it exists. Making it `shared` requires
     // `replace`.
     else if ("kind" in part && part.kind === "task" && !part.shared && kindOf(known.part) === "task")
-      this.#open(passages, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
-    else this.#mistakes.taken(part, known.part, owner);
+      this.#open(slots, "task", { ...part, kind: "open task", edits: [] }, part.steps, owner);
+    else this.#errors.alreadyDeclared(part, known.part, owner);
   }
 }
 

@@ -7,7 +7,7 @@ import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
 import { ambiguousFairTargets, propertyCalledDeadlock } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
-import { fairTime, lowerFairness } from "./fairness.ts";
+import { implicitTickFairness, lowerFairness } from "./fairness.ts";
 import { type Claims, lowerProperty, lowerSatisfies } from "./properties.ts";
 import { type LowerModel, lowerRefinement } from "./refinement.ts";
 
@@ -60,5 +60,5 @@ export function lowerClaims(
 export function lowerFairnessOf(context: Context, unit: Unit, names: Names): readonly Fairness[] {
   for (const warning of ambiguousFairTargets(unit)) context.deprecate(warning);
   const own = unit.declarations.flatMap((node) => (node.kind === "fair" ? lowerFairness(context, names, node) : []));
-  return [...own, ...fairTime(names, own)];
+  return [...own, ...implicitTickFairness(names, own)];
 }

@@ -5,14 +5,14 @@
 
 import { closest, didYouMean, type Span, spanText } from "../../../base/source/index.ts";
 import type { FairAtom, FairDeclaration, FairTarget, Name } from "../../syntax/tree.ts";
-import { ownKinds } from "../environment/step-names.ts";
+import { userActionKinds } from "../environment/step-names.ts";
 import type { Fairness, StepPattern } from "../model/behaviours.ts";
 import type { Action, Expr, Local } from "../model/model.ts";
 import { compatible, join } from "../model/relations.ts";
 import { constantText, valuesOf } from "../model/type-values.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
-import { checkIsDelivered } from "../names/handshake-rules.ts";
+import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { evaluateConstant } from "../program/constants.ts";
 
@@ -24,31 +24,31 @@ const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
   round: "round",
 };
 /** Fault actions, which are never required to happen. */
-const misfortunes = new Set<Action["kind"]>(["crash", "loss", "duplication", "partition", "pause", "drift"]);
+const faultActionKinds = new Set<Action["kind"]>(["crash", "loss", "duplication", "partition", "pause", "drift"]);
 /**
  * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
  * naming it is not an error, because the crash fault may be disabled in this configuration.
  */
-const isOwed = ({ kind, repairs }: Action): boolean =>
-  !misfortunes.has(kind) && (kind !== "restart" || repairs === true);
+const canBeFair = ({ kind, repairs }: Action): boolean =>
+  !faultActionKinds.has(kind) && (kind !== "restart" || repairs === true);
 
 export function lowerFairness(context: Context, names: Names, node: FairDeclaration): readonly Fairness[] {
   const conditions = node.targets.flatMap((target) => conditionsOf(context, names, node, target));
   if (node.when && evaluateConstant(node.when, names) === false) return [];
   for (const atom of node.targets.flatMap(({ atoms }) => atoms))
     if (atom.kind !== "name")
-      checkIsDelivered(context, names, names.messages.get(atom.message.text), atom.message.span);
+      rejectHandshakeDelivery(context, names, names.messages.get(atom.message.text), atom.message.span);
   return conditions;
 }
 
 /** The implicit weak fairness of `tick`, unless the model declares fairness for it. */
-export function fairTime(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
+export function implicitTickFairness(names: Names, declared: readonly Fairness[]): readonly Fairness[] {
   const ticks = names.actions.filter(({ kind }) => kind === "tick");
-  const isSaid = declared.some(
+  const isDeclared = declared.some(
     ({ patterns, ofModel }) => !ofModel && patterns.some(({ action }) => action.kind === "tick"),
   );
   const [first] = ticks;
-  if (!first || isSaid) return [];
+  if (!first || isDeclared) return [];
   return [
     { name: "tick", strength: "weak", patterns: ticks.map((action) => ({ action, where: [] })), span: first.span },
   ];
@@ -178,13 +178,16 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     return names.actions.filter(({ receives }) => receives?.message.name === name.text);
   if (atom.kind === "name" && !atom.process) {
     const kind = names.kinds.get(name.text);
-    const action = names.actionsNamed(name.text).find((candidate) => ownKinds.has(candidate.kind));
+    const action = names.actionsNamed(name.text).find((candidate) => userActionKinds.has(candidate.kind));
     if (isModel(names, atom))
-      return names.actions.filter((one) => ownKinds.has(one.kind) || one.kind === "tick" || one.kind === "round");
-    if (kind) return names.actions.filter((candidate) => candidate.process === kind && ownKinds.has(candidate.kind));
+      return names.actions.filter(
+        (one) => userActionKinds.has(one.kind) || one.kind === "tick" || one.kind === "round",
+      );
+    if (kind)
+      return names.actions.filter((candidate) => candidate.process === kind && userActionKinds.has(candidate.kind));
     // If the environment has such steps, their names are reserved, so no action can have this name.
     const environment = action || !Object.hasOwn(environmentKinds, name.text) ? undefined : environmentKinds[name.text];
-    if (environment) return names.actions.filter((candidate) => candidate.kind === environment && isOwed(candidate));
+    if (environment) return names.actions.filter((candidate) => candidate.kind === environment && canBeFair(candidate));
   }
   const found =
     atom.kind === "deliver"
@@ -200,7 +203,7 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     const advice = didYouMean(near, name.span);
     context.report("unknown-action", name.span, `unknown action \`${wanted}\` in a fairness declaration`, advice);
   }
-  if (found.some(({ kind }) => misfortunes.has(kind))) {
+  if (found.some(({ kind }) => faultActionKinds.has(kind))) {
     context.report(
       "unfair",
       name.span,
@@ -211,5 +214,5 @@ function actionsOf(context: Context, names: Names, atom: FairAtom): readonly Act
     );
     return [];
   }
-  return found.filter(isOwed);
+  return found.filter(canBeFair);
 }

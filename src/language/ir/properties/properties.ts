@@ -16,12 +16,12 @@ import { constantRange, resolveType } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { earlierTheory } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
-import type { Collection } from "./temporal.ts";
+import type { TemporalTranslator } from "./temporal.ts";
 
 export interface Claims {
   readonly properties: Property[];
   /** The temporal properties. */
-  readonly temporal: Collection;
+  readonly temporal: TemporalTranslator;
   readonly fairness: Fairness[];
 }
 
@@ -54,20 +54,20 @@ export function lowerProperty(
     context.report("property-form", span, `\`step\` cannot be combined with \`${form}\``, {
       expected: "`step invariant` or `step axiom`",
     });
-  const mistakes = context.diagnostics.length;
+  const errorsBefore = context.diagnostics.length;
   // An axiom may be a state formula or a temporal formula, depending on the operators that it uses.
-  const isOpen = form === "axiom" && modifier === undefined;
-  const isAboutBehaviours = form === "property" || form === "possible";
-  const own = propertyScope(names, modifier ?? (isOpen || isAboutBehaviours ? "behaviour" : "state"));
+  const mayBeTemporal = form === "axiom" && modifier === undefined;
+  const isTemporalForm = form === "property" || form === "possible";
+  const own = propertyScope(names, modifier ?? (mayBeTemporal || isTemporalForm ? "behaviour" : "state"));
   const mayReach = modifier !== "step" && form !== "reachable";
   const { formula, temporal, reaching } = formulaOf(context, { ...own, reaching: mayReach }, node.formula);
-  if (isAboutBehaviours || (isOpen && temporal)) {
+  if (isTemporalForm || (mayBeTemporal && temporal)) {
     // Do not translate a formula that has errors.
-    const understood = context.diagnostics.length > mistakes ? literalOf(true, span) : whole(formula);
-    behaviour(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, understood);
-  } else if (reaching && context.diagnostics.length === mistakes) {
+    const checkedFormula = context.diagnostics.length > errorsBefore ? literalOf(true, span) : whole(formula);
+    addTemporalProperty(claims, { name, kind: kindOf(form), cites, span, theory: theory?.name }, checkedFormula);
+  } else if (reaching && context.diagnostics.length === errorsBefore) {
     const always: Expr = { kind: "temporal", operator: "always", operands: [whole(formula)], type: bool, span };
-    behaviour(claims, { name, kind: "invariant", cites, span, theory: theory?.name }, always);
+    addTemporalProperty(claims, { name, kind: "invariant", cites, span, theory: theory?.name }, always);
   } else
     claims.properties.push({
       name,
@@ -81,7 +81,11 @@ export function lowerProperty(
 const kindOf = (form: PropertyDeclaration["form"]): "property" | "possible" | "liveness axiom" =>
   form === "possible" || form === "property" ? form : "liveness axiom";
 
-function behaviour(claims: Claims, property: Omit<TemporalProperty, "formula" | "antecedents">, formula: Expr): void {
+function addTemporalProperty(
+  claims: Claims,
+  property: Omit<TemporalProperty, "formula" | "antecedents">,
+  formula: Expr,
+): void {
   claims.temporal.properties.push({ ...property, ...claims.temporal.formula(formula), written: () => formula });
 }
 
@@ -154,7 +158,7 @@ function mapSymbols(
       const entry = values.get(item.name.text);
       symbols.add(item.name.text);
       if (entry) types.set(item.name.text, mappedType(context, scope.names, entry.value));
-      else if (!item.definition) missing(context, node, theory, item.name.text);
+      else if (!item.definition) reportMissingMapping(context, node, theory, item.name.text);
     } else if (item.kind === "field") symbols.add(item.name.text);
   }
   for (const entry of node.mapping) {
@@ -172,7 +176,7 @@ function mapSymbols(
     names.variables.delete(text);
     const entry = values.get(text);
     if (!entry) {
-      missing(context, node, theory, text);
+      reportMissingMapping(context, node, theory, text);
       names.symbols.set(text, {
         define: symbolDefine(context, text, context.poison(node.span), node.span, binders),
         arguments: [],
@@ -189,7 +193,7 @@ function mapSymbols(
   return names;
 }
 
-export function missing(context: Context, node: MappingDeclaration, theory: Unit, name: string): void {
+export function reportMissingMapping(context: Context, node: MappingDeclaration, theory: Unit, name: string): void {
   context.report("missing-symbol", node.span, `\`with\` has no mapping for \`${name}\` of ${theory.name.text}`, {
     expected: `${name} = …`,
   });

@@ -5,7 +5,7 @@
  */
 import { closest, cover, type Diagnostic, didYouMean, type Phase, type Span } from "../../../base/source/index.ts";
 import type { Expression, MappingDeclaration, Setting, TypeNode, Unit } from "../../syntax/tree.ts";
-import type { Given } from "../declarations/declare.ts";
+import type { TypeSubstitution } from "../declarations/declare.ts";
 import { coerce, typed } from "../expressions/expected.ts";
 import type { Define, Expr, Model, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
@@ -16,10 +16,10 @@ import { propertyScope, type Scope } from "../names/scope.ts";
 import { evaluateConstant } from "../program/constants.ts";
 import { isScratch } from "../program/legacy.ts";
 import type { Program } from "../program/program.ts";
-import { type Claims, mappedType, missing } from "./properties.ts";
+import { type Claims, mappedType, reportMissingMapping } from "./properties.ts";
 
 /** Lowers a model under `settings`, with types substituted from another model. */
-export type LowerModel = (unit: Unit, settings: readonly Setting[], given: Given) => Phase<Model>;
+export type LowerModel = (unit: Unit, settings: readonly Setting[], given: TypeSubstitution) => Phase<Model>;
 
 type Entry = MappingDeclaration["mapping"][number];
 
@@ -41,7 +41,7 @@ export function lowerRefinement(
     });
     return;
   }
-  refuseParts(context, node);
+  rejectTheoryClauses(context, node);
   const mapping = new Mapping(context, names, node, unit);
   const before = context.diagnostics.length;
   const given = mapping.given();
@@ -49,7 +49,7 @@ export function lowerRefinement(
   if (context.diagnostics.length > before) return;
   const lowered = lowerModel(unit, settings, given);
   for (const diagnostic of lowered.diagnostics) report(context, diagnostic);
-  if (!lowered.value || refusal(context, node, lowered.value)) return;
+  if (!lowered.value || rejectUnmappable(context, node, lowered.value)) return;
   // Use the same process list in both models, so that members are represented identically.
   const model: Model = { ...lowered.value, processes: [...names.kinds.values()] };
   const formula = mapping.image(model);
@@ -58,7 +58,7 @@ export function lowerRefinement(
 }
 
 /** Rejects the clauses that are valid only for `satisfies`. */
-function refuseParts(context: Context, { only, binders, except, span }: MappingDeclaration): void {
+function rejectTheoryClauses(context: Context, { only, binders, except, span }: MappingDeclaration): void {
   const [exception] = except;
   const [first] = only ?? [];
   const found: readonly (readonly [string, Span | undefined])[] = [
@@ -80,7 +80,7 @@ function report(context: Context, { rule, span, message, ...more }: Diagnostic):
 }
 
 /** Reports and returns true if the abstract model has networks or hidden variables, which a mapping cannot name. */
-function refusal(context: Context, node: MappingDeclaration, model: Model): boolean {
+function rejectUnmappable(context: Context, node: MappingDeclaration, model: Model): boolean {
   const [network] = model.networks;
   const hidden = model.variables.find(({ role }) => role !== "field" && role !== "timer");
   if (!network && !hidden) return false;
@@ -112,7 +112,7 @@ class Mapping {
   }
 
   /** The types and processes that replace those of the abstract model. */
-  given(): Given {
+  given(): TypeSubstitution {
     const types = new Map<string, Type>();
     const kinds = new Map<string, { readonly kind: ProcessKind; readonly span: Span }>();
     for (const item of this.#unit.declarations) {
@@ -120,7 +120,7 @@ class Mapping {
       const { text } = item.name;
       const entry = this.#entry(text);
       const type = entry ? mappedType(this.#context, this.#names, entry.value) : this.#names.resolve(item.name);
-      const isNamesake = !entry && type && (item.kind === "process" || agrees(item.definition, type));
+      const isNamesake = !entry && type && (item.kind === "process" || canSubstitute(item.definition, type));
       if (isNamesake) this.#context.listener?.namesake(this.#node, item.name, type);
       if (item.kind === "type") {
         if (type && (entry || isNamesake)) types.set(text, type);
@@ -181,7 +181,7 @@ class Mapping {
         return [{ kind: "construct", caseIndex: 0, arguments: [], type: variable.type, span: this.#node.span }];
       if (!entry) {
         const whole = name === undefined ? variable.name : `${name}.${variable.name}`;
-        missing(this.#context, this.#node, this.#unit, whole);
+        reportMissingMapping(this.#context, this.#node, this.#unit, whole);
         return [];
       }
       if (!process) return [this.#value(variable, entry, propertyScope(this.#names, "state"))];
@@ -204,7 +204,7 @@ class Mapping {
         return { kind: "apply", define, self, arguments: [], type: body.type, span: body.span };
       });
     });
-    this.#refuseOthers(model);
+    this.#reportUnusedEntries(model);
     const { span } = this.#node;
     return { kind: "tuple", items, type: { kind: "tuple", items: items.map(({ type }) => type) }, span };
   }
@@ -230,7 +230,7 @@ class Mapping {
     return kind.name;
   }
 
-  #refuseOthers(model: Model): void {
+  #reportUnusedEntries(model: Model): void {
     const known = model.variables.map(({ name, process }) => (process ? `${this.#nameOf(process)}.${name}` : name));
     for (const entry of this.#node.mapping) {
       if (this.#used.has(entry)) continue;
@@ -253,7 +253,7 @@ class Mapping {
  * Whether `type` can implicitly replace an abstract type of the same name that is declared as `written`. Both must be
  * member types, or variants with the same cases.
  */
-function agrees(written: TypeNode | undefined, type: Type): boolean {
+function canSubstitute(written: TypeNode | undefined, type: Type): boolean {
   switch (written?.kind) {
     case "memberType":
     case "symmetricType":

@@ -5,7 +5,7 @@ import { condition, expression, typed } from "../expressions/expected.ts";
 import { findMessage, messageFields } from "../expressions/messages.ts";
 import type { Action, Expr, Run, RunStep, RunTarget } from "../model/model.ts";
 import type { Context } from "../names/context.ts";
-import { checkIsDelivered } from "../names/handshake-rules.ts";
+import { rejectHandshakeDelivery } from "../names/handshake-rules.ts";
 import type { Names } from "../names/names.ts";
 import { propertyScope, type Scope } from "../names/scope.ts";
 
@@ -50,7 +50,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
     const type = scope.names.members.get(node.process.text);
     const kind = type?.kind === "process" ? type.kinds[0] : undefined;
     if (!type || !kind) {
-      unknown(
+      reportUnknown(
         context,
         node.process.span,
         `unknown process \`${node.process.text}\``,
@@ -63,7 +63,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
     const own = all.filter((action) => action.process === kind && (action.kind === "action" || action.kind === "step"));
     candidates = own.filter((action) => action.name === name);
     if (candidates.length === 0)
-      unknown(
+      reportUnknown(
         context,
         node.name.span,
         `${kind.name} has no action \`${name}\``,
@@ -74,7 +74,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
     const free = all.filter((action) => action.process === undefined && action.kind === "action");
     candidates = free.filter((action) => action.name === name);
     if (candidates.length === 0)
-      unknown(
+      reportUnknown(
         context,
         node.name.span,
         `the model has no action \`${name}\``,
@@ -99,7 +99,7 @@ function actionTarget(context: Context, scope: Scope, node: Extract<TargetNode, 
   return { actions: candidates, self, arguments: values };
 }
 
-function unknown(context: Context, span: Span, message: string, name: string, known: Iterable<string>): void {
+function reportUnknown(context: Context, span: Span, message: string, name: string, known: Iterable<string>): void {
   const near = closest(name, known);
   context.report("unknown-name", span, message, didYouMean(near, span, name));
 }
@@ -111,12 +111,12 @@ function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode,
   const fields = values.flatMap((value, index) => (value ? [{ index, value }] : []));
   const from = node.from && typed(context, scope, node.from, message.from, "the sender");
   const to = node.to && typed(context, scope, node.to, message.to, "the receiver");
-  if (node.verb === "deliver") checkIsDelivered(context, scope.names, message, node.span);
+  if (node.verb === "deliver") rejectHandshakeDelivery(context, scope.names, message, node.span);
   const delivers = node.verb === "deliver" || node.verb === "forge";
   const actions = scope.names.actions.filter((action) =>
     delivers
       ? action.receives?.message === message
-      : action.kind === (node.verb === "lose" ? "loss" : "duplication") && action.befalls?.includes(message),
+      : action.kind === (node.verb === "lose" ? "loss" : "duplication") && action.affectedMessages?.includes(message),
   );
   const fault = node.verb === "lose" ? "loss" : "duplication";
   if (actions.length === 0 && (delivers || !scope.names.faults.has(fault))) {
@@ -134,7 +134,7 @@ function messageTarget(context: Context, scope: Scope, node: Extract<TargetNode,
   return { actions, arguments: [], envelope: { message, fields, from, to }, forged: node.verb === "forge" };
 }
 
-const nouns = {
+const faultOfVerb = {
   crash: "crash",
   restart: "restart",
   pause: "pause",
@@ -148,11 +148,15 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
   const { verb } = node;
   const actions = scope.names.actions.filter((action) => action.kind === verb);
   // A fault with a budget of 0 is valid here but never enabled, which the scenario reports when it runs.
-  if (actions.length === 0 && verb in nouns && scope.names.faults.has(nouns[verb as keyof typeof nouns]))
+  if (
+    actions.length === 0 &&
+    verb in faultOfVerb &&
+    scope.names.faults.has(faultOfVerb[verb as keyof typeof faultOfVerb])
+  )
     return { actions, arguments: [] };
   if (actions.length === 0) {
     const missing =
-      verb === "tick" ? "no timers" : verb === "round" ? "no synchronous network" : `no \`fault ${nouns[verb]}\``;
+      verb === "tick" ? "no timers" : verb === "round" ? "no synchronous network" : `no \`fault ${faultOfVerb[verb]}\``;
     context.report("unknown-action", node.span, `\`${verb}\` is not available, because the model has ${missing}`);
     return { actions: [], arguments: [] };
   }

@@ -4,7 +4,7 @@
  * variables are rigid: they keep their values throughout the behaviour, even if their domain depends on the state.
  */
 import type { Span } from "../../../base/source/index.ts";
-import { isOfSystem, timeIsBlocked } from "../environment/timelock.ts";
+import { isSystemAction, timeIsBlocked } from "../environment/timelock.ts";
 import type { Antecedent, Behaviours, Formula, StepPattern, TemporalProperty } from "../model/behaviours.ts";
 import { isIn, localOf } from "../model/builders.ts";
 import { isFixed, isTemporal, readsState } from "../model/mentions.ts";
@@ -24,10 +24,10 @@ interface Position {
   readonly positive: boolean;
 }
 
-const bare: Substitution = { locals: new Map(), bound: [] };
+const emptySubstitution: Substitution = { locals: new Map(), bound: [] };
 
 /** Translates a model's temporal formulas, and collects the atoms, events and goals that they share. */
-export class Collection {
+export class TemporalTranslator {
   readonly properties: TemporalProperty[] = [];
   readonly events: (readonly StepPattern[])[] = [];
   readonly #goals: Formula[] = [];
@@ -62,8 +62,8 @@ export class Collection {
   #timelock(actions: readonly Action[], constraints: readonly Expr[]): Pick<Behaviours, "timelock"> {
     const blocked = timeIsBlocked(actions, constraints);
     if (!blocked) return {};
-    const atom = this.#atoms.formula(blocked, bare);
-    const others = actions.filter((action) => !isOfSystem(action));
+    const atom = this.#atoms.formula(blocked, emptySubstitution);
+    const others = actions.filter((action) => !isSystemAction(action));
     const event = this.#event(others.map((action) => ({ action, where: [] })));
     if (atom.kind !== "state" || event.kind !== "taken") return {};
     return { timelock: { blocked: atom.atom, except: event.event } };
@@ -72,7 +72,7 @@ export class Collection {
   /** Translates `expr`, and returns the formula with the antecedents of its implications. */
   formula(expr: Expr): { readonly formula: Formula; readonly antecedents: readonly Antecedent[] } {
     this.#antecedents = new Map();
-    const formula = this.#lower(expr, bare, { under: "nothing", positive: true });
+    const formula = this.#lower(expr, emptySubstitution, { under: "nothing", positive: true });
     return { formula, antecedents: [...this.#antecedents.values()] };
   }
 
@@ -144,17 +144,17 @@ export class Collection {
         return { kind: "eventually", operand: under(left, "eventually") };
       case "until": {
         const [before, at] = [under(left, "always"), under(right, "eventually")];
-        const paused = atPause(at);
+        const whenStuttering = atStutter(at);
         // In φ until (φ ∧ taken(a)), the behaviour may stutter before the step, so φ must also hold in the state where
         // the step is taken.
-        const then = paused === at ? at : disjunction([paused, conjunction([before, at])]);
+        const then = whenStuttering === at ? at : disjunction([whenStuttering, conjunction([before, at])]);
         return { kind: "until", left: before, right: then };
       }
       case "leadsto": {
         if (!left) return constant(true);
-        const unasked = negation(under(left, "always", false));
+        const negatedLeft = negation(under(left, "always", false));
         const later = (): Formula => ({ kind: "eventually", operand: under(right, "eventually") });
-        return { kind: "always", operand: this.#implication(left, unasked, later) };
+        return { kind: "always", operand: this.#implication(left, negatedLeft, later) };
       }
       case "canReach":
         return left ? this.#reach(this.#lower(left, names, { under: "nothing", positive: true })) : constant(true);
@@ -271,8 +271,8 @@ export class Collection {
   }
 
   #taken(references: readonly ActionReference[], names: Substitution, position: Position, span: Span): Formula {
-    const isPlaced = position.under === "nothing" ? false : (position.under === "eventually") === position.positive;
-    if (!isPlaced) {
+    const isAllowed = position.under === "nothing" ? false : (position.under === "eventually") === position.positive;
+    if (!isAllowed) {
       this.#context.report(
         "taken-position",
         span,
@@ -342,17 +342,17 @@ const disjunction = (operands: readonly Formula[]): Formula => joined("or", oper
  * Specializes a formula to a stuttering step, in which every `taken` is false. Returns the same object if nothing
  * changes.
  */
-function atPause(formula: Formula): Formula {
+function atStutter(formula: Formula): Formula {
   switch (formula.kind) {
     case "taken":
       return constant(false);
     case "not": {
-      const operand = atPause(formula.operand);
+      const operand = atStutter(formula.operand);
       return operand === formula.operand ? formula : negation(operand);
     }
     case "and":
     case "or": {
-      const operands = formula.operands.map(atPause);
+      const operands = formula.operands.map(atStutter);
       if (operands.every((operand, at) => operand === formula.operands[at])) return formula;
       return formula.kind === "and" ? conjunction(operands) : disjunction(operands);
     }

@@ -31,31 +31,31 @@ type OperatorItem = Extract<InfixPart, { kind: "operator" }>;
  * Builds the tree for a flat list of operands and operators. The list must contain an operand, and end with an operand
  * or a test.
  */
-export class Arrangement {
+export class PrecedenceParser {
   protected at = 0;
   /** The offset where the expression visually starts. For the body of a quantifier, this is the quantifier. */
   readonly #head: number;
   readonly #columns: Columns;
-  readonly #complain: (diagnostic: Diagnostic) => void;
+  readonly #reportError: (diagnostic: Diagnostic) => void;
 
   constructor(
     protected readonly items: readonly InfixPart[],
     head: number,
     columns: Columns,
-    complain: (diagnostic: Diagnostic) => void,
+    reportError: (diagnostic: Diagnostic) => void,
   ) {
     this.#head = head;
     this.#columns = columns;
-    this.#complain = complain;
+    this.#reportError = reportError;
   }
 
-  whole(): Expression {
-    let expression = this.connected();
+  parse(): Expression {
+    let expression = this.connective();
     while (this.at < this.items.length) {
       const item = this.items[this.at];
       if (item?.kind === "operator") this.#reject(item);
       this.at++;
-      if (this.items[this.at]) expression = this.connected();
+      if (this.items[this.at]) expression = this.connective();
     }
     return expression;
   }
@@ -69,7 +69,7 @@ export class Arrangement {
   }
 
   protected binary(operator: OperatorItem, left: Expression, right: Expression): Expression {
-    this.checkLine(operator, left);
+    this.checkLayout(operator, left);
     return {
       kind: "binary",
       operator: operator.operator.name as BinaryOperator,
@@ -84,7 +84,7 @@ export class Arrangement {
    * Parses `next [op next]` for a non-associative level. A second operator is an error, because `a = b = c` is
    * ambiguous. Chained comparisons are then given their mathematical meaning, which avoids follow-on errors.
    */
-  #single(wanted: number, next: () => Expression): Expression {
+  #nonAssociative(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
     let last = left;
     let operator = this.take(wanted);
@@ -102,14 +102,14 @@ export class Arrangement {
     return left;
   }
 
-  protected connected(): Expression {
+  protected connective(): Expression {
     const parts = [this.disjunction()];
     const signs: OperatorItem[] = [];
     for (let sign = this.take(level.connective); sign; sign = this.take(level.connective)) {
       const before = signs.at(-1);
       signs.push(sign);
       parts.push(this.disjunction());
-      if (before && before.operator !== sign.operator) this.#rejectMixture(before, sign, parts.slice(-3));
+      if (before && before.operator !== sign.operator) this.#rejectMixedOperators(before, sign, parts.slice(-3));
       else if (before && !sign.operator.chains) this.#rejectChain(sign);
     }
     return parts.reduceRight((right, left, index) => {
@@ -132,7 +132,7 @@ export class Arrangement {
     let symbol: string | undefined;
     for (let sign = this.take(wanted); sign; sign = this.take(wanted)) {
       symbol ??= sign.symbol;
-      this.checkLine(sign, first);
+      this.checkLayout(sign, first);
       items.push(next.call(this));
     }
     if (symbol === undefined) return first;
@@ -149,7 +149,7 @@ export class Arrangement {
       return { kind: "unary", operator, symbol: item.symbol, operand, span: cover(item.span, operand.span) };
     }
     const start = this.at;
-    let left = this.#single(level.relation, this.#range);
+    let left = this.#nonAssociative(level.relation, this.#range);
     let relations = this.items.slice(start, this.at).some(isRelation) ? 1 : 0;
     for (let tested = this.items[this.at]; tested?.kind === "test"; tested = this.items[this.at]) {
       this.at++;
@@ -164,18 +164,18 @@ export class Arrangement {
   }
 
   #range(): Expression {
-    return this.#single(level.range, this.#sum);
+    return this.#nonAssociative(level.range, this.#sum);
   }
 
   #sum(): Expression {
-    return this.#chain(level.sum, this.#product);
+    return this.#leftAssociative(level.sum, this.#product);
   }
 
   #product(): Expression {
-    return this.#chain(level.product, this.#operand);
+    return this.#leftAssociative(level.product, this.#operand);
   }
 
-  #chain(wanted: number, next: () => Expression): Expression {
+  #leftAssociative(wanted: number, next: () => Expression): Expression {
     let left = next.call(this);
     for (let operator = this.take(wanted); operator; operator = this.take(wanted)) {
       left = this.binary(operator, left, next.call(this));
@@ -207,26 +207,26 @@ export class Arrangement {
    * indented further. Its left operand must not start in the middle of such a line, unless the whole expression does,
    * and `∨` must not be indented further than an `∧` in its left operand.
    */
-  protected checkLine({ operator, span, symbol }: OperatorItem, left: Expression): void {
+  protected checkLayout({ operator, span, symbol }: OperatorItem, left: Expression): void {
     const { source, start } = span;
     const from = left.span.start;
     if (!startsLine(source, start)) return;
-    const stands = (offset: number) => compareColumns(this.#columns.at(offset), this.#columns.at(start)) ?? 1;
+    const compareIndent = (offset: number) => compareColumns(this.#columns.at(offset), this.#columns.at(start)) ?? 1;
     const further = (item: InfixPart) =>
       item.kind === "operator" &&
       item.operator.name === "and" &&
       item.span.start > from &&
       item.span.start < start &&
       startsLine(source, item.span.start) &&
-      stands(item.span.start) < 0;
+      compareIndent(item.span.start) < 0;
     const report = (message: string, hint: string) =>
-      this.#complain({
+      this.#reportError({
         rule: "misleading-layout",
         span,
         message: `\`${symbol}\` at the start of this line ${message}`,
         hint,
       });
-    if (from !== this.#head && !startsLine(source, from) && stands(from) > 0) {
+    if (from !== this.#head && !startsLine(source, from) && compareIndent(from) > 0) {
       report(
         `applies only to \`${shorten(left)}\``,
         "add parentheses to show the grouping, or move the left operand to its own line",
@@ -238,7 +238,7 @@ export class Arrangement {
 
   #reject(item: OperatorItem): void {
     const found = `\`${item.symbol}\``;
-    this.#complain({
+    this.#reportError({
       rule: "operator-order",
       span: item.span,
       message: `${found} needs parentheses here`,
@@ -248,7 +248,7 @@ export class Arrangement {
   }
 
   #rejectTest({ test, name }: Extract<InfixPart, { kind: "test" }>): void {
-    this.#complain({
+    this.#reportError({
       rule: "operator-chain",
       span: name.span,
       message: `\`${test}\` cannot follow a comparison`,
@@ -257,10 +257,10 @@ export class Arrangement {
     });
   }
 
-  #rejectMixture(first: OperatorItem, second: OperatorItem, parts: readonly Expression[]): void {
+  #rejectMixedOperators(first: OperatorItem, second: OperatorItem, parts: readonly Expression[]): void {
     const [a, b, c] = parts.map(shorten);
     const [one, two] = [first.symbol, second.symbol];
-    this.#complain({
+    this.#reportError({
       rule: "operator-chain",
       span: second.span,
       message: `mixing \`${one}\` and \`${two}\` requires parentheses, because their precedence differs between languages`,
@@ -274,7 +274,7 @@ export class Arrangement {
       item.operator.level === level.relation
         ? `write both comparisons: \`a ${item.symbol} b and b ${item.symbol} c\``
         : "add parentheses to show the grouping";
-    this.#complain({ rule: "operator-chain", span: item.span, message: `${found} cannot be chained`, found, hint });
+    this.#reportError({ rule: "operator-chain", span: item.span, message: `${found} cannot be chained`, found, hint });
   }
 }
 

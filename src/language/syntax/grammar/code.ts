@@ -26,11 +26,11 @@ import type {
   TypeNode,
 } from "../tree/index.ts";
 import { StatementGrammar } from "./statements.ts";
-import { intendedStorage, storageMistake } from "./storage-words.ts";
+import { intendedStorage, multipleStorageKeywordsError } from "./storage-words.ts";
 
 export class CodeGrammar extends StatementGrammar {
   protected readonly process = this.RULE("process", (): ProcessDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const body: (FieldDeclaration | CodeDeclaration)[] = [];
     let range: Expression | undefined;
     let ordered = false;
@@ -72,7 +72,7 @@ export class CodeGrammar extends StatementGrammar {
   }
 
   protected readonly field = this.RULE("field", (): FieldDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     const words = this.#wordsBeforeFieldName();
     let timer = false;
@@ -83,8 +83,8 @@ export class CodeGrammar extends StatementGrammar {
       { ALT: () => this.CONSUME(keywords.durable) && "durable" },
       { ALT: () => this.CONSUME(keywords.volatile) && "volatile" },
     ]);
-    const isMistaken = words.length > 2 || (words.length === 2 && words[1]?.text !== "timer");
-    if (isMistaken) for (const _word of words.slice(1)) this.SKIP_TOKEN();
+    const hasInvalidModifiers = words.length > 2 || (words.length === 2 && words[1]?.text !== "timer");
+    if (hasInvalidModifiers) for (const _word of words.slice(1)) this.SKIP_TOKEN();
     this.OPTION({
       // `durable timer: T` declares a field named `timer`.
       GATE: () => this.sees(2, NameToken),
@@ -94,9 +94,9 @@ export class CodeGrammar extends StatementGrammar {
       },
     });
     const name = this.SUBRULE(this.name);
-    if (isMistaken) {
+    if (hasInvalidModifiers) {
       const inProcess = this.#isInProcess();
-      this.complain(storageMistake(words, name, inProcess));
+      this.reportError(multipleStorageKeywordsError(words, name, inProcess));
       storage = intendedStorage(words, inProcess);
       timer = words.some(({ text }) => text === "timer");
     }
@@ -180,7 +180,7 @@ export class CodeGrammar extends StatementGrammar {
   );
 
   readonly #handler = this.RULE("handler", (): CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.on);
     const event = this.SUBRULE(this.event);
     const guard = this.SUBRULE(this.#guard);
@@ -222,7 +222,7 @@ export class CodeGrammar extends StatementGrammar {
   );
 
   readonly #action = this.RULE("action", (): CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     let urgent = false;
     let binders: Binder[] = [];
@@ -246,7 +246,7 @@ export class CodeGrammar extends StatementGrammar {
   });
 
   readonly #task = this.RULE("task", (): CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const steps: TaskStep[] = [];
     const first = this.LA(1);
     const shared = this.OPTION(() => this.CONSUME(keywords.shared)) !== undefined;
@@ -265,7 +265,7 @@ export class CodeGrammar extends StatementGrammar {
   });
 
   protected readonly step = this.RULE("step", (): TaskStep => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.step);
     const name = this.SUBRULE(this.name);
     const guard = this.SUBRULE(this.#guard);
@@ -274,7 +274,7 @@ export class CodeGrammar extends StatementGrammar {
   });
 
   readonly #procedure = this.RULE("procedure", (): CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.procedure);
     const name = this.SUBRULE(this.name);
     const parameters = this.SUBRULE(this.parameters);
@@ -283,7 +283,7 @@ export class CodeGrammar extends StatementGrammar {
   });
 
   readonly #define = this.RULE("define", (): CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let parameters: TypedName[] | undefined;
     let result: TypeNode | undefined;
     const first = this.CONSUME(keywords.define);

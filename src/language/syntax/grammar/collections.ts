@@ -33,23 +33,23 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     return binders;
   });
 
-  protected readonly binder = this.RULE("binder", (isEnd?: boolean): Binder => {
+  protected readonly binder = this.RULE("binder", (isTail?: boolean): Binder => {
     const name = this.SUBRULE(this.name);
     let symbol: string | undefined;
     let domain: Expression | undefined;
     this.OPTION(() => {
       symbol = this.CONSUME(In).image;
-      domain = this.SUBRULE(this.range, { ARGS: [isEnd] });
+      domain = this.SUBRULE(this.range, { ARGS: [isTail] });
     });
     return symbol === undefined ? { name } : { name, symbol, domain };
   });
 
   /** `[where P]`. */
-  readonly where = this.RULE("where", (isEnd?: boolean): Expression | undefined => {
+  readonly where = this.RULE("where", (isTail?: boolean): Expression | undefined => {
     let condition: Expression | undefined;
     this.OPTION(() => {
       this.CONSUME(keywords.where);
-      condition = this.SUBRULE(this.expression, { ARGS: [isEnd] });
+      condition = this.SUBRULE(this.expression, { ARGS: [isTail] });
     });
     return condition;
   });
@@ -194,7 +194,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
     if (odd) {
       const chosen =
         "kind" in odd.key && odd.key.kind === "binary" && odd.key.operator === "in" && entries.length === 1;
-      this.complain({
+      this.reportError({
         rule: "mixed-braces",
         span: odd.key.span,
         message: "this is neither a set element nor a record field",
@@ -209,7 +209,7 @@ export abstract class CollectionGrammar extends OperatorGrammar {
   #single<T>(items: readonly T[], comprehension: Comprehension | undefined): T | undefined {
     if (!comprehension || this.RECORDING_PHASE) return undefined;
     if (items.length !== 1) {
-      this.complain({
+      this.reportError({
         rule: "comprehension",
         span: comprehension.binders[0]?.name.span ?? tokenSpan(this.source, this.LA(0)),
         message: "a comprehension needs exactly one expression before `for`",

@@ -14,10 +14,10 @@ import {
   closest,
   type Diagnostic,
   didYouMean,
-  formerHint,
+  foreignWordGuidance,
+  foreignWordHint,
   type Guidance,
-  habitAdvice,
-  habitHint,
+  removedKeywordHint,
   replace,
   type Source,
 } from "../../../base/source/index.ts";
@@ -26,7 +26,7 @@ import { showText } from "../lexer/tokenize.ts";
 import { allKeywords, Identifier, NameToken, TextToken, tokenSpan } from "../lexer/tokens.ts";
 
 /** The maximum number of alternatives listed in a message. */
-const listed = 6;
+const maxAlternatives = 6;
 
 function label(type: TokenType): string {
   if (type === EOF) return "the end of the file";
@@ -35,13 +35,13 @@ function label(type: TokenType): string {
 
 function list(types: readonly TokenType[]): string {
   const labels = [...new Set(types.map(label))];
-  const shown = labels.slice(0, listed);
-  const last = labels.length > listed ? "…" : shown.pop();
+  const shown = labels.slice(0, maxAlternatives);
+  const last = labels.length > maxAlternatives ? "…" : shown.pop();
   return shown.length === 0 ? (last ?? "") : `${shown.join(", ")} or ${last}`;
 }
 
 /** Makes each exception's message a description of what was expected. */
-export const expectations: IParserErrorMessageProvider = {
+export const errorMessageProvider: IParserErrorMessageProvider = {
   buildMismatchTokenMessage: ({ expected }) => label(expected),
   buildNotAllInputParsedMessage: () => "a declaration",
   buildNoViableAltMessage: ({ expectedPathsPerAlt, customUserDescription }) =>
@@ -55,36 +55,39 @@ function show(token: IToken): string {
 }
 
 /** The keyword that `token` may be a misspelling of, preferring keywords that were expected here. */
-function misspelt(token: IToken, expected: string): string | undefined {
+function intendedKeyword(token: IToken, expected: string): string | undefined {
   // Short names are close to too many keywords for a useful suggestion.
   if (token.tokenType !== Identifier || token.image.length < 3) return undefined;
   const wanted = [...expected.matchAll(/`([a-z]+)`/g)].map((match) => match[1] ?? "");
   const declaration = /declaration|an action or a handler/.test(expected);
   // Break ties by length: `form` is more likely `from` than `for`.
-  const others = [...allKeywords()].sort((a, b) => lengthen(a, token) - lengthen(b, token));
-  const inPlace = closest(token.image, wanted) ?? (declaration ? closest(token.image, declarationWords) : undefined);
-  return inPlace ?? closest(token.image, others);
+  const others = [...allKeywords()].sort((a, b) => lengthDifference(a, token) - lengthDifference(b, token));
+  const expectedMatch =
+    closest(token.image, wanted) ?? (declaration ? closest(token.image, declarationWords) : undefined);
+  return expectedMatch ?? closest(token.image, others);
 }
 
-function lengthen(word: string, token: IToken): number {
+function lengthDifference(word: string, token: IToken): number {
   return Math.abs(word.length - token.image.length);
 }
 
 /** A hint if the offending token or the one before it is a removed keyword or a keyword of another language. */
 function foreignWord(source: Source, token: IToken, previous: IToken, expected: string): Guidance | undefined {
   const about = (word: IToken, wanted: "declaration" | "statement") => {
-    const hint = formerHint(word.image, expected);
-    return hint === undefined ? habitAdvice(tokenSpan(source, word), wanted) : { hint };
+    const hint = removedKeywordHint(word.image, expected);
+    return hint === undefined ? foreignWordGuidance(tokenSpan(source, word), wanted) : { hint };
   };
   const declaration = /declaration|an action or a handler|`weak`|`theory`/.test(expected);
   const own = about(token, declaration ? "declaration" : "statement");
   if (own || previous.tokenType !== Identifier) return own;
-  return expected.includes("`:=`") ? about(previous, "statement") : habitAdvice(tokenSpan(source, previous), "value");
+  return expected.includes("`:=`")
+    ? about(previous, "statement")
+    : foreignWordGuidance(tokenSpan(source, previous), "value");
 }
 
 /** A hint for syntax that comes from another language, or from a different construct of this one. */
-function habitOf({ image, tokenType }: IToken, expected: string, rules: readonly string[]): string | undefined {
-  if (tokenType === TextToken && /an expression|a type/.test(expected)) return habitHint("string", "type");
+function commonErrorHint({ image, tokenType }: IToken, expected: string, rules: readonly string[]): string | undefined {
+  if (tokenType === TextToken && /an expression|a type/.test(expected)) return foreignWordHint("string", "type");
   if (image === "timer" && /^a declaration|^a field/.test(expected))
     return "declare a timer as a field of a process, with the storage keyword first: `volatile timer t: 0..3`";
   if (image === "|" && expected === "a statement")
@@ -107,7 +110,7 @@ function habitOf({ image, tokenType }: IToken, expected: string, rules: readonly
   return undefined;
 }
 
-function adviceFor(
+function guidanceFor(
   source: Source,
   token: IToken,
   previous: IToken,
@@ -116,8 +119,8 @@ function adviceFor(
 ): Guidance | undefined {
   const { image } = token;
   const span = tokenSpan(source, token);
-  const habit = habitOf(token, expected, rules);
-  if (habit !== undefined) return { hint: habit };
+  const commonHint = commonErrorHint(token, expected, rules);
+  if (commonHint !== undefined) return { hint: commonHint };
   if (image === ":=" && expected !== "a statement")
     return { hint: "`:=` is for assignment statements; write `=` here", fix: replace(span, "=") };
   if (/^(?:[-+:]=)$/.test(image))
@@ -131,7 +134,7 @@ function adviceFor(
   const first = /^(?:[(,|]|forall|exists|[∀∃]|let|for|pick)$/.test(previous.image);
   if (reserved && (expected === "a name" || first))
     return { hint: `\`${image}\` is a reserved word; choose another name` };
-  const near = misspelt(token, expected);
+  const near = intendedKeyword(token, expected);
   if (near !== undefined) return didYouMean(near, span);
   const before = previous.tokenType === Identifier ? closest(previous.image, declarationWords) : undefined;
   if (!before || previous.image.length <= 2) return undefined;
@@ -140,17 +143,17 @@ function adviceFor(
 }
 
 /** Chevrotain's exceptions carry the previous token, but their common type does not declare it. */
-type Raised = IRecognitionException & { readonly previousToken?: IToken };
+type ParserException = IRecognitionException & { readonly previousToken?: IToken };
 
 /** Converts a parser exception to a diagnostic. */
-export function explainException(source: Source, exception: Raised): Diagnostic {
+export function toDiagnostic(source: Source, exception: ParserException): Diagnostic {
   const { token, previousToken, message: expected } = exception;
   const found = show(token);
   const atEnd = token.tokenType === EOF;
   const previous = previousToken ?? token;
   const advice =
     foreignWord(source, token, previous, expected) ??
-    adviceFor(source, token, previous, expected, exception.context.ruleStack);
+    guidanceFor(source, token, previous, expected, exception.context.ruleStack);
   const message = atEnd ? `unexpected end of file, expected ${expected}` : `unexpected ${found}`;
   return { rule: "syntax", span: tokenSpan(source, atEnd ? previous : token), message, expected, found, ...advice };
 }

@@ -30,14 +30,14 @@ import {
   Word,
 } from "../lexer/tokens.ts";
 import type { Comment, Name, Text } from "../tree/index.ts";
-import { expectations } from "./complaint.ts";
+import { errorMessageProvider } from "./complaint.ts";
 
 const noSource: Source = { path: "", text: "" };
 
 /** A bulleted list that is being parsed. Its items start with vertically aligned `∧` or `∨` bullets. */
 export interface OpenList {
   readonly operator: string;
-  readonly sign: IToken;
+  readonly bullet: IToken;
   readonly column: Column;
   /** The bracket depth of the list. Its column is ignored inside deeper brackets. */
   readonly depth: number;
@@ -53,9 +53,9 @@ export class Cursor extends EmbeddedActionsParser {
   #docs: readonly Comment[] = [];
   #depths: readonly number[] = [];
   /** Errors that the parser reported without throwing, because it could continue. */
-  readonly complaints: Diagnostic[] = [];
+  readonly recoveredErrors: Diagnostic[] = [];
   /** The offsets at which a layout error has been reported. */
-  readonly #misplaced = new Set<number>();
+  readonly #layoutErrorOffsets = new Set<number>();
   /** Names in skipped text. Later phases must not report them as undeclared. */
   readonly skipped: Name[] = [];
   /** The current nesting depth of expressions and statements. */
@@ -71,7 +71,7 @@ export class Cursor extends EmbeddedActionsParser {
       recoveryEnabled: false,
       skipValidations: true,
       nodeLocationTracking: "none",
-      errorMessageProvider: expectations,
+      errorMessageProvider,
     });
   }
 
@@ -81,8 +81,8 @@ export class Cursor extends EmbeddedActionsParser {
     this.source = source;
     this.columns = new Columns(source);
     this.#docs = tokens.comments.filter((comment) => comment.doc);
-    this.complaints.length = 0;
-    this.#misplaced.clear();
+    this.recoveredErrors.length = 0;
+    this.#layoutErrorOffsets.clear();
     this.skipped.length = 0;
     this.#nesting = 0;
     this.list = undefined;
@@ -133,7 +133,7 @@ export class Cursor extends EmbeddedActionsParser {
       if (character === "n") return "\n";
       if (character === "t") return "\t";
       if (character === '"' || character === "\\") return character;
-      this.complain({
+      this.reportError({
         rule: "escape",
         span,
         message: `unknown escape sequence \`${showText(written)}\``,
@@ -145,7 +145,7 @@ export class Cursor extends EmbeddedActionsParser {
   }
 
   /** The `///` doc comment between the previous token and the next. */
-  protected docHere(): string | undefined {
+  protected docComment(): string | undefined {
     if (this.#docs.length === 0) return undefined;
     const before = this.LA(0);
     const from = before.tokenType === EOF ? 0 : tokenSpan(this.source, before).end;
@@ -187,7 +187,7 @@ export class Cursor extends EmbeddedActionsParser {
   // Bulleted lists
 
   /** The bracket depth at the next token. */
-  protected depthHere(): number {
+  protected bracketDepth(): number {
     return this.#depths[this.currIdx + 1] ?? 0;
   }
 
@@ -195,15 +195,15 @@ export class Cursor extends EmbeddedActionsParser {
    * Compares the column of the next token with the bullet of `list`: -1 is to the left, 0 aligned, 1 to the right.
    * Undefined if the token does not start a line or is inside deeper brackets.
    */
-  protected besideList(list: OpenList | undefined): number | undefined {
-    if (!list || this.depthHere() !== list.depth || !this.startsLine(1)) return undefined;
+  protected compareWithBullet(list: OpenList | undefined): number | undefined {
+    if (!list || this.bracketDepth() !== list.depth || !this.startsLine(1)) return undefined;
     const token = this.LA(1);
     const order = compareColumns(this.columns.at(token.startOffset), list.column);
     if (order !== undefined) return order;
-    this.complain({
+    this.reportError({
       rule: "misleading-layout",
       span: tokenSpan(this.source, token),
-      message: `the alignment of this line with the \`${list.sign.image}\` above depends on the tab width`,
+      message: `the alignment of this line with the \`${list.bullet.image}\` above depends on the tab width`,
       hint: "indent all lines of a list the same way, with either spaces or tabs",
     });
     return 1;
@@ -215,12 +215,12 @@ export class Cursor extends EmbeddedActionsParser {
    */
   protected consumeToken(): void {
     const closes = this.sees(1, RightParen, RightBracket, RightBrace);
-    if (this.list && !closes && (this.besideList(this.list) ?? 1) <= 0) this.rejectLeft(this.list);
+    if (this.list && !closes && (this.compareWithBullet(this.list) ?? 1) <= 0) this.rejectUnderindented(this.list);
     this.currIdx++;
   }
 
-  protected rejectLeft({ sign: { image } }: OpenList): void {
-    this.complain({
+  protected rejectUnderindented({ bullet: { image } }: OpenList): void {
+    this.reportError({
       rule: "misleading-layout",
       span: tokenSpan(this.source, this.LA(1)),
       message: `this continues the \`${image}\` item above, but is not indented past its \`${image}\``,
@@ -230,26 +230,26 @@ export class Cursor extends EmbeddedActionsParser {
 
   // Error recovery
 
-  protected complain(diagnostic: Diagnostic): void {
+  protected reportError(diagnostic: Diagnostic): void {
     if (this.RECORDING_PHASE) return;
     // A misaligned line often breaks several layout rules at once; report only the first.
     const { rule, span } = diagnostic;
-    if (rule === "misleading-layout" && this.#misplaced.has(span?.start ?? 0)) return;
-    if (rule === "misleading-layout") this.#misplaced.add(span?.start ?? 0);
-    this.complaints.push(diagnostic);
+    if (rule === "misleading-layout" && this.#layoutErrorOffsets.has(span?.start ?? 0)) return;
+    if (rule === "misleading-layout") this.#layoutErrorOffsets.add(span?.start ?? 0);
+    this.recoveredErrors.push(diagnostic);
   }
 
   /** Returns a function that backtracks to the current token and discards the errors reported since. */
   protected checkpoint(): () => void {
     const { currIdx, list, errors } = this;
     const nesting = this.#nesting;
-    const known = this.complaints.length;
+    const known = this.recoveredErrors.length;
     return () => {
       this.currIdx = currIdx;
       this.#nesting = nesting;
       this.list = list;
       this.errors = [...errors];
-      for (const { span } of this.complaints.splice(known)) this.#misplaced.delete(span?.start ?? 0);
+      for (const { span } of this.recoveredErrors.splice(known)) this.#layoutErrorOffsets.delete(span?.start ?? 0);
     };
   }
 
@@ -279,14 +279,14 @@ export class Cursor extends EmbeddedActionsParser {
   }
 
   #skip(first: number, depth: number, resumes: () => boolean): void {
-    for (let index = first + 1; index <= this.currIdx; index++) this.#noteSkipped(this.input[index]);
+    for (let index = first + 1; index <= this.currIdx; index++) this.#recordSkipped(this.input[index]);
     // Skip at least one token, or the next attempt would fail at the same position.
     let moved = this.currIdx > first;
     while (this.LA(1).tokenType !== EOF) {
       const here = this.#depths[this.currIdx + 1] ?? 0;
       if (here < depth) return;
       if (moved && here === depth && this.startsLine(1) && (resumes() || this.#alignedWith(first + 1))) return;
-      this.#noteSkipped(this.LA(1));
+      this.#recordSkipped(this.LA(1));
       this.SKIP_TOKEN();
       moved = true;
       if (here === depth && this.sees(0, Semicolon)) return;
@@ -304,7 +304,7 @@ export class Cursor extends EmbeddedActionsParser {
     return index > 0 && column(this.LA(1)) <= column(first);
   }
 
-  #noteSkipped(token: IToken | undefined): void {
+  #recordSkipped(token: IToken | undefined): void {
     if (token && tokenMatcher(token, NameToken)) this.skipped.push(this.nameOf(token));
   }
 
@@ -316,14 +316,14 @@ export class Cursor extends EmbeddedActionsParser {
 
   /** Runs `parse` one nesting level deeper, and aborts if the nesting limit is exceeded. */
   protected nested<T>(parse: () => T): T {
-    if (this.#nesting >= 150 && !this.RECORDING_PHASE) this.giveUp();
+    if (this.#nesting >= 150 && !this.RECORDING_PHASE) this.abortTooDeep();
     this.#nesting++;
     const result = parse();
     this.#nesting--;
     return result;
   }
 
-  protected giveUp(): never {
+  protected abortTooDeep(): never {
     throw new NestingError(tokenSpan(this.source, this.LA(1)));
   }
 }

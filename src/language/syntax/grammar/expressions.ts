@@ -26,7 +26,7 @@ import {
 } from "../lexer/tokens.ts";
 import type { Comprehension, Expression, Pattern } from "../tree/index.ts";
 import { CollectionGrammar } from "./collections.ts";
-import { longestChain } from "./operators.ts";
+import { maxChainLength } from "./operators.ts";
 
 export class ExpressionGrammar extends CollectionGrammar {
   /** A primary with its suffixes. */
@@ -36,7 +36,7 @@ export class ExpressionGrammar extends CollectionGrammar {
     let suffixes = 0;
     this.MANY(() => {
       expression = this.SUBRULE(this.suffix, { ARGS: [first, expression] });
-      if (++suffixes > longestChain) this.giveUp();
+      if (++suffixes > maxChainLength) this.abortTooDeep();
     });
     return expression;
   });
@@ -189,7 +189,7 @@ export class ExpressionGrammar extends CollectionGrammar {
         {
           ALT: () => {
             this.CONSUME(Implies);
-            this.complain({
+            this.reportError({
               rule: "match-arrow",
               span: tokenSpan(this.source, first),
               message: `a \`match\` arm uses \`:\`; \`${first.image}\` means implication`,

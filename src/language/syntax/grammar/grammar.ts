@@ -43,7 +43,7 @@ export class Grammar extends VariantGrammar {
    * A model or theory. Returns undefined if its header does not parse, but still checks its declarations for errors.
    */
   readonly #unit = this.RULE("unit", (): Unit | undefined => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     const declarations: Declaration[] = [];
     const edits: VariantEdit[] = [];
@@ -85,7 +85,7 @@ export class Grammar extends VariantGrammar {
   });
 
   protected readonly declaration = this.RULE("declaration", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     return this.OR<Declaration>({
       ERR_MSG: "a declaration",
@@ -127,7 +127,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #param = this.RULE("param", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let type: TypeNode | undefined;
     const first = this.CONSUME(keywords.param);
     const name = this.SUBRULE(this.name);
@@ -141,7 +141,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #typeDeclaration = this.RULE("typeDeclaration", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let definition: TypeNode | undefined;
     const first = this.CONSUME(keywords.type);
     const name = this.SUBRULE(this.name);
@@ -153,7 +153,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #message = this.RULE("message", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let fields: TypedName[] = [];
     let from: Name[] = [];
     let to: Name[] = [];
@@ -181,7 +181,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #network = this.RULE("network", (): NetworkDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let rounds: Expression | undefined;
     let capacity: Expression | undefined;
     let each = false;
@@ -240,7 +240,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #property = this.RULE("property", (): PropertyDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     let modifier: PropertyDeclaration["modifier"];
     this.OPTION(() => {
@@ -263,7 +263,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #condition = this.RULE("condition", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     const kind = this.OR<"terminal" | "constraint" | "initially">([
       {
@@ -281,7 +281,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #object = this.RULE("object", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const fields: FieldDeclaration[] = [];
     const operations: ObjectDeclaration["operations"][number][] = [];
     const first = this.CONSUME(keywords.object);
@@ -319,7 +319,7 @@ export class Grammar extends VariantGrammar {
   });
 
   readonly #history = this.RULE("history", (): Declaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     let settings: Setting[] | undefined;
     const first = this.CONSUME(keywords.history);
     const name = this.SUBRULE(this.name);

@@ -5,21 +5,21 @@
  */
 import { level } from "../lexer/operators.ts";
 import type { Expression } from "../tree/index.ts";
-import { Arrangement } from "./arrange.ts";
+import { PrecedenceParser } from "./arrange.ts";
 
 const connectives = [["iff"], ["leadsto", "until"], ["implies"]];
 
 const parenthesized = (inner: Expression): Expression => ({ kind: "paren", inner, span: inner.span });
 
-export class LegacyArrangement extends Arrangement {
-  protected override connected(rank = 0): Expression {
+export class LegacyPrecedenceParser extends PrecedenceParser {
+  protected override connective(rank = 0): Expression {
     const names = connectives[rank];
     if (!names) return this.disjunction();
-    const left = this.connected(rank + 1);
+    const left = this.connective(rank + 1);
     const next = this.items[this.at];
     const sign = next?.kind === "operator" && names.includes(next.operator.name) && this.take(level.connective);
     if (!sign) return left;
-    const right = this.connected(sign.operator.chains ? rank : rank + 1);
+    const right = this.connective(sign.operator.chains ? rank : rank + 1);
     const grouped = (part: Expression) =>
       part.kind === "binary" && part.operator !== sign.operator.name && connectives.flat().includes(part.operator)
         ? parenthesized(part)
@@ -34,5 +34,5 @@ export class LegacyArrangement extends Arrangement {
     return { ...whole, items: whole.items.map((item) => (item.kind === "junction" ? parenthesized(item) : item)) };
   }
 
-  protected override checkLine(): void {}
+  protected override checkLayout(): void {}
 }

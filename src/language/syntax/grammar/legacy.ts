@@ -91,7 +91,7 @@ export class LegacyCursor extends Cursor {
   protected withLegacyLayout(read: () => Expression): Expression {
     if (this.RECORDING_PHASE || this.#isInExpression) return read();
     const rewind = this.checkpoint();
-    const known = this.complaints.length;
+    const known = this.recoveredErrors.length;
     const attempt = (): Expression | undefined => {
       try {
         return read();
@@ -103,13 +103,13 @@ export class LegacyCursor extends Cursor {
     this.#isInExpression = true;
     try {
       const current = attempt();
-      const problem: Diagnostic | undefined = this.complaints[known];
+      const problem: Diagnostic | undefined = this.recoveredErrors[known];
       if (current && !problem) return current;
       rewind();
       this.ignoresLayout = true;
       const value = attempt();
       this.ignoresLayout = false;
-      if (value && this.complaints.length === known) {
+      if (value && this.recoveredErrors.length === known) {
         this.legacyForms.push({ kind: "layout", span: problem?.span ?? value.span, problem: problem?.message, value });
         return value;
       }

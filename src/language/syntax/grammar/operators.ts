@@ -4,16 +4,16 @@
  */
 import type { IToken, ParserMethod } from "chevrotain";
 import { compareColumns } from "../lexer/columns.ts";
-import { operatorSpelt } from "../lexer/operators.ts";
-import { InfixOperator, ListSign, PrefixOperator, RangeOperator, RelationTest, tokenSpan } from "../lexer/tokens.ts";
+import { operatorForSpelling } from "../lexer/operators.ts";
+import { Bullet, InfixOperator, PrefixOperator, RangeOperator, RelationTest, tokenSpan } from "../lexer/tokens.ts";
 import type { Expression } from "../tree/index.ts";
-import { Arrangement, type InfixPart } from "./arrange.ts";
+import { type InfixPart, PrecedenceParser } from "./arrange.ts";
 import type { OpenList } from "./cursor.ts";
 import { LegacyCursor } from "./legacy.ts";
-import { LegacyArrangement } from "./legacy-arrange.ts";
+import { LegacyPrecedenceParser } from "./legacy-arrange.ts";
 
 /** The maximum length of an operator chain. It limits the depth of the resulting tree. */
-export const longestChain = 500;
+export const maxChainLength = 500;
 
 export abstract class OperatorGrammar extends LegacyCursor {
   protected abstract readonly operand: ParserMethod<[], Expression>;
@@ -26,13 +26,13 @@ export abstract class OperatorGrammar extends LegacyCursor {
    */
   readonly expression = this.RULE(
     "expression",
-    (isEnd?: boolean): Expression => this.withLegacyLayout(() => this.#operandsAndOperators(isEnd)),
+    (isTail?: boolean): Expression => this.withLegacyLayout(() => this.#operandsAndOperators(isTail)),
   );
 
-  #operandsAndOperators(isEnd?: boolean): Expression {
+  #operandsAndOperators(isTail?: boolean): Expression {
     const items: InfixPart[] = [];
-    const around = this.#head;
-    if (!isEnd) this.#head = this.LA(1).startOffset;
+    const outer = this.#head;
+    if (!isTail) this.#head = this.LA(1).startOffset;
     return this.nested(() => {
       this.SUBRULE(this.operandWithPrefixes, { ARGS: [items] });
       this.MANY({
@@ -42,49 +42,49 @@ export abstract class OperatorGrammar extends LegacyCursor {
           this.OR([
             {
               ALT: () => {
-                this.#checkLine(items);
-                this.#noteOperator(items, this.CONSUME(InfixOperator));
+                this.#checkLayout(items);
+                this.#pushOperator(items, this.CONSUME(InfixOperator));
                 this.SUBRULE2(this.operandWithPrefixes, { ARGS: [items] });
               },
             },
             {
               ALT: () => {
-                this.#checkLine(items);
+                this.#checkLayout(items);
                 const test = this.CONSUME(RelationTest).image === "is" ? "is" : "at";
                 items.push({ kind: "test", test, name: this.SUBRULE(this.name) });
               },
             },
           ]),
       });
-      const expression = this.#arrange(items);
-      this.#head = around;
+      const expression = this.#buildTree(items);
+      this.#head = outer;
       return expression;
     });
   }
 
   /** An expression with only arithmetic and `..`, such as a binder's domain or a bound of a type. */
-  readonly range = this.RULE("range", (isEnd?: boolean): Expression => {
+  readonly range = this.RULE("range", (isTail?: boolean): Expression => {
     const items: InfixPart[] = [];
-    const around = this.#head;
-    if (!isEnd) this.#head = this.LA(1).startOffset;
+    const outer = this.#head;
+    if (!isTail) this.#head = this.LA(1).startOffset;
     return this.nested(() => {
       this.SUBRULE(this.operandWithPrefixes, { ARGS: [items] });
       this.MANY(() => {
-        this.#noteOperator(items, this.CONSUME(RangeOperator));
+        this.#pushOperator(items, this.CONSUME(RangeOperator));
         this.SUBRULE2(this.operandWithPrefixes, { ARGS: [items] });
       });
-      const expression = this.#arrange(items);
-      this.#head = around;
+      const expression = this.#buildTree(items);
+      this.#head = outer;
       return expression;
     });
   });
 
   protected readonly operandWithPrefixes = this.RULE("operandWithPrefixes", (items: InfixPart[]) => {
-    while (this.ignoresLayout && this.sees(1, ListSign)) {
-      this.#noteOperator(items, this.LA(1));
+    while (this.ignoresLayout && this.sees(1, Bullet)) {
+      this.#pushOperator(items, this.LA(1));
       this.SKIP_TOKEN();
     }
-    this.MANY(() => this.#noteOperator(items, this.CONSUME(PrefixOperator)));
+    this.MANY(() => this.#pushOperator(items, this.CONSUME(PrefixOperator)));
     const operand = this.OR<Expression>({
       ERR_MSG: "an expression",
       DEF: [
@@ -99,40 +99,40 @@ export abstract class OperatorGrammar extends LegacyCursor {
   readonly #bullets = this.RULE("bullets", (): Expression => {
     const items: Expression[] = [];
     const sign = this.LA(1);
-    const around = this.list;
-    const operator = operatorSpelt(sign.image)?.name === "or" ? "or" : "and";
+    const outer = this.list;
+    const operator = operatorForSpelling(sign.image)?.name === "or" ? "or" : "and";
     const list: OpenList = {
       operator,
-      sign,
+      bullet: sign,
       column: this.columns.at(this.RECORDING_PHASE ? 0 : sign.startOffset),
-      depth: this.depthHere(),
+      depth: this.bracketDepth(),
     };
     // A nested bullet can be too far left without starting a line, if it follows an outdented closing bracket.
-    const isNested = around?.depth === list.depth;
-    if (isNested && (compareColumns(list.column, around.column) ?? 1) <= 0) this.rejectLeft(around);
+    const isNested = outer?.depth === list.depth;
+    if (isNested && (compareColumns(list.column, outer.column) ?? 1) <= 0) this.rejectUnderindented(outer);
     this.AT_LEAST_ONE({
-      GATE: () => items.length === 0 || (this.#nextOperator() === operator && this.besideList(list) === 0),
+      GATE: () => items.length === 0 || (this.#nextOperator() === operator && this.compareWithBullet(list) === 0),
       DEF: () => {
-        this.CONSUME(ListSign);
+        this.CONSUME(Bullet);
         this.list = list;
         items.push(this.SUBRULE(this.expression));
-        this.list = around;
-        if (items.length > longestChain) this.giveUp();
+        this.list = outer;
+        if (items.length > maxChainLength) this.abortTooDeep();
       },
     });
     return { kind: "junction", operator, symbol: sign.image, leading: true, items, span: this.spanFrom(sign) };
   });
 
   #nextOperator(): string | undefined {
-    return operatorSpelt(this.LA(1).image)?.name;
+    return operatorForSpelling(this.LA(1).image)?.name;
   }
 
   protected isRightOfList(): boolean {
-    return (this.besideList(this.list) ?? 1) > 0;
+    return (this.compareWithBullet(this.list) ?? 1) > 0;
   }
 
   /** Reports an operator at the start of a line whose position suggests the wrong left operand. */
-  #checkLine(items: readonly InfixPart[]): void {
+  #checkLayout(items: readonly InfixPart[]): void {
     if (this.RECORDING_PHASE) return;
     const operator = this.#nextOperator();
     const found = `\`${this.LA(1).image}\``;
@@ -141,7 +141,7 @@ export abstract class OperatorGrammar extends LegacyCursor {
     if (above?.leading) {
       const column = (offset: number) => this.columns.at(offset).characters + 1;
       const here = column(this.LA(1).startOffset);
-      this.complain({
+      this.reportError({
         rule: "misleading-layout",
         span: tokenSpan(this.source, this.LA(1)),
         ...(operator === above.operator
@@ -154,8 +154,8 @@ export abstract class OperatorGrammar extends LegacyCursor {
               hint: `put the list in parentheses, or indent ${found} so that it is part of the last item`,
             }),
       });
-    } else if (this.list && operator === this.list.operator && this.besideList(this.list) === 1) {
-      this.complain({
+    } else if (this.list && operator === this.list.operator && this.compareWithBullet(this.list) === 1) {
+      this.reportError({
         rule: "misleading-layout",
         span: tokenSpan(this.source, this.LA(1)),
         message: `this ${found} is not aligned with the bullets of its list`,
@@ -164,18 +164,20 @@ export abstract class OperatorGrammar extends LegacyCursor {
     }
   }
 
-  #noteOperator(items: InfixPart[], token: IToken): void {
+  #pushOperator(items: InfixPart[], token: IToken): void {
     this.ACTION(() => {
-      const operator = operatorSpelt(token.image);
+      const operator = operatorForSpelling(token.image);
       if (!operator) return;
       const span = tokenSpan(this.source, token);
       items.push({ kind: "operator", operator, symbol: token.image, span });
-      if (items.length > longestChain) this.giveUp();
+      if (items.length > maxChainLength) this.abortTooDeep();
     });
   }
 
-  #arrange(items: readonly InfixPart[]): Expression {
-    const Rules = this.ignoresLayout ? LegacyArrangement : Arrangement;
-    return this.ACTION(() => new Rules(items, this.#head, this.columns, (mistake) => this.complain(mistake)).whole());
+  #buildTree(items: readonly InfixPart[]): Expression {
+    const Rules = this.ignoresLayout ? LegacyPrecedenceParser : PrecedenceParser;
+    return this.ACTION(() =>
+      new Rules(items, this.#head, this.columns, (diagnostic) => this.reportError(diagnostic)).parse(),
+    );
   }
 }

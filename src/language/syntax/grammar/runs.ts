@@ -41,7 +41,7 @@ const loneVerbs: readonly EnvironmentVerb[] = ["heal", "tick", "round"];
 
 export class RunGrammar extends CodeGrammar {
   protected readonly fair = this.RULE("fair", (): FairDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const targets: FairTarget[] = [];
     const forEach: Name[] = [];
     let when: Expression | undefined;
@@ -131,7 +131,7 @@ export class RunGrammar extends CodeGrammar {
 
   /** `satisfies …` and `refines …`. */
   protected readonly mapping = this.RULE("mapping", (): MappingDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.LA(1);
     const mapping: { name: Name; part?: Name; value: Expression }[] = [];
     const except: MappingDeclaration["except"][number][] = [];
@@ -190,7 +190,7 @@ export class RunGrammar extends CodeGrammar {
   });
 
   protected readonly check = this.RULE("check", (): CheckDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const outcomes: ExpectedOutcome[] = [];
     let checks: Name[] | undefined;
     const first = this.CONSUME(keywords.check);
@@ -238,7 +238,7 @@ export class RunGrammar extends CodeGrammar {
   });
 
   protected readonly run = this.RULE("run", (): RunDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const steps: RunStep[] = [];
     const first = this.CONSUME(keywords.run);
     const name = this.SUBRULE(this.name);
@@ -307,8 +307,8 @@ export class RunGrammar extends CodeGrammar {
     const { from, to } = this.SUBRULE(this.ends);
     const given = takePicks(to ?? from);
     const picks = this.SUBRULE(this.#picks, { ARGS: [given.picks] });
-    const places = to ? { from, to: given.rest } : { from: given.rest, to };
-    return { kind: "message", verb, message, ...places, picks, span: this.spanFrom(first) };
+    const endpoints = to ? { from, to: given.rest } : { from: given.rest, to };
+    return { kind: "message", verb, message, ...endpoints, picks, span: this.spanFrom(first) };
   });
 
   readonly #environmentStep = this.RULE("environmentStep", (): RunTarget => {

@@ -47,8 +47,9 @@ export class StatementGrammar extends TypeGrammar {
     const first = this.LA(1);
     const span = () => this.spanFrom(first);
     // `start := 3` assigns to a field named `start`, and `start(x)` calls a procedure.
-    const aboutName = () => !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot, LeftBracket, LeftParen);
-    const aboutValue = () => !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot);
+    const isKeywordBeforeName = () =>
+      !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot, LeftBracket, LeftParen);
+    const isKeywordBeforeValue = () => !this.sees(2, Assign, PlusAssign, MinusAssign, Equal, Dot);
     return this.OR<Statement>({
       ERR_MSG: "a statement",
       DEF: [
@@ -56,9 +57,9 @@ export class StatementGrammar extends TypeGrammar {
         { ALT: () => this.SUBRULE(this.#matchStatement) },
         { ALT: () => this.SUBRULE(this.#loop) },
         { ALT: () => this.SUBRULE(this.#pick) },
-        { GATE: aboutName, ALT: () => this.SUBRULE(this.#local) },
+        { GATE: isKeywordBeforeName, ALT: () => this.SUBRULE(this.#local) },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.send);
             const message = this.SUBRULE(this.messageValue);
@@ -67,7 +68,7 @@ export class StatementGrammar extends TypeGrammar {
           },
         },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.broadcast);
             const message = this.SUBRULE2(this.messageValue);
@@ -80,16 +81,16 @@ export class StatementGrammar extends TypeGrammar {
           },
         },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.reply);
             return { kind: "reply", message: this.SUBRULE3(this.messageValue), span: span() };
           },
         },
-        { GATE: aboutValue, ALT: () => this.SUBRULE(this.#collectionStatement) },
-        { GATE: aboutName, ALT: () => this.SUBRULE(this.#historyStatement) },
+        { GATE: isKeywordBeforeValue, ALT: () => this.SUBRULE(this.#collectionStatement) },
+        { GATE: isKeywordBeforeName, ALT: () => this.SUBRULE(this.#historyStatement) },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.start);
             const timer = this.SUBRULE(this.name);
@@ -102,20 +103,20 @@ export class StatementGrammar extends TypeGrammar {
           },
         },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.stop);
             return { kind: "stop", name: this.SUBRULE2(this.name), span: span() };
           },
         },
         {
-          GATE: aboutName,
+          GATE: isKeywordBeforeName,
           ALT: () => {
             this.CONSUME(keywords.goto);
             return { kind: "goto", name: this.SUBRULE3(this.name), span: span() };
           },
         },
-        { GATE: aboutValue, ALT: () => this.SUBRULE(this.#demand) },
+        { GATE: isKeywordBeforeValue, ALT: () => this.SUBRULE(this.#demand) },
         { GATE: () => this.sees(1, NameToken), ALT: () => this.SUBRULE(this.#assignment) },
       ],
     });
@@ -203,7 +204,7 @@ export class StatementGrammar extends TypeGrammar {
         {
           ALT: () => {
             this.CONSUME(Assign);
-            this.complain({
+            this.reportError({
               rule: "assignment",
               span: tokenSpan(this.source, first),
               message: "a `let` binding is initialized with `=`",
@@ -332,7 +333,7 @@ export class StatementGrammar extends TypeGrammar {
     if (!this.RECORDING_PHASE && place.kind === "call" && !this.sees(1, Assign, PlusAssign, MinusAssign, Equal)) {
       return { kind: "call", call: place, span: this.spanFrom(first) };
     }
-    const sign = this.LA(1);
+    const operatorToken = this.LA(1);
     const operator = this.OR({
       ERR_MSG: "`:=`, `+=` or `-=`",
       DEF: [
@@ -344,14 +345,14 @@ export class StatementGrammar extends TypeGrammar {
     });
     const value = this.SUBRULE(this.expression);
     if (operator !== "=") return { kind: "assign", place, operator, value, span: this.spanFrom(first) };
-    this.complain({
+    this.reportError({
       rule: "assignment",
-      span: tokenSpan(this.source, sign),
+      span: tokenSpan(this.source, operatorToken),
       message: "cannot assign with `=`",
       expected: "`:=`",
       found: "`=`",
       hint: "`=` is equality; use `:=` for assignment",
-      fix: replace(tokenSpan(this.source, sign), ":="),
+      fix: replace(tokenSpan(this.source, operatorToken), ":="),
     });
     return { kind: "assign", place, operator: ":=", value, span: this.spanFrom(first) };
   });

@@ -14,7 +14,7 @@ export function intendedStorage(words: readonly Name[], inProcess: boolean): Sto
 }
 
 /** Builds the diagnostic. `words` are the keywords before the field's `name`, and must not be empty. */
-export function storageMistake(words: readonly Name[], name: Name, inProcess: boolean): Diagnostic {
+export function multipleStorageKeywordsError(words: readonly Name[], name: Name, inProcess: boolean): Diagnostic {
   const has = (word: string) => words.some(({ text }) => text === word);
   const storage = intendedStorage(words, inProcess);
   const head = has("timer") ? `${storage} timer` : storage;

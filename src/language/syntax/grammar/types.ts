@@ -101,7 +101,7 @@ export class TypeGrammar extends ExpressionGrammar {
   #caseOf(type: TypeNode): readonly CaseNode[] {
     if (type.kind === "variantType") return type.cases;
     if (type.kind === "namedType" && type.arguments.length === 0) return [{ name: type.name, fields: [] }];
-    this.complain({
+    this.reportError({
       rule: "syntax",
       span: type.span,
       message: "each case of a variant needs a name",
@@ -132,7 +132,7 @@ export class TypeGrammar extends ExpressionGrammar {
     const text = spanText(span).replace(/\s+/g, " ");
     const cases = types.flatMap((type) => this.#caseOf(type));
     if (cases.length >= types.length)
-      this.complain({
+      this.reportError({
         rule: "syntax",
         span,
         message: "an inline variant is not allowed here",
@@ -162,7 +162,12 @@ export class TypeGrammar extends ExpressionGrammar {
     return this.ACTION(() => {
       const argument = this.#rangeOrSize(range);
       if (argument.kind === "type") return argument.type;
-      this.complain({ rule: "syntax", span: range.span, message: "a number is not a type", expected: "`low..high`" });
+      this.reportError({
+        rule: "syntax",
+        span: range.span,
+        message: "a number is not a type",
+        expected: "`low..high`",
+      });
       return { kind: "rangeType", low: range, high: range, span: range.span };
     });
   });
@@ -266,16 +271,16 @@ export class TypeGrammar extends ExpressionGrammar {
   /** Whether the next tokens start an arithmetic expression, as opposed to a type name or tuple type. */
   #rangeStarts(): boolean {
     if (this.sees(1, Integer, Minus)) return true;
-    let distance = this.sees(1, LeftParen) ? this.#behindBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
+    let distance = this.sees(1, LeftParen) ? this.#distanceAfterBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
     if (distance === 0) return false;
     while (this.sees(distance, Dot, LeftParen, LeftBracket)) {
-      distance = this.sees(distance, Dot) ? distance + 2 : this.#behindBrackets(distance);
+      distance = this.sees(distance, Dot) ? distance + 2 : this.#distanceAfterBrackets(distance);
     }
     return this.sees(distance, RangeOperator);
   }
 
   /** The lookahead distance of the token after the bracketed group that opens at `distance`. */
-  #behindBrackets(distance: number): number {
+  #distanceAfterBrackets(distance: number): number {
     let depth = 0;
     for (let at = distance; ; at++) {
       const token = this.LA(at);

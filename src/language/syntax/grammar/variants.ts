@@ -46,7 +46,7 @@ export abstract class VariantGrammar extends RunGrammar {
         base = this.SUBRULE(this.name);
         if (kind === "theory") {
           const hint = "to satisfy only part of a theory, use `only { … }` or `except … because`";
-          this.complain({
+          this.reportError({
             rule: "variant",
             span: this.spanFrom(first),
             message: "only a model can be a variant",
@@ -76,14 +76,14 @@ export abstract class VariantGrammar extends RunGrammar {
   });
 
   readonly #replacedDeclaration = this.RULE("replacedDeclaration", (): Replacement<Declaration> => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.replace);
     const by = this.SUBRULE(this.declaration);
     return this.#replacement({ ...by, doc }, this.spanFrom(first));
   });
 
   readonly #replacedPart = this.RULE("replacedPart", (): Replacement<FieldDeclaration | CodeDeclaration> => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.replace);
     const by = this.OR<FieldDeclaration | CodeDeclaration>({
       ERR_MSG: "a field, an action or a handler",
@@ -96,7 +96,7 @@ export abstract class VariantGrammar extends RunGrammar {
   });
 
   readonly #replacedStep = this.RULE("replacedStep", (): Replacement<TaskStep> => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.replace);
     const by = this.SUBRULE(this.step);
     return this.#replacement({ ...by, doc }, this.spanFrom(first));
@@ -109,7 +109,7 @@ export abstract class VariantGrammar extends RunGrammar {
 
   #needsBase(word: string, span: Span): void {
     if (this.isVariant || this.RECORDING_PHASE) return;
-    this.complain({
+    this.reportError({
       rule: "variant",
       span: { ...span, end: span.start + word.length },
       message: `\`${word}\` is allowed only in a variant of another model`,
@@ -118,7 +118,7 @@ export abstract class VariantGrammar extends RunGrammar {
   }
 
   readonly #removal = this.RULE("removal", (): Removal => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const first = this.CONSUME(keywords.remove);
     const target = this.SUBRULE(this.#removalTarget);
     this.CONSUME(keywords.because);
@@ -165,7 +165,7 @@ export abstract class VariantGrammar extends RunGrammar {
   });
 
   readonly #openedProcess = this.RULE("openedProcess", (): OpenedProcess => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const body: (FieldDeclaration | CodeDeclaration)[] = [];
     const edits: ProcessEdit[] = [];
     const first = this.CONSUME(keywords.process);
@@ -195,7 +195,7 @@ export abstract class VariantGrammar extends RunGrammar {
 
   /** A task in a variant. If it contains edits, it reopens the base model's task. */
   readonly #openedTask = this.RULE("openedTask", (): OpenedTask | CodeDeclaration => {
-    const doc = this.docHere();
+    const doc = this.docComment();
     const steps: TaskStep[] = [];
     const edits: Edit<TaskStep>[] = [];
     const first = this.CONSUME(keywords.task);

@@ -2,10 +2,10 @@
  * Rewrites the deprecated `history … at most N` by counting invocations in a new variable. An action that invokes
  * unconditionally gets a `bound`. For any other `invoke`, a `constraint` cuts off the search one step later.
  */
-import { behind } from "../../../base/source/index.ts";
+import { spanAfter } from "../../../base/source/index.ts";
 import type { Block, Declaration, Expression, HistoryDeclaration, Statement, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, Nodes, relocated } from "./nodes.ts";
+import { mapTree, NodeBuilder, relocated } from "./nodes.ts";
 
 export function withHistoryLimit(unit: Unit, history: HistoryDeclaration, limit: Expression, counter: string): Unit {
   const isInvoke = (node: Statement) => node.kind === "invoke" && node.history.text === history.name.text;
@@ -29,35 +29,35 @@ export function withHistoryLimit(unit: Unit, history: HistoryDeclaration, limit:
     const count = statements.slice(0, end < 0 ? undefined : end).filter(isInvoke).length;
     if (count === 0) return node;
     unbounded -= count;
-    const make = new Nodes({ ...node.body.span, end: node.body.span.start });
-    const most = make.operand(relocated(limit, make));
+    const make = new NodeBuilder({ ...node.body.span, end: node.body.span.start });
+    const maxCount = make.operand(relocated(limit, make));
     const fits =
       count === 1
-        ? make.binary(make.name(counter), "<", most)
-        : make.binary(make.binary(make.name(counter), "+", make.integer(count)), "<=", most);
+        ? make.binary(make.name(counter), "<", maxCount)
+        : make.binary(make.binary(make.name(counter), "+", make.integer(count)), "<=", maxCount);
     return { ...node, bound: node.bound ? make.and(node.bound, fits) : fits };
   });
 
-  const beyond = (make: Nodes) => make.binary(make.operand(relocated(limit, make)), "+", make.integer(1));
-  const increment = (make: Nodes): Statement =>
+  const beyond = (make: NodeBuilder) => make.binary(make.operand(relocated(limit, make)), "+", make.integer(1));
+  const increment = (make: NodeBuilder): Statement =>
     unbounded === 0
       ? make.assign(counter, make.integer(1), "+=")
       : make.assign(counter, make.call("min", make.binary(make.name(counter), "+", make.integer(1)), beyond(make)));
   const counted = mapTree(bounded, (node: Block): Block => {
     if (!("statements" in node)) return node;
     const statements = node.statements.flatMap((one) =>
-      isInvoke(one) ? [one, increment(new Nodes(behind(one.span)))] : [one],
+      isInvoke(one) ? [one, increment(new NodeBuilder(spanAfter(one.span)))] : [one],
     );
     return { ...node, statements };
   });
 
-  const make = new Nodes(behind(history.span));
-  const most = make.operand(relocated(limit, make));
+  const make = new NodeBuilder(spanAfter(history.span));
+  const maxCount = make.operand(relocated(limit, make));
   const added: Declaration[] = [
-    make.state(counter, make.range(make.integer(0), unbounded === 0 ? most : beyond(make)), make.integer(0)),
+    make.state(counter, make.range(make.integer(0), unbounded === 0 ? maxCount : beyond(make)), make.integer(0)),
   ];
   if (unbounded > 0)
-    added.push({ kind: "constraint", condition: make.binary(make.name(counter), "<=", most), span: make.span });
+    added.push({ kind: "constraint", condition: make.binary(make.name(counter), "<=", maxCount), span: make.span });
   const isHistory = (node: Declaration) => node.kind === "history" && node.span.start === history.span.start;
   return { ...unit, declarations: counted.flatMap((node) => (isHistory(node) ? [node, ...added] : [node])) };
 }

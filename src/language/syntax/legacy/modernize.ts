@@ -2,7 +2,7 @@
  * Rewrites deprecated syntax in a tree and produces a warning for each use. The checker, editors and formatter all see
  * the rewritten tree, so `fmt` writes exactly what is checked. docs/deprecated.md lists the forms.
  */
-import { behind, type Diagnostic, deprecation, replace, unreachable } from "../../../base/source/index.ts";
+import { type Diagnostic, deprecation, replace, spanAfter, unreachable } from "../../../base/source/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
 import { ExpressionPrinter } from "../printer/expressions.ts";
 import { render } from "../printer/layout.ts";
@@ -10,7 +10,7 @@ import type { Declaration, Expression, MappingDeclaration, TypeNode, Unit } from
 import { nodesIn } from "../tree/walk.ts";
 import { withHistoryLimit } from "./history-limit.ts";
 import { withoutMutableLocals } from "./mutable-locals.ts";
-import { freshNames, mapTree, Nodes } from "./nodes.ts";
+import { freshNames, mapTree, NodeBuilder } from "./nodes.ts";
 
 interface Modernized {
   readonly units: readonly Unit[];
@@ -87,7 +87,7 @@ function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted
   let result = mapTree(unit, (node: Declaration): Declaration => {
     if (node.kind === "property" && owned.has(node.span.start) && !isTemporal(node.formula, unit)) {
       // A non-temporal `liveness axiom` applied only to the first state, but a plain `axiom` would be an invariant.
-      const make = new Nodes(node.formula.span);
+      const make = new NodeBuilder(node.formula.span);
       return { ...node, formula: make.binary(make.boolean(false), "until", make.operand(node.formula)) };
     }
     if (node.kind === "satisfies" && "mapping" in node && valuesOf(node).length > 0)
@@ -106,7 +106,9 @@ function withoutClauses(unit: Unit, forms: readonly LegacyForm[], fresh: (wanted
 
 /** Rewrites `assuming` by quantifying the mapping over a set that is empty when the assumptions are false. */
 function assuming(node: MappingDeclaration, assumptions: readonly Expression[], text: string): MappingDeclaration {
-  const make = new Nodes(behind(node.binders.at(-1)?.domain?.span ?? node.only?.at(-1)?.span ?? node.target.span));
+  const make = new NodeBuilder(
+    spanAfter(node.binders.at(-1)?.domain?.span ?? node.only?.at(-1)?.span ?? node.target.span),
+  );
   const domain = make.operand(make.if(make.and(...assumptions), make.set(make.boolean(true)), make.set()));
   return {
     ...node,
@@ -146,14 +148,14 @@ function withoutPending(unit: Unit, deprecations: Diagnostic[]): Unit {
     )
       return node.operand.operand;
     if (node.kind === "binary" && /^(?:!?=|in|notin)$/.test(node.operator)) {
-      const operand = (part: Expression) => (negations.has(part) ? new Nodes(part.span).operand(part) : part);
+      const operand = (part: Expression) => (negations.has(part) ? new NodeBuilder(part.span).operand(part) : part);
       return { ...node, left: operand(node.left), right: operand(node.right) };
     }
     if (node.kind !== "call" || node.callee?.kind !== "name" || node.callee.name !== "pending") return node;
     const [history] = node.arguments;
     if (history?.kind !== "name" || !histories.includes(history.name)) return node;
     deprecations.push(deprecation(node.callee.span, "`pending` is deprecated", `write \`¬idle(${history.name}, …)\``));
-    const negation = new Nodes(node.span).not({ ...node, callee: { ...node.callee, name: "idle" } });
+    const negation = new NodeBuilder(node.span).not({ ...node, callee: { ...node.callee, name: "idle" } });
     negations.add(negation);
     return negation;
   });

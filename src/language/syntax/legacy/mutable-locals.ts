@@ -4,7 +4,7 @@
  * The language has no fold, so a value that is assigned in a loop or another nested scope is passed out through a
  * scratch state variable. That variable is `None` between steps, so it adds no states.
  */
-import { behind, type Diagnostic, type Span } from "../../../base/source/index.ts";
+import { type Diagnostic, type Span, spanAfter } from "../../../base/source/index.ts";
 import type {
   Block,
   Declaration,
@@ -18,8 +18,8 @@ import type {
   Unit,
 } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, Nodes, relocated } from "./nodes.ts";
-import { isDefinition, type LocalTypes, WrittenTypes } from "./written-types.ts";
+import { mapTree, NodeBuilder, relocated } from "./nodes.ts";
+import { DeclaredTypes, isDefinition, type LocalTypes } from "./written-types.ts";
 
 /** The bound of an integer scratch variable. Exceeding it is a model error. */
 const maxScratchInteger = 1_000_000_000;
@@ -56,9 +56,9 @@ export interface MutableLocalsOptions {
 }
 
 export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions): Unit {
-  const types = new WrittenTypes(unit);
+  const types = new DeclaredTypes(unit);
   const scratches: FieldDeclaration[] = [];
-  const rewriter = new Rewriter(types, options, scratches, behind(unit.span));
+  const rewriter = new Rewriter(types, options, scratches, spanAfter(unit.span));
   const typed = (parameters: readonly TypedName[]) => parameters.map(({ name, type }) => [name.text, type] as const);
 
   const rewrite = (part: unknown, self: LocalTypes): unknown => {
@@ -67,7 +67,7 @@ export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions):
     if ("statements" in part) return rewriter.body(part as Block, self);
     const node = part as Declaration;
     let locals = self;
-    if (node.kind === "process") locals = new Map([["self", new Nodes(node.span).namedType(node.name.text)]]);
+    if (node.kind === "process") locals = new Map([["self", new NodeBuilder(node.span).namedType(node.name.text)]]);
     // A scenario step also has the kind `action`, but no binders.
     if (node.kind === "action" && node.binders) locals = types.bind(self, node.binders);
     if (node.kind === "procedure") locals = new Map([...self, ...typed(node.parameters)]);
@@ -76,7 +76,7 @@ export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions):
     if (node.kind === "object") {
       // An operation may only use the fields of its object.
       const fields = [...node.fields];
-      const own = new Rewriter(types, options, fields, behind(node.fields.at(-1)?.span ?? node.name.span));
+      const own = new Rewriter(types, options, fields, spanAfter(node.fields.at(-1)?.span ?? node.name.span));
       const operations = node.operations.map((op) => ({
         ...op,
         body: own.body(op.body, new Map(typed([...node.fields, ...op.parameters]))),
@@ -92,12 +92,12 @@ export function withoutMutableLocals(unit: Unit, options: MutableLocalsOptions):
 }
 
 class Rewriter {
-  readonly #types: WrittenTypes;
+  readonly #types: DeclaredTypes;
   readonly #options: MutableLocalsOptions;
   readonly #scratches: FieldDeclaration[];
   readonly #scratchSpan: Span;
 
-  constructor(types: WrittenTypes, options: MutableLocalsOptions, scratches: FieldDeclaration[], scratchSpan: Span) {
+  constructor(types: DeclaredTypes, options: MutableLocalsOptions, scratches: FieldDeclaration[], scratchSpan: Span) {
     this.#types = types;
     this.#options = options;
     this.#scratches = scratches;
@@ -118,18 +118,21 @@ class Rewriter {
     if (node.kind === "let") {
       const type = node.type ?? this.#types.of(node.value, scope.types);
       const checked = node.type ?? this.#types.ofVariable(node.value, scope.types);
-      const value = current(node.value, scope);
+      const value = withCurrentVersions(node.value, scope);
       scope.types = new Map(scope.types).set(node.name.text, type);
       if (this.#options.starts.has(node.span.start))
         scope.versions.set(node.name.text, { local: { declaration: node, type, checked }, name: node.name.text });
       return [{ ...node, value }];
     }
     if (node.kind === "return" || node.kind === "goto") {
-      const make = new Nodes(node.span);
-      return [...scope.inUse.map((scratch) => make.assign(scratch, make.name("None"))), current(node, scope)];
+      const make = new NodeBuilder(node.span);
+      return [
+        ...scope.inUse.map((scratch) => make.assign(scratch, make.name("None"))),
+        withCurrentVersions(node, scope),
+      ];
     }
     if (node.kind === "pick" && !node.body) scope.types = this.#types.bind(scope.types, node.binders);
-    if (blocksOf(node).length === 0) return [current(node, scope)];
+    if (blocksOf(node).length === 0) return [withCurrentVersions(node, scope)];
     const assigned = this.#assignedIn(node, scope);
     if (assigned.length > 0 && node.kind === "if" && this.#isFlat(node, scope)) return this.#flattened(node, scope);
     return this.#compound(node, scope, assigned);
@@ -165,12 +168,12 @@ class Rewriter {
    */
   #assignment(node: Statement, scope: Scope, guard?: Expression): Statement {
     const { name, path } = this.#target(node, scope)!;
-    const change = current(node, scope) as Extract<Statement, { place: Expression }>;
-    const make = new Nodes(node.span);
+    const change = withCurrentVersions(node, scope) as Extract<Statement, { place: Expression }>;
+    const make = new NodeBuilder(node.span);
     const before = make.name(scope.versions.get(name)!.name);
     const changed = (base: Expression, [step, ...rest]: readonly Access[]): Expression => {
       if (!step) return newValue(change, base, make);
-      const access: Access = step.kind === "index" ? { ...step, index: current(step.index, scope) } : step;
+      const access: Access = step.kind === "index" ? { ...step, index: withCurrentVersions(step.index, scope) } : step;
       const target =
         access.kind === "index"
           ? ({ kind: "key", key: access.index } as const)
@@ -194,7 +197,7 @@ class Rewriter {
     return this.#nextVersion(name, guard ? make.if(guard, value, before) : value, scope, make);
   }
 
-  #nextVersion(name: string, value: Expression, scope: Scope, make: Nodes): Statement {
+  #nextVersion(name: string, value: Expression, scope: Scope, make: NodeBuilder): Statement {
     const { local } = scope.versions.get(name)!;
     const version = this.#options.fresh(name);
     scope.versions.set(name, { local, name: version });
@@ -217,7 +220,7 @@ class Rewriter {
 
   /** Emits the statements of both branches in sequence, each guarded by its branch's condition. */
   #flattened(node: Conditional, scope: Scope, outer?: Expression): Statement[] {
-    const make = new Nodes(node.span);
+    const make = new NodeBuilder(node.span);
     const within = (condition: Expression) => (outer ? make.and(outer, condition) : condition);
     const result: Statement[] = [];
     const branch = ({ statements }: Block, condition: Expression): Expression => {
@@ -241,7 +244,7 @@ class Rewriter {
       }
       return guard;
     };
-    const taken = branch(node.then, current(node.condition, scope));
+    const taken = branch(node.then, withCurrentVersions(node.condition, scope));
     if (node.otherwise) branch(node.otherwise, make.not(taken));
     return result;
   }
@@ -251,9 +254,9 @@ class Rewriter {
    */
   #compound(node: Statement, scope: Scope, assigned: readonly string[]): Statement[] {
     const scratchOf = (name: string) => this.#scratch(scope.versions.get(name)!.local);
-    const store = (name: string, from: Scope, make: Nodes) =>
+    const store = (name: string, from: Scope, make: NodeBuilder) =>
       make.assign(scratchOf(name), make.call("Some", make.name(from.versions.get(name)!.name)));
-    const load = (name: string, into: Scope, make: Nodes) =>
+    const load = (name: string, into: Scope, make: NodeBuilder) =>
       this.#nextVersion(name, make.field(make.name(scratchOf(name)), "value"), into, make);
     const block = (given: Block): Block => {
       const inner: Scope = {
@@ -261,22 +264,22 @@ class Rewriter {
         types: "binders" in node ? this.#types.bind(scope.types, node.binders) : scope.types,
         inUse: [...new Set([...scope.inUse, ...assigned.map(scratchOf)])],
       };
-      const start = new Nodes({ ...given.span, end: given.span.start });
-      const end = new Nodes(behind(given.statements.at(-1)?.span ?? start.span));
+      const start = new NodeBuilder({ ...given.span, end: given.span.start });
+      const end = new NodeBuilder(spanAfter(given.statements.at(-1)?.span ?? start.span));
       const loads = node.kind === "for" ? assigned.map((name) => load(name, inner, start)) : [];
       const body = this.#statements(given.statements, inner);
       const stores = this.#assignedIn(given, scope).map((name) => store(name, inner, end));
       return { ...given, statements: [...loads, ...body, ...stores] };
     };
-    const stores = assigned.map((name) => store(name, scope, new Nodes(node.span)));
+    const stores = assigned.map((name) => store(name, scope, new NodeBuilder(node.span)));
     const rewritten = withBlocks(
-      current(
+      withCurrentVersions(
         withBlocks(node, ({ span }) => ({ statements: [], span })),
         scope,
       ),
       (_empty, at) => block(blocksOf(node)[at]!),
     );
-    const make = new Nodes(behind(node.span));
+    const make = new NodeBuilder(spanAfter(node.span));
     const loads = assigned.flatMap((name) => [
       load(name, scope, make),
       make.assign(scratchOf(name), make.name("None")),
@@ -288,7 +291,7 @@ class Rewriter {
     if (local.scratch) return local.scratch;
     const { name, type: written } = local.declaration;
     local.scratch = this.#options.fresh(`${name.text}_scratch`);
-    const make = new Nodes(this.#scratchSpan);
+    const make = new NodeBuilder(this.#scratchSpan);
     const anyInteger = make.range(make.integer(-maxScratchInteger), make.integer(maxScratchInteger));
     const found = local.type && !written && this.#types.isInteger(local.type) ? anyInteger : local.type;
     if (!found || isDefinition(found)) this.#options.errors.push(needsType(name));
@@ -307,7 +310,11 @@ const needsType = ({ text, span }: Name): Diagnostic => ({
   hint: `write \`var ${text}: Type = …\` so that \`fmt\` can rewrite this deprecated \`var\``,
 });
 
-function newValue(change: Extract<Statement, { place: Expression }>, before: Expression, make: Nodes): Expression {
+function newValue(
+  change: Extract<Statement, { place: Expression }>,
+  before: Expression,
+  make: NodeBuilder,
+): Expression {
   const { value, span } = change;
   if (change.kind === "assign")
     return change.operator === ":="
@@ -318,7 +325,7 @@ function newValue(change: Extract<Statement, { place: Expression }>, before: Exp
 }
 
 /** `part` with each `var` replaced by its latest version. */
-function current<Part>(part: Part, { versions }: Scope): Part {
+function withCurrentVersions<Part>(part: Part, { versions }: Scope): Part {
   if (versions.size === 0) return part;
   const written = new Map<Expression, Expression>();
   const asWritten = (node: Expression) => written.get(node) ?? node;
@@ -328,7 +335,7 @@ function current<Part>(part: Part, { versions }: Scope): Part {
       // `M { x }` is short for `M { x: x }`.
       const fields = node.fields.map(({ name, value }) => {
         const version = versions.get(name.text)?.name ?? name.text;
-        return { name, value: value ?? (version === name.text ? undefined : new Nodes(name.span).name(version)) };
+        return { name, value: value ?? (version === name.text ? undefined : new NodeBuilder(name.span).name(version)) };
       });
       return { ...node, fields };
     }

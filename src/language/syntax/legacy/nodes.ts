@@ -26,7 +26,7 @@ export function freshNames(source: Source): (wanted: string) => string {
 }
 
 /** Builds nodes that share one span. Operators use the same spelling (ASCII or Unicode) as the file. */
-export class Nodes {
+export class NodeBuilder {
   constructor(readonly span: Span) {}
 
   symbol(operator: string): string {
@@ -115,5 +115,5 @@ export class Nodes {
  * Copies `part` to the builder's span, so that the formatter does not attach the comments and line breaks of the
  * original location.
  */
-export const relocated = <Part>(part: Part, { span }: Nodes): Part =>
+export const relocated = <Part>(part: Part, { span }: NodeBuilder): Part =>
   mapTree(part, (node: object) => ("span" in node ? { ...node, span } : node));

@@ -4,14 +4,14 @@
  */
 import type { Binder, Declaration, Expression, Name, TypedName, TypeNode, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { Nodes } from "./nodes.ts";
+import { NodeBuilder } from "./nodes.ts";
 
 export type LocalTypes = ReadonlyMap<string, TypeNode | undefined>;
 
 /** Whether the type declares cases or members, and therefore cannot be duplicated. */
 export const isDefinition = ({ kind }: TypeNode): boolean => /^(?:variantType|symmetricType|memberType)$/.test(kind);
 
-export class WrittenTypes {
+export class DeclaredTypes {
   readonly #declarations: readonly Declaration[];
 
   constructor(unit: Unit) {
@@ -87,12 +87,13 @@ export class WrittenTypes {
   }
 
   #ofDeclaration(node: Declaration | undefined, locals: LocalTypes, depth: number): TypeNode | undefined {
-    if (node?.kind === "field") return node.timer ? new Nodes(node.span).namedType("Option", node.type) : node.type;
+    if (node?.kind === "field")
+      return node.timer ? new NodeBuilder(node.span).namedType("Option", node.type) : node.type;
     if (node?.kind === "define") return node.result ?? this.of(node.value, locals, depth + 1);
     return node?.kind === "param" ? (node.type ?? this.of(node.value, locals, depth + 1)) : undefined;
   }
 
-  #ofName(name: string, make: Nodes, locals: LocalTypes, depth: number): TypeNode | undefined {
+  #ofName(name: string, make: NodeBuilder, locals: LocalTypes, depth: number): TypeNode | undefined {
     if (locals.has(name)) return locals.get(name);
     const node = this.#named(name, this.processBody(locals.get("self")) ?? []) ?? this.#named(name);
     if (node) return this.#ofDeclaration(node, locals, depth);
@@ -108,7 +109,7 @@ export class WrittenTypes {
 
   of(node: Expression, locals: LocalTypes, depth = 0): TypeNode | undefined {
     if (depth > 50) return undefined;
-    const make = new Nodes(node.span);
+    const make = new NodeBuilder(node.span);
     const of = (part: Expression | undefined) => part && this.of(part, locals, depth + 1);
     const [integer, bool] = [make.namedType("Int"), make.namedType("Bool")];
     const wrapped = (name: string, item: TypeNode | undefined) => item && make.namedType(name, item);

@@ -5,10 +5,10 @@
  */
 import type { IToken } from "chevrotain";
 import { type Diagnostic, type Fix, lineStarts, positionAt, replace, type Source } from "../../../base/source/index.ts";
-import { retype, tokenSpan, typeSpelt } from "./tokens.ts";
+import { retype, tokenSpan, tokenTypeFor } from "./tokens.ts";
 
 /** Limits the parser's recursion depth. */
-const deepestNesting = 100;
+const maxBracketDepth = 100;
 
 const closers: ReadonlyMap<string, string> = new Map(Object.entries({ "(": ")", "[": "]", "{": "}" }));
 const isCloser = (image: string) => image === ")" || image === "]" || image === "}";
@@ -57,7 +57,7 @@ export const declarationWords: ReadonlySet<string> = new Set([
 const isWord = (token: IToken | undefined) => token !== undefined && /^[\p{L}_]/u.test(token.image);
 
 /** An unmatched closing bracket. It is reported only if there is no other error between `since` and the bracket. */
-interface Extra {
+interface UnmatchedCloser {
   readonly since: number;
   readonly diagnostic: Diagnostic;
 }
@@ -71,7 +71,7 @@ interface Gap {
 export interface Balanced {
   readonly tokens: IToken[];
   readonly diagnostics: readonly Diagnostic[];
-  readonly extras: readonly Extra[];
+  readonly unmatchedClosers: readonly UnmatchedCloser[];
   readonly gaps: readonly Gap[];
   readonly tooDeep: boolean;
 }
@@ -84,7 +84,7 @@ function inspect(tokens: readonly IToken[]): { readonly matched: boolean; readon
     const closer = closers.get(token.image);
     if (closer !== undefined) {
       open.push(closer);
-      if (open.length > deepestNesting) return { matched, tooDeep: token };
+      if (open.length > maxBracketDepth) return { matched, tooDeep: token };
     } else if (isCloser(token.image) && open.pop() !== token.image) matched = false;
   }
   return { matched: matched && open.length === 0, tooDeep: undefined };
@@ -101,7 +101,7 @@ class Balancer {
   readonly #open: Opener[] = [];
   readonly #result: IToken[] = [];
   readonly #diagnostics: Diagnostic[] = [];
-  readonly #extras: Extra[] = [];
+  readonly #unmatchedClosers: UnmatchedCloser[] = [];
   readonly #gaps: Gap[] = [];
   readonly #starts: readonly number[];
   #line = -1;
@@ -121,7 +121,7 @@ class Balancer {
       if (first && declarationWords.has(token.image) && isWord(this.#tokens[index + 1])) this.#closeBefore(index);
       const closer = closers.get(token.image);
       if (closer !== undefined) this.#open.push({ token, closer, indentation: this.#indentation });
-      if (this.#open.length > deepestNesting) return refuse(this.#source, token, this.#tokens);
+      if (this.#open.length > maxBracketDepth) return tooDeepResult(this.#source, token, this.#tokens);
       if (isCloser(token.image)) this.#close(token, first);
       else this.#result.push(token);
     }
@@ -129,9 +129,9 @@ class Balancer {
     while (this.#open.length > 0 && last) this.#insertCloser(tokenSpan(this.#source, last).end);
     const tokens = this.#result;
     const diagnostics = this.#diagnostics;
-    const extras = this.#extras;
+    const unmatchedClosers = this.#unmatchedClosers;
     const gaps = this.#gaps;
-    return { tokens, diagnostics, extras, gaps, tooDeep: false };
+    return { tokens, diagnostics, unmatchedClosers, gaps, tooDeep: false };
   }
 
   /** Whether `token` is the first on its line. If so, records its column as the current indentation. */
@@ -164,7 +164,7 @@ class Balancer {
     if (!opener || deeper || acrossBrace) {
       const span = tokenSpan(this.#source, token);
       const message = `unmatched \`${token.image}\``;
-      this.#extras.push({
+      this.#unmatchedClosers.push({
         since: this.#open.at(-1)?.token.startOffset ?? 0,
         diagnostic: { rule: "unbalanced", span, message, found: `\`${token.image}\``, fix: replace(span, "") },
       });
@@ -179,7 +179,7 @@ class Balancer {
    * A fix that inserts the missing `}` of a multi-line block. For other brackets, indentation does not show where they
    * end.
    */
-  #closing({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
+  #closingFix({ token, closer, indentation }: Opener, offset: number): Fix | undefined {
     const source = this.#source;
     const inside = source.text.slice(token.startOffset + 1, offset);
     if (closer !== "}" || !/^\s*(?:\/\/.*)?\r?\n/.test(inside)) return undefined;
@@ -195,30 +195,30 @@ class Balancer {
       span: tokenSpan(this.#source, opener.token),
       message: `unclosed \`${opener.token.image}\``,
       expected: `\`${opener.closer}\``,
-      fix: this.#closing(opener, offset),
+      fix: this.#closingFix(opener, offset),
     });
     const closer: IToken = { ...opener.token, image: opener.closer, startOffset: offset, endOffset: offset - 1 };
-    const type = typeSpelt(opener.closer);
+    const type = tokenTypeFor(opener.closer);
     if (type) retype(closer, type);
     this.#result.push(closer);
     if (opener.closer !== "}") this.#gaps.push({ start: opener.token.startOffset, end: offset });
   }
 }
 
-function refuse(source: Source, token: IToken, tokens: readonly IToken[]): Balanced {
+function tooDeepResult(source: Source, token: IToken, tokens: readonly IToken[]): Balanced {
   const diagnostic: Diagnostic = {
     rule: "too-deep",
     span: tokenSpan(source, token),
-    message: `brackets are nested more than ${deepestNesting} levels deep`,
+    message: `brackets are nested more than ${maxBracketDepth} levels deep`,
   };
-  return { tokens: [...tokens], diagnostics: [diagnostic], extras: [], gaps: [], tooDeep: true };
+  return { tokens: [...tokens], diagnostics: [diagnostic], unmatchedClosers: [], gaps: [], tooDeep: true };
 }
 
 /** Repairs the brackets in `tokens`, and reports those that are missing or unmatched. */
 export function balanceBrackets(source: Source, tokens: IToken[]): Balanced {
   const { matched, tooDeep } = inspect(tokens);
-  if (tooDeep) return refuse(source, tooDeep, tokens);
+  if (tooDeep) return tooDeepResult(source, tooDeep, tokens);
   return matched
-    ? { tokens, diagnostics: [], extras: [], gaps: [], tooDeep: false }
+    ? { tokens, diagnostics: [], unmatchedClosers: [], gaps: [], tooDeep: false }
     : new Balancer(source, tokens).run();
 }

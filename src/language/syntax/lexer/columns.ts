@@ -8,7 +8,7 @@ import { lineStarts, positionAt, type Source, spanText } from "../../../base/sou
 export interface Column {
   readonly characters: number;
   /** The column with tab stops every eight characters, and ideographic spaces two columns wide. */
-  readonly spread: number;
+  readonly displayWidth: number;
 }
 
 /**
@@ -31,22 +31,22 @@ export function startsLine(source: Source, offset: number): boolean {
 
 /** Maps the offsets of one source to columns. Queries in increasing order scan each line only once. */
 export class Columns {
-  #last = { line: 0, offset: 0, characters: 0, spread: 0 };
+  #last = { line: 0, offset: 0, characters: 0, displayWidth: 0 };
 
   constructor(readonly source: Source) {}
 
   at(offset: number): Column {
     const { line } = positionAt(this.source, offset);
     if (line !== this.#last.line || offset < this.#last.offset) {
-      this.#last = { line, offset: lineStarts(this.source)[line - 1] ?? 0, characters: 0, spread: 0 };
+      this.#last = { line, offset: lineStarts(this.source)[line - 1] ?? 0, characters: 0, displayWidth: 0 };
     }
-    let { characters: count, spread } = this.#last;
+    let { characters: count, displayWidth } = this.#last;
     for (const character of spanText({ source: this.source, start: this.#last.offset, end: offset })) {
       if (/\p{M}/u.test(character)) continue;
       count++;
-      spread += character === "\t" ? 8 - (spread % 8) : character === "\u3000" ? 2 : 1;
+      displayWidth += character === "\t" ? 8 - (displayWidth % 8) : character === "\u3000" ? 2 : 1;
     }
-    this.#last = { line, offset, characters: count, spread };
+    this.#last = { line, offset, characters: count, displayWidth };
     return this.#last;
   }
 }
@@ -57,5 +57,5 @@ export class Columns {
  */
 export function compareColumns(a: Column, b: Column): number | undefined {
   const order = Math.sign(a.characters - b.characters);
-  return order === Math.sign(a.spread - b.spread) ? order : undefined;
+  return order === Math.sign(a.displayWidth - b.displayWidth) ? order : undefined;
 }

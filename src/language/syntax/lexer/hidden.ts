@@ -29,10 +29,10 @@ const names: Readonly<Record<string, string>> = {
 // A byte order mark is allowed at the start of the file.
 const hidden = /[\v\f\u0085\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]|\r(?!\n)|(?<!^)\ufeff/g;
 
-export function hiddenCharacters(source: Source, most: number): readonly Diagnostic[] {
+export function hiddenCharacters(source: Source, limit: number): readonly Diagnostic[] {
   const found: Diagnostic[] = [];
   for (const { index, 0: character } of source.text.matchAll(hidden)) {
-    if (found.length >= most) break;
+    if (found.length >= limit) break;
     const span = { source, start: index, end: index + 1 };
     found.push({
       rule: "hidden-character",

@@ -4,18 +4,19 @@
  */
 import { type Fix, replace, type Span, spanText } from "../../../base/source/index.ts";
 
-interface Mistake {
+interface ForeignSymbol {
   /** The equivalent symbol in this language. If absent, the token is dropped. */
   readonly means?: string;
   /** What to write instead. */
   readonly hint: string;
 }
 
-const inTla = (sign: string, ours: string) => `\`${sign}\` is TLA+ syntax; write ${ours}`;
-const ofSystems = "use a check to state what holds for a system: `check NAME for p in S { } checks P expect holds`";
-const halfWidth = (sign: string) => `write the ASCII character \`${sign}\``;
+const inTla = (symbol: string, ours: string) => `\`${symbol}\` is TLA+ syntax; write ${ours}`;
+const satisfactionHint =
+  "use a check to state what holds for a system: `check NAME for p in S { } checks P expect holds`";
+const halfWidth = (symbol: string) => `write the ASCII character \`${symbol}\``;
 
-export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mistake>([
+export const foreignSymbols: ReadonlyMap<string, ForeignSymbol> = new Map<string, ForeignSymbol>([
   ["==", { means: "=", hint: "`=` is equality, `:=` is assignment" }],
   ["===", { means: "=", hint: "`=` is equality, `:=` is assignment" }],
   ["≜", { means: "=", hint: "declare a definition with `define name = …`" }],
@@ -67,8 +68,8 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
   ],
   ["...", { means: "..", hint: "a range has two dots: `0..3`" }],
   ["|->", { means: ":", hint: inTla("|->", "`{ k: e for k in K }` for a map, `{ f: e }` for a record") }],
-  ["⊨", { means: "=", hint: ofSystems }],
-  ["|=", { means: "=", hint: ofSystems }],
+  ["⊨", { means: "=", hint: satisfactionHint }],
+  ["|=", { means: "=", hint: satisfactionHint }],
   ["++", { hint: "write `x += 1`" }],
   ["，", { means: ",", hint: halfWidth(",") }],
   ["；", { means: ";", hint: halfWidth(";") }],
@@ -85,25 +86,25 @@ export const mistakenSigns: ReadonlyMap<string, Mistake> = new Map<string, Mista
  */
 const withoutEquivalent = new Set(["^", "⊂", "⊨", "|=", "|->"]);
 /** How many characters around a symbol are examined. A single line could be the whole file. */
-const sight = 200;
+const contextLength = 200;
 
-const restOfLine = ({ source, end }: Span): string => source.text.slice(end, end + sight).split("\n")[0]!;
+const restOfLine = ({ source, end }: Span): string => source.text.slice(end, end + contextLength).split("\n")[0]!;
 
-export function fixOfSign(span: Span): Fix | undefined {
-  const sign = spanText(span);
-  const left = span.source.text.slice(Math.max(0, span.start - sight), span.start);
+export function fixForSymbol(span: Span): Fix | undefined {
+  const symbol = spanText(span);
+  const left = span.source.text.slice(Math.max(0, span.start - contextLength), span.start);
   const right = restOfLine(span);
-  if (sign === "#" && /(?:^|\n)\s*$| {2}$/.test(left)) return replace(span, "//");
-  if (sign === "<>" && /[\w)] $/.test(left) && !/\b(?:always|and|or|not) $/.test(left)) return replace(span, "!=");
-  if (sign === "++") return /^\s*(?:$|[;}/])/.test(right) ? replace(span, " += 1") : undefined;
-  const equals = sign === "'" && /^ *:?=/.exec(right)?.[0];
+  if (symbol === "#" && /(?:^|\n)\s*$| {2}$/.test(left)) return replace(span, "//");
+  if (symbol === "<>" && /[\w)] $/.test(left) && !/\b(?:always|and|or|not) $/.test(left)) return replace(span, "!=");
+  if (symbol === "++") return /^\s*(?:$|[;}/])/.test(right) ? replace(span, " += 1") : undefined;
+  const equals = symbol === "'" && /^ *:?=/.exec(right)?.[0];
   if (equals) return replace({ ...span, end: span.end + equals.length }, " :=");
-  const means = mistakenSigns.get(sign)?.means;
-  return means === undefined || withoutEquivalent.has(sign) ? undefined : replace(span, means);
+  const means = foreignSymbols.get(symbol)?.means;
+  return means === undefined || withoutEquivalent.has(symbol) ? undefined : replace(span, means);
 }
 
 /** The fix for a block comment. There is none if code follows the comment on the same line. */
-export function fixOfComment(span: Span): Fix | undefined {
+export function fixForBlockComment(span: Span): Fix | undefined {
   const inside = /^[/(]\*(.*)\*[/)]$/s.exec(spanText(span))?.[1];
   if (inside === undefined || restOfLine(span).trim() !== "") return undefined;
   return { title: "start each line with `//`", edits: [{ span, text: inside.trim().replace(/^[ \t*]*/gm, "// ") }] };

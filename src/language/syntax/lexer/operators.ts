@@ -87,7 +87,7 @@ const bySpelling: ReadonlyMap<string, Operator> = new Map(
 );
 
 /** Looks up an operator by any of its spellings. */
-export function operatorSpelt(spelling: string): Operator | undefined {
+export function operatorForSpelling(spelling: string): Operator | undefined {
   return bySpelling.get(spelling);
 }
 

@@ -7,22 +7,22 @@ import type { IToken } from "chevrotain";
 import { codePoint, type Diagnostic, replace, type Source, spanText } from "../../../base/source/index.ts";
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
-import { fixOfComment, fixOfSign, mistakenSigns } from "./mistakes.ts";
+import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./mistakes.ts";
 import {
   BlockComment,
   Comma,
+  getLexer,
   Identifier,
   Integer,
   Less,
-  lexerOnce,
-  OpenText,
   RightBrace,
   RightBracket,
   RightParen,
   retype,
   TextToken,
   tokenSpan,
-  typeSpelt,
+  tokenTypeFor,
+  UnterminatedText,
 } from "./tokens.ts";
 
 export interface Tokens extends Balanced {
@@ -49,12 +49,17 @@ class Tokenizer {
     // The lexer records only start offsets, and a repair may change the image, so compute the end offset first.
     token.endOffset = token.startOffset + token.image.length - 1;
     if (token.tokenType === Identifier) {
-      const type = typeSpelt(token.image);
+      const type = tokenTypeFor(token.image);
       if (type) retype(token, type);
-      const unseen = /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
-      if (unseen)
-        this.#report(token, "hidden-character", `this name contains the invisible character ${codePoint(unseen)}`, {});
-    } else if (token.tokenType === OpenText) {
+      const invisible = /\p{Default_Ignorable_Code_Point}/u.exec(token.image)?.[0];
+      if (invisible)
+        this.#report(
+          token,
+          "hidden-character",
+          `this name contains the invisible character ${codePoint(invisible)}`,
+          {},
+        );
+    } else if (token.tokenType === UnterminatedText) {
       this.#report(token, "open-string", "unterminated string", { hint: 'add `"` before the end of the line' });
       retype(token, TextToken);
     } else if (token.tokenType === Integer) {
@@ -63,37 +68,37 @@ class Tokenizer {
         token.image = "0";
       }
     } else if (token.tokenType === BlockComment) {
-      const fix = fixOfComment(tokenSpan(this.#source, token));
+      const fix = fixForBlockComment(tokenSpan(this.#source, token));
       this.#report(token, "foreign-sign", "this comment syntax is not supported", {
         hint: "start each line with `//`",
         fix,
       });
       return;
-    } else if (token.tokenType !== TextToken && !this.#acceptSign(token)) return;
+    } else if (token.tokenType !== TextToken && !this.#acceptSymbol(token)) return;
     this.#keep(token);
   }
 
-  #acceptSign(token: IToken): boolean {
-    const known = typeSpelt(token.image);
+  #acceptSymbol(token: IToken): boolean {
+    const known = tokenTypeFor(token.image);
     if (known) {
       retype(token, known);
       return this.#splitAngle(token);
     }
-    const mistake = mistakenSigns.get(token.image);
+    const foreign = foreignSymbols.get(token.image);
     this.#report(token, "foreign-sign", `unsupported symbol \`${token.image}\``, {
       found: `\`${token.image}\``,
-      hint: this.#hintInPlace(token) ?? mistake?.hint,
-      fix: fixOfSign(tokenSpan(this.#source, token)),
+      hint: this.#contextualHint(token) ?? foreign?.hint,
+      fix: fixForSymbol(tokenSpan(this.#source, token)),
     });
-    const type = mistake?.means === undefined ? undefined : typeSpelt(mistake.means);
-    if (!mistake?.means || !type) return false;
-    token.image = mistake.means;
+    const type = foreign?.means === undefined ? undefined : tokenTypeFor(foreign.means);
+    if (!foreign?.means || !type) return false;
+    token.image = foreign.means;
     retype(token, type);
     return true;
   }
 
   /** A hint that depends on the preceding tokens, if it is more specific than the symbol's general hint. */
-  #hintInPlace({ image }: IToken): string | undefined {
+  #contextualHint({ image }: IToken): string | undefined {
     const before = this.tokens.slice(-40).map((token) => token.image);
     const declares = before.findLastIndex((word) => /^(?:define|param|type)$/.test(word));
     if (/^(?:==|≜)$/.test(image) && declares >= 0 && !before.slice(declares).includes("=")) {
@@ -111,12 +116,12 @@ class Tokenizer {
    * `Bag` or `Option` always opens type arguments.
    */
   #splitAngle(token: IToken): boolean {
-    const sign = token.image;
+    const symbol = token.image;
     const previous = this.tokens.at(-1);
-    if (sign === "<" && previous && /^(?:Set|Map|Seq|Bag|Option)$/.test(previous.image)) this.#angles++;
-    else if (sign === ">" && this.#angles > 0) this.#angles--;
-    else if (sign === "=" || sign === ":=") this.#angles = 0;
-    else if (sign === ">=" && this.#angles > 0) {
+    if (symbol === "<" && previous && /^(?:Set|Map|Seq|Bag|Option)$/.test(previous.image)) this.#angles++;
+    else if (symbol === ">" && this.#angles > 0) this.#angles--;
+    else if (symbol === "=" || symbol === ":=") this.#angles = 0;
+    else if (symbol === ">=" && this.#angles > 0) {
       this.#angles--;
       this.#report(token, "angle-equals", "`>=` is parsed as a single operator here", {
         found: "`>=`",
@@ -126,7 +131,7 @@ class Tokenizer {
       const greater = { ...token, image: ">", endOffset: token.startOffset };
       const equal = { ...token, image: "=", startOffset: token.startOffset + 1 };
       for (const part of [greater, equal]) {
-        const type = typeSpelt(part.image);
+        const type = tokenTypeFor(part.image);
         if (type) retype(part, type);
         this.#keep(part);
       }
@@ -153,7 +158,7 @@ class Tokenizer {
   #repairBox(next: IToken): void {
     const [open, close] = this.tokens.slice(-2);
     if (open?.image !== "[" || close?.image !== "]" || close.startOffset !== open.startOffset + 1) return;
-    const type = typeSpelt("□");
+    const type = tokenTypeFor("□");
     const touches = next.startOffset === close.startOffset + 1 && /^[\p{L}(¬]/u.test(next.image);
     if (!type || !(touches || next.image === "◇")) return;
     const box = { ...open, image: "□", endOffset: close.endOffset };
@@ -191,7 +196,7 @@ function makeComment(source: Source, token: IToken): Comment {
 
 /** Returns the tokens and comments of `source`, with all lexical errors reported and repaired. */
 export function tokenize(source: Source): Tokens {
-  const lexed = lexerOnce().tokenize(source.text);
+  const lexed = getLexer().tokenize(source.text);
   const tokenizer = new Tokenizer(source);
   for (const token of lexed.tokens) tokenizer.accept(token);
   for (const token of lexed.groups.foreign ?? []) tokenizer.accept(token);

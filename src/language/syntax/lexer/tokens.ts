@@ -6,7 +6,7 @@
  */
 import { createToken, type IToken, Lexer, type TokenType } from "chevrotain";
 import type { Source, Span } from "../../../base/source/index.ts";
-import { mistakenSigns } from "./mistakes.ts";
+import { foreignSymbols } from "./mistakes.ts";
 import { level, type Operator, operators } from "./operators.ts";
 
 /**
@@ -24,7 +24,7 @@ export const NameToken = category("a name", Word);
 /** Operator categories: infix, prefix, list bullets, and the operators allowed in a range (`..` and arithmetic). */
 export const InfixOperator = category("an operator");
 export const PrefixOperator = category("a prefix operator");
-export const ListSign = category("`∧` or `∨`");
+export const Bullet = category("`∧` or `∨`");
 export const RangeOperator = category("an arithmetic operator", InfixOperator);
 export const RelationTest = category("is or at");
 
@@ -176,7 +176,7 @@ export const allKeywords = (): Iterable<string> => wordTypes.keys();
 
 // Symbols
 
-const signTypes = new Map<string, TokenType>();
+const symbolTypes = new Map<string, TokenType>();
 
 /**
  * Creates the token type of an operator. A word spelling such as `and` gets its own subtype, which is also a `Word`.
@@ -185,11 +185,11 @@ function declareOperator(operator: Operator): TokenType {
   const categories: TokenType[] = [];
   if (operator.level !== undefined) categories.push(operator.level >= level.range ? RangeOperator : InfixOperator);
   if (operator.prefix) categories.push(PrefixOperator);
-  if (operator.list) categories.push(ListSign);
+  if (operator.list) categories.push(Bullet);
   const type = category(operator.name, ...categories);
   for (const spelling of [operator.ascii, ...operator.unicode]) {
     if (/^[a-z]+$/.test(spelling)) wordTypes.set(spelling, category(`${spelling} (word)`, type, Word));
-    else signTypes.set(spelling, type);
+    else symbolTypes.set(spelling, type);
   }
   return type;
 }
@@ -210,26 +210,26 @@ export const In = operatorType("in");
 export const ForAll = operatorType("forall");
 export const Exists = operatorType("exists");
 
-function declareSign(sign: string): TokenType {
-  const type = category(sign);
-  signTypes.set(sign, type);
+function declareSymbol(symbol: string): TokenType {
+  const type = category(symbol);
+  symbolTypes.set(symbol, type);
   return type;
 }
 
-export const LeftParen = declareSign("(");
-export const RightParen = declareSign(")");
-export const LeftBracket = declareSign("[");
-export const RightBracket = declareSign("]");
-export const LeftBrace = declareSign("{");
-export const RightBrace = declareSign("}");
-export const Comma = declareSign(",");
-export const Semicolon = declareSign(";");
-export const Colon = declareSign(":");
-export const Dot = declareSign(".");
-export const Bar = declareSign("|");
-export const Assign = declareSign(":=");
-export const PlusAssign = declareSign("+=");
-export const MinusAssign = declareSign("-=");
+export const LeftParen = declareSymbol("(");
+export const RightParen = declareSymbol(")");
+export const LeftBracket = declareSymbol("[");
+export const RightBracket = declareSymbol("]");
+export const LeftBrace = declareSymbol("{");
+export const RightBrace = declareSymbol("}");
+export const Comma = declareSymbol(",");
+export const Semicolon = declareSymbol(";");
+export const Colon = declareSymbol(":");
+export const Dot = declareSymbol(".");
+export const Bar = declareSymbol("|");
+export const Assign = declareSymbol(":=");
+export const PlusAssign = declareSymbol("+=");
+export const MinusAssign = declareSymbol("-=");
 
 // Token shapes
 
@@ -262,20 +262,20 @@ export const Identifier = createToken({
   start_chars_hint: identifierStarts(),
 });
 
-const escaped = (sign: string) => sign.replace(/[.*+?^${}()|[\]\\/]/g, "\\$&");
+const escaped = (symbol: string) => symbol.replace(/[.*+?^${}()|[\]\\/]/g, "\\$&");
 /** Sorted longest first, so that the longest symbol matches. */
-const signPattern = new RegExp(
-  [...signTypes.keys(), ...mistakenSigns.keys()]
+const symbolPattern = new RegExp(
+  [...symbolTypes.keys(), ...foreignSymbols.keys()]
     .sort((a, b) => b.length - a.length)
     .map(escaped)
     .join("|"),
 );
 
-const Sign = createToken({ name: "a symbol", pattern: signPattern });
+const SymbolToken = createToken({ name: "a symbol", pattern: symbolPattern });
 export const Integer = createToken({ name: "a number", pattern: /[0-9]+/ });
 export const TextToken = createToken({ name: "a string", pattern: /"(?:[^"\\\r\n]|\\[^\r\n])*"/ });
 /** A string with no closing quote, which extends to the end of the line. */
-export const OpenText = createToken({ name: "an unterminated string", pattern: /"[^\r\n]*/ });
+export const UnterminatedText = createToken({ name: "an unterminated string", pattern: /"[^\r\n]*/ });
 const LineComment = createToken({ name: "a comment", pattern: /\/\/[^\r\n]*/, group: "comments" });
 export const BlockComment = createToken({
   name: "a block comment",
@@ -285,7 +285,7 @@ export const BlockComment = createToken({
 });
 const Space = createToken({ name: "space", pattern: /\s+/, group: Lexer.SKIPPED, line_breaks: true });
 
-const shapes = [Space, LineComment, BlockComment, Identifier, Integer, TextToken, OpenText, Sign];
+const shapes = [Space, LineComment, BlockComment, Identifier, Integer, TextToken, UnterminatedText, SymbolToken];
 
 /** All token types, for the parser. */
 export const vocabulary: TokenType[] = [
@@ -294,27 +294,27 @@ export const vocabulary: TokenType[] = [
     NameToken,
     InfixOperator,
     PrefixOperator,
-    ListSign,
+    Bullet,
     RangeOperator,
     RelationTest,
     ...shapes,
     ...wordTypes.values(),
     ...operatorTypes.values(),
-    ...signTypes.values(),
+    ...symbolTypes.values(),
   ]),
 ];
 
 let lexer: Lexer | undefined;
 
 /** The lexer, created on first use so that workers that only receive a compiled model do not pay for it. */
-export function lexerOnce(): Lexer {
+export function getLexer(): Lexer {
   lexer ??= new Lexer(shapes, { positionTracking: "onlyOffset", skipValidations: true, ensureOptimizations: false });
   return lexer;
 }
 
 /** The token type of a keyword or symbol. Undefined for an ordinary name. */
-export function typeSpelt(image: string): TokenType | undefined {
-  return wordTypes.get(image) ?? signTypes.get(image);
+export function tokenTypeFor(image: string): TokenType | undefined {
+  return wordTypes.get(image) ?? symbolTypes.get(image);
 }
 
 /** Changes the type of `token`. */

@@ -11,15 +11,15 @@ import { type Element, ListPrinter } from "./lists.ts";
 type Junction = Extract<Expression, { kind: "junction" }>;
 
 export class ExpressionPrinter extends ListPrinter {
-  protected sign(symbol: string): string {
+  protected spell(symbol: string): string {
     return respell(symbol, this.spelling);
   }
 
   expression(e: Expression): Doc {
     const before = this.strayComments(e.span.start);
     const layout = this.#bare(e);
-    const behind = this.comments?.takeTrailing(e.span.end) ?? [];
-    return before.length + behind.length > 0 ? [...before, layout, ...behind] : layout;
+    const trailing = this.comments?.takeTrailing(e.span.end) ?? [];
+    return before.length + trailing.length > 0 ? [...before, layout, ...trailing] : layout;
   }
 
   #bare(e: Expression): Doc {
@@ -31,14 +31,14 @@ export class ExpressionPrinter extends ListPrinter {
       case "name":
         return e.name;
       case "unary": {
-        const sign = this.sign(e.symbol);
-        const space = sign === "¬" || sign === "-" ? "" : " ";
-        return [sign, space, align(this.expression(e.operand))];
+        const spell = this.spell(e.symbol);
+        const space = spell === "¬" || spell === "-" ? "" : " ";
+        return [spell, space, align(this.expression(e.operand))];
       }
       case "binary": {
         if (e.operator === "..") return this.range(e.left, e.right);
         const left = this.expression(e.left);
-        return group(left, indent(line, this.sign(e.symbol), " ", align(this.expression(e.right))));
+        return group(left, indent(line, this.spell(e.symbol), " ", align(this.expression(e.right))));
       }
       case "junction":
         return e.leading ? this.#bullets(e) : this.#junction(e);
@@ -47,8 +47,8 @@ export class ExpressionPrinter extends ListPrinter {
       case "at":
         return [this.expression(e.operand), " at ", e.label.text];
       case "quantifier": {
-        const sign = this.sign(e.symbol);
-        const head = [sign, " ", this.binders(e.binders), ":"];
+        const spell = this.spell(e.symbol);
+        const head = [spell, " ", this.binders(e.binders), ":"];
         return this.after(head, e.body);
       }
       case "choose":
@@ -79,9 +79,9 @@ export class ExpressionPrinter extends ListPrinter {
       case "sequence":
         return this.list("[", this.#elements(e.items), "]", e.span, { pad: false });
       case "setOf":
-        return this.#comprehended("{", e.value, e.comprehension, "}", e.span, true);
+        return this.#comprehensionList("{", e.value, e.comprehension, "}", e.span, true);
       case "sequenceOf":
-        return this.#comprehended("[", e.value, e.comprehension, "]", e.span, false);
+        return this.#comprehensionList("[", e.value, e.comprehension, "]", e.span, false);
       case "map": {
         const entries = e.entries.map(({ key, value }) => ({
           span: key.span,
@@ -155,30 +155,30 @@ export class ExpressionPrinter extends ListPrinter {
 
   #compact(e: Expression): Doc {
     if (e.kind !== "binary" || !/^[-+*]$/.test(e.operator)) return this.expression(e);
-    return [this.#compact(e.left), this.sign(e.symbol), this.#compact(e.right)];
+    return [this.#compact(e.left), this.spell(e.symbol), this.#compact(e.right)];
   }
 
   /** A bulleted list, with its bullets aligned. */
   #bullets(e: Junction): Doc {
-    const sign = this.sign(e.symbol);
+    const spell = this.spell(e.symbol);
     const parts: Doc[] = [];
     e.items.forEach((item, index) => {
-      parts.push(...this.#between(item, index, hardLine), `${sign} `);
+      parts.push(...this.#between(item, index, hardLine), `${spell} `);
       parts.push(align(this.within(e.operator, () => this.expression(item))));
     });
     return align(...parts);
   }
 
   #junction(e: Junction): Doc {
-    const sign = this.sign(e.symbol);
+    const spell = this.spell(e.symbol);
     const parts: Doc[] = [];
     // Inside a bulleted list of the same operator, put the operator at the end of the line, or it would look like the
     // next bullet.
-    const ends = this.listAround === e.operator;
+    const ends = this.enclosingBulletList === e.operator;
     e.items.forEach((item, index) => {
-      if (index > 0 && ends) parts.push(` ${sign}`);
+      if (index > 0 && ends) parts.push(` ${spell}`);
       parts.push(...this.#between(item, index, line));
-      if (index > 0 && !ends) parts.push(`${sign} `);
+      if (index > 0 && !ends) parts.push(`${spell} `);
       parts.push(align(this.expression(item)));
     });
     return group(...parts);
@@ -187,11 +187,11 @@ export class ExpressionPrinter extends ListPrinter {
   /** The comments and line break between `item` and the previous item. */
   #between(item: Expression, index: number, separator: Doc): Doc[] {
     const comments = this.commentsBefore(item.span.start);
-    const behind = comments.flatMap(({ layout, own }) =>
+    const trailing = comments.flatMap(({ layout, own }) =>
       own && index > 0 ? [] : [own ? trailingText(layout) : layout],
     );
-    if (index === 0) return behind;
-    return [...behind, separator, ...comments.flatMap(({ layout, own }) => (own ? [layout, hardLine] : []))];
+    if (index === 0) return trailing;
+    return [...trailing, separator, ...comments.flatMap(({ layout, own }) => (own ? [layout, hardLine] : []))];
   }
 
   /** Whether `e` may start on the current line even if it does not fit on it. */
@@ -206,18 +206,18 @@ export class ExpressionPrinter extends ListPrinter {
   /** `head e`. Moves `e` to the next line if it is too long and does not start with a bracket. */
   protected after(head: Doc, e: Expression): Doc {
     const comments = this.commentsBefore(e.span.start);
-    const behind = comments.filter(({ own }) => !own).map(({ layout }) => layout);
+    const trailing = comments.filter(({ own }) => !own).map(({ layout }) => layout);
     const above = comments.filter(({ own }) => own).map(({ layout }) => [layout, hardLine]);
     const body = this.expression(e);
-    if (above.length > 0) return [head, ...behind, indent(hardLine, above, body)];
-    return this.#hugs(e) ? [head, ...behind, " ", body] : group(head, ...behind, indent(line, body));
+    if (above.length > 0) return [head, ...trailing, indent(hardLine, above, body)];
+    return this.#hugs(e) ? [head, ...trailing, " ", body] : group(head, ...trailing, indent(line, body));
   }
 
   #elements(items: readonly Expression[]): Element[] {
     return items.map((item) => ({ span: item.span, print: () => this.expression(item) }));
   }
 
-  #comprehended(
+  #comprehensionList(
     open: string,
     value: Expression,
     comprehension: Comprehension,
@@ -243,7 +243,7 @@ export class ExpressionPrinter extends ListPrinter {
   binders(binders: readonly Binder[]): Doc {
     return intersperse(
       binders.map(({ name, symbol, domain }) =>
-        domain ? [name.text, " ", this.sign(symbol ?? "in"), " ", this.expression(domain)] : name.text,
+        domain ? [name.text, " ", this.spell(symbol ?? "in"), " ", this.expression(domain)] : name.text,
       ),
       ", ",
     );

@@ -9,7 +9,7 @@ export type Doc =
   | string
   | readonly Doc[]
   | { readonly kind: "line"; readonly flat: string; readonly hard: boolean }
-  | { readonly kind: "group"; readonly content: Doc; readonly breaks: boolean; readonly waiting: boolean }
+  | { readonly kind: "group"; readonly content: Doc; readonly breaks: boolean; readonly hasPendingComment: boolean }
   | { readonly kind: "indent"; readonly content: Doc }
   /** Indents the lines inside to the column where the content starts. */
   | { readonly kind: "align"; readonly content: Doc }
@@ -32,7 +32,7 @@ export const suffix = (text: string): Doc => ({ kind: "suffix", text });
 interface Walk {
   breaks: boolean;
   /** A comment is pending until the end of the line. */
-  waiting: boolean;
+  hasPendingComment: boolean;
 }
 
 /**
@@ -44,17 +44,17 @@ function walk(layout: Doc, state: Walk): void {
   if (!("kind" in layout)) {
     for (const part of layout) walk(part, state);
   } else if (layout.kind === "line") {
-    if (layout.hard || state.waiting) state.breaks = true;
-    state.waiting = false;
-  } else if (layout.kind === "suffix") state.waiting = true;
+    if (layout.hard || state.hasPendingComment) state.breaks = true;
+    state.hasPendingComment = false;
+  } else if (layout.kind === "suffix") state.hasPendingComment = true;
   else if (layout.kind === "group") {
     state.breaks ||= layout.breaks;
-    state.waiting ||= layout.waiting;
+    state.hasPendingComment ||= layout.hasPendingComment;
   } else if (layout.kind !== "choice") walk(layout.content, state);
 }
 
 function makeGroup(content: Doc, broken: boolean): Doc {
-  const state: Walk = { breaks: broken, waiting: false };
+  const state: Walk = { breaks: broken, hasPendingComment: false };
   walk(content, state);
   return { kind: "group", content, ...state };
 }
@@ -74,9 +74,9 @@ interface Task {
 }
 
 /** Whether `task`, printed flat, and the text after it up to the next possible break fit in `available` columns. */
-function fits(task: Task, rest: readonly Task[], room: number): boolean {
+function fits(task: Task, rest: readonly Task[], available: number): boolean {
   const tasks = [task];
-  let left = room;
+  let left = available;
   let following = rest.length;
   while (left >= 0) {
     const next = tasks.pop() ?? rest[--following];

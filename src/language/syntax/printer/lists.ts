@@ -27,13 +27,13 @@ export class ListPrinter {
   ) {}
 
   /** The operator of the enclosing bulleted list, unless there are brackets in between. */
-  protected listAround: "and" | "or" | undefined;
+  protected enclosingBulletList: "and" | "or" | undefined;
 
   protected within<T>(list: "and" | "or" | undefined, print: () => T): T {
-    const around = this.listAround;
-    this.listAround = list;
+    const around = this.enclosingBulletList;
+    this.enclosingBulletList = list;
     const printed = print();
-    this.listAround = around;
+    this.enclosingBulletList = around;
     return printed;
   }
 
@@ -53,10 +53,10 @@ export class ListPrinter {
     elements.forEach((element, index) => {
       if (index > 0) parts.push(options.separator ?? ",");
       const before = this.commentsBefore(element.span.start);
-      const behind = before.filter(({ own }) => !own);
+      const trailingBefore = before.filter(({ own }) => !own);
       const above = before.filter(({ own }) => own);
       hasComments ||= before.length > 0;
-      parts.push(...behind.map(({ layout }) => layout));
+      parts.push(...trailingBefore.map(({ layout }) => layout));
       if (index > 0) parts.push(line);
       for (const { layout } of above) parts.push(layout, hardLine);
       parts.push(element.print());

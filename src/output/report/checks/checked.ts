@@ -154,7 +154,7 @@ export type CheckRule = RuleId | VerdictRule;
 const isVerdictRule = (rule: CheckRule): rule is VerdictRule => Object.hasOwn(verdictRules, rule);
 
 /** The title and the explanation of a rule of either kind. */
-export const describedRule = (rule: CheckRule): Rule => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]);
+export const describeRule = (rule: CheckRule): Rule => (isVerdictRule(rule) ? verdictRules[rule] : rules[rule]);
 
 /** Returns the exit code that a run would have if this were its only item. */
 export function exitCodeOf(check: CheckOutcome): ExitCode {

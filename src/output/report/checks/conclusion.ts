@@ -6,7 +6,7 @@
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { type Checked, type CheckRule, exitCodeOf, fileOf, lineOf } from "./checked.ts";
-import { type ExitCode, exitCodes, worst } from "./exit-codes.ts";
+import { type ExitCode, exitCodes, worstExitCode } from "./exit-codes.ts";
 
 export interface Conclusion {
   readonly checks: readonly Checked[];
@@ -23,7 +23,7 @@ export function conclusionOf(given: readonly Checked[]): Conclusion {
   const checks = given.some(({ verdict }) => verdict !== "not requested") ? given : [...given, nothingChecked];
   const has = (wanted: Checked["verdict"]): boolean => checks.some(({ verdict }) => verdict === wanted);
   const verdict = (["violated", "error", "undecided"] as const).find(has) ?? "holds";
-  return { checks, verdict, exit: worst(checks.map(exitCodeOf)) };
+  return { checks, verdict, exit: worstExitCode(checks.map(exitCodeOf)) };
 }
 
 const nothingChecked: Checked = {
@@ -49,7 +49,7 @@ export const verdictTone = (checks: readonly Checked[]): "good" | "bad" | "open"
   (({ holds: "good", violated: "bad", undecided: "open", error: "open" }) as const)[conclusionOf(checks).verdict];
 
 /** One indented note for each item that is undecided or was not requested, to print under a verdict line. */
-export function openCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
+export function undecidedCheckLines(checks: readonly Checked[], paint: Paint, width: number): readonly string[] {
   return checks.flatMap((check) => {
     if (check.verdict !== "not requested" && (check.verdict !== "undecided" || check.cause === "violation")) return [];
     const style = check.verdict === "undecided" ? paint.warning : paint.faint;

@@ -29,12 +29,15 @@ export const exitCodes = {
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 /** From least to most severe. */
-const order: readonly ExitCode[] = [0, 15, 3, 1, 10, 11, 13, 12, 14, 75, 150, 151, 130, 70];
+const severityOrder: readonly ExitCode[] = [0, 15, 3, 1, 10, 11, 13, 12, 14, 75, 150, 151, 130, 70];
 
-export function worst(codes: readonly ExitCode[]): ExitCode {
-  return codes.reduce<ExitCode>((found, code) => (order.indexOf(code) > order.indexOf(found) ? code : found), 0);
+export function worstExitCode(codes: readonly ExitCode[]): ExitCode {
+  return codes.reduce<ExitCode>(
+    (found, code) => (severityOrder.indexOf(code) > severityOrder.indexOf(found) ? code : found),
+    0,
+  );
 }
 
 /** The exit code of a run that hit a time or memory limit, or was interrupted, before reaching a verdict. */
-export const codeOfLimit = (limit: "time" | "memory" | "interrupted"): ExitCode =>
+export const exitCodeOfLimit = (limit: "time" | "memory" | "interrupted"): ExitCode =>
   limit === "interrupted" ? exitCodes.interrupted : exitCodes.inconclusive;

@@ -4,22 +4,22 @@
  */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { PartingAccount } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { type Conclusion, conclusionOf, openCheckLines, verdictMark } from "../checks/conclusion.ts";
+import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
-import { within } from "../verdict/verdict-line.ts";
+import { boundsText } from "../verdict/verdict-line.ts";
 import { codeWarningLines } from "./code-warnings.ts";
-import { type ComparisonFacts, comparisonChecks } from "./comparison-checks.ts";
+import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
-import { partingCard } from "./parting.ts";
-import { firstOpenReason } from "./stopped-checks.ts";
+import { formatDivergence } from "./parting.ts";
+import { firstUndecidedReason } from "./stopped-checks.ts";
 
-export interface ComparisonResult extends ComparisonFacts {
+export interface ComparisonResult extends ComparisonReportInput {
   readonly model: Model;
   readonly configuration: string;
   readonly checks: readonly Checked[];
@@ -32,57 +32,57 @@ export interface ComparisonResult extends ComparisonFacts {
 }
 
 export function comparisonResult(
-  facts: ComparisonFacts & Pick<ComparisonResult, "model" | "configuration">,
+  facts: ComparisonReportInput & Pick<ComparisonResult, "model" | "configuration">,
 ): ComparisonResult {
   const checks = comparisonChecks(facts);
   const { verdict } = conclusionOf(checks);
   const kind = verdict === "holds" || verdict === "violated" ? verdict : "inconclusive";
-  const unexplored = facts.figures.isComplete ? undefined : facts.asked.morePairs;
-  const limit = kind === "violated" ? undefined : (firstOpenReason(checks) ?? unexplored);
+  const unexplored = facts.statistics.isComplete ? undefined : facts.asked.stateLimitHint;
+  const limit = kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? unexplored);
   return { ...facts, checks, kind, ...(limit === undefined ? {} : { limit }) };
 }
 
 /**
  * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
  */
-export function comparisonWords(result: ComparisonResult) {
-  const { model, figures } = result;
-  const bounds = within(model, { cut: figures.cut });
+export function comparisonContent(result: ComparisonResult) {
+  const { model, statistics } = result;
+  const bounds = boundsText(model, { cut: statistics.cut });
   const verdict = verdictOf(result, bounds === "" ? "" : ` for ${bounds}`);
   return { verdict, notes: notesOf(result) };
 }
 
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
-  const { account, checks, again, figures } = result;
-  const { givenUpAccount } = figures;
+  const { explanation, checks, again, statistics } = result;
+  const { givenUpAccount } = statistics;
   const mark = verdictMark(checks, paint);
-  const { verdict, notes } = comparisonWords(result);
+  const { verdict, notes } = comparisonContent(result);
   return [
-    ...(account ? partingCard(account, result, paint, width) : []),
-    ...(givenUpAccount ? partingCard(givenUpAccount, { again, isUndecided: true }, paint, width) : []),
+    ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
+    ...(givenUpAccount ? formatDivergence(givenUpAccount, { again, isUndecided: true }, paint, width) : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
-    ...openCheckLines(checks, paint, width),
-    ...codeWarningLines(figures.warnings ?? [], paint, width),
+    ...undecidedCheckLines(checks, paint, width),
+    ...codeWarningLines(statistics.warnings ?? [], paint, width),
   ].join("\n");
 }
 
-const lapses: Readonly<Record<PartingAccount["kind"], string>> = {
+const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
   model: "does not conform to",
   contract: "violates its contract when checked against",
   goal: "does not reach its goal when checked against",
   call: "cannot be checked against",
 };
 
-function verdictOf({ code, name, kind, account, limit }: ComparisonResult, scope: string): string {
-  if (account) return `${code} ${lapses[account.kind]} ${name}${scope}`;
+function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, scope: string): string {
+  if (explanation) return `${code} ${failurePhrases[explanation.kind]} ${name}${scope}`;
   if (kind === "inconclusive")
     return `the check of ${code} against ${name} is inconclusive${scope}: ${limit}; no violation found so far`;
   return `${code} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
 }
 
-function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly string[] {
-  const { pairs, steps, unsent, never } = figures;
+function notesOf({ kind, statistics, seconds, model }: ComparisonResult): readonly string[] {
+  const { pairs, steps, unsent, never } = statistics;
   const time = seconds === undefined ? [] : [duration(seconds)];
   const compared = [plural(pairs, "product state"), `${plural(steps, "step")} of the code`, ...time].join(" · ");
   if (kind === "violated") return [compared];
@@ -91,10 +91,10 @@ function notesOf({ kind, figures, seconds, model }: ComparisonResult): readonly 
   const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;
   return [
     compared,
-    ...(figures.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
+    ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
-    ...(never.length === 0 || !figures.isSearched ? [] : [`never taken by the code: ${never.join(", ")}`]),
-    ...legacyNotes(figures),
+    ...(never.length === 0 || !statistics.isSearched ? [] : [`never taken by the code: ${never.join(", ")}`]),
+    ...legacyNotes(statistics),
   ];
 }
 
@@ -107,12 +107,12 @@ export function comparisonJson(
   diagnostics: readonly Diagnostic[],
   conclusion: Conclusion,
 ): string {
-  return jsonDocument([], diagnostics, conclusion, result ? { lockstep: described(result) } : {});
+  return jsonDocument([], diagnostics, conclusion, result ? { lockstep: comparisonFields(result) } : {});
 }
 
-function described(result: ComparisonResult): Readonly<Record<string, unknown>> {
-  const { code, file, model, configuration, kind, limit, figures, seconds = 0, account } = result;
-  const { pairs, steps, cut, unsent, never } = figures;
+function comparisonFields(result: ComparisonResult): Readonly<Record<string, unknown>> {
+  const { code, file, model, configuration, kind, limit, statistics, seconds = 0, explanation } = result;
+  const { pairs, steps, cut, unsent, never } = statistics;
   return {
     code,
     file,
@@ -121,11 +121,11 @@ function described(result: ComparisonResult): Readonly<Record<string, unknown>> 
     verdict: kind,
     ...(limit === undefined ? {} : { limit }),
     ...{ pairs, steps, cut, unsent, never },
-    ...(figures.isNarrowed ? { narrowed: true } : {}),
+    ...(statistics.isNarrowed ? { narrowed: true } : {}),
     seconds: Math.round(seconds * 1000) / 1000,
-    within: within(model, { cut }),
-    warnings: figures.warnings ?? [],
-    ...legacyFields(figures, model, result.asked.contractRules),
-    ...(account ? { violation: { ...account, ...legacyViolationFields(account) } } : {}),
+    within: boundsText(model, { cut }),
+    warnings: statistics.warnings ?? [],
+    ...legacyFields(statistics, model, result.asked.contractRules),
+    ...(explanation ? { violation: { ...explanation, ...legacyViolationFields(explanation) } } : {}),
   };
 }

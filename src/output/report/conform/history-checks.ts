@@ -2,14 +2,14 @@
 import type { Checked } from "../checks/checked.ts";
 import { createPaint } from "../text/paint.ts";
 import { historyText, objectTitle } from "./history.ts";
-import { type HistoryAccount, historyOutcome } from "./history-outcome.ts";
+import { type HistoryReport, historyOutcome } from "./history-outcome.ts";
 
-export function historyChecks(account: HistoryAccount): readonly Checked[] {
-  const { path, object, result, seconds } = account;
+export function historyChecks(report: HistoryReport): readonly Checked[] {
+  const { path, object, result, seconds } = report;
   const subject = { suite: path, name: `linearizable as a ${objectTitle(object)}`, file: path, seconds };
-  const outcome = historyOutcome(account);
+  const outcome = historyOutcome(report);
   if (outcome.verdict === "holds") return [{ ...subject, ...outcome }];
   const operation = result.partitions.find(({ violation }) => violation)?.violation?.operation;
   const place = operation && { file: path, line: operation.lastLine ?? operation.firstLine };
-  return [{ ...subject, ...outcome, place, details: () => historyText(account, createPaint(false), 100) }];
+  return [{ ...subject, ...outcome, place, details: () => historyText(report, createPaint(false), 100) }];
 }

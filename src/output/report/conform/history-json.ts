@@ -8,17 +8,17 @@ import { jsonOf, type Operation, type PartitionResult } from "../../../conforman
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import { jsonDiagnostic } from "../verdict/json.ts";
-import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 
 const historySchema = "lockstep/history/1";
 
 export function historyJson(
-  account: HistoryAccount | undefined,
+  report: HistoryReport | undefined,
   diagnostics: readonly Diagnostic[],
   conclusion: Conclusion,
 ): string {
-  const results = account ? [resultOf(account)] : [];
+  const results = report ? [resultOf(report)] : [];
   const document = {
     schema: historySchema,
     exit: conclusion.exit,
@@ -29,12 +29,12 @@ export function historyJson(
   return `${jsonText(document, 2)}\n`;
 }
 
-function resultOf(account: HistoryAccount) {
-  const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = account;
+function resultOf(report: HistoryReport) {
+  const { path, object, events, result, seconds, limit, cutAt, firstValue, input, notes = [] } = report;
   return {
     file: path,
     object,
-    verdict: historyVerdict(account),
+    verdict: historyVerdict(report),
     ...(limit === undefined ? {} : { limit }),
     ...(cutAt === undefined ? {} : { cutAtLine: cutAt }),
     ...(firstValue ? { firstValue: { ...firstValue, value: jsonOf(firstValue.value) } } : {}),

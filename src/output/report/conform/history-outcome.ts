@@ -1,10 +1,10 @@
 /** The result of `history`, and the one verdict that follows from it. The exit code and every output use that verdict. */
-import type { FirstValue, HistoryResult } from "../../../conformance/histories/index.ts";
+import type { HistoryResult, InferredInitialValue } from "../../../conformance/histories/index.ts";
 import type { InputSummary } from "../../../conformance/input/index.ts";
 import type { CheckOutcome } from "../checks/checked.ts";
 
 /** The result of checking a history, with everything that the reports need. */
-export interface HistoryAccount {
+export interface HistoryReport {
   readonly path: string;
   readonly object: string;
   /** The number of invocations and responses. */
@@ -12,7 +12,7 @@ export interface HistoryAccount {
   readonly result: HistoryResult;
   readonly seconds: number;
   /** The initial value that the object may have had. */
-  readonly firstValue?: FirstValue;
+  readonly firstValue?: InferredInitialValue;
   /** The limit that stopped the search, or that stopped the explanation of a violation. */
   readonly limit?: string;
   readonly isInterrupted?: boolean;
@@ -23,7 +23,7 @@ export interface HistoryAccount {
   readonly notes?: readonly string[];
 }
 
-export function historyOutcome({ result, limit, isInterrupted, cutAt }: HistoryAccount): CheckOutcome {
+export function historyOutcome({ result, limit, isInterrupted, cutAt }: HistoryReport): CheckOutcome {
   if (result.verdict === "violated") {
     const violation = result.partitions.find((partition) => partition.violation)?.violation;
     const culprit = violation
@@ -41,7 +41,7 @@ export function historyOutcome({ result, limit, isInterrupted, cutAt }: HistoryA
 }
 
 /** Returns the same verdict, using the verdict names of the linearizability search. */
-export function historyVerdict(account: HistoryAccount): HistoryResult["verdict"] {
-  const { verdict } = historyOutcome(account);
+export function historyVerdict(report: HistoryReport): HistoryResult["verdict"] {
+  const { verdict } = historyOutcome(report);
   return verdict === "holds" ? "linearizable" : verdict === "violated" ? verdict : "unknown";
 }

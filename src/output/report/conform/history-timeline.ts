@@ -4,15 +4,15 @@
  * that were linearized, the one that could not be, and those still in progress. The colours work on light and dark
  * backgrounds, and colour is never the only indication.
  */
-import { type Operation, type PartitionResult, shown } from "../../../conformance/histories/index.ts";
+import { formatDatum, type Operation, type PartitionResult } from "../../../conformance/histories/index.ts";
 import { escapeXml } from "../text/foreign.ts";
 import { linesText, objectTitle } from "./history.ts";
-import { type HistoryAccount, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
 
 /** The maximum number of operations drawn per object: the last ones before a violation, or otherwise the first ones. */
-const mostDrawn = 40;
-const longestText = 26;
-export const mostSections = 12;
+const maxDrawn = 40;
+const maxLabelLength = 26;
+export const maxSections = 12;
 
 const rowHeight = 44;
 const barHeight = 26;
@@ -37,10 +37,10 @@ interface Section {
   readonly note: string;
 }
 
-export function historyTimeline(account: HistoryAccount): string {
-  const { path, object, result } = account;
+export function historyTimeline(report: HistoryReport): string {
+  const { path, object, result } = report;
   const violated = result.partitions.find((item) => item.violation);
-  const chosen = violated ? [violated] : result.partitions.slice(0, mostSections);
+  const chosen = violated ? [violated] : result.partitions.slice(0, maxSections);
   const parts: string[] = [];
   let top = margin + 44;
   let width = 640;
@@ -55,7 +55,7 @@ export function historyTimeline(account: HistoryAccount): string {
     violated: "is not linearizable",
     unknown: "was not shown to be linearizable",
   };
-  const title = `${path} ${verdict[historyVerdict(account)]} as a ${objectTitle(object)}`;
+  const title = `${path} ${verdict[historyVerdict(report)]} as a ${objectTitle(object)}`;
   const left = result.partitions.length - chosen.length;
   const more = violated || left === 0 ? "" : ` (${left} more keys are not drawn)`;
   return [
@@ -83,10 +83,10 @@ const style = `<style>
 /** Selects the operations to draw for one object. */
 export function sectionOf(partition: PartitionResult): Section {
   const { violation, order, key } = partition;
-  const name = key === undefined ? "" : `key ${shown(key)}`;
+  const name = key === undefined ? "" : `key ${formatDatum(key)}`;
   if (!violation) {
     const bars = order
-      .slice(0, mostDrawn)
+      .slice(0, maxDrawn)
       .map((operation, place): Bar => ({ operation, text: partition.texts[place] ?? "", role: "placed", place }));
     const left = order.length - bars.length;
     return { title: name, bars, note: left > 0 ? `${left} later operations are not drawn` : "" };
@@ -97,8 +97,8 @@ export function sectionOf(partition: PartitionResult): Section {
   const open = violation.unplaced.map(
     ({ operation, text }): Bar => ({ operation, text, role: operation === violation.operation ? "failed" : "open" }),
   );
-  const shownOpen = open.slice(0, mostDrawn / 2);
-  const shownPlaced = placed.slice(-(mostDrawn - shownOpen.length));
+  const shownOpen = open.slice(0, maxDrawn / 2);
+  const shownPlaced = placed.slice(-(maxDrawn - shownOpen.length));
   const left = placed.length - shownPlaced.length;
   const note = left > 0 ? `${left} earlier operations are not drawn` : "";
   return { title: name, bars: [...shownPlaced, ...shownOpen], note };
@@ -110,11 +110,11 @@ function drawSection(
   top: number,
 ): { readonly text: string; readonly height: number; readonly width: number } {
   const { bars } = section;
-  const moments = [...new Set(bars.flatMap(({ operation }) => [operation.begin, operation.end]))]
+  const instants = [...new Set(bars.flatMap(({ operation }) => [operation.begin, operation.end]))]
     .filter((time) => Number.isFinite(time))
     .sort((a, b) => a - b);
-  const positions = stretch(bars, moments);
-  const end = (positions.get(moments.at(-1) ?? 0) ?? 0) + unit;
+  const positions = layOutInstants(bars, instants);
+  const end = (positions.get(instants.at(-1) ?? 0) ?? 0) + unit;
   const x = (time: number): number => nameWidth + margin + (positions.get(time) ?? end);
   const clients = [...new Set(bars.map(({ operation }) => operation.client))].sort(byNumberThenName);
   const first = top + (section.title === "" ? 0 : 22);
@@ -126,7 +126,7 @@ function drawSection(
   for (const client of clients) {
     const middle = y(client) + rowHeight / 2;
     lines.push(`<line class="row" x1="${nameWidth}" x2="${right - margin}" y1="${middle}" y2="${middle}"/>`);
-    lines.push(`<text x="${margin}" y="${middle + 4}">${escapeXml(cut(client, nameWidth - margin))}</text>`);
+    lines.push(`<text x="${margin}" y="${middle + 4}">${escapeXml(truncate(client, nameWidth - margin))}</text>`);
   }
   const failed = bars.find((bar) => bar.role === "failed");
   const bottom = first + clients.length * rowHeight;
@@ -135,7 +135,7 @@ function drawSection(
     lines.push(`<line class="limit" x1="${at}" x2="${at}" y1="${first}" y2="${bottom}"/>`);
   }
   for (const bar of bars) lines.push(drawBar(bar, x, y(bar.operation.client)));
-  lines.push(drawOrder(bars, moments, x, y));
+  lines.push(drawOrder(bars, instants, x, y));
   if (section.note !== "")
     lines.push(`<text class="faint" x="${margin}" y="${bottom + 14}">${escapeXml(section.note)}</text>`);
   return { text: lines.join("\n"), height: bottom - top + 26, width: right };
@@ -145,24 +145,24 @@ function drawSection(
  * Assigns each instant an x offset, far enough to the right that the labels of operations ending there fit in their
  * bars.
  */
-function stretch(bars: readonly Bar[], moments: readonly number[]): ReadonlyMap<number, number> {
-  const places = new Map<number, number>();
+function layOutInstants(bars: readonly Bar[], instants: readonly number[]): ReadonlyMap<number, number> {
+  const offsets = new Map<number, number>();
   let at = 0;
-  for (const moment of moments) {
+  for (const instant of instants) {
     at += unit;
     for (const { operation, text } of bars) {
-      if (operation.end !== moment) continue;
-      at = Math.max(at, Math.round((places.get(operation.begin) ?? 0) + textWidth(text)));
+      if (operation.end !== instant) continue;
+      at = Math.max(at, Math.round((offsets.get(operation.begin) ?? 0) + textWidth(text)));
     }
-    places.set(moment, at);
+    offsets.set(instant, at);
   }
-  return places;
+  return offsets;
 }
 
 /** Shortens a long label in the middle, because similar values often differ only at the end. */
-const inBar = (text: string): string =>
-  text.length <= longestText ? text : `${text.slice(0, longestText - 10)}…${text.slice(-9)}`;
-const textWidth = (text: string): number => inBar(text).length * fontSize * 0.58 + 22;
+const shortenLabel = (text: string): string =>
+  text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 10)}…${text.slice(-9)}`;
+const textWidth = (text: string): number => shortenLabel(text).length * fontSize * 0.58 + 22;
 
 function drawBar({ operation, text, role, place }: Bar, x: (time: number) => number, rowTop: number): string {
   const left = x(operation.begin);
@@ -171,7 +171,7 @@ function drawBar({ operation, text, role, place }: Bar, x: (time: number) => num
   const pending = Number.isFinite(operation.end) ? "" : ", no response";
   const about = `${text} by ${operation.client}, lines ${linesText(operation)}${pending}${place === undefined ? "" : `, position ${place + 1} in the linearization`}`;
   const mark = role === "failed" ? "✗ " : "";
-  const words = cut(mark + inBar(text) + (pending === "" ? "" : " …"), right - left - 8);
+  const words = truncate(mark + shortenLabel(text) + (pending === "" ? "" : " …"), right - left - 8);
   return `<g><title>${escapeXml(about)}</title><rect class="bar ${role}" x="${left}" y="${top}" width="${right - left}" height="${barHeight}"/><text x="${left + 6}" y="${top + 17}">${escapeXml(words)}</text></g>`;
 }
 
@@ -181,20 +181,20 @@ function drawBar({ operation, text, role, place }: Bar, x: (time: number) => num
  */
 function drawOrder(
   bars: readonly Bar[],
-  moments: readonly number[],
+  instants: readonly number[],
   x: (time: number) => number,
   y: (client: string) => number,
 ): string {
   // Group the points by the latest invocation so far. Each group is spread between that instant and the next.
   const groups = new Map<number, Bar[]>();
-  let moment = Number.NEGATIVE_INFINITY;
+  let instant = Number.NEGATIVE_INFINITY;
   for (const bar of bars.filter((item) => item.place !== undefined)) {
-    moment = Math.max(moment, bar.operation.begin);
-    groups.set(moment, [...(groups.get(moment) ?? []), bar]);
+    instant = Math.max(instant, bar.operation.begin);
+    groups.set(instant, [...(groups.get(instant) ?? []), bar]);
   }
   const points = [...groups].flatMap(([time, group]) => {
     const from = x(time);
-    const to = x(moments[moments.indexOf(time) + 1] ?? Number.POSITIVE_INFINITY);
+    const to = x(instants[instants.indexOf(time) + 1] ?? Number.POSITIVE_INFINITY);
     return group.map(({ operation, place }, at) => ({
       x: Math.round(from + ((at + 1) * (to - from)) / (group.length + 1)),
       y: y(operation.client) + (rowHeight - barHeight) / 2,
@@ -229,9 +229,9 @@ function legend(top: number, violated: boolean): string {
     .join("\n");
 }
 
-function cut(text: string, width: number): string {
-  const room = Math.floor(width / (fontSize * 0.58));
-  return text.length <= room ? text : `${text.slice(0, Math.max(0, room - 1))}…`;
+function truncate(text: string, width: number): string {
+  const maxLength = Math.floor(width / (fontSize * 0.58));
+  return text.length <= maxLength ? text : `${text.slice(0, Math.max(0, maxLength - 1))}…`;
 }
 
 const byNumberThenName = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });

@@ -5,21 +5,21 @@
 import {
   type Anomaly,
   canonical,
-  type FirstValue,
+  formatDatum,
+  type InferredInitialValue,
   isNilRead,
   type Operation,
   type PartitionResult,
-  shown,
 } from "../../../conformance/histories/index.ts";
 import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
-import { type HistoryAccount, historyOutcome, historyVerdict } from "./history-outcome.ts";
+import { type HistoryReport, historyOutcome, historyVerdict } from "./history-outcome.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
 
-const lastShown = 12;
-const mostStates = 4;
+const maxRowsShown = 12;
+const maxStates = 4;
 
 /** Display names for built-in objects whose own names do not read well after "a". */
 const titles = new Map([
@@ -35,12 +35,16 @@ export const objectTitle = (object: string): string => titles.get(object) ?? obj
 /**
  * The wording of the result without layout, shared by the terminal and the web UI. `remarks` are about the input file.
  */
-export function historyWords(account: HistoryAccount) {
-  const { path, cutAt, result, limit, input, notes = [] } = account;
-  const claim = `linearizable as a ${objectTitle(account.object)}`;
-  const outcome = historyOutcome(account);
+export function historyContent(report: HistoryReport) {
+  const { path, cutAt, result, limit, input, notes = [] } = report;
+  const claim = `linearizable as a ${objectTitle(report.object)}`;
+  const outcome = historyOutcome(report);
   const skipped = input && skippedLinesText(input);
-  const common = { size: figures(account), remarks: [...(skipped ? [skipped] : []), ...notes], hint: hintOf(account) };
+  const common = {
+    size: statisticsText(report),
+    remarks: [...(skipped ? [skipped] : []), ...notes],
+    hint: hintOf(report),
+  };
   if (outcome.verdict === "holds") return { ...common, verdict: `${path} is ${claim}`, notes: [] };
   if (outcome.verdict === "violated") {
     const isExplained = result.partitions.some(({ violation }) => violation);
@@ -53,25 +57,25 @@ export function historyWords(account: HistoryAccount) {
   const open = result.partitions.filter((item) => item.outcome === "unfinished");
   return {
     ...common,
-    verdict: `linearizability of ${path} as a ${objectTitle(account.object)} is undecided: ${outcome.reason}`,
+    verdict: `linearizability of ${path} as a ${objectTitle(report.object)} is undecided: ${outcome.reason}`,
     notes: [
-      ...open.slice(0, lastShown).map((item) => `${keyText(item)}${standing(item)}`),
-      ...(open.length > lastShown ? [`… and ${plural(open.length - lastShown, "more key")}`] : []),
+      ...open.slice(0, maxRowsShown).map((item) => `${keyText(item)}${progressText(item)}`),
+      ...(open.length > maxRowsShown ? [`… and ${plural(open.length - maxRowsShown, "more key")}`] : []),
     ],
   };
 }
 
-export function historyText(account: HistoryAccount, paint: Paint, width: number): string {
-  const { verdict, size, notes, remarks, hint } = historyWords(account);
+export function historyText(report: HistoryReport, paint: Paint, width: number): string {
+  const { verdict, size, notes, remarks, hint } = historyContent(report);
   const [mark, color] = {
     linearizable: ["✓", paint.good] as const,
     violated: ["✗", paint.bad] as const,
     unknown: ["?", paint.warning] as const,
-  }[historyVerdict(account)];
+  }[historyVerdict(report)];
   const indented = (text: string) => wrap(text, width - 2, "  ").map((line) => `  ${line}`);
-  const partition = account.result.partitions.find((item) => item.violation);
+  const partition = report.result.partitions.find((item) => item.violation);
   return [
-    ...spread(`${mark} ${verdict}`, color, size, paint, width),
+    ...titleLines(`${mark} ${verdict}`, color, size, paint, width),
     ...remarks.flatMap(indented).map((line) => paint.faint(line)),
     ...notes.flatMap(indented),
     ...(partition?.violation ? violationLines(partition, partition.violation, paint, width) : []),
@@ -79,8 +83,8 @@ export function historyText(account: HistoryAccount, paint: Paint, width: number
   ].join("\n");
 }
 
-function hintOf({ firstValue, result, object }: HistoryAccount): string | undefined {
-  if (firstValue) return beginning(firstValue);
+function hintOf({ firstValue, result, object }: HistoryReport): string | undefined {
+  if (firstValue) return initialValueHint(firstValue);
   const operation = result.partitions.find((item) => item.violation)?.violation?.operation;
   if (object === "lock" && operation && ["release", "unlock"].includes(operation.call.name))
     return "only the holder may release a `lock`. If any client may release it, as in Knossos, use --object mutex";
@@ -89,7 +93,7 @@ function hintOf({ firstValue, result, object }: HistoryAccount): string | undefi
 }
 
 /** The hint for a history in which every first read returns a value that was never written. */
-function beginning({ value, explains }: FirstValue): string {
+function initialValueHint({ value, explains }: InferredInitialValue): string {
   const text = canonical(value);
   const option = `--initial '${text.replaceAll("'", "'\\''")}'`;
   const outcome = {
@@ -100,13 +104,13 @@ function beginning({ value, explains }: FirstValue): string {
   return `every first read returns ${text}, which no client wrote. With ${option}, ${outcome}`;
 }
 
-const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : `key ${shown(key)}: `);
+const keyText = ({ key }: PartitionResult): string => (key === undefined ? "" : `key ${formatDatum(key)}: `);
 
-const standing = ({ reached, ends }: PartitionResult): string =>
+const progressText = ({ reached, ends }: PartitionResult): string =>
   `${count(reached)} of ${plural(ends, "response")} linearized so far`;
 
 /** Lays out a title followed by faint text, on one line if both fit. */
-function spread(
+function titleLines(
   title: string,
   color: (text: string) => string,
   text: string,
@@ -120,7 +124,7 @@ function spread(
   ];
 }
 
-function figures({ events, result, seconds }: HistoryAccount): string {
+function statisticsText({ events, result, seconds }: HistoryReport): string {
   const operations = result.partitions.reduce((sum, item) => sum + item.operations, 0);
   const pending = result.partitions.reduce((sum, item) => sum + item.pending, 0);
   const keys = result.partitions.filter((item) => item.key !== undefined).length;
@@ -138,31 +142,34 @@ export const linesText = ({ firstLine, lastLine, outcome }: Operation): string =
   `${firstLine}–${outcome === "pending" || lastLine === undefined ? "" : lastLine}`;
 
 /** Shortens the description of an operation by eliding its middle. */
-function deedText(text: string): string {
+function shortenOperation(text: string): string {
   const longest = 44;
   return text.length <= longest ? text : `${text.slice(0, longest - 16)}…${text.slice(-15)}`;
 }
 
-export function anomalyWords(partition: PartitionResult, { operation, text, order, states, unplaced, exact }: Anomaly) {
-  const key = partition.key === undefined ? "" : ` on key ${shown(partition.key)}`;
+export function anomalyContent(
+  partition: PartitionResult,
+  { operation, text, order, states, unplaced, exact }: Anomaly,
+) {
+  const key = partition.key === undefined ? "" : ` on key ${formatDatum(partition.key)}`;
   const before =
     order.length === 0
       ? ", no operation needs to have taken effect"
       : `, ${plural(order.length, "operation")} can be linearized, in this order:`;
   return {
-    fails: `${deedText(text)} by client ${operation.client}${key}, lines ${linesText(operation)}, cannot be linearized`,
+    fails: `${shortenOperation(text)} by client ${operation.client}${key}, lines ${linesText(operation)}, cannot be linearized`,
     prefix: `before its response at line ${operation.lastLine}${before}`,
     note: exact
       ? undefined
       : "the history is not linearizable, but the search could not determine whether a longer prefix is",
     or:
-      states.length > 1 ? `other orders end in different states: ${states.slice(1, mostStates).join("; ")}` : undefined,
+      states.length > 1 ? `other orders end in different states: ${states.slice(1, maxStates).join("; ")}` : undefined,
     open: "none of these operations can come next:",
-    hindered: unplaced.slice(0, lastShown).map(({ reasons, ...item }) => ({
+    hindered: unplaced.slice(0, maxRowsShown).map(({ reasons, ...item }) => ({
       ...item,
       reasons:
         reasons.length > 0
-          ? reasons.slice(0, mostStates)
+          ? reasons.slice(0, maxStates)
           : ["it can come next, but the remaining operations cannot follow it"],
     })),
   };
@@ -176,17 +183,17 @@ function violationLines(
 ): readonly string[] {
   const { operation, order, unplaced } = violation;
   const label = (name: string, words?: string) => (words ? labelled(name, words, width, paint.strong) : []);
-  const { fails, prefix, note, or, open, hindered } = anomalyWords(partition, violation);
+  const { fails, prefix, note, or, open, hindered } = anomalyContent(partition, violation);
   const lines = [...label("fails", fails), ...label("prefix", prefix)];
   const faint = (cell: string) => ({ pieces: [cell], paint: paint.faint });
   if (order.length > 0) {
-    const hidden = Math.max(0, order.length - lastShown);
+    const hidden = Math.max(0, order.length - maxRowsShown);
     const rows: Line[] = [[faint("#"), faint("client"), faint("operation"), faint("lines"), faint("afterwards")]];
     for (const [at, placed] of order.slice(hidden).entries()) {
       rows.push([
         faint(String(hidden + at + 1)),
         { pieces: [placed.operation.client] },
-        { pieces: [deedText(placed.text)], paint: paint.strong },
+        { pieces: [shortenOperation(placed.text)], paint: paint.strong },
         faint(linesText(placed.operation)),
         { pieces: [placed.state] },
       ]);
@@ -198,14 +205,14 @@ function violationLines(
   const rows = hindered.map(
     (item): Line => [
       { pieces: [item.operation.client] },
-      { pieces: [deedText(item.text)], paint: item.operation === operation ? paint.bad : paint.strong },
+      { pieces: [shortenOperation(item.text)], paint: item.operation === operation ? paint.bad : paint.strong },
       faint(linesText(item.operation)),
       { pieces: item.reasons, stacked: true },
     ],
   );
   const header = [faint("client"), faint("operation"), faint("lines"), faint("why not")];
   lines.push(...table([header, ...rows], width, "    "));
-  const more = unplaced.length - lastShown;
+  const more = unplaced.length - maxRowsShown;
   if (more > 0) lines.push(`    ${paint.faint(`and ${plural(more, "more operation")}`)}`);
   return lines;
 }

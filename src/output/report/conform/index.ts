@@ -3,27 +3,27 @@
  */
 export {
   type ComparisonResult,
+  comparisonContent,
   comparisonJson,
   comparisonResult,
   comparisonText,
-  comparisonWords,
 } from "./comparison.ts";
-export { anomalyWords, historyText, historyWords, objectTitle } from "./history.ts";
+export { anomalyContent, historyContent, historyText, objectTitle } from "./history.ts";
 export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
-export type { HistoryAccount } from "./history-outcome.ts";
-export { historyTimeline, mostSections, sectionOf } from "./history-timeline.ts";
-export { partingExtent, repairWords } from "./parting.ts";
+export type { HistoryReport } from "./history-outcome.ts";
+export { historyTimeline, maxSections, sectionOf } from "./history-timeline.ts";
+export { divergenceExtent, repairSuggestions } from "./parting.ts";
 export { simulatedChecks } from "./simulated-checks.ts";
-export { failedRunWords, failureTitle } from "./simulated-failure.ts";
+export { failedRunContent, failureTitle } from "./simulated-failure.ts";
 export {
   type SimulatedRuns,
+  simulatedRunsContent,
   simulatedRunsJson,
   simulatedRunsText,
-  simulatedRunsWords,
 } from "./simulated-runs.ts";
-export { firstOpenReason, stoppedWhileLoading } from "./stopped-checks.ts";
-export { conformanceText, conformanceWords, reasonLines } from "./trace.ts";
+export { firstUndecidedReason, stoppedWhileLoading } from "./stopped-checks.ts";
+export { conformanceContent, conformanceText, reasonLines } from "./trace.ts";
 export { logChecks, logVerdict, stoppedOutcome } from "./trace-checks.ts";
 export { conformanceJson } from "./trace-json.ts";
-export { type ConformanceAccount, itemName } from "./trace-lines.ts";
+export { type ConformanceReport, itemName } from "./trace-lines.ts";

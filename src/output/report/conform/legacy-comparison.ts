@@ -38,4 +38,6 @@ export function legacyFields({ legacy, goal }: ComparisonOutcome, model: Model, 
 }
 
 /** Legacy fields of `lockstep.violation`. */
-export const legacyViolationFields = ({ rows }: NonNullable<ComparisonOutcome["account"]>): object => ({ steps: rows });
+export const legacyViolationFields = ({ rows }: NonNullable<ComparisonOutcome["explanation"]>): object => ({
+  steps: rows,
+});

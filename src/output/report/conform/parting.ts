@@ -2,16 +2,16 @@
  * Formats a divergence between code and model as a counterexample: the steps that lead to it, the reason, how the two
  * states differ, and what to change on either side.
  */
-import type { PartingAccount } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 
-type Row = PartingAccount["rows"][number];
+type Row = DivergenceExplanation["rows"][number];
 
 /** How the divergence was found. */
-interface Finding {
+interface DivergenceOptions {
   /** The command that reproduces it. */
   readonly again?: string | undefined;
   /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
@@ -20,23 +20,23 @@ interface Finding {
   readonly isUndecided?: boolean;
 }
 
-export const partingExtent = ({ rows, calm }: PartingAccount, way = "shortest"): string =>
+export const divergenceExtent = ({ rows, calm }: DivergenceExplanation, way = "shortest"): string =>
   calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${way}`;
 
 /** The suggested fixes, keyed by their labels in the report. */
-export const repairWords = ({ repairs }: PartingAccount): Readonly<Record<string, string>> =>
+export const repairSuggestions = ({ repairs }: DivergenceExplanation): Readonly<Record<string, string>> =>
   repairs ? { code: `if the model is right: ${repairs.code}`, model: `if the code is right: ${repairs.model}` } : {};
 
-export function partingCard(
-  account: PartingAccount,
-  { again, way, isUndecided }: Finding,
+export function formatDivergence(
+  explanation: DivergenceExplanation,
+  { again, way, isUndecided }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const { title, rows, calm, notes, details = [], differences } = account;
+  const { title, rows, calm, notes, details = [], differences } = explanation;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   return [
-    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${partingExtent(account, way)}`, width, "  ").map(
+    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, way)}`, width, "  ").map(
       isUndecided ? paint.warning : paint.bad,
     ),
     ...(rows.length === 0 ? [`  ${paint.faint("in the initial state")}`] : stepTable(rows, !calm, paint, width)),
@@ -50,7 +50,7 @@ export function partingCard(
     ...notes.flatMap(({ label, text }) => note(label, text)),
     ...details.map((line) => `  ${line}`),
     ...differenceLines(differences, paint, width),
-    ...Object.entries(repairWords(account)).flatMap(([label, text]) => note(label, text)),
+    ...Object.entries(repairSuggestions(explanation)).flatMap(([label, text]) => note(label, text)),
     ...(again === undefined ? [] : labelled("again", again, width, paint.faint)),
   ];
 }
@@ -78,7 +78,7 @@ export function stepTable(rows: readonly Row[], isLastBad: boolean, paint: Paint
 }
 
 export function differenceLines(
-  differences: PartingAccount["differences"],
+  differences: DivergenceExplanation["differences"],
   paint: Paint,
   width: number,
 ): readonly string[] {

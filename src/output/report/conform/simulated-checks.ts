@@ -6,7 +6,7 @@ import { count, plural } from "../text/numbers.ts";
 import { failureTitle } from "./simulated-failure.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
-export interface SimulationFacts {
+export interface SimulationReportInput {
   /** The name of the code, such as `my-lock`. */
   readonly code: string;
   readonly file: string;
@@ -16,15 +16,15 @@ export interface SimulationFacts {
   /** Faults that the model declares but the simulation does not inject. */
   readonly missing: readonly string[];
   /** Whether the model stood in for some of the processes. */
-  readonly isPlayed: boolean;
+  readonly isModelDriven: boolean;
 }
 
 const holds: CheckOutcome = { verdict: "holds" };
 const undecided = (reason: string): CheckOutcome => ({ verdict: "undecided", reason });
 const notRequested = (reason: string): CheckOutcome => ({ verdict: "not requested", reason });
 
-export function simulatedChecks(facts: SimulationFacts): readonly Checked[] {
-  const { code, file, result, missing, isPlayed } = facts;
+export function simulatedChecks(facts: SimulationReportInput): readonly Checked[] {
+  const { code, file, result, missing, isModelDriven } = facts;
   const { failure, scope } = result;
   const item = (name: string, outcome: CheckOutcome): Checked => ({
     suite: `simulate ${code}`,
@@ -45,7 +45,7 @@ export function simulatedChecks(facts: SimulationFacts): readonly Checked[] {
     checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
   }
   if (scope.hasGoal) {
-    const outcome = isPlayed
+    const outcome = isModelDriven
       ? notRequested("not checked when the model stands in for some processes; use `compare`")
       : (violation("goal") ?? unfinished ?? holds);
     checks.push(item("reaches its goal", outcome));
@@ -69,7 +69,7 @@ const violationOf = (failure: SimulatedFailure): CheckOutcome => ({
 });
 
 /** The outcome of every claim if some of the requested runs did not complete; otherwise undefined. */
-function unfinishedOutcome({ from, result }: SimulationFacts): CheckOutcome | undefined {
+function unfinishedOutcome({ from, result }: SimulationReportInput): CheckOutcome | undefined {
   const { failure, stop, runs, cutShortSeeds } = result;
   if (failure) return afterViolation;
   if (stop) {

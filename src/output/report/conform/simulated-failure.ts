@@ -1,21 +1,22 @@
 /** Formats a failed simulated run: the events that led to the violation, and the command that reproduces it. */
-import type { RunAccount, SimulatedFailure } from "../../../conformance/simulation/index.ts";
+import type { RunExplanation, SimulatedFailure } from "../../../conformance/simulation/index.ts";
 import { count } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
-import { partingCard } from "./parting.ts";
+import { formatDivergence } from "./parting.ts";
 
 export function failureLines(
-  { seed, account }: SimulatedFailure,
+  { seed, explanation }: SimulatedFailure,
   again: string,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  if (account.kind === "walk") return partingCard(account.walk, { again, way: `seed ${seed}` }, paint, width);
-  const { run } = account;
+  if (explanation.kind === "walk")
+    return formatDivergence(explanation.walk, { again, way: `seed ${seed}` }, paint, width);
+  const { run } = explanation;
   const { rows, earlier } = run;
-  const { title, extent, remarks } = failedRunWords(run, seed);
+  const { title, extent, remarks } = failedRunContent(run, seed);
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [faint("ms"), faint("who"), faint("what happens"), faint("what changed, messages")];
   const lines = rows.map(
@@ -35,14 +36,17 @@ export function failureLines(
   ];
 }
 
-export function failedRunWords(run: RunAccount, seed: number) {
+export function failedRunContent(run: RunExplanation, seed: number) {
   const { title, rule } = titleOf(run);
   const remarks = { rule, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
   return { title, extent: `seed ${seed}, after ${count(Math.round(run.violation.at))} ms`, remarks };
 }
 
 /** Describes the violation in one sentence. Also returns the name of the violated contract or timing rule. */
-function titleOf({ violation: { kind, rule, why } }: RunAccount): { readonly title: string; readonly rule?: string } {
+function titleOf({ violation: { kind, rule, why } }: RunExplanation): {
+  readonly title: string;
+  readonly rule?: string;
+} {
   switch (kind) {
     case "contract":
       return { title: `the code violates its contract: ${why}`, rule };
@@ -62,5 +66,5 @@ function titleOf({ violation: { kind, rule, why } }: RunAccount): { readonly tit
 }
 
 /** A one-sentence description of the failure, for CI reports. */
-export const failureTitle = ({ account }: SimulatedFailure): string =>
-  account.kind === "walk" ? account.walk.title : titleOf(account.run).title;
+export const failureTitle = ({ explanation }: SimulatedFailure): string =>
+  explanation.kind === "walk" ? explanation.walk.title : titleOf(explanation.run).title;

@@ -2,17 +2,17 @@
 
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
-import { type Conclusion, conclusionOf, openCheckLines, verdictMark } from "../checks/conclusion.ts";
+import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { codeWarningLines } from "./code-warnings.ts";
-import { type SimulationFacts, simulatedChecks } from "./simulated-checks.ts";
+import { type SimulationReportInput, simulatedChecks } from "./simulated-checks.ts";
 import { failureLines, failureTitle } from "./simulated-failure.ts";
-import { firstOpenReason, stopText } from "./stopped-checks.ts";
+import { firstUndecidedReason, stopText } from "./stopped-checks.ts";
 
-export interface SimulatedRuns extends SimulationFacts {
+export interface SimulatedRuns extends SimulationReportInput {
   readonly model: Model;
   readonly seconds: number;
   /** The command that reproduces the failing run. */
@@ -22,24 +22,24 @@ export interface SimulatedRuns extends SimulationFacts {
 /**
  * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
  */
-export function simulatedRunsWords(runs: SimulatedRuns) {
-  const { code, result, isPlayed, model, from, seconds } = runs;
+export function simulatedRunsContent(runs: SimulatedRuns) {
+  const { code, result, isModelDriven, model, from, seconds } = runs;
   const { failure, stop } = result;
-  const open = firstOpenReason(simulatedChecks(runs));
+  const open = firstUndecidedReason(simulatedChecks(runs));
   const verdict = failure
     ? `${code} fails with seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "passing run")}` : ""}`
     : open !== undefined
       ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
       : `${code} passes ${plural(result.runs, "simulated run")}`;
-  const figures = [
+  const statistics = [
     ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
     ...(result.operations > 0 ? [plural(result.operations, "client operation")] : []),
     duration(seconds),
   ].join(" · ");
-  const isFollowed = isPlayed && !failure && open === undefined;
+  const isFollowed = isModelDriven && !failure && open === undefined;
   const notes = [
-    figures,
+    statistics,
     ...(isFollowed
       ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
       : []),
@@ -51,12 +51,12 @@ export function simulatedRunsWords(runs: SimulatedRuns) {
 export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: number): string {
   const { failure } = runs.result;
   const checks = simulatedChecks(runs);
-  const { verdict, notes } = simulatedRunsWords(runs);
+  const { verdict, notes } = simulatedRunsContent(runs);
   return [
     ...(failure ? [...failureLines(failure, runs.again, paint, width), ""] : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 2).map((line) => `  ${paint.faint(line)}`)),
-    ...openCheckLines(checks, paint, width),
+    ...undecidedCheckLines(checks, paint, width),
     ...codeWarningLines(runs.result.warnings, paint, width),
   ].join("\n");
 }
@@ -71,7 +71,7 @@ export function simulatedRunsJson(
   if (!runs) return jsonDocument([], diagnostics, conclusion, {});
   const { code, file, model, from, result, missing, seconds } = runs;
   const { failure, stop, steps, operations, undecidedSeeds } = result;
-  const figures = {
+  const statistics = {
     ...{ runs: result.runs, steps, operations },
     ...(undecidedSeeds.length > 0 ? { undecided: undecidedSeeds.length } : {}),
     ...(stop ? { stopped: stopText(stop) } : {}),
@@ -85,7 +85,7 @@ export function simulatedRunsJson(
         model: model.name,
         verdict,
         from,
-        ...figures,
+        ...statistics,
         seconds: Math.round(seconds * 1000) / 1000,
         missing,
         warnings: result.warnings,
@@ -97,15 +97,15 @@ export function simulatedRunsJson(
               kind: failure.violation.kind,
               rule: failure.violation.rule,
               title: failureTitle(failure),
-              ...(failure.account.kind === "run"
+              ...(failure.explanation.kind === "run"
                 ? {
                     at: failure.violation.at,
-                    events: failure.account.run.rows,
-                    earlier: failure.account.run.earlier,
-                    needs: failure.account.run.needed,
-                    reasons: failure.account.run.reasons,
+                    events: failure.explanation.run.rows,
+                    earlier: failure.explanation.run.earlier,
+                    needs: failure.explanation.run.needed,
+                    reasons: failure.explanation.run.reasons,
                   }
-                : { steps: failure.account.walk.rows, differences: failure.account.walk.differences }),
+                : { steps: failure.explanation.walk.rows, differences: failure.explanation.walk.differences }),
             },
           }
         : {}),

@@ -31,5 +31,5 @@ export const stoppedWhileLoading = (
 });
 
 /** The reason that the verdict line gives for an undecided run. */
-export const firstOpenReason = (checks: readonly Checked[]): string | undefined =>
+export const firstUndecidedReason = (checks: readonly Checked[]): string | undefined =>
   checks.flatMap((check) => (check.verdict === "undecided" && check.cause !== "violation" ? check.reason : []))[0];

@@ -14,27 +14,27 @@ import type { Checked, CheckOutcome, CheckSubject } from "../checks/checked.ts";
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { count, plural } from "../text/numbers.ts";
-import { type ConformanceAccount, placeName, stopText, violationText } from "./trace-lines.ts";
+import { type ConformanceReport, positionName, stopText, violationText } from "./trace-lines.ts";
 
 const holds: CheckOutcome = { verdict: "holds" };
 
-export function logChecks(account: ConformanceAccount): readonly Checked[] {
-  const { path: file, conformance } = account;
+export function logChecks(report: ConformanceReport): readonly Checked[] {
+  const { path: file, conformance } = report;
   const { fitted, path, rejection, stop } = conformance;
   const subject = (name: string, place?: CheckSubject["place"]) => ({ suite: file, file, name, place });
   const lineOf = (line: number | undefined) => (line === undefined ? undefined : { file, line });
   const checks: Checked[] = [
     {
       ...subject(`conforms to ${fitted.whole.name}`, lineOf(rejection?.prefixes[0]?.blocked[0]?.item.line)),
-      ...conformanceOutcome(account),
+      ...conformanceOutcome(report),
     },
     ...path.invariants.map((invariant) => {
       const { property, ending } = invariant;
       const line = ending?.kind === "violated" ? ending.place?.via?.item?.line : undefined;
       const name = `${property.kind} ${property.name}`;
-      return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(account, invariant) };
+      return { ...subject(name, lineOf(line) ?? property.span), ...invariantOutcome(report, invariant) };
     }),
-    { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(account) },
+    { ...subject(assertionsName, lineOf(path.failed?.place.via?.item?.line)), ...assertionsOutcome(report) },
     ...fitted.unevaluated.map(
       ({ property: { kind, name, span }, isAboutHistory }): Checked => ({
         ...subject(`${kind} ${name}`, span),
@@ -52,18 +52,18 @@ export function logChecks(account: ConformanceAccount): readonly Checked[] {
       reason: "the log does not contain them",
     });
   if (stop?.limit === "interrupted" && conclusionOf(checks).exit !== exitCodes.interrupted)
-    checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, account.maxTime) });
+    checks.push({ ...subject("the rest of the check"), ...stoppedOutcome(stop, report.maxTime) });
   return checks;
 }
 
 export const assertionsName = "no failed assertion";
 
 /** The one-word verdict used by JSON and MCP. `accepted` means that every check holds. */
-export function logVerdict(account: ConformanceAccount) {
-  const { conformance } = account;
+export function logVerdict(report: ConformanceReport) {
+  const { conformance } = report;
   if (conformance.path.broken || conformance.path.failed) return "violated";
   const verdict = verdictOf(conformance);
-  return verdict === "accepted" && conclusionOf(logChecks(account)).verdict !== "holds" ? "unknown" : verdict;
+  return verdict === "accepted" && conclusionOf(logChecks(report)).verdict !== "holds" ? "unknown" : verdict;
 }
 
 export function stoppedOutcome(stop: Stop, maxTime: number | undefined): CheckOutcome & { readonly reason: string } {
@@ -72,11 +72,11 @@ export function stoppedOutcome(stop: Stop, maxTime: number | undefined): CheckOu
 }
 
 /** The limits that ended or narrowed the search. */
-export const searchLimits = ({ conformance: { result, stop }, maxTime }: ConformanceAccount): readonly string[] =>
+export const searchLimits = ({ conformance: { result, stop }, maxTime }: ConformanceReport): readonly string[] =>
   stop && result.verdict === "unknown" ? [stopText(stop, maxTime), ...result.limits] : result.limits;
 
 /** Returns the reason why accepting this log would prove nothing, or undefined if there is none. */
-export function whyEmpty({ conformance: { survey }, mapping }: ConformanceAccount): string | undefined {
+export function vacuityReason({ conformance: { survey }, mapping }: ConformanceReport): string | undefined {
   if (survey.events === 0) return "it has no events";
   let ignored = 0;
   for (const [name, meaning] of Object.entries(mapping.events ?? {}))
@@ -84,8 +84,8 @@ export function whyEmpty({ conformance: { survey }, mapping }: ConformanceAccoun
   return ignored >= survey.events ? "the mapping ignores all of its events" : undefined;
 }
 
-function conformanceOutcome(account: ConformanceAccount): CheckOutcome {
-  const { path, conformance } = account;
+function conformanceOutcome(report: ConformanceReport): CheckOutcome {
+  const { path, conformance } = report;
   const { name } = conformance.fitted.whole;
   switch (verdictOf(conformance)) {
     case "rejected": {
@@ -94,11 +94,11 @@ function conformanceOutcome(account: ConformanceAccount): CheckOutcome {
       return { verdict: "violated", rule: "rejected-trace", reason };
     }
     case "unknown":
-      return { verdict: "undecided", reason: searchLimits(account).join("; "), ...causeOf(conformance) };
+      return { verdict: "undecided", reason: searchLimits(report).join("; "), ...causeOf(conformance) };
     case "damaged":
       return { verdict: "undecided", reason: "part of the log cannot be read" };
     case "accepted": {
-      const empty = whyEmpty(account);
+      const empty = vacuityReason(report);
       return empty === undefined ? holds : { verdict: "undecided", reason: `nothing in the log was checked: ${empty}` };
     }
   }
@@ -107,8 +107,8 @@ function conformanceOutcome(account: ConformanceAccount): CheckOutcome {
 const causeOf = ({ stop }: Conformance) => (stop?.limit === "interrupted" ? { cause: "interrupt" as const } : {});
 
 /** The outcome for everything that is checked along the path, if the path does not cover the whole log. */
-function incompletePath(account: ConformanceAccount): CheckOutcome | undefined {
-  const { conformance, maxTime } = account;
+function incompletePath(report: ConformanceReport): CheckOutcome | undefined {
+  const { conformance, maxTime } = report;
   const { path, stop } = conformance;
   const verdict = verdictOf(conformance);
   if (verdict === "rejected") return { verdict: "undecided", reason: "the log is rejected", cause: "violation" };
@@ -124,10 +124,10 @@ function incompletePath(account: ConformanceAccount): CheckOutcome | undefined {
 }
 
 export function invariantOutcome(
-  account: ConformanceAccount,
+  report: ConformanceReport,
   { property, states, ending }: InvariantReport,
 ): CheckOutcome {
-  const { path } = account.conformance;
+  const { path } = report.conformance;
   switch (ending?.kind) {
     case "violated":
       return {
@@ -138,26 +138,26 @@ export function invariantOutcome(
     case "given up":
       return {
         verdict: "undecided",
-        reason: `abandoned after ${placeName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
+        reason: `abandoned after ${positionName(ending.place)}, where a single state takes more than ${count(ending.maxWork ?? 0)} evaluations; raise --work to continue`,
       };
     case "assumption ended":
       return {
         verdict: "not requested",
-        reason: `it is an assumption about faults, and after ${placeName(ending.place)} the log has more faults than the model declares`,
+        reason: `it is an assumption about faults, and after ${positionName(ending.place)} the log has more faults than the model declares`,
       };
     case undefined: {
       const reason = `--work skipped ${count(path.states - states)} of ${plural(path.states, "state")}`;
-      return incompletePath(account) ?? (states === path.states ? holds : { verdict: "not requested", reason });
+      return incompletePath(report) ?? (states === path.states ? holds : { verdict: "not requested", reason });
     }
   }
 }
 
-function assertionsOutcome(account: ConformanceAccount): CheckOutcome {
-  const { failed } = account.conformance.path;
-  if (!failed) return incompletePath(account) ?? holds;
+function assertionsOutcome(report: ConformanceReport): CheckOutcome {
+  const { failed } = report.conformance.path;
+  if (!failed) return incompletePath(report) ?? holds;
   return {
     verdict: "violated",
     rule: "assertion",
-    reason: `${failed.failure.message} after ${placeName(failed.place)}`,
+    reason: `${failed.failure.message} after ${positionName(failed.place)}`,
   };
 }

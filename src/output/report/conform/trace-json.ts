@@ -5,19 +5,19 @@ import { type BlockedEvent, type Conformance, verdictOf } from "../../../conform
 import type { JsonResult } from "../verdict/json.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";
 import { invariantOutcome, logVerdict, searchLimits } from "./trace-checks.ts";
-import { type ConformanceAccount, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
+import { type ConformanceReport, itemName, neverTaken, takenByName, unmapped } from "./trace-lines.ts";
 
-export function conformanceJson(account: ConformanceAccount): JsonResult {
-  const { path, conformance } = account;
+export function conformanceJson(report: ConformanceReport): JsonResult {
+  const { path, conformance } = report;
   const { survey, fitted, result, damageCount, notLocal, advice, rejection, remedies, stop } = conformance;
-  const limits = searchLimits(account);
+  const limits = searchLimits(report);
   const { header } = survey;
   return {
     file: path,
     model: fitted.whole.name,
     config: "log",
-    params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, plain(shown)])),
-    verdict: logVerdict(account),
+    params: Object.fromEntries(fitted.whole.parameters.map(({ name, shown }) => [name, parameterValue(shown)])),
+    verdict: logVerdict(report),
     search: verdictOf(conformance),
     ...(conformance.path.broken
       ? { property: conformance.path.broken.property.name, line: conformance.path.broken.place?.via?.item?.line }
@@ -41,7 +41,7 @@ export function conformanceJson(account: ConformanceAccount): JsonResult {
     neverTaken: neverTaken(conformance),
     unmapped: unmapped(conformance),
     ...(advice ? { advice } : {}),
-    properties: properties(account),
+    properties: properties(report),
     ...(rejection
       ? {
           rejection: {
@@ -59,10 +59,10 @@ export function conformanceJson(account: ConformanceAccount): JsonResult {
   };
 }
 
-function properties(account: ConformanceAccount) {
-  return account.conformance.path.invariants.map((invariant) => {
+function properties(report: ConformanceReport) {
+  return report.conformance.path.invariants.map((invariant) => {
     const { property, states, work, ending } = invariant;
-    const { verdict } = invariantOutcome(account, invariant);
+    const { verdict } = invariantOutcome(report, invariant);
     const open = ending?.kind === "assumption ended" ? ending.kind : "unknown";
     return {
       name: property.name,
@@ -82,22 +82,22 @@ function blockedJson(
     node,
     line: item.line,
     what: itemName(item, node),
-    ...(source ? { source: place(source) } : {}),
+    ...(source ? { source: formatLocation(source) } : {}),
     ...(problem === undefined ? {} : { problem }),
     ...(nearest ? { nearest } : {}),
     refusals: refusals.map(({ reason, span, values, label }) => ({
       action: label.action.name,
       reason,
-      source: place(span),
+      source: formatLocation(span),
       values: values.map(({ text, value }) => ({ text, value: machine.show(value) })),
     })),
     differences: mismatches.map(({ differences }) => differences),
   };
 }
 
-const place = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
+const formatLocation = (span: Span): string => `${span.source.path}:${positionAt(span.source, span.start).line}`;
 
-function plain(shown: string): string | number | boolean {
+function parameterValue(shown: string): string | number | boolean {
   if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
   return shown === "True" ? true : shown === "False" ? false : shown;
 }

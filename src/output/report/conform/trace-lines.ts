@@ -8,13 +8,13 @@ import type {
   ConformancePhase,
   InvariantReport,
   Item,
-  LogPosition,
+  SearchNode,
   Stop,
   TraceMapping,
 } from "../../../conformance/logs/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
 
-export interface ConformanceAccount {
+export interface ConformanceReport {
   readonly path: string;
   readonly conformance: Conformance;
   readonly mapping: TraceMapping;
@@ -38,7 +38,7 @@ export const stopText = ({ limit, phase }: Stop, maxTime: number | undefined): s
 
 /** Describes a violation: `does not hold after line 40`. */
 export const violationText = ({ failure, place }: NonNullable<InvariantReport["ending"]>): string =>
-  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${placeName(place)}`;
+  `${failure ? `cannot be evaluated: ${failure.message}` : "does not hold"} after ${positionName(place)}`;
 
 /** Names an entry of the log: `event 30 of s1, on Vote`. */
 export function itemName(item: Item, node: string): string {
@@ -56,13 +56,13 @@ const namesText = (action: string | readonly string[] | null): string =>
   action === null ? "" : `, \`${[action].flat().join(", ")}\``;
 
 /** Names a position on the path: `line 40`, `the start`. */
-export function placeName(place: LogPosition | undefined): string {
+export function positionName(place: SearchNode | undefined): string {
   const item = place?.via?.item;
   if (item) return `line ${item.line}`;
   return place === undefined ? "the start" : "a silent step";
 }
 
-const environment = new Set<Action["kind"]>([
+const faultActionKinds = new Set<Action["kind"]>([
   "crash",
   "restart",
   "loss",
@@ -87,7 +87,7 @@ export function takenByName({ path, fitted }: Conformance): ReadonlyMap<string, 
 }
 
 /** The maximum number of characters shown of a guard. */
-const longestGuard = 40;
+const maxGuardLength = 40;
 
 /**
  * Lists the process actions that the log never exercises. Actions that share a name are counted separately, and
@@ -96,14 +96,14 @@ const longestGuard = 40;
 export function neverTaken(conformance: Conformance): readonly string[] {
   const { path, fitted } = conformance;
   const byName = takenByName(conformance);
-  const own = fitted.whole.actions.filter(({ kind }) => !environment.has(kind));
+  const own = fitted.whole.actions.filter(({ kind }) => !faultActionKinds.has(kind));
   const names = own.flatMap((action) => {
     if ((path.taken.get(action.id) ?? 0) > 0) return [];
     const name = actionName(action);
     if (byName.get(name) === 0) return [name];
     const guard = action.guard && spanText(action.guard.span).replace(/\s+/g, " ");
     if (guard === undefined) return [`${name} without a guard`];
-    return [`${name} when ${guard.length > longestGuard ? `${guard.slice(0, longestGuard - 1)}…` : guard}`];
+    return [`${name} when ${guard.length > maxGuardLength ? `${guard.slice(0, maxGuardLength - 1)}…` : guard}`];
   });
   return [...new Set(names)];
 }
@@ -115,7 +115,7 @@ export function unmapped({
   attempt,
 }: Conformance): readonly { readonly action: string; readonly count: number; readonly line: number }[] {
   const known = new Set(fitted.whole.actions.map(({ name }) => name));
-  const mapped = attempt.moves.around.matcher.mappedEvents();
+  const mapped = attempt.moves.context.matcher.mappedEvents();
   return [...survey.actions]
     .filter(([action]) => !known.has(action) && !mapped.has(action))
     .map(([action, { count, line }]) => ({ action, count, line }));

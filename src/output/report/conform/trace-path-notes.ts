@@ -4,16 +4,16 @@
  */
 import { count, plural } from "../text/numbers.ts";
 import { assertionsName, invariantOutcome, logChecks } from "./trace-checks.ts";
-import { type ConformanceAccount, placeName, stopText } from "./trace-lines.ts";
+import { type ConformanceReport, positionName, stopText } from "./trace-lines.ts";
 
 /** A number of evaluations that takes several seconds. Above it, a note suggests `--work`. */
-const muchWork = 50_000_000;
+const expensiveEvaluationCount = 50_000_000;
 /** The maximum number of unevaluated properties that are listed by name. */
 const maxNamed = 8;
 
 /** Notes on what holds along the path, and on what was not requested. */
-export function pathNotes(account: ConformanceAccount): readonly string[] {
-  const { path, fitted, result } = account.conformance;
+export function pathNotes(report: ConformanceReport): readonly string[] {
+  const { path, fitted, result } = report.conformance;
   const notes: string[] = [];
   const running = path.invariants.filter(({ ending }) => !ending);
   const whole = running.filter(({ states }) => states === path.states).length;
@@ -25,14 +25,14 @@ export function pathNotes(account: ConformanceAccount): readonly string[] {
   if (partly.length > 0 && path.isComplete) {
     const counts = partly.map(({ property, states }) => `${property.name} (${count(path.states - states)})`);
     notes.push(`not requested: states skipped by --work, out of ${count(path.states)}: ${counts.join(", ")}`);
-  } else if (path.cost > muchWork)
+  } else if (path.cost > expensiveEvaluationCount)
     notes.push(
       `the invariants took ${count(path.cost)} evaluations; use --work N to check only a sample of the states`,
     );
   for (const { property, ending } of path.invariants)
     if (ending?.kind === "assumption ended")
       notes.push(
-        `${property.name} is an assumption about faults that no longer holds after ${placeName(ending.place)}, so properties that rely on it may not hold from there on`,
+        `${property.name} is an assumption about faults that no longer holds after ${positionName(ending.place)}, so properties that rely on it may not hold from there on`,
       );
   if (result.verdict !== "accepted") return notes;
   const names = (isAboutHistory: boolean) =>
@@ -50,8 +50,8 @@ export function pathNotes(account: ConformanceAccount): readonly string[] {
 }
 
 /** Notes on how far a stopped check got, and on why each invariant that the headline does not cover is undecided. */
-export function undecidedNotes(account: ConformanceAccount): readonly string[] {
-  const { conformance, maxTime } = account;
+export function undecidedNotes(report: ConformanceReport): readonly string[] {
+  const { conformance, maxTime } = report;
   const { path, result, survey, stop } = conformance;
   const notes: string[] = [];
   if (stop && result.verdict !== "unknown") notes.push(stopText(stop, maxTime));
@@ -61,7 +61,7 @@ export function undecidedNotes(account: ConformanceAccount): readonly string[] {
     notes.push(`explained ${count(explained)} of ${plural(survey.events, "event")}, up to ${nodes.join(", ")}`);
   }
   for (const invariant of path.invariants) {
-    const outcome = invariantOutcome(account, invariant);
+    const outcome = invariantOutcome(report, invariant);
     if (invariant.ending && outcome.verdict === "undecided")
       notes.push(`undecided: ${invariant.property.name}: ${outcome.reason}`);
   }
@@ -72,7 +72,7 @@ export function undecidedNotes(account: ConformanceAccount): readonly string[] {
     const names = running.map(({ property }) => property.name).join(", ");
     notes.push(`undecided after ${plural(states, "state")} without a violation: ${names}`);
   }
-  const assertions = logChecks(account).find(({ name }) => name === assertionsName);
+  const assertions = logChecks(report).find(({ name }) => name === assertionsName);
   if (!stop && result.verdict === "accepted" && assertions?.verdict === "undecided")
     notes.push(`undecided: invariants and assertions: ${assertions.reason}`);
   return notes;

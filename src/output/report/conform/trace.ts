@@ -7,7 +7,7 @@
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import { showJson } from "../../../conformance/input/index.ts";
 import {
-  allVariablesTold,
+  allLoggedVariables,
   type BlockedEvent,
   type Conformance,
   isIgnored,
@@ -17,23 +17,23 @@ import {
   spanOfLine,
 } from "../../../conformance/logs/index.ts";
 import { verdictMark, verdictTone } from "../checks/conclusion.ts";
-import { excerpt, place as placeText } from "../text/diagnostics.ts";
+import { excerpt, formatLocation as placeText } from "../text/diagnostics.ts";
 import { count, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { pad, wrap } from "../text/width.ts";
 import { skippedLinesText } from "./skipped-lines.ts";
-import { logChecks, searchLimits, whyEmpty } from "./trace-checks.ts";
-import { type ConformanceAccount, itemName, neverTaken, placeName, unmapped, violationText } from "./trace-lines.ts";
+import { logChecks, searchLimits, vacuityReason } from "./trace-checks.ts";
+import { type ConformanceReport, itemName, neverTaken, positionName, unmapped, violationText } from "./trace-lines.ts";
 import { pathNotes, undecidedNotes } from "./trace-path-notes.ts";
 
-export function conformanceText(account: ConformanceAccount, paint: Paint, width: number): string {
-  const { conformance } = account;
+export function conformanceText(report: ConformanceReport, paint: Paint, width: number): string {
+  const { conformance } = report;
   return [
-    headline(account, paint),
-    ...brokenLines(account, paint, width),
-    ...(conformance.rejection ? rejectionLines(account, conformance.rejection, paint, width) : []),
-    ...noteLines(account).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
-    ...[...undecidedNotes(account), ...warningLines(conformance)].flatMap((note) =>
+    headline(report, paint),
+    ...violationLines(report, paint, width),
+    ...(conformance.rejection ? rejectionLines(report, conformance.rejection, paint, width) : []),
+    ...noteLines(report).flatMap((note) => wrap(note, width - 2).map((line) => paint.faint(`  ${line}`))),
+    ...[...undecidedNotes(report), ...warningLines(conformance)].flatMap((note) =>
       wrap(note, width - 2).map((line) => paint.warning(`  ${line}`)),
     ),
     ...(conformance.advice ? adviceLines(conformance, width) : []),
@@ -41,25 +41,25 @@ export function conformanceText(account: ConformanceAccount, paint: Paint, width
 }
 
 /** The wording of the result without layout, shared by the terminal and the web UI. */
-export function conformanceWords(account: ConformanceAccount) {
-  const { conformance } = account;
+export function conformanceContent(report: ConformanceReport) {
+  const { conformance } = report;
   const { rejection, remedies } = conformance;
   const [prefix] = rejection?.prefixes ?? [];
   return {
-    ...verdictOf(account),
-    tone: verdictTone(logChecks(account)),
-    undecided: undecidedNotes(account),
-    notes: [...noteLines(account), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
+    ...verdictOf(report),
+    tone: verdictTone(logChecks(report)),
+    undecided: undecidedNotes(report),
+    notes: [...noteLines(report), ...adviceLines(conformance, Number.POSITIVE_INFINITY).map((line) => line.trim())],
     warnings: warningLines(conformance),
-    broken: brokenOf(conformance),
+    broken: violationsOf(conformance),
     unfinished: rejection && unfinishedText(rejection),
-    explained: prefix && [extentOf(prefix, conformance), ...waiting(prefix)],
+    explained: prefix && [extentOf(prefix, conformance), ...waitingLines(prefix)],
     remedies: remedies.map(remedyText),
   };
 }
 
-function verdictOf(account: ConformanceAccount) {
-  const { path, conformance } = account;
+function verdictOf(report: ConformanceReport) {
+  const { path, conformance } = report;
   const { survey, result, fitted, damageCount, isContradictory } = conformance;
   const { name } = fitted.whole;
   const whole = damageCount > 0 && !isContradictory ? " in its readable part" : "";
@@ -68,21 +68,23 @@ function verdictOf(account: ConformanceAccount) {
     plural(result.places, "search node"),
     result.choices === 0 ? "no choices" : plural(result.choices, "choice"),
   ];
-  const said = (verdict: string) => ({ verdict, figures });
+  const withStatistics = (verdict: string) => ({ verdict, figures });
   if (result.verdict === "rejected" && whole !== "")
-    return said(`the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`);
-  if (result.verdict === "rejected") return said(`${path} does not conform to ${name}`);
-  if (isContradictory) return said(`${path} contradicts itself, so it does not conform to ${name}`);
+    return withStatistics(
+      `the readable part of ${path} does not conform to ${name}, possibly because of the unreadable lines`,
+    );
+  if (result.verdict === "rejected") return withStatistics(`${path} does not conform to ${name}`);
+  if (isContradictory) return withStatistics(`${path} contradicts itself, so it does not conform to ${name}`);
   const violation = violationsText(conformance);
   if (result.verdict === "unknown") {
-    const unknown = `conformance to ${name} is undecided: ${searchLimits(account).join("; ")}`;
-    return said(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
+    const unknown = `conformance to ${name} is undecided: ${searchLimits(report).join("; ")}`;
+    return withStatistics(violation ? `${path} ${violation}; ${unknown}` : `${path}: ${unknown}`);
   }
-  if (violation) return said(`${path} conforms to ${name}${whole}, but ${violation}`);
-  const empty = whyEmpty(account);
+  if (violation) return withStatistics(`${path} conforms to ${name}${whole}, but ${violation}`);
+  const empty = vacuityReason(report);
   if (empty) return { verdict: `${path} has nothing to check against ${name}: ${empty}`, figures: [] };
-  const isOpen = whole === "" && verdictTone(logChecks(account)) !== "good";
-  return said(`${path} conforms to ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
+  const isOpen = whole === "" && verdictTone(logChecks(report)) !== "good";
+  return withStatistics(`${path} conforms to ${name}${whole}${isOpen ? ", but not every check was decided" : ""}`);
 }
 
 function violationsText({ path }: Conformance): string | undefined {
@@ -91,14 +93,14 @@ function violationsText({ path }: Conformance): string | undefined {
   return all.length === 0 ? undefined : `violates ${all.length > 3 ? `${all.length} properties` : all.join(", ")}`;
 }
 
-function headline(account: ConformanceAccount, paint: Paint): string {
-  const { verdict, figures } = verdictOf(account);
-  const mark = verdictMark(logChecks(account), paint);
+function headline(report: ConformanceReport, paint: Paint): string {
+  const { verdict, figures } = verdictOf(report);
+  const mark = verdictMark(logChecks(report), paint);
   return `${mark} ${verdict}${figures.length === 0 ? "" : `    ${paint.faint(figures.join(", "))}`}`;
 }
 
 /** Lists the properties and the assertion that fail along the path, starting with the first violation. */
-function brokenOf({ path: { invariants, broken, failed } }: Conformance) {
+function violationsOf({ path: { invariants, broken, failed } }: Conformance) {
   const first = invariants.filter(({ property }) => property === broken?.property);
   const found = [...new Set([...first, ...invariants])].flatMap(({ property: { kind, name, span }, ending }) =>
     ending?.kind === "violated"
@@ -106,12 +108,12 @@ function brokenOf({ path: { invariants, broken, failed } }: Conformance) {
       : [],
   );
   if (failed)
-    found.push({ what: failed.failure.message, how: `after ${placeName(failed.place)}`, span: failed.failure.span });
+    found.push({ what: failed.failure.message, how: `after ${positionName(failed.place)}`, span: failed.failure.span });
   return found;
 }
 
-const brokenLines = ({ conformance }: ConformanceAccount, paint: Paint, width: number): readonly string[] =>
-  brokenOf(conformance).flatMap(({ what, how, span }) => [
+const violationLines = ({ conformance }: ConformanceReport, paint: Paint, width: number): readonly string[] =>
+  violationsOf(conformance).flatMap(({ what, how, span }) => [
     "",
     `  ${paint.bad(what)} ${how}`,
     ...excerpt(span, paint, width, paint.bad),
@@ -126,12 +128,12 @@ const remedyText = ({ words, accepted, explained }: Remedy): string =>
   `If ${words}, ${accepted ? "the whole log is accepted" : `${plural(explained, "event")} can be explained`}.`;
 
 function rejectionLines(
-  account: ConformanceAccount,
+  report: ConformanceReport,
   rejection: Rejection,
   paint: Paint,
   width: number,
 ): readonly string[] {
-  const { conformance } = account;
+  const { conformance } = report;
   const { remedies } = conformance;
   const { machine } = conformance.attempt;
   const lines: string[] = [];
@@ -144,9 +146,11 @@ function rejectionLines(
       `  ${at === 0 ? "explained" : "another path explains"} ${extentOf(prefix, conformance)}; cannot explain:`,
     );
     const shown = at === 0 ? prefix.blocked : prefix.blocked.slice(0, 1);
-    for (const blocked of shown) lines.push(...blockedLines(account.path, blocked, machine, paint, width));
+    for (const blocked of shown) lines.push(...blockedLines(report.path, blocked, machine, paint, width));
     if (at === 0)
-      lines.push(...waiting(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))));
+      lines.push(
+        ...waitingLines(prefix).flatMap((text) => wrap(text, width - 2).map((line) => paint.faint(`  ${line}`))),
+      );
   }
   if (remedies.length > 0) lines.push("");
   for (const remedy of remedies) lines.push(...wrap(remedyText(remedy), width - 2).map((line) => `  ${line}`));
@@ -155,7 +159,7 @@ function rejectionLines(
 }
 
 /** Returns one line for each node that others are waiting for: `r1 and r2 wait for coordinator`. */
-function waiting({ held }: Prefix): readonly string[] {
+function waitingLines({ held }: Prefix): readonly string[] {
   return [...new Set(held.map(({ by }) => by))].map((by) => {
     const nodes = held.filter((one) => one.by === by).map(({ node }) => node);
     return `${nodes.length === 1 ? nodes[0] : `${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`} ${nodes.length === 1 ? "waits" : "wait"} for ${by}`;
@@ -171,8 +175,9 @@ function blockedLines(
 ): readonly string[] {
   const where = source ? `    ${paint.faint(placeText(source))}` : "";
   const lines = [`  ${paint.strong(`${path}:${item.line}`)} ${itemName(item, node)}${where}`];
-  const told = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
-  if (told) lines.push(...excerpt(spanOfLine(path, item.line, showJson(told)), paint, width, paint.faint).slice(0, 1));
+  const entry = item.kind === "event" ? item.event : item.kind === "fault" ? item.fault : undefined;
+  if (entry)
+    lines.push(...excerpt(spanOfLine(path, item.line, showJson(entry)), paint, width, paint.faint).slice(0, 1));
   return [...lines, ...reasonLines({ problem, nearest, refusals, mismatches }, machine, width)];
 }
 
@@ -183,20 +188,20 @@ export function reasonLines(
   width: number,
 ): readonly string[] {
   const lines: string[] = [];
-  const say = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
-  if (problem !== undefined) say(problem);
+  const addLines = (text: string) => lines.push(...wrap(text, width - 4).map((line) => `    ${line}`));
+  if (problem !== undefined) addLines(problem);
   if (nearest) {
-    say(`The model has no ${nearest.logged}. Closest matches:`);
-    for (const text of nearest.model) say(`  ${text}`);
+    addLines(`The model has no ${nearest.logged}. Closest matches:`);
+    for (const text of nearest.model) addLines(`  ${text}`);
   }
   for (const { label, reason, span, values } of refusals) {
     const who = label.self === undefined ? label.action.name : `${label.self}: ${label.action.name}`;
     const parameters = label.parameters.map(({ value }) => machine.show(value)).join(", ");
-    say(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
-    for (const { text, value } of values) say(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
+    addLines(`${who}${parameters === "" ? "" : `(${parameters})`} is not enabled: ${reason}    ${placeText(span)}`);
+    for (const { text, value } of values) addLines(`  ${text.replace(/\s+/g, " ")} = ${machine.show(value)}`);
   }
   for (const { differences } of mismatches) {
-    say(
+    addLines(
       mismatches.length > 1
         ? "The model can take a similar step, but the values differ:"
         : "The model can take this step, but the values differ:",
@@ -212,18 +217,18 @@ export function reasonLines(
 }
 
 /** Notes on the scope of the verdict and the assumptions behind it. */
-function noteLines(account: ConformanceAccount): readonly string[] {
-  const { conformance, mapping } = account;
+function noteLines(report: ConformanceReport): readonly string[] {
+  const { conformance, mapping } = report;
   const { fitted, survey, notLocal, result, stop } = conformance;
   const skipped = skippedLinesText(survey.input);
   const notes = [...(skipped ? [skipped] : []), ...survey.notes];
   if (result.verdict === "unknown" && (!stop || (stop.phase === "search" && result.choices > 0)))
-    notes.push(...moreToLog(conformance));
+    notes.push(...loggingSuggestions(conformance));
   if (fitted.lifted.length > 0)
     notes.push(
       `bounds raised to fit this log: ${fitted.lifted.map(({ name, from, to }) => `${name} ${from} → ${to}`).join(", ")}`,
     );
-  notes.push(...pathNotes(account));
+  notes.push(...pathNotes(report));
   if (notLocal !== undefined && !survey.header.order.includes("lines"))
     notes.push(`all event orders were searched, because ${notLocal}`);
   const never = neverTaken(conformance);
@@ -246,12 +251,12 @@ function noteLines(account: ConformanceAccount): readonly string[] {
 }
 
 /** For a search that did not finish, suggests what else to log, most useful first. */
-function moreToLog({ survey }: Conformance): readonly string[] {
+function loggingSuggestions({ survey }: Conformance): readonly string[] {
   const { order, logged } = survey.header;
   const missing = [
     ...(order.length === 0 ? ["the order of events across nodes (vector clocks or timestamps)"] : []),
     ...(logged.msg ? [] : ["the messages that each event receives and sends"]),
-    ...(allVariablesTold(survey.header).size > 0 ? [] : ["a variable (--advise suggests the best one)"]),
+    ...(allLoggedVariables(survey.header).size > 0 ? [] : ["a variable (--advise suggests the best one)"]),
   ];
   return missing.length === 0 ? [] : [`the search would be smaller if the log included ${missing.join("; or ")}`];
 }
@@ -276,20 +281,20 @@ function warningLines(conformance: Conformance): readonly string[] {
 
 function adviceLines({ advice, survey }: Conformance, width: number): readonly string[] {
   if (!advice) return [];
-  const say = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
+  const addLines = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`);
   if (advice.ambiguous === 0)
-    return say("advice: each event has exactly one explanation; logging more would not shrink the search");
+    return addLines("advice: each event has exactly one explanation; logging more would not shrink the search");
   const [best] = advice.variables;
   const of = `${plural(advice.ambiguous, "ambiguous event")} with ${plural(advice.others, "extra explanation")}`;
   const lines: string[] = [];
   if (best)
     lines.push(
-      ...say(
+      ...addLines(
         `advice: log \`${best.name}\`: there ${advice.ambiguous === 1 ? "is" : "are"} ${of}, and its values would rule out ${count(best.excludes)}`,
       ),
     );
-  else lines.push(...say(`advice: no variable would help to resolve the ${of}`));
+  else lines.push(...addLines(`advice: no variable would help to resolve the ${of}`));
   if (advice.message > (best?.excludes ?? 0) && !survey.header.logged.msg)
-    lines.push(...say(`logging the received messages would rule out ${count(advice.message)}`));
+    lines.push(...addLines(`logging the received messages would rule out ${count(advice.message)}`));
   return lines;
 }

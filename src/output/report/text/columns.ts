@@ -1,7 +1,7 @@
 /** Lays out tables of statistics, with names on the left and numbers right-aligned under their headings. */
 import { crop, displayWidth, pad } from "./width.ts";
 
-export interface FigureRow {
+export interface StatisticsRow {
   readonly cells: readonly string[];
   readonly paint?: (text: string) => string;
 }
@@ -9,7 +9,7 @@ export interface FigureRow {
 const gap = "  ";
 
 /** Returns lines of at most `width` columns. The first column is truncated if necessary. */
-export function figureTable(rows: readonly FigureRow[], width: number, indent: string): readonly string[] {
+export function statisticsTable(rows: readonly StatisticsRow[], width: number, indent: string): readonly string[] {
   const columns = Math.max(0, ...rows.map(({ cells }) => cells.length));
   const widths = Array.from({ length: columns }, (_none, column) =>
     Math.max(0, ...rows.map(({ cells }) => displayWidth(cells[column] ?? ""))),

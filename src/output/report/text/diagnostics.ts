@@ -11,7 +11,7 @@ import { crop, displayWidth, wrap } from "./width.ts";
 export type Severity = "error" | "warning";
 
 /** Formats the start of a span as `path:line:column`. */
-export function place(span: Span): string {
+export function formatLocation(span: Span): string {
   const { line, column } = positionAt(span.source, span.start);
   return span.source.path === commandLinePath ? commandLinePath : `${span.source.path}:${line}:${column}`;
 }
@@ -24,7 +24,7 @@ export function diagnosticText(
   severity: Severity = "error",
 ): string {
   const color = severity === "error" ? paint.bad : paint.warning;
-  const where = diagnostic.span ? `${place(diagnostic.span)} ` : "";
+  const where = diagnostic.span ? `${formatLocation(diagnostic.span)} ` : "";
   const lines = [`${paint.strong(where)}${color(`${severity}[${diagnostic.rule}]`)} ${printable(diagnostic.message)}`];
   if (diagnostic.span) lines.push(...excerpt(diagnostic.span, paint, width, color));
   for (const [word, text] of [
@@ -39,7 +39,7 @@ export function diagnosticText(
     );
   }
   for (const related of diagnostic.related ?? []) {
-    lines.push(`  ${paint.faint(`${place(related.span)}:`)} ${printable(related.message)}`);
+    lines.push(`  ${paint.faint(`${formatLocation(related.span)}:`)} ${printable(related.message)}`);
     lines.push(...excerpt(related.span, paint, width, paint.faint));
   }
   return lines.join("\n");
@@ -52,17 +52,17 @@ export function diagnosticText(
 export function excerpt(span: Span, paint: Paint, width: number, color: (text: string) => string): readonly string[] {
   const { line, column } = positionAt(span.source, span.start);
   const number = span.source.path === commandLinePath ? "" : String(line);
-  const room = Math.max(24, width - number.length - 5);
+  const available = Math.max(24, width - number.length - 5);
   const whole = lineText(span.source, line);
   const from = Math.min(column - 1, whole.length);
   const to = Math.max(from, Math.min(whole.length, from + (span.end - span.start)));
-  const start = windowStart(printable(whole), from, room);
+  const start = windowStart(printable(whole), from, available);
   const cut = start > 0 ? "…" : "";
   const before = cut + printable(whole.slice(start, from));
-  const shown = crop(cut + printable(whole.slice(start, start + 4 * room)), room);
-  const markWidth = displayWidth(whole.slice(from, Math.min(to, from + 2 * room)));
+  const shown = crop(cut + printable(whole.slice(start, start + 4 * available)), available);
+  const markWidth = displayWidth(whole.slice(from, Math.min(to, from + 2 * available)));
   const offset = displayWidth(before);
-  const mark = "^".repeat(Math.max(1, Math.min(markWidth, room - offset)));
+  const mark = "^".repeat(Math.max(1, Math.min(markWidth, available - offset)));
   const gutter = number === "" ? "  " : `  ${number} │ `;
   return [
     `${paint.faint(gutter)}${shown.trimEnd()}`,
@@ -74,9 +74,9 @@ export function excerpt(span: Span, paint: Paint, width: number, color: (text: s
  * Returns the offset at which to start showing `line`: 0 if `at` is close enough to the start, otherwise as far before
  * `at` as fits.
  */
-function windowStart(line: string, at: number, room: number): number {
-  const behind = displayWidth(line.slice(at, at + room));
-  let left = Math.max(Math.floor(room / 4), room - behind) - 1;
+function windowStart(line: string, at: number, available: number): number {
+  const behind = displayWidth(line.slice(at, at + available));
+  let left = Math.max(Math.floor(available / 4), available - behind) - 1;
   let start = at;
   while (start > 0) {
     const low = line.charCodeAt(start - 1);

@@ -5,9 +5,9 @@
  */
 
 /** Characters that can move a terminal's cursor, change its colours or reorder text. */
-const hidden = String.raw`\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029`;
-const unprintable = new RegExp(String.raw`[${hidden}\ufffd]`, "gu");
-const unprintableButLines = new RegExp(String.raw`(?![\n\t])[${hidden}]`, "gu");
+const controlCharacters = String.raw`\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029`;
+const unprintable = new RegExp(String.raw`[${controlCharacters}\ufffd]`, "gu");
+const unprintableButLines = new RegExp(String.raw`(?![\n\t])[${controlCharacters}]`, "gu");
 
 /** Escapes text for one terminal line: a tab becomes a space, and any other unprintable character becomes `·`. */
 export const printable = (text: string): string => text.replace(/\t/g, " ").replace(unprintable, "·");
@@ -22,7 +22,7 @@ const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", 
  * them.
  */
 export const escapeMarkup = (text: string): string =>
-  text.replace(/[&<>"]/g, (sign) => entities[sign] ?? sign).replace(unprintableButLines, "�");
+  text.replace(/[&<>"]/g, (character) => entities[character] ?? character).replace(unprintableButLines, "�");
 
 /**
  * Escapes text for XML 1.0 (§2.2, §2.4, §3.3.3). In attributes, line breaks are escaped too, because parsers would turn
@@ -30,13 +30,16 @@ export const escapeMarkup = (text: string): string =>
  */
 export const escapeXml = (text: string, isContent = false): string =>
   text
-    .replace(new RegExp(String.raw`(?![\t\n\r])[${hidden}]|[\ufffe\uffff]`, "gu"), "\ufffd")
-    .replace(isContent ? /[&<>]/g : /[&<>"]/g, (sign) => entities[sign] ?? sign)
-    .replace(isContent ? /\r/g : /[\t\n\r]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+    .replace(new RegExp(String.raw`(?![\t\n\r])[${controlCharacters}]|[\ufffe\uffff]`, "gu"), "\ufffd")
+    .replace(isContent ? /[&<>]/g : /[&<>"]/g, (character) => entities[character] ?? character)
+    .replace(isContent ? /\r/g : /[\t\n\r]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** Escapes text for a Markdown line or table cell. Character references are never interpreted as Markdown or HTML. */
 export const escapeMarkdown = (text: string): string =>
-  printable(text).replace(/&(?=[#\w])|[<>"[\]|`*_~\\]/g, (sign) => entities[sign] ?? `&#${sign.charCodeAt(0)};`);
+  printable(text).replace(
+    /&(?=[#\w])|[<>"[\]|`*_~\\]/g,
+    (character) => entities[character] ?? `&#${character.charCodeAt(0)};`,
+  );
 
 /** Encodes a file path as a link target, so that it cannot contain a scheme, end the link or inject HTML. */
 export const linkTo = (path: string): string =>
@@ -46,7 +49,7 @@ export const linkTo = (path: string): string =>
     .map((part) =>
       encodeURIComponent(part.replace(/\p{Cs}/gu, "\ufffd")).replace(
         /[!'()*]/g,
-        (sign) => `%${sign.charCodeAt(0).toString(16)}`,
+        (character) => `%${character.charCodeAt(0).toString(16)}`,
       ),
     )
     .join("/");
@@ -57,6 +60,6 @@ export const linkTo = (path: string): string =>
  */
 export const jsonText = (value: unknown, indent?: number): string =>
   JSON.stringify(value, undefined, indent).replace(
-    new RegExp(String.raw`(?!\n)[${hidden}]`, "gu"),
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
+    new RegExp(String.raw`(?!\n)[${controlCharacters}]`, "gu"),
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );

@@ -22,15 +22,18 @@ export interface Paint {
  * A placeholder for the escape character in our own colour codes, replaced on output. It is random for each run, so
  * that external text cannot contain it.
  */
-const own = `\ufdd0${Math.random().toString(36).slice(2)}\ufdd1`;
-const escapeSign = "\u001b";
+const escapePlaceholder = `\ufdd0${Math.random().toString(36).slice(2)}\ufdd1`;
+const escapeCharacter = "\u001b";
 /** Erases the line that the cursor is on. */
-export const eraseLine = `${own}\ufdd2`;
+export const eraseLine = `${escapePlaceholder}\ufdd2`;
 
 export function createPaint(color: boolean): Paint {
   const chalk = new Chalk({ level: color ? 1 : 0 });
   const paint = (style: (text: string) => string) => (text: string) =>
-    style(printable(text).replaceAll(own, escapeSign)).replaceAll(escapeSign, own);
+    style(printable(text).replaceAll(escapePlaceholder, escapeCharacter)).replaceAll(
+      escapeCharacter,
+      escapePlaceholder,
+    );
   return {
     good: paint(chalk.green),
     bad: paint(chalk.red),
@@ -42,14 +45,16 @@ export function createPaint(color: boolean): Paint {
 }
 
 /** The terminal sequence that `guardOutput` writes for `eraseLine`. */
-export const guardedEraseLine = `\r${escapeSign}[2K`;
+export const guardedEraseLine = `\r${escapeCharacter}[2K`;
 
 /**
  * Wraps an output so that our own colour codes pass through and all other terminal control characters are neutralized.
  */
 export const guardOutput = (output: Output): Output => ({
   write: (text) =>
-    output.write(printableLines(text).replaceAll(eraseLine, guardedEraseLine).replaceAll(own, escapeSign)),
+    output.write(
+      printableLines(text).replaceAll(eraseLine, guardedEraseLine).replaceAll(escapePlaceholder, escapeCharacter),
+    ),
   isTerminal: output.isTerminal,
   get columns() {
     return output.columns;

@@ -19,20 +19,20 @@ const gap = 2;
 const separator = " · ";
 
 /** Chooses column widths so that a line fits in `available` columns, if possible. */
-export function columnWidths(lines: readonly Line[], room: number): readonly number[] {
+export function columnWidths(lines: readonly Line[], available: number): readonly number[] {
   const count = Math.max(0, ...lines.map((line) => line.length));
   const natural = Array.from({ length: count }, (_, column) =>
     Math.max(0, ...lines.map((line) => naturalWidth(line[column]))),
   );
-  const least = Array.from({ length: count }, (_, column) =>
+  const minimum = Array.from({ length: count }, (_, column) =>
     Math.min(natural[column] ?? 0, Math.max(10, ...lines.map((line) => longestWord(line[column])))),
   );
   const widths = [...natural];
   const total = () => widths.reduce((sum, width) => sum + width, 0) + gap * (count - 1);
-  while (total() > room) {
+  while (total() > available) {
     let widest = -1;
     for (const [column, width] of widths.entries()) {
-      if (width > Math.min(least[column] ?? 0, 24) && (widest < 0 || width > (widths[widest] ?? 0))) widest = column;
+      if (width > Math.min(minimum[column] ?? 0, 24) && (widest < 0 || width > (widths[widest] ?? 0))) widest = column;
     }
     if (widest < 0) break;
     widths[widest] = (widths[widest] ?? 0) - 1;
@@ -80,8 +80,8 @@ export function fill(cell: Cell, width: number): readonly string[] {
 }
 
 /** Renders a table, with `indent` before each line. */
-export function table(lines: readonly Line[], room: number, indent: string): readonly string[] {
-  const widths = columnWidths(lines, room - displayWidth(indent));
+export function table(lines: readonly Line[], available: number, indent: string): readonly string[] {
+  const widths = columnWidths(lines, available - displayWidth(indent));
   return lines.flatMap((line) => rowLines(line, widths).map((text) => (text === "" ? "" : indent + text)));
 }
 

@@ -1,7 +1,7 @@
 /** Layout options for a counterexample report. */
 import type { Paint } from "../text/paint.ts";
 
-export interface CardOptions {
+export interface CounterexampleOptions {
   readonly width: number;
   readonly paint: Paint;
   /** `full` prints the whole state after each step. `first` and `last` select the steps to show. */

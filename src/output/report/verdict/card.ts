@@ -3,33 +3,43 @@
  * is a violation, and the command to reproduce it. The report fits in 80 columns, and uses more if available.
  */
 import type { Span } from "../../../base/source/index.ts";
-import type { Account, BlockedAction, Row, Snapshot, Story } from "../../../checker/counterexample/index.ts";
-import { excerpt, place } from "../text/diagnostics.ts";
+import type {
+  BlockedAction,
+  Explanation,
+  FormattedTrace,
+  Row,
+  Snapshot,
+} from "../../../checker/counterexample/index.ts";
+import { excerpt, formatLocation } from "../text/diagnostics.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Cell, columnWidths, type Line, labelled, rowLines, table } from "../text/table.ts";
 import { displayWidth, wrap } from "../text/width.ts";
-import type { CardOptions } from "./card-options.ts";
+import type { CounterexampleOptions } from "./card-options.ts";
 import { extentText, lineName, type Remark, remarksOf } from "./remarks.ts";
 
-export function card(account: Account, options: CardOptions): string {
+export function formatCounterexample(explanation: Explanation, options: CounterexampleOptions): string {
   const { paint, width } = options;
-  const lines: string[] = [...heading(account, options)];
-  for (const citation of account.cites)
+  const lines: string[] = [...heading(explanation, options)];
+  for (const citation of explanation.cites)
     lines.push(...labelled("cites", citation.texts.join(" · "), width, paint.faint));
-  if (account.story) lines.push(...steps(account.story, options), ...ending(account.story.final, options));
-  if (account.blocked.length > 0) lines.push(...blocked(account.blocked, options));
-  lines.push(...remarksOf(account, options.path).flatMap((remark) => remarkLines(remark, options)));
+  if (explanation.formattedTrace)
+    lines.push(
+      ...stepLines(explanation.formattedTrace, options),
+      ...finalStateLines(explanation.formattedTrace.final, options),
+    );
+  if (explanation.blocked.length > 0) lines.push(...blockedLines(explanation.blocked, options));
+  lines.push(...remarksOf(explanation, options.path).flatMap((remark) => remarkLines(remark, options)));
   // Never wrap the command, so that it can be pasted.
   if (options.again) lines.push(...labelled("again", options.again, Number.POSITIVE_INFINITY, paint.faint));
   return lines.join("\n");
 }
 
-function heading(account: Account, { paint, width, shortest, path }: CardOptions): readonly string[] {
-  const extent = account.steps === undefined ? [] : [extentText(account, shortest)];
-  const where = [account.span === undefined ? path : shortPlace(account.span)];
-  const title = `${account.isGood ? "✓" : "✗"} ${account.title}`;
-  const paintTitle = account.isGood ? paint.good : paint.bad;
+function heading(explanation: Explanation, { paint, width, shortest, path }: CounterexampleOptions): readonly string[] {
+  const extent = explanation.steps === undefined ? [] : [extentText(explanation, shortest)];
+  const where = [explanation.span === undefined ? path : shortLocation(explanation.span)];
+  const title = `${explanation.isWitness ? "✓" : "✗"} ${explanation.title}`;
+  const paintTitle = explanation.isWitness ? paint.good : paint.bad;
   const parts = [title, ...extent, ...where];
   const color = (part: string, index: number) => (index === 0 ? paintTitle(part) : paint.faint(part));
   if (displayWidth(parts.join("    ")) <= width) return [parts.map(color).join("    ")];
@@ -39,12 +49,12 @@ function heading(account: Account, { paint, width, shortest, path }: CardOptions
   ];
 }
 
-const shortPlace = (span: Span) => place(span).replace(/:\d+$/, "");
+const shortLocation = (span: Span) => formatLocation(span).replace(/:\d+$/, "");
 
 /**
  * Renders the table of steps. On narrow terminals, long messages go under the changes instead of in their own column.
  */
-function steps(story: Story, options: CardOptions): readonly string[] {
+function stepLines(story: FormattedTrace, options: CounterexampleOptions): readonly string[] {
   const { paint, width, trace } = options;
   if (story.rows.length === 0) return [`  ${paint.faint("the initial state")}`];
   const withMessages = story.rows.some((row) => row.messages.length > 0);
@@ -53,15 +63,15 @@ function steps(story: Story, options: CardOptions): readonly string[] {
     ...story.rows.flatMap((row) => row.messages.map((message) => displayWidth(message.text))),
   );
   const withHistory = story.rows.some((row) => row.history?.length);
-  const beside = withMessages && (withHistory ? width >= 140 : width >= 110 || longest <= 26);
+  const hasMessageColumn = withMessages && (withHistory ? width >= 140 : width >= 110 || longest <= 26);
   const faint = (text: string): Cell => ({ pieces: [text], paint: paint.faint });
   const header: Line = [
     faint("#"),
     faint("process"),
     faint("action"),
     ...(withHistory ? [faint("history")] : []),
-    faint(beside || !withMessages ? "what changed" : "what changed, messages"),
-    ...(beside ? [faint("messages")] : []),
+    faint(hasMessageColumn || !withMessages ? "what changed" : "what changed, messages"),
+    ...(hasMessageColumn ? [faint("messages")] : []),
   ];
   const line = (row: Row): Line => {
     const changes = row.changes.length === 0 && row.messages.length === 0 ? ["–"] : row.changes;
@@ -72,7 +82,7 @@ function steps(story: Story, options: CardOptions): readonly string[] {
       { pieces: [row.action], paint: paint.strong, maxWidth: width < 110 ? narrowLabelWidth(row.action) : 60 },
       ...(withHistory ? [{ pieces: row.history ?? [], stacked: true, maxWidth: width < 110 ? 20 : 40 }] : []),
     ];
-    return beside
+    return hasMessageColumn
       ? [...start, { pieces: changes }, { pieces: messages, stacked: true, paint: paint.message }]
       : [...start, { pieces: changes }];
   };
@@ -80,10 +90,10 @@ function steps(story: Story, options: CardOptions): readonly string[] {
     (row) => row.number >= (trace.first ?? 0) && row.number <= (trace.last ?? Number.POSITIVE_INFINITY),
   );
   const lines = shown.map(line);
-  const room = width - 2;
+  const available = width - 2;
   // Messages that go under the changes count towards the width of that column.
-  const measured = beside ? lines : lines.map((cells, index) => stackedWidth(cells, shown[index]));
-  const widths = columnWidths([header, ...measured], room);
+  const measured = hasMessageColumn ? lines : lines.map((cells, index) => stackedWidth(cells, shown[index]));
+  const widths = columnWidths([header, ...measured], available);
   const last = widths.length - 1;
   const texts: string[] = rowLines(header, widths).map((text) => `  ${text}`);
   const skipped = (rows: number) => (rows > 0 ? [`  ${paint.faint(`… ${plural(rows, "step")} not shown`)}`] : []);
@@ -95,10 +105,10 @@ function steps(story: Story, options: CardOptions): readonly string[] {
   shown.forEach((row, index) => {
     const cells = lines[index] ?? [];
     const own =
-      row.changes.length === 0 && row.messages.length > 0 && !beside
+      row.changes.length === 0 && row.messages.length > 0 && !hasMessageColumn
         ? []
         : rowLines(cells, widths).map((text) => `  ${text}`);
-    const messages = beside
+    const messages = hasMessageColumn
       ? []
       : row.messages.flatMap((message) => wrap(message.text, Math.max(20, width - offset), "  "));
     if (own.length === 0) {
@@ -129,14 +139,14 @@ function stackedWidth(cells: Line, row: Row | undefined): Line {
 }
 
 /** Renders the final state, including in-flight messages. */
-function ending(state: Snapshot, options: CardOptions): readonly string[] {
+function finalStateLines(state: Snapshot, options: CounterexampleOptions): readonly string[] {
   const lines = stateLines(state, options, 9);
   const first = lines[0];
   if (first === undefined) return [];
   return [`  ${options.paint.faint("end".padEnd(7))}${first.slice(9)}`, ...lines.slice(1)];
 }
 
-function stateLines(state: Snapshot, { width, paint }: CardOptions, indent: number): readonly string[] {
+function stateLines(state: Snapshot, { width, paint }: CounterexampleOptions, indent: number): readonly string[] {
   const groups = state.groups.map(
     (group): Line => [{ pieces: [group.owner === "" ? "model" : group.owner] }, { pieces: group.values }],
   );
@@ -145,9 +155,9 @@ function stateLines(state: Snapshot, { width, paint }: CardOptions, indent: numb
   return table([...groups, ...flight], width, " ".repeat(indent));
 }
 
-function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly string[] {
+function remarkLines(remark: Remark, { width, paint }: CounterexampleOptions): readonly string[] {
   const { label, text, aside, style, quoted, values = [], states = [] } = remark;
-  const said = (name: string, words: string) => labelled(name, words, width, paint[style]);
+  const labelledLines = (name: string, words: string) => labelled(name, words, width, paint[style]);
   const whole = aside === undefined ? text : `${text}   ${aside}`;
   const indent = " ".repeat(9);
   const rows = states.map(
@@ -155,7 +165,9 @@ function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly st
   );
   return [
     // If the aside does not fit next to the formula, put it on its own line, so that a location is never split.
-    ...(aside && displayWidth(whole) > width - 9 ? [...said(label, text), ...said("", aside)] : said(label, whole)),
+    ...(aside && displayWidth(whole) > width - 9
+      ? [...labelledLines(label, text), ...labelledLines("", aside)]
+      : labelledLines(label, whole)),
     ...(quoted ? excerpt(quoted, paint, width - 7, paint.bad).map((line) => `       ${line}`) : []),
     ...(values.length > 0 ? table([[{ pieces: values }]], width, indent) : []),
     ...(rows.length > 0 ? table(rows, width, indent) : []),
@@ -163,7 +175,10 @@ function remarkLines(remark: Remark, { width, paint }: CardOptions): readonly st
 }
 
 /** Renders each action with the condition that blocks it, in declaration order. */
-function blocked(actions: readonly BlockedAction[], { width, paint, path }: CardOptions): readonly string[] {
+function blockedLines(
+  actions: readonly BlockedAction[],
+  { width, paint, path }: CounterexampleOptions,
+): readonly string[] {
   const rows = actions.map((item): Line => {
     const where = lineName(item.span, path);
     return [

@@ -4,8 +4,8 @@
  * properties, deadlock and model errors.
  */
 
-import { type Job, type JobResult, looksFor } from "../../../checker/checker/index.ts";
-import { account, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
+import { checksProperty, type Job, type JobResult } from "../../../checker/checker/index.ts";
+import { explainFinding, type Finding, type RunResult, type Verdict } from "../../../checker/counterexample/index.ts";
 import {
   type Checked,
   type CheckOutcome,
@@ -16,8 +16,8 @@ import {
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
-import { card } from "./card.ts";
-import type { CardOptions } from "./card-options.ts";
+import { formatCounterexample } from "./card.ts";
+import type { CounterexampleOptions } from "./card-options.ts";
 import { type ExpectationText, expectationText } from "./expectation.ts";
 import { limitTexts } from "./verdict-line.ts";
 
@@ -27,7 +27,7 @@ export interface CheckListOptions {
   /** Whether warnings count as violations. */
   readonly strict?: boolean;
   /** How much of a counterexample the details show. */
-  readonly trace?: CardOptions["trace"];
+  readonly trace?: CounterexampleOptions["trace"];
 }
 
 export function checksOfResult(result: JobResult, options: CheckListOptions = {}): readonly Checked[] {
@@ -95,7 +95,7 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
     details: detailsOf([finding], result, options),
     verdict: "violated",
     rule: ruleOf(finding),
-    reason: account(finding, result.machine).title,
+    reason: explainFinding(finding, result.machine).title,
     // An invariant is a safety property even if it was decided by the liveness check.
     exit:
       ruleOf(finding) === "liveness" && finding.kind !== "deadlock" && finding.property?.kind === "invariant"
@@ -105,8 +105,10 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
   const results = new Map(verdict.properties.map(({ name, verdict: found }) => [name, found]));
   const properties = [...job.model.properties, ...job.model.behaviours.properties].flatMap(
     ({ name, kind, span }): readonly Checked[] => {
-      const own = findings.filter((item) => item.kind !== "error" && "property" in item && item.property.name === name);
-      if (own.length > 0) return own.map((finding) => violated(`${kind} ${name}`, finding, span));
+      const matching = findings.filter(
+        (item) => item.kind !== "error" && "property" in item && item.property.name === name,
+      );
+      if (matching.length > 0) return matching.map((finding) => violated(`${kind} ${name}`, finding, span));
       const subject = { ...subjectOf(result, `${kind} ${name}`), place: span };
       return [{ ...subject, ...(results.get(name) === "holds" ? holds : undecided(verdict)) }];
     },
@@ -122,14 +124,16 @@ export function checksOfVerdict(result: JobResult, options: CheckListOptions = {
     (limit === "bounds" || limit === "formula") && properties.some((one) => one.verdict === "undecided");
   const isExplored = (limit === undefined || isOfProperty) && (findings.length === 0 || options.continue === true);
   const absenceOf = (kind: "deadlock" | "error", name: string): readonly Checked[] => {
-    const own = findings.filter((finding) => finding.kind === kind);
-    if (own.length === 0) return [{ ...subjectOf(result, name), ...(isExplored ? holds : undecided(verdict)) }];
-    return own.map((finding) => violated(name, finding, finding.kind === "error" ? finding.failure.span : undefined));
+    const matching = findings.filter((finding) => finding.kind === kind);
+    if (matching.length === 0) return [{ ...subjectOf(result, name), ...(isExplored ? holds : undecided(verdict)) }];
+    return matching.map((finding) =>
+      violated(name, finding, finding.kind === "error" ? finding.failure.span : undefined),
+    );
   };
   return [
     ...properties,
     ...builtIn,
-    ...(looksFor("deadlock", job) ? absenceOf("deadlock", "no deadlock") : []),
+    ...(checksProperty("deadlock", job) ? absenceOf("deadlock", "no deadlock") : []),
     ...absenceOf("error", "no model error"),
   ];
 }
@@ -140,11 +144,15 @@ const holds: CheckOutcome = { verdict: "holds" };
 export function checksAfterSearch(result: JobResult, { strict }: CheckListOptions): readonly Checked[] {
   const { job, runs, warnings, unfinished } = result;
   const scenarios = runs.map((run) => checkOfScenario(job, run));
-  const open = unfinished
+  const undecidedTasks = unfinished
     .filter(({ task }) => task !== "warnings" || strict)
     .map(({ task, limit }) => ({ ...subjectOf(result, task), ...undecided({ limit, findings: [] }) }));
   const about = { suite: job.name, file: job.path };
-  return [...scenarios, ...open, ...(strict ? warnings : []).map((warning) => checkedWarning(warning, about))];
+  return [
+    ...scenarios,
+    ...undecidedTasks,
+    ...(strict ? warnings : []).map((warning) => checkedWarning(warning, about)),
+  ];
 }
 
 export function checkOfScenario({ name: suite, path: file }: Job, { run, failure }: RunResult): Checked {
@@ -175,5 +183,5 @@ function detailsOf(
 ): CheckSubject["details"] {
   if (findings.length === 0) return undefined;
   const options = { width: 100, paint: createPaint(false), trace, shortest: true, path: job.path };
-  return () => findings.map((finding) => card(account(finding, machine), options)).join("\n\n");
+  return () => findings.map((finding) => formatCounterexample(explainFinding(finding, machine), options)).join("\n\n");
 }

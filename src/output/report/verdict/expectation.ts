@@ -18,8 +18,8 @@ export const expectationText = ({ outcomes, met }: Expectation, verdict: Verdict
 
 /** Returns the expectation if it was checked on request, or if the result contradicts it. */
 export function expectationOf({ verdict, expectation, mismatch }: JobResult): ExpectationText | undefined {
-  const said = expectation ?? mismatch;
-  return said && expectationText(said, verdict);
+  const compared = expectation ?? mismatch;
+  return compared && expectationText(compared, verdict);
 }
 
 type Outcome = Expectation["outcomes"][number];

@@ -3,15 +3,15 @@
  * it there.
  */
 import { positionAt, type Span } from "../../../base/source/index.ts";
-import type { Account, Snapshot } from "../../../checker/counterexample/index.ts";
+import type { Explanation, Snapshot } from "../../../checker/counterexample/index.ts";
 
-export function imageJson({ image, owed }: Account): Readonly<Record<string, unknown>> | undefined {
-  const place = ({ source, start }: Span) => `${source.path}:${positionAt(source, start).line}`;
+export function imageJson({ image, owed }: Explanation): Readonly<Record<string, unknown>> | undefined {
+  const formatLocation = ({ source, start }: Span) => `${source.path}:${positionAt(source, start).line}`;
   if (owed) {
     const { model, strength, condition, span, here, enabled } = owed;
     return {
       model,
-      owed: { strength, condition, source: place(span), enabled, ...(here ? { state: valuesOf(here) } : {}) },
+      owed: { strength, condition, source: formatLocation(span), enabled, ...(here ? { state: valuesOf(here) } : {}) },
     };
   }
   if (!image) return undefined;
@@ -26,7 +26,7 @@ export function imageJson({ image, owed }: Account): Readonly<Record<string, unk
           nearest: {
             action: nearest.action,
             ...(nearest.instead.length === 0 ? {} : { instead: nearest.instead }),
-            ...(refusal ? { reason: refusal.reason, source: place(refusal.span) } : {}),
+            ...(refusal ? { reason: refusal.reason, source: formatLocation(refusal.span) } : {}),
           },
         }
       : {}),

@@ -25,7 +25,7 @@ import { type Model, namedOrders } from "../../../language/ir/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
 import { jsonText } from "../text/foreign.ts";
 import type { ExpectationText } from "./expectation.ts";
-import { within } from "./verdict-line.ts";
+import { boundsText } from "./verdict-line.ts";
 
 /** Release 0f38c42 listed the properties of kinds that it could not decide. There are no such kinds today. */
 const legacyResultFields = { unchecked: [] };
@@ -86,7 +86,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     model: model.name,
     config: extras.config,
     ...(extras.member?.length ? { member: extras.member } : {}),
-    params: Object.fromEntries(model.parameters.map((parameter) => [parameter.name, plain(parameter.shown)])),
+    params: Object.fromEntries(model.parameters.map((parameter) => [parameter.name, parameterValue(parameter.shown)])),
     verdict: verdictKind(verdict),
     ...(property === undefined ? {} : { property }),
     ...(extras.image === undefined ? {} : { image: extras.image }),
@@ -106,7 +106,7 @@ export function jsonResult(model: Model, verdict: Verdict, extras: JsonExtras): 
     ...(verdict.symmetry === undefined ? {} : { symmetry: symmetryJson(verdict.symmetry) }),
     ...(orders.length === 0 ? {} : { namedOrders: orders.map(({ what, span }) => ({ what, source: source(span) })) }),
     cut: statistics.cut,
-    within: within(model, statistics),
+    within: boundsText(model, statistics),
     ...legacyResultFields,
     ...(model.exceptions.length === 0
       ? {}
@@ -148,7 +148,7 @@ function symmetryJson({ types, refused, exact }: SymmetryUse): Readonly<Record<s
 
 const rounded = (number: number, digits: number): number => Number(number.toFixed(digits));
 
-function plain(shown: string): string | number | boolean {
+function parameterValue(shown: string): string | number | boolean {
   if (/^-?\d{1,15}$/.test(shown)) return Number(shown);
   return shown === "True" ? true : shown === "False" ? false : shown;
 }

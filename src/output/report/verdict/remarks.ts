@@ -1,10 +1,10 @@
 /** The remarks below the steps of a counterexample, without layout, shared by the terminal and the web UI. */
 import { positionAt, type Span } from "../../../base/source/index.ts";
 import type {
-  Account,
+  Explanation,
+  FairnessViolation,
   FullNetwork,
-  ImageAccount,
-  OwedAccount,
+  RefinementExplanation,
   Snapshot,
 } from "../../../checker/counterexample/index.ts";
 import { plural } from "../text/numbers.ts";
@@ -42,32 +42,32 @@ export function lineName({ source, start }: Span, path: string): string {
 }
 
 /** Describes the length of a trace: `7 steps, shortest`. */
-export function extentText({ lasso, steps = 0 }: Account, shortest: boolean): string {
+export function extentText({ lasso, steps = 0 }: Explanation, shortest: boolean): string {
   if (!lasso) return `${plural(steps, "step")}${shortest ? ", shortest" : ""}`;
   const then = lasso.length === 0 ? "no further steps" : `a loop of ${plural(lasso.length, "step")}`;
   return `${plural(lasso.prefix, "step")}${shortest ? " (shortest)" : ""}, then ${then}`;
 }
 
-export function remarksOf(account: Account, path: string): readonly Remark[] {
-  const { lasso, image, owed, failure, unexplained, reason, unreached, advice } = account;
+export function remarksOf(explanation: Explanation, path: string): readonly Remark[] {
+  const { lasso, image, owed, failure, unexplained, reason, unreached, advice } = explanation;
   const remarks: Remark[] = [];
-  if (lasso) remarks.push(...onLoop(lasso));
-  if (image) remarks.push(...onImage(image, path));
-  if (owed) remarks.push(...onOwed(owed, path));
+  if (lasso) remarks.push(...loopRemarks(lasso));
+  if (image) remarks.push(...refinementRemarks(image, path));
+  if (owed) remarks.push(...abstractFairnessRemarks(owed, path));
   if (failure)
     remarks.push(strong("why", failure.message, { quoted: failure.span }), ...faint("values", failure.values));
-  if (account.fullNetwork) remarks.push(...onFullNetwork(account.fullNetwork));
+  if (explanation.fullNetwork) remarks.push(...fullNetworkRemarks(explanation.fullNetwork));
   if (unexplained) remarks.push(strong("why", unexplained.why), ...faint("before", [unexplained.before]));
   else if (reason) remarks.push(reasonRemark("why", "", reason, path));
   if (unreached) remarks.push(strong("wanted", unreached));
-  const timed = (unexplained ? [] : (account.timedReasons ?? [])).map((one, at) =>
+  const timed = (unexplained ? [] : (explanation.timedReasons ?? [])).map((one, at) =>
     reasonRemark(at === 0 ? "why" : "", `${one.when}: `, one, path),
   );
   remarks.push(...timed);
-  if (account.isBeginning) {
-    const text = `the formula is ${account.isGood ? "true" : "false"} for every continuation of these steps`;
+  if (explanation.isFinitePrefix) {
+    const text = `the formula is ${explanation.isWitness ? "true" : "false"} for every continuation of these steps`;
     remarks.push(strong(timed.length > 0 ? "" : "why", text));
-  } else if (account.timedReasons?.length === 0 && !unexplained)
+  } else if (explanation.timedReasons?.length === 0 && !unexplained)
     remarks.push(
       strong(
         "why",
@@ -80,26 +80,29 @@ export function remarksOf(account: Account, path: string): readonly Remark[] {
   return remarks;
 }
 
-function reasonRemark(label: string, when: string, reason: NonNullable<Account["reason"]>, path: string): Remark {
+function reasonRemark(label: string, when: string, reason: NonNullable<Explanation["reason"]>, path: string): Remark {
   const { facts, bindings, span, values } = reason;
   const aside = `(${lineName(span, path)}${bindings.length === 0 ? "" : `: ${bindings.join(", ")}`})`;
   return strong(label, when + facts.join(" ∧ "), { aside, span, values });
 }
 
 /** Remarks on the loop of a lasso: which steps repeat, and how each fairness condition is met. */
-function onLoop({ prefix, length, changing, fairness }: NonNullable<Account["lasso"]>): readonly Remark[] {
+function loopRemarks({ prefix, length, changing, fairness }: NonNullable<Explanation["lasso"]>): readonly Remark[] {
   const repeated = length === 1 ? `step ${prefix + 1}` : `steps ${prefix + 1} to ${prefix + length}`;
   const text =
     length === 0 ? "no further steps: the system may stay in this state forever" : `${repeated}, repeated forever`;
   return [
     { label: "loop", style: "warning", text, values: changing },
     ...fairness.flatMap((item, at) =>
-      faint(at === 0 ? "fair" : "", [`${item.strength} ${item.name}: ${met(item, length)}`]),
+      faint(at === 0 ? "fair" : "", [`${item.strength} ${item.name}: ${fairnessStatusText(item, length)}`]),
     ),
   ];
 }
 
-function met({ how, at }: NonNullable<Account["lasso"]>["fairness"][number], length: number): string {
+function fairnessStatusText(
+  { how, at }: NonNullable<Explanation["lasso"]>["fairness"][number],
+  length: number,
+): string {
   switch (how) {
     case "taken":
       return `taken in step ${at}`;
@@ -116,7 +119,10 @@ function met({ how, at }: NonNullable<Account["lasso"]>["fairness"][number], len
  * Remarks on the step that violates a refinement: the step as the abstract model sees it, and the guard that blocks it
  * there.
  */
-function onImage({ model, before, after, changes, nearest }: ImageAccount, path: string): readonly Remark[] {
+function refinementRemarks(
+  { model, before, after, changes, nearest }: RefinementExplanation,
+  path: string,
+): readonly Remark[] {
   const seen = before ? `no step of ${model} matches the last step` : `this is not an initial state of ${model}`;
   const remarks = [
     strong("image", `under this mapping, ${seen}`, { states: sideBySide(before, after, "start") }),
@@ -133,7 +139,10 @@ function onImage({ model, before, after, changes, nearest }: ImageAccount, path:
 }
 
 /** Remarks on a fairness condition of the abstract model that the loop does not meet. */
-function onOwed({ model, strength, condition, span, here, enabled }: OwedAccount, path: string): readonly Remark[] {
+function abstractFairnessRemarks(
+  { model, strength, condition, span, here, enabled }: FairnessViolation,
+  path: string,
+): readonly Remark[] {
   const often = strength === "weak" ? "always enabled" : "enabled infinitely often";
   const text = `under this mapping, ${model}'s ${strength} fairness of ${condition} is violated: it is ${often} but never taken`;
   const states = here && sideBySide(undefined, here, "in the loop");
@@ -150,7 +159,14 @@ const sideBySide = (before: Snapshot | undefined, after: Snapshot, alone: string
 ];
 
 /** Remarks on a full network: its declaration, its contents, and the `overflow` clauses that the model could use. */
-const onFullNetwork = ({ declaration, line, inFlight, refused, remedy, choices }: FullNetwork): readonly Remark[] => [
+const fullNetworkRemarks = ({
+  declaration,
+  line,
+  inFlight,
+  refused,
+  remedy,
+  choices,
+}: FullNetwork): readonly Remark[] => [
   { label: "full", style: "faint", text: declaration, aside: line === undefined ? "(the default)" : `(line ${line})` },
   { label: "holds", style: "faint", text: "these messages in flight:", values: inFlight },
   ...faint("next", [`${refused} does not fit`]),

@@ -32,7 +32,7 @@ export function boundTexts(model: Model): readonly string[] {
  * Formats the bounds of a verdict: `Servers=3, MaxTerm=2, crash ≤ 1, network ≤ 4 (within bounds: 812 steps cut)`. Empty
  * if the model has none.
  */
-export function within(model: Model, statistics: Pick<Statistics, "cut">): string {
+export function boundsText(model: Model, statistics: Pick<Statistics, "cut">): string {
   const bounds = boundTexts(model);
   const cut =
     statistics.cut === 0
@@ -56,7 +56,7 @@ export function missedText({ collision = 0 }: Pick<Statistics, "collision">): st
  * Formats statistics: `288 states · 1,146 transitions · depth 11 · 0.2 s`. With symmetry reduction the count is
  * `80 orbits`, or `≥ 80 states` if the reduction is not exact.
  */
-export function figures(statistics: Statistics, symmetry?: SymmetryUse): string {
+export function statisticsText(statistics: Statistics, symmetry?: SymmetryUse): string {
   const isReduced = symmetry !== undefined && symmetry.types.length > 0;
   const one = isReduced && symmetry.exact ? "orbit" : "state";
   return [
@@ -88,7 +88,7 @@ function foundSoFar({ found = [] }: Verdict): string {
  * The suffix for a run that fails because of a scenario, a warning or an expectation, although the search found no
  * violation.
  */
-function reservation(checks: readonly Checked[]): string {
+function otherChecksSuffix(checks: readonly Checked[]): string {
   const { verdict } = conclusionOf(checks);
   const others = checks.filter((check) => check.verdict === verdict).length;
   if (verdict === "holds") return "";
@@ -104,11 +104,11 @@ export function verdictParts(
   checks: readonly Checked[],
 ): { text: string; size: string } {
   const { statistics, symmetry, findings, limit } = verdict;
-  const bounds = within(model, statistics);
+  const bounds = boundsText(model, statistics);
   const where = bounds === "" ? "" : bounds.startsWith("(") ? ` ${bounds}` : ` for ${bounds}`;
-  if (findings.length > 0) return { text: `${name} fails${where}`, size: figures(statistics, symmetry) };
-  const size = figures(statistics, symmetry) + missedText(statistics);
-  if (limit === undefined) return { text: `${name} holds${where}${reservation(checks)}`, size };
+  if (findings.length > 0) return { text: `${name} fails${where}`, size: statisticsText(statistics, symmetry) };
+  const size = statisticsText(statistics, symmetry) + missedText(statistics);
+  if (limit === undefined) return { text: `${name} holds${where}${otherChecksSuffix(checks)}`, size };
   if (limit === "walks") return { text: `${name}: no violation found in random walks${where}`, size };
   return { text: `${name} is inconclusive: ${limitTexts[limit]}; ${foundSoFar(verdict)}${where}`, size };
 }

@@ -1,7 +1,7 @@
 /** Explanations of the statistics in a verdict line, as printed by `explain orbits`, for example. */
 import type { Rule } from "../../../base/source/index.ts";
 
-export const verdictWords: Readonly<Record<string, Rule>> = {
+export const verdictTerms: Readonly<Record<string, Rule>> = {
   states: {
     title: "The number of distinct states reached",
     explanation:

@@ -7,21 +7,21 @@ import type { Alternatives } from "../run/data.ts";
 import { alternativesIn } from "../run/state.ts";
 
 /** The number of final steps of a run for which alternative steps are computed. */
-export const askedSteps = 20;
-const mostEvaluations = 200_000;
+export const stepsWithAlternatives = 20;
+const maxEvaluations = 200_000;
 
-class Unaffordable extends Error {}
+class BudgetExceeded extends Error {}
 
-export function ifAffordable<Answer>(machine: Machine, ask: () => Answer): Answer | undefined {
-  let left = mostEvaluations;
+export function withinBudget<Answer>(machine: Machine, query: () => Answer): Answer | undefined {
+  let left = maxEvaluations;
   function spend(): void {
-    if (--left < 0) throw new Unaffordable();
+    if (--left < 0) throw new BudgetExceeded();
   }
   machine.watch({ evaluated: spend, executed: spend, listed: spend });
   try {
-    return ask();
+    return query();
   } catch (problem) {
-    if (problem instanceof Unaffordable) return undefined;
+    if (problem instanceof BudgetExceeded) return undefined;
     throw problem;
   } finally {
     machine.watch(undefined);
@@ -33,4 +33,4 @@ export function ifAffordable<Answer>(machine: Machine, ask: () => Answer): Answe
  * before the budget can take effect.
  */
 export const affordableAlternatives = (state: State, machine: Machine, taken?: Label): Alternatives | undefined =>
-  machine.model.byzantine ? undefined : ifAffordable(machine, () => alternativesIn(state, machine, taken));
+  machine.model.byzantine ? undefined : withinBudget(machine, () => alternativesIn(state, machine, taken));

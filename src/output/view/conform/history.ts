@@ -4,11 +4,11 @@
  */
 import type { PartitionResult } from "../../../conformance/histories/index.ts";
 import {
-  anomalyWords,
-  type HistoryAccount,
+  anomalyContent,
+  type HistoryReport,
   historyChecks,
-  historyWords,
-  mostSections,
+  historyContent,
+  maxSections,
   sectionOf,
 } from "../../report/conform/index.ts";
 import { plural, verdictTone } from "../../report/index.ts";
@@ -16,18 +16,18 @@ import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/b
 import { labelledLines } from "../run/cards.ts";
 import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";
 
-export function historyData(account: HistoryAccount): ResultData {
-  const { path, result } = account;
-  const { verdict, size, notes, remarks, hint } = historyWords(account);
+export function historyData(report: HistoryReport): ResultData {
+  const { path, result } = report;
+  const { verdict, size, notes, remarks, hint } = historyContent(report);
   const violated = result.partitions.find(({ violation }) => violation);
   const all = violated
     ? [violated]
     : result.partitions.filter(({ outcome, order }) => outcome === "explained" && order.length > 0);
-  const left = all.length - mostSections;
+  const left = all.length - maxSections;
   return {
     ...emptyResult,
     name: path,
-    tone: verdictTone(historyChecks(account)),
+    tone: verdictTone(historyChecks(report)),
     verdict,
     figures: size.split(" · "),
     notes: [
@@ -35,7 +35,7 @@ export function historyData(account: HistoryAccount): ResultData {
       ...remarks.map((text) => ({ text })),
       ...(left > 0 ? [{ text: `${plural(left, "more key")} not drawn` }] : []),
     ],
-    runs: all.slice(0, mostSections).map((partition) => runOf(partition, account.object, hint)),
+    runs: all.slice(0, maxSections).map((partition) => runOf(partition, report.object, hint)),
   };
 }
 
@@ -49,8 +49,8 @@ function runOf(partition: PartitionResult, object: string, hint: string | undefi
     ])
     .filter(({ time }) => !violation || time <= violation.operation.end)
     .sort((a, b) => a.time - b.time);
-  const stepOf = (bar: (typeof bars)[number], isAnswer: boolean) =>
-    events.findIndex((event) => event.bar === bar && event.isAnswer === isAnswer) + 1;
+  const stepOf = (bar: (typeof bars)[number], isResponse: boolean) =>
+    events.findIndex((event) => event.bar === bar && event.isAnswer === isResponse) + 1;
   // An operation that has returned has taken effect, and so has everything before it in the linearization.
   let happened = (bars[0]?.place ?? 0) - 1;
   const stateNow = () => {
@@ -58,16 +58,16 @@ function runOf(partition: PartitionResult, object: string, hint: string | undefi
     return { groups: value === undefined ? [] : [{ owner: "", values: [{ name: object, value }] }], inFlight: [] };
   };
   const steps: StepData[] = [{ ...startStep, state: stateNow() }];
-  for (const { bar, isAnswer } of events) {
+  for (const { bar, isAnswer: isResponse } of events) {
     const { operation, text, place, role } = bar;
-    if (isAnswer) happened = Math.max(happened, place ?? happened);
+    if (isResponse) happened = Math.max(happened, place ?? happened);
     steps.push({
       ...emptyStep,
-      label: String(isAnswer ? operation.lastLine : operation.firstLine),
+      label: String(isResponse ? operation.lastLine : operation.firstLine),
       process: operation.client,
-      action: isAnswer ? text : `calls ${text.split(" → ")[0]}`,
-      fails: (isAnswer && role === "failed") || undefined,
-      changes: isAnswer && place !== undefined ? [`position ${place + 1} in the linearization`] : [],
+      action: isResponse ? text : `calls ${text.split(" → ")[0]}`,
+      fails: (isResponse && role === "failed") || undefined,
+      changes: isResponse && place !== undefined ? [`position ${place + 1} in the linearization`] : [],
       state: stateNow(),
     });
   }
@@ -91,7 +91,7 @@ function runOf(partition: PartitionResult, object: string, hint: string | undefi
 
 function remarksOn(partition: PartitionResult, hint: string | undefined): readonly RemarkData[] {
   if (!partition.violation) return [];
-  const { fails, note, or, open, hindered } = anomalyWords(partition, partition.violation);
+  const { fails, note, or, open, hindered } = anomalyContent(partition, partition.violation);
   const reasons = hindered.map(
     ({ operation, text, reasons }) => `${text} by ${operation.client}: ${reasons.join("; ")}`,
   );

@@ -3,6 +3,6 @@
  * in-browser checker does not need it.
  */
 export { historyData } from "./history.ts";
-export { logData, shownMoves } from "./log.ts";
+export { logData, maxMovesShown } from "./log.ts";
 export { comparisonData } from "./parting.ts";
 export { simulatedData } from "./simulated.ts";

@@ -3,20 +3,20 @@
  * number, followed by the events that the model cannot explain.
  */
 
-import { messageText, shower, stateAt } from "../../../checker/counterexample/index.ts";
+import { messageText, stateAt, valueFormatter } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import { showJson } from "../../../conformance/input/index.ts";
 import {
   type BlockedEvent,
   type Conformance,
-  type LogPosition,
   type Prefix,
+  type SearchNode,
   variablesOf,
 } from "../../../conformance/logs/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import {
-  type ConformanceAccount,
-  conformanceWords,
+  type ConformanceReport,
+  conformanceContent,
   itemName,
   logChecks,
   reasonLines,
@@ -24,27 +24,27 @@ import {
 import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
-import type { AskedData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
+import type { CheckData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
 import { withFormula } from "../run/formula.ts";
-import { lineRange, mistakeData } from "../run/places.ts";
+import { diagnosticData, lineRange } from "../run/places.ts";
 import { liveTrace } from "../run/trace-run.ts";
 import { markLate } from "../run/traffic.ts";
-import { affordableAlternatives, askedSteps, ifAffordable } from "./asking.ts";
+import { affordableAlternatives, stepsWithAlternatives, withinBudget } from "./asking.ts";
 
-export const shownMoves = 100;
+export const maxMovesShown = 100;
 /** The maximum number of in-flight messages shown. A set network holds every message ever sent. */
-const mostInFlight = 40;
+const maxInFlight = 40;
 
-export function logData(account: ConformanceAccount): ResultData {
-  const { path, conformance } = account;
+export function logData(report: ConformanceReport): ResultData {
+  const { path, conformance } = report;
   const { tone, verdict, figures, notes, undecided, warnings, broken, unfinished, explained, remedies } =
-    conformanceWords(account);
+    conformanceContent(report);
   const { recent, rejection, damage, attempt } = conformance;
-  const checks = logChecks(account);
+  const checks = logChecks(report);
   /** The tone of the first check alone, which is whether the log conforms. */
   const own = verdictTone(checks.slice(0, 1));
   const runs: RunData[] = [];
-  const [wrong] = broken;
+  const [firstViolation] = broken;
   const [prefix] = rejection?.prefixes ?? [];
   if (prefix) {
     const line = conformance.result.verdict === "rejected" && prefix.blocked[0]?.item.line;
@@ -55,9 +55,14 @@ export function logData(account: ConformanceAccount): ResultData {
       remarks: [...run.remarks, ...labelledLines({ why: unfinished, explained, hint: remedies })],
     });
   }
-  if (recent.length > 0 && wrong) {
-    const run = runAlong(recent, conformance, `${wrong.what} ${wrong.how}`, conformance.path.broken?.property);
-    runs.push({ ...run, tone: "bad", place: lineRange(wrong.span) });
+  if (recent.length > 0 && firstViolation) {
+    const run = runAlong(
+      recent,
+      conformance,
+      `${firstViolation.what} ${firstViolation.how}`,
+      conformance.path.broken?.property,
+    );
+    runs.push({ ...run, tone: "bad", place: lineRange(firstViolation.span) });
   } else if (recent.length > 0 && !prefix)
     runs.push({ ...runAlong(recent, conformance, verdict), kind: "witness", tone });
   return {
@@ -72,18 +77,18 @@ export function logData(account: ConformanceAccount): ResultData {
       ...undecided.map((text) => ({ text, tone: "open" as const })),
       ...notes.map((text) => ({ text })),
     ],
-    asked: checks.map(askedData),
+    asked: checks.map(checkData),
     warnings: [
       ...warnings.map((message) => ({ message })),
       ...damage.map(({ span, ...rest }) =>
-        mistakeData({ ...rest, message: `${span ? `line ${lineRange(span).first}: ` : ""}${rest.message}` }),
+        diagnosticData({ ...rest, message: `${span ? `line ${lineRange(span).first}: ` : ""}${rest.message}` }),
       ),
     ],
     runs,
   };
 }
 
-function askedData(check: Checked): AskedData {
+function checkData(check: Checked): CheckData {
   const { name, verdict, place } = check;
   const answer = verdict === "undecided" || verdict === "not requested" ? `${verdict}: ${check.reason}` : verdict;
   return { name, tone: verdictTone([check]), answer, ...(place && "source" in place && { place: lineRange(place) }) };
@@ -91,11 +96,11 @@ function askedData(check: Checked): AskedData {
 
 function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): RunData {
   const { machine } = conformance.attempt;
-  const way = [...wayTo(prefix.from, conformance.recent), ...prefix.onward];
-  const run = runAlong(way, conformance, title);
+  const modelPath = [...pathTo(prefix.from, conformance.recent), ...prefix.onward];
+  const run = runAlong(modelPath, conformance, title);
   const [steps, messages] = [[...run.steps], [...run.messages]];
   const { state, alternatives } = steps.at(-1)!;
-  const skipped = prefix.explained - way.at(-1)!.explained;
+  const skipped = prefix.explained - modelPath.at(-1)!.explained;
   if (skipped > 0)
     steps.push({ ...emptyStep, label: "…", process: "–", action: `${plural(skipped, "event")} not shown`, state });
   for (const blocked of prefix.blocked) {
@@ -103,7 +108,7 @@ function rejectedRun(prefix: Prefix, conformance: Conformance, title: string): R
     const end = steps.push({ ...refusedStep(blocked, conformance), state, ...(skipped === 0 && { alternatives }) }) - 1;
     const envelope = (mismatches[0]?.steps[0] ?? refusals[0])?.label.envelope;
     if (!envelope || nearest || item.kind !== "event" || !item.event.msg?.received) continue;
-    const text = messageText(envelope, shower(machine));
+    const text = messageText(envelope, valueFormatter(machine));
     const at = messages.findIndex(
       (one) => one.fate === "in flight" && one.from === envelope.from && one.to === envelope.to && one.text === text,
     );
@@ -128,14 +133,14 @@ function reasonsAgainst(blocked: BlockedEvent, machine: Machine): readonly Remar
  * Reconstructs the end of the path to `last`. A search node links back only as far as the part of the path that is
  * already certain.
  */
-function wayTo(last: LogPosition, certain: readonly LogPosition[]): readonly LogPosition[] {
-  const way = [last];
-  for (let at = last.before; at && way.length <= shownMoves; at = at.before) way.unshift(at);
-  return [...certain.slice(0, Math.max(0, certain.indexOf(way[0]!))), ...way].slice(-shownMoves - 1);
+function pathTo(last: SearchNode, certain: readonly SearchNode[]): readonly SearchNode[] {
+  const modelPath = [last];
+  for (let at = last.before; at && modelPath.length <= maxMovesShown; at = at.before) modelPath.unshift(at);
+  return [...certain.slice(0, Math.max(0, certain.indexOf(modelPath[0]!))), ...modelPath].slice(-maxMovesShown - 1);
 }
 
 function runAlong(
-  [first, ...rest]: readonly LogPosition[],
+  [first, ...rest]: readonly SearchNode[],
   { attempt: { machine } }: Conformance,
   title: string,
   broken?: Property,
@@ -147,7 +152,7 @@ function runAlong(
   const data =
     (broken &&
       canEvaluate(broken, machine) &&
-      ifAffordable(machine, () => withFormula(plain, trace, broken, machine))) ||
+      withinBudget(machine, () => withFormula(plain, trace, broken, machine))) ||
     plain;
   return {
     ...data,
@@ -157,7 +162,7 @@ function runAlong(
       ...step,
       ...(at > 0 ? { label: String(taken[at - 1]!.line ?? "–") } : depth > 0 && { changes: [] }),
       state: abridged(step.state),
-      ...(taken.length - at < askedSteps && {
+      ...(taken.length - at < stepsWithAlternatives && {
         alternatives: affordableAlternatives(stateAt(trace, at), machine, trace.steps[at]?.label),
       }),
     })),
@@ -172,8 +177,8 @@ const canEvaluate = ({ formula, abstraction }: Property, { model }: Machine): bo
   !abstraction && [...variablesOf(formula)].every((variable) => model.variables.includes(variable));
 
 function abridged({ groups, inFlight }: StateData): StateData {
-  const more = inFlight.length - mostInFlight;
-  return { groups, inFlight: more > 0 ? [...inFlight.slice(0, mostInFlight), `… and ${count(more)} more`] : inFlight };
+  const more = inFlight.length - maxInFlight;
+  return { groups, inFlight: more > 0 ? [...inFlight.slice(0, maxInFlight), `… and ${count(more)} more`] : inFlight };
 }
 
 /** Builds the step for an event that the model rejects, using only what the log records. */
@@ -181,7 +186,7 @@ function refusedStep({ node, item, source }: BlockedEvent, { attempt }: Conforma
   const step = {
     ...emptyStep,
     label: String(item.line),
-    process: attempt.moves.around.matcher.member(node),
+    process: attempt.moves.context.matcher.member(node),
     fails: true,
     places: source ? [lineRange(source)] : [],
   };

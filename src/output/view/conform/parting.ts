@@ -6,15 +6,20 @@
 import { sameEnvelope } from "../../../checker/counterexample/index.ts";
 import type { Envelope, ImmutableSet, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import {
-  calmStory,
   comparedFields,
-  type Happening,
-  type Parting,
-  type PartingAccount,
+  type Divergence,
+  type DivergenceExplanation,
+  formatFaultFreeRun,
+  type ProductEvent,
 } from "../../../conformance/lockstep/index.ts";
 import type { CodeWarning } from "../../../conformance/protocol/definition/index.ts";
 import { memoryValues } from "../../../conformance/simulation/index.ts";
-import { type ComparisonResult, comparisonWords, partingExtent, repairWords } from "../../report/conform/index.ts";
+import {
+  type ComparisonResult,
+  comparisonContent,
+  divergenceExtent,
+  repairSuggestions,
+} from "../../report/conform/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
@@ -23,17 +28,17 @@ import { ModelTraffic } from "../run/envelopes.ts";
 import { stateData } from "../run/state.ts";
 import { linesOfSteps } from "../run/step-lines.ts";
 import { laneMark, lanesOf } from "../run/trace-run.ts";
-import { affordableAlternatives, askedSteps } from "./asking.ts";
+import { affordableAlternatives, stepsWithAlternatives } from "./asking.ts";
 
 export function comparisonData(result: ComparisonResult): ResultData {
-  const { code, model, checks, again, figures } = result;
-  const account = result.account ?? figures.givenUpAccount;
-  const runs = account ? [partingRun(account, again)] : [];
-  return { ...codeVerdict(comparisonWords(result), checks, figures.warnings), name: code, path: model.path, runs };
+  const { code, model, checks, again, statistics } = result;
+  const explanation = result.explanation ?? statistics.givenUpAccount;
+  const runs = explanation ? [divergenceRun(explanation, again)] : [];
+  return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name: code, path: model.path, runs };
 }
 
 export const codeVerdict = (
-  { verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonWords>,
+  { verdict, notes: [size = "", ...notes] }: ReturnType<typeof comparisonContent>,
   checks: readonly Checked[],
   warnings: readonly CodeWarning[] = [],
 ) => ({
@@ -52,24 +57,24 @@ export const codeVerdict = (
 
 /** The data behind one row of the counterexample. `after` is absent for the step at which code and model diverge. */
 interface Move {
-  readonly happening: Happening;
+  readonly event: ProductEvent;
   readonly steps: readonly Step[];
   readonly before: State;
   readonly after?: State;
 }
 
 /** Builds the run. `origin` says where the trace came from, and defaults to `shortest`. */
-export function partingRun(account: PartingAccount, again?: string, way?: string): RunData {
-  const { title, rows, notes, details, differences } = account;
-  const { parting, machine, lastSteps } = account.course!();
+export function divergenceRun(explanation: DivergenceExplanation, again?: string, origin?: string): RunData {
+  const { title, rows, notes, details, differences } = explanation;
+  const { divergence, machine, lastSteps } = explanation.course!();
   const { model } = machine;
-  const last = parting.pair.states[0]!;
-  const moves: Move[] = parting.happening ? [{ happening: parting.happening, steps: lastSteps, before: last }] : [];
-  for (let at = parting.pair; at.from; at = at.from.pair)
+  const last = divergence.pair.states[0]!;
+  const moves: Move[] = divergence.event ? [{ event: divergence.event, steps: lastSteps, before: last }] : [];
+  for (let at = divergence.pair; at.from; at = at.from.pair)
     moves.unshift({ ...at.from, before: at.from.pair.states[0]!, after: at.states[0] });
   const traffic = new ModelTraffic(machine);
   function alternativesAfter(step: number) {
-    if (moves.length - step >= askedSteps) return undefined;
+    if (moves.length - step >= stepsWithAlternatives) return undefined;
     const next = moves[step];
     return affordableAlternatives(next?.before ?? last, machine, next?.after && next.steps[0]?.label);
   }
@@ -81,14 +86,14 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
       ...markOf(move, machine),
       fails: !move.after || undefined,
       places: linesOfSteps({ model, initial: move.before, steps: move.steps }, model).flat(),
-      state: stateData(move.after ?? asInCode(move, machine), machine),
+      state: stateData(move.after ?? stateOfCode(move, machine), machine),
       alternatives: alternativesAfter(at + 1),
     };
   });
   const run: RunData = {
     ...emptyRun,
     title,
-    extent: partingExtent(account, way),
+    extent: divergenceExtent(explanation, origin),
     place: steps.find(({ fails }) => fails)?.places[0],
     lanes: lanesOf(model),
     steps: [
@@ -101,15 +106,15 @@ export function partingRun(account: PartingAccount, again?: string, way?: string
       ...labelledLines({
         call: details,
         differ: differences.map(({ what, code, model }) => `${what}: ${code} in the code, ${model} in the model`),
-        ...repairWords(account),
+        ...repairSuggestions(explanation),
         again,
       }),
     ],
   };
-  return withLanes(parting.standstill ? withStandstill(run, parting.standstill) : run);
+  return withLanes(divergence.livelock ? withLivelock(run, divergence.livelock) : run);
 }
 
-const stepOf = ({ who, what, actions, changes, sent }: PartingAccount["rows"][number]): StepData => ({
+const stepOf = ({ who, what, actions, changes, sent }: DivergenceExplanation["rows"][number]): StepData => ({
   ...emptyStep,
   process: who,
   action: what,
@@ -117,42 +122,38 @@ const stepOf = ({ who, what, actions, changes, sent }: PartingAccount["rows"][nu
   messages: sent,
 });
 
-function markOf({ happening, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
+function markOf({ event, steps }: Move, { model }: Machine): Pick<StepData, "kind" | "sides"> {
   const marks = steps.map(({ label, target }) => laneMark(label, target, model));
-  const mark = happening.kind === "round" ? undefined : marks.findLast(({ kind }) => kind !== "step");
+  const mark = event.kind === "round" ? undefined : marks.findLast(({ kind }) => kind !== "step");
   // Show the crash separately, even if the model crashes and restarts in one step.
-  if (happening.kind === "crash" || (happening.kind === "code" && happening.deed?.interrupted))
-    return { kind: "crash" };
-  return happening.kind === "code" && happening.opening === "restart"
-    ? { kind: "restart" }
-    : (mark ?? { kind: "step" });
+  if (event.kind === "crash" || (event.kind === "code" && event.effects?.interrupted)) return { kind: "crash" };
+  return event.kind === "code" && event.opening === "restart" ? { kind: "restart" } : (mark ?? { kind: "step" });
 }
 
 /** Returns the effects of an event for each node that took part. */
-function deedsOf(happening: Happening) {
-  if (happening.kind === "round") return happening.shares;
-  return happening.kind === "code" && happening.deed ? [{ node: happening.node, deed: happening.deed }] : [];
+function effectsOf(event: ProductEvent) {
+  if (event.kind === "round") return event.shares;
+  return event.kind === "code" && event.effects ? [{ node: event.node, effects: event.effects }] : [];
 }
 
 function followMessages(
-  { happening, steps, before }: Move,
+  { event, steps, before }: Move,
   number: number,
   traffic: ModelTraffic,
   { model }: Machine,
 ): void {
-  if (happening.kind === "model") {
+  if (event.kind === "model") {
     for (const [at, step] of steps.entries()) traffic.follow(step, steps[at - 1]?.target ?? before, number);
     return;
   }
-  const liars = model.byzantine && (before.get(model.byzantine.variable) as ImmutableSet<string>);
-  const isForged = ({ from }: Envelope) => liars?.has(from) === true;
-  if (happening.kind === "round") {
+  const byzantineNodes = model.byzantine && (before.get(model.byzantine.variable) as ImmutableSet<string>);
+  const isForged = ({ from }: Envelope) => byzantineNodes?.has(from) === true;
+  if (event.kind === "round") {
     traffic.endRound(before, number);
-    for (const envelope of happening.received.filter(isForged)) traffic.receive(envelope, number, true);
-  } else if (happening.kind === "code" && happening.received)
-    traffic.receive(happening.received, number, isForged(happening.received));
+    for (const envelope of event.received.filter(isForged)) traffic.receive(envelope, number, true);
+  } else if (event.kind === "code" && event.received) traffic.receive(event.received, number, isForged(event.received));
   const dropped = steps.flatMap(({ sent }) => sent.filter((one) => one.dropped));
-  for (const envelope of deedsOf(happening).flatMap(({ deed }) => deed.sent))
+  for (const envelope of effectsOf(event).flatMap(({ effects }) => effects.sent))
     traffic.post(
       envelope,
       number,
@@ -160,9 +161,9 @@ function followMessages(
     );
 }
 
-function asInCode({ happening, before }: Move, { model }: Machine): State {
-  const shown = deedsOf(happening).flatMap(({ node, deed }) =>
-    comparedFields(model, node).map((field, at) => ({ ...field, value: deed.after.shown[at] })),
+function stateOfCode({ event, before }: Move, { model }: Machine): State {
+  const shown = effectsOf(event).flatMap(({ node, effects }) =>
+    comparedFields(model, node).map((field, at) => ({ ...field, value: effects.after.shown[at] })),
   );
   return {
     get: (variable, owner) =>
@@ -171,16 +172,16 @@ function asInCode({ happening, before }: Move, { model }: Machine): State {
   };
 }
 
-const mostCalmSteps = 60;
+const maxFaultFreeSteps = 60;
 
 /**
  * Appends the fault-free steps in which the code fails to reach its goal. They use the code's own variable names,
  * because the model does not follow them.
  */
-function withStandstill(run: RunData, standstill: NonNullable<Parting["standstill"]>): RunData {
+function withLivelock(run: RunData, livelock: NonNullable<Divergence["livelock"]>): RunData {
   // A separate row marks the end of faults, and stands in for the omitted steps.
-  const calm = run.steps.length;
-  const { start, rows, end } = calmStory(standstill, calm - 1, mostCalmSteps);
+  const faultFreeStart = run.steps.length;
+  const { start, rows, end } = formatFaultFreeRun(livelock, faultFreeStart - 1, maxFaultFreeSteps);
   const { state } = run.steps.at(-1)!;
   const steps = [
     ...run.steps,
@@ -188,13 +189,13 @@ function withStandstill(run: RunData, standstill: NonNullable<Parting["standstil
   ];
   const messages = run.messages.map(
     (one): MessageData =>
-      standstill.silence > 0 && one.fate === "in flight" ? { ...one, end: calm, fate: "lost" } : one,
+      livelock.silence > 0 && one.fate === "in flight" ? { ...one, end: faultFreeStart, fate: "lost" } : one,
   );
   const memories = new Map<string, unknown>();
-  for (const [at, { before, input, call, isUnheard }] of standstill.steps.entries()) {
+  for (const [at, { before, input, call, losesMessages }] of livelock.steps.entries()) {
     const node = before.node.name;
     memories.set(node, call.after.memory);
-    const row = rows.find(({ number }) => number === calm + at);
+    const row = rows.find(({ number }) => number === faultFreeStart + at);
     if (row) {
       const groups = [...memories].map(([owner, memory]) => ({ owner, values: memoryValues(memory) }));
       const kind = input.type === "restart" && input.from === node ? "restart" : "step";
@@ -211,13 +212,13 @@ function withStandstill(run: RunData, standstill: NonNullable<Parting["standstil
       receiver: to,
     } of call.sent) {
       const message = { from, to, name: type, text: type, origin: "sent", begin: step } as const;
-      messages.push(isUnheard ? { ...message, end: step, fate: "lost" } : { ...message, fate: "in flight" });
+      messages.push(losesMessages ? { ...message, end: step, fate: "lost" } : { ...message, fate: "in flight" });
     }
   }
   return {
     ...run,
     steps,
-    messages: messages.filter(({ begin, end }) => begin !== calm || end !== calm),
+    messages: messages.filter(({ begin, end }) => begin !== faultFreeStart || end !== faultFreeStart),
     remarks: [...labelledLines({ end }), ...run.remarks],
   };
 }

@@ -5,75 +5,80 @@
  */
 import { processesOf } from "../../../conformance/lockstep/index.ts";
 import {
-  type Chronicle,
+  type EventLog,
   memoryValues,
-  type Occurrence,
   operationText,
+  type RunEvent,
   runRow,
   type SimulatedFailure,
   typedText,
 } from "../../../conformance/simulation/index.ts";
-import { failedRunWords, type SimulatedRuns, simulatedChecks, simulatedRunsWords } from "../../report/conform/index.ts";
+import {
+  failedRunContent,
+  type SimulatedRuns,
+  simulatedChecks,
+  simulatedRunsContent,
+} from "../../report/conform/index.ts";
 import { count } from "../../report/index.ts";
 import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
 import { labelledLines } from "../run/cards.ts";
 import type { MessageData, NamedValue, OperationData, ResultData, RunData, StepData } from "../run/data.ts";
 import { markLate } from "../run/traffic.ts";
-import { codeVerdict, partingRun } from "./parting.ts";
+import { codeVerdict, divergenceRun } from "./parting.ts";
 
-const mostShown = 100;
+const maxShown = 100;
 
 export function simulatedData(runs: SimulatedRuns): ResultData {
   const { failure } = runs.result;
   return {
-    ...codeVerdict(simulatedRunsWords(runs), simulatedChecks(runs), runs.result.warnings),
+    ...codeVerdict(simulatedRunsContent(runs), simulatedChecks(runs), runs.result.warnings),
     name: runs.code,
-    path: runs.isPlayed ? runs.model.path : undefined,
+    path: runs.isModelDriven ? runs.model.path : undefined,
     runs: failure ? [runOf(failure, runs)] : [],
   };
 }
 
-type Split = Chronicle["splits"][number];
+type Split = EventLog["partitions"][number];
 /** Returns the step number of an event, or 0 if it precedes the first event shown. */
-type StepOf = (occurrence: Occurrence | undefined) => number;
+type StepOf = (occurrence: RunEvent | undefined) => number;
 
-function runOf({ seed, account, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
-  if (account.kind === "walk") return partingRun(account.walk, again, `seed ${seed}`);
-  const { chronicle, scene } = account.run.course();
-  const shown = chronicle.leadingTo(violation.about, mostShown);
+function runOf({ seed, explanation, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
+  if (explanation.kind === "walk") return divergenceRun(explanation.walk, again, `seed ${seed}`);
+  const { eventLog, config } = explanation.run.details();
+  const shown = eventLog.causalPast(violation.about, maxShown);
   const [first = 0, last = 0] = [shown[0]?.number, shown.at(-1)?.number];
-  const standing = chronicle.splits.findLast(({ after }) => after < first);
-  const splits = chronicle.splits.filter((one) =>
-    one === standing ? one.side.length > 0 : first <= one.after && one.after < last,
+  const activeSplit = eventLog.partitions.findLast(({ after }) => after < first);
+  const splits = eventLog.partitions.filter((one) =>
+    one === activeSplit ? one.side.length > 0 : first <= one.after && one.after < last,
   );
-  const timeOf = (event: Occurrence | Split) => ("side" in event ? event.after + 0.5 : event.number);
+  const timeOf = (event: RunEvent | Split) => ("side" in event ? event.after + 0.5 : event.number);
   const events = [...shown, ...splits].sort((a, b) => timeOf(a) - timeOf(b));
   const stepOf: StepOf = (occurrence) => events.indexOf(occurrence!) + 1;
-  const nodes = scene.nodes.map(({ me }) => me.name);
+  const nodes = config.nodes.map(({ me }) => me.name);
   // One node may implement several processes of the model.
-  const laneOf = (name: string) => scene.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
+  const laneOf = (name: string) => config.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
   const kindOf = (node: string) => model.processes.find(({ members }) => members.includes(node))?.name ?? "nodes";
-  const { title, extent, remarks } = failedRunWords(account.run, seed);
+  const { title, extent, remarks } = failedRunContent(explanation.run, seed);
   const failing = violation.kind === "goal" ? undefined : shown.at(-1);
   return withLanes({
     ...emptyRun,
     title,
-    extent: `${extent}; ${shown.length < mostShown ? "the" : "the last"} events that led to the violation, labelled in ms`,
+    extent: `${extent}; ${shown.length < maxShown ? "the" : "the last"} events that led to the violation, labelled in ms`,
     lanes: [...new Set(nodes.map(kindOf))].map((kind) => ({
       kind,
       members: nodes.filter((node) => kindOf(node) === kind),
     })),
     steps: stepsOf(events, nodes, failing),
-    messages: messagesOf(shown, chronicle, stepOf, laneOf),
+    messages: messagesOf(shown, eventLog, stepOf, laneOf),
     operations: operationsOf(shown, stepOf, failing),
     remarks: labelledLines({ ...remarks, again }),
   });
 }
 
 function stepsOf(
-  events: readonly (Occurrence | Split)[],
+  events: readonly (RunEvent | Split)[],
   nodes: readonly string[],
-  failing?: Occurrence,
+  failing?: RunEvent,
 ): readonly StepData[] {
   const memories = new Map<string, readonly NamedValue[]>();
   for (const event of events)
@@ -113,22 +118,25 @@ function stepsOf(
 }
 
 function messagesOf(
-  shown: readonly Occurrence[],
-  chronicle: Chronicle,
+  shown: readonly RunEvent[],
+  chronicle: EventLog,
   stepOf: StepOf,
   laneOf: (name: string) => string,
 ): readonly MessageData[] {
   const all: MessageData[] = [];
-  const words = (message: Parameters<typeof typedText>[0]) => ({ name: message.type, text: typedText(message) });
+  const messageFields = (message: Parameters<typeof typedText>[0]) => ({
+    name: message.type,
+    text: typedText(message),
+  });
   /** The index of each delivered message, keyed by sending event, receiver and content. */
   const arrived = new Map<string, number>();
   for (const occurrence of shown) {
     const { who, what, cause = 0, lost = [] } = occurrence;
-    const [sender, end] = [chronicle.numbered(cause), stepOf(occurrence)];
+    const [sender, end] = [chronicle.eventAt(cause), stepOf(occurrence)];
     // A timer is caused by its own node, and is not a message.
     const input = what.kind === "step" && (what.isMessage || sender?.who !== who) ? what.call.input : undefined;
-    const isAnswer = what.kind === "client" && what.line.operation !== "invoke";
-    const message = isAnswer ? sender?.sent.find(({ to }) => to === who)?.message : input;
+    const isResponse = what.kind === "client" && what.line.operation !== "invoke";
+    const message = isResponse ? sender?.sent.find(({ to }) => to === who)?.message : input;
     if (sender && message) {
       const key = `${cause} ${who} ${typedText(message)}`;
       // Clients retry without an event of their own, so a repeated request is not a duplicate.
@@ -138,7 +146,7 @@ function messagesOf(
       all.push({
         from: sender.who,
         to: who,
-        ...words(message),
+        ...messageFields(message),
         origin,
         original,
         begin: stepOf(sender),
@@ -147,7 +155,7 @@ function messagesOf(
       });
     }
     for (const { to, message } of lost)
-      all.push({ from: who, to: laneOf(to), ...words(message), origin: "sent", begin: end, end, fate: "lost" });
+      all.push({ from: who, to: laneOf(to), ...messageFields(message), origin: "sent", begin: end, end, fate: "lost" });
   }
   // Also draw what the last event sends, because that is often the violation.
   const last = shown.at(-1);
@@ -156,7 +164,7 @@ function messagesOf(
     all.push({
       from: last!.who,
       to: laneOf(to),
-      ...words(message),
+      ...messageFields(message),
       origin: "sent",
       begin: stepOf(last),
       fate: "in flight",
@@ -165,7 +173,7 @@ function messagesOf(
   return markLate(all);
 }
 
-function operationsOf(shown: readonly Occurrence[], stepOf: StepOf, failing?: Occurrence): readonly OperationData[] {
+function operationsOf(shown: readonly RunEvent[], stepOf: StepOf, failing?: RunEvent): readonly OperationData[] {
   const lines = shown.flatMap((occurrence) =>
     occurrence.what.kind === "client" ? { occurrence, ...occurrence.what.line } : [],
   );

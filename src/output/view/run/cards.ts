@@ -1,7 +1,7 @@
 /** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
 
 import { spanText } from "../../../base/source/index.ts";
-import { account, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
+import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import { extentText, type Remark, remarksOf } from "../../report/index.ts";
 import { emptyRun } from "./blank.ts";
@@ -13,22 +13,24 @@ import { liveTrace } from "./trace-run.ts";
 
 /** Converts a finding. `again` is the command that reproduces it. */
 export function liveFinding(finding: Finding, machine: Machine, shortest: boolean, again?: string): LiveRun {
-  const told = account(finding, machine);
+  const explanation = explainFinding(finding, machine);
   const trace = "trace" in finding ? finding.trace : undefined;
   const failing = finding.kind === "error" ? finding.label : undefined;
-  const run = trace ? liveTrace(trace, machine, told.title, { ...told, failing }) : withoutSteps(told.title);
+  const run = trace
+    ? liveTrace(trace, machine, explanation.title, { ...explanation, failing })
+    : withoutSteps(explanation.title);
   const property = finding.kind === "violated" || finding.kind === "liveness" ? finding.property : undefined;
   const data: RunData = {
     ...(trace && property ? withFormula(run.data, trace, property, machine) : run.data),
-    kind: told.isGood ? "witness" : "finding",
-    tone: told.isGood ? "good" : "bad",
-    extent: trace && extentText(told, shortest),
-    place: told.span && lineRange(told.span),
+    kind: explanation.isWitness ? "witness" : "finding",
+    tone: explanation.isWitness ? "good" : "bad",
+    extent: trace && extentText(explanation, shortest),
+    place: explanation.span && lineRange(explanation.span),
     remarks: [
-      ...remarksData(remarksOf(told, machine.model.path)),
-      ...labelledLines({ cites: told.cites.map(({ texts }) => texts.join(" · ")), again }),
+      ...remarksData(remarksOf(explanation, machine.model.path)),
+      ...labelledLines({ cites: explanation.cites.map(({ texts }) => texts.join(" · ")), again }),
     ],
-    blocked: told.blocked.map(blockedData),
+    blocked: explanation.blocked.map(blockedData),
   };
   return { ...run, data };
 }
@@ -55,9 +57,9 @@ const withoutSteps = (title: string): LiveRun => ({
 
 /** Builds one remark for each label that has any text. */
 export const labelledLines = (
-  said: Readonly<Record<string, string | readonly string[] | undefined>>,
+  texts: Readonly<Record<string, string | readonly string[] | undefined>>,
 ): readonly RemarkData[] =>
-  Object.entries(said)
+  Object.entries(texts)
     .map(([label, lines = []]) => ({ label, lines: [lines].flat() }))
     .filter(({ lines }) => lines.length > 0);
 

@@ -39,26 +39,26 @@ export interface ResultData {
   readonly figures: readonly string[];
   /** What was skipped or undecided, and any unmet expectation. The UI must always show these. */
   readonly notes: readonly { readonly text: string; readonly tone?: Tone }[];
-  readonly warnings: readonly MistakeData[];
+  readonly warnings: readonly DiagnosticData[];
   /** Findings, then witnesses, then scenarios. */
   readonly runs: readonly RunData[];
   /** The checks: each property and each built-in check, or for a family, each member. */
-  readonly asked: readonly AskedData[];
+  readonly asked: readonly CheckData[];
   /** If steps were cut: every bound that can cut a step. */
   readonly bounds?: readonly { readonly text: string; readonly place: LineRange }[];
   /** Present if the search was profiled. */
   readonly actions?: readonly ActionCounts[];
   /** Present if coverage was measured: a summary such as `31 of 32 lines, …`, and the gaps. */
-  readonly coverage?: { readonly summary: string; readonly gaps: readonly MistakeData[] };
+  readonly coverage?: { readonly summary: string; readonly gaps: readonly DiagnosticData[] };
 }
 
-export interface MistakeData {
+export interface DiagnosticData {
   readonly message: string;
   readonly hint?: string;
   readonly place?: LineRange;
 }
 
-export interface AskedData {
+export interface CheckData {
   /** For example, `invariant Kept`. */
   readonly name: string;
   readonly formula?: string;
@@ -209,7 +209,7 @@ export interface Alternatives {
 }
 
 /** The values of a watch expression. `values[n]` is its value after step n, or `–` if it cannot be evaluated there. */
-export type WatchedData = { readonly values: readonly string[] } | { readonly mistake: MistakeData };
+export type WatchedData = { readonly values: readonly string[] } | { readonly error: DiagnosticData };
 
 /** A run together with its model, so that it can answer queries. */
 export interface LiveRun {

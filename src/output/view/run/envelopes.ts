@@ -1,6 +1,6 @@
 /** Tracks what happens to each message along a trace, according to the discipline of its network. */
 
-import { messageText, sameEnvelope, shower, type Trace } from "../../../checker/counterexample/index.ts";
+import { messageText, sameEnvelope, type Trace, valueFormatter } from "../../../checker/counterexample/index.ts";
 import {
   type Envelope,
   type ImmutableMap,
@@ -43,7 +43,8 @@ export class ModelTraffic extends Traffic {
       for (const forged of forgedInRound(label, model)) this.receive(forged, step, true);
     } else if (envelope && action.kind === "handler") this.receive(envelope, step, label.forged);
     else if (envelope) {
-      const skipped = this.#networkOf(envelope).discipline === "fifo" ? equalInFront(envelope, before, target) : 0;
+      const skipped =
+        this.#networkOf(envelope).discipline === "fifo" ? equalMessagesAhead(envelope, before, target) : 0;
       if (action.kind === "loss") this.#remove(envelope, step, "lost", skipped);
       else if (!this.#holdsOnce(envelope)) this.double(this.#addressed(envelope), step, skipped);
     }
@@ -66,19 +67,19 @@ export class ModelTraffic extends Traffic {
     const { model } = this.#machine;
     const networks = model.networks.filter(({ discipline }) => discipline === "synchronous");
     for (const { envelope } of networks.flatMap(({ id }) => before.envelopes(id)))
-      this.#remove(envelope, step, isAway(envelope.to, before, model) ? "lost" : "received");
+      this.#remove(envelope, step, missesRound(envelope.to, before, model) ? "lost" : "received");
   }
 
   /** Ends a message. If the network stores only one copy, all sends of it end together. */
   #remove(envelope: Envelope, step: number, fate: "received" | "lost", skipped = 0): void {
     const message = this.#addressed(envelope);
     do this.end(message, step, fate, skipped);
-    while (this.#holdsOnce(envelope) && this.isFlying(message));
+    while (this.#holdsOnce(envelope) && this.isInFlight(message));
   }
 
   #addressed(envelope: Envelope): Addressed {
     const { from, to, message } = envelope;
-    return { from, to, name: message.name, text: messageText(envelope, shower(this.#machine)) };
+    return { from, to, name: message.name, text: messageText(envelope, valueFormatter(this.#machine)) };
   }
 
   #networkOf = ({ message }: Envelope) => this.#machine.model.networks[message.network]!;
@@ -89,17 +90,17 @@ export class ModelTraffic extends Traffic {
  * Counts the equal messages ahead of the one that a fault hit in a FIFO queue. The label does not record the position,
  * so it is inferred from the first difference between the queues.
  */
-function equalInFront(befallen: Envelope, before: State, after: State): number {
-  const queues = (state: State) => state.envelopes(befallen.message.network).map(({ envelope }) => envelope);
+function equalMessagesAhead(affected: Envelope, before: State, after: State): number {
+  const queues = (state: State) => state.envelopes(affected.message.network).map(({ envelope }) => envelope);
   const [old, now] = [queues(before), queues(after)];
   let at = 0;
   while (at < old.length && sameEnvelope(old[at], now[at])) at++;
-  while (sameEnvelope(old[at - 1], befallen)) at--;
-  return old.slice(0, at).filter((envelope) => sameEnvelope(envelope, befallen)).length;
+  while (sameEnvelope(old[at - 1], affected)) at--;
+  return old.slice(0, at).filter((envelope) => sameEnvelope(envelope, affected)).length;
 }
 
 /** Whether a member misses a round, because it is down or paused. */
-const isAway = (member: string, state: State, { variables }: Model): boolean =>
+const missesRound = (member: string, state: State, { variables }: Model): boolean =>
   variables.some(
     (variable) =>
       (variable.role === "up" || variable.role === "paused") &&

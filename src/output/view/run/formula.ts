@@ -14,7 +14,7 @@ import {
   type Trace,
 } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
-import { isAboutHistory, type Property, type TemporalProperty } from "../../../language/ir/index.ts";
+import { type Property, propertyUsesHistory, type TemporalProperty } from "../../../language/ir/index.ts";
 import type { RunData, StepData } from "./data.ts";
 import { showClosure } from "./expression.ts";
 import { lineRange } from "./places.ts";
@@ -39,7 +39,7 @@ export function withFormula(
 }
 
 function formulaOn(trace: Trace, property: Property | TemporalProperty, machine: Machine): FormulaAt {
-  const reads = stateReads(decisive(trace, property, machine), machine, lastState(trace), stateBeforeLast(trace));
+  const reads = stateReads(decisiveParts(trace, property, machine), machine, lastState(trace), stateBeforeLast(trace));
   const shown = [...reads].map(([name, closure]) => ({ name, show: showClosure(closure, machine) }));
   return (step) => {
     const [state, old] = [stateAt(trace, step), step > 0 ? stateAt(trace, step - 1) : undefined];
@@ -55,10 +55,11 @@ function formulaOn(trace: Trace, property: Property | TemporalProperty, machine:
   };
 }
 
-function decisive(trace: Trace, property: Property | TemporalProperty, machine: Machine): readonly Closure[] {
+function decisiveParts(trace: Trace, property: Property | TemporalProperty, machine: Machine): readonly Closure[] {
   const { model } = machine;
   // The internals of a monitor would not help the user, who sees the operations instead.
-  if (property.kind === "refinement" || model.histories.some((one) => isAboutHistory(property, one, model))) return [];
+  if (property.kind === "refinement" || model.histories.some((one) => propertyUsesHistory(property, one, model)))
+    return [];
   if (!("antecedents" in property))
     return culprits(machine, property.formula, lastState(trace), stateBeforeLast(trace));
   return property.written ? [{ expression: property.written(), scope: { bindings: new Map() } }] : [];

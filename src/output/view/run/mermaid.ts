@@ -5,22 +5,22 @@
  */
 
 import type { MessageData, ResultData, RunData } from "./data.ts";
-import { blockedLine, signs } from "./words.ts";
+import { blockedLine, toneMarks } from "./words.ts";
 
 /** Mermaid rejects diagrams of more than 50,000 characters, and does not wrap lines. */
-const most = { characters: 45_000, line: 56, lines: 16 };
+const limits = { characters: 45_000, line: 56, lines: 16 };
 
 /** Escapes the characters that could end a statement, or start a comment, directive, markup, formula or code fence. */
 const escaped = (text: string): string =>
   text
     .replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}\u2028\u2029\ufb02¶]/gu, "·")
-    .replace(/[#;%&<>"`$\\@]|:(?!=? |$)|(?<=wrap):/gi, (sign) => `#${sign.charCodeAt(0)};`)
+    .replace(/[#;%&<>"`$\\@]|:(?!=? |$)|(?<=wrap):/gi, (character) => `#${character.charCodeAt(0)};`)
     .trim() || "·";
 
-function lines(texts: readonly string[], width = most.line): string {
+function lines(texts: readonly string[], width = limits.line): string {
   const line = new RegExp(`\\S.{0,${width - 1}}(?=\\s|$)|\\S{${width}}`, "gsu");
   const all = texts.flatMap((text) => text.match(line) ?? []);
-  return (all.length > most.lines ? [...all.slice(0, most.lines), "…"] : all).map(escaped).join("<br>") || "·";
+  return (all.length > limits.lines ? [...all.slice(0, limits.lines), "…"] : all).map(escaped).join("<br>") || "·";
 }
 
 /** Returns the diagram's source. Without a run, it shows only the verdict. */
@@ -28,13 +28,13 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
   const members = run?.lanes.flatMap((lane) => lane.members) ?? [];
   const lanes = members.length > 0 ? members : ["model"];
   const id = (name: string) => `p${lanes.indexOf(name) + 1}`;
-  const everybody = lanes.length > 1 ? `p1,p${lanes.length}` : "p1";
+  const allLanes = lanes.length > 1 ? `p1,p${lanes.length}` : "p1";
   // A note that spans several lanes does not grow to fit its text.
-  const note = (texts: readonly string[], over = everybody) =>
-    `  Note over ${over}: ${lines(texts, over === "p1,p2" ? most.line / 2 : most.line)}`;
+  const note = (texts: readonly string[], over = allLanes) =>
+    `  Note over ${over}: ${lines(texts, over === "p1,p2" ? limits.line / 2 : limits.line)}`;
   const head = ["sequenceDiagram", ...lanes.map((name) => `  participant ${id(name)} as ${lines([name])}`)];
   const caveats = result.tone === "bad" ? [] : result.notes.map(({ text }) => note([text]));
-  if (!run) return `${[...head, note([`${signs[result.tone]} ${result.verdict}`]), ...caveats].join("\n")}\n`;
+  if (!run) return `${[...head, note([`${toneMarks[result.tone]} ${result.verdict}`]), ...caveats].join("\n")}\n`;
 
   const numberOf = (step: number) => run.steps[step]?.label ?? step;
   function arrow({ from, to, text, origin, begin, fate, late }: MessageData): string {
@@ -59,7 +59,7 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
       ...bars("activate", "begin").map(({ bar }) => bar),
       ...(step === 0 && changes.length === 0
         ? []
-        : [note([title.filter(Boolean).join(" "), ...changes], isOnLane ? id(process) : everybody)]),
+        : [note([title.filter(Boolean).join(" "), ...changes], isOnLane ? id(process) : allLanes)]),
       ...bars("deactivate", "end").flatMap(({ bar, client, text, fails }) =>
         action.includes(text) ? [bar] : [note([fails ? `✗ ${text}` : text], id(client)), bar],
       ),
@@ -75,13 +75,13 @@ export function mermaid(run: RunData | undefined, result: Pick<ResultData, "tone
     ...remarks.map(({ label, lines: [first, ...rest] }) => note([`${label}: ${first}`, ...rest])),
     ...caveats,
   ];
-  head.push(note([`${signs[run.tone]} ${run.title}`, ...(result.verdict === run.title ? [] : [result.verdict])]));
+  head.push(note([`${toneMarks[run.tone]} ${run.title}`, ...(result.verdict === run.title ? [] : [result.verdict])]));
   // If the diagram is too long, keep its end, which has the violation.
   let first = blocks.length;
-  let room = most.characters - [...head, ...foot].join("\n").length;
+  let remaining = limits.characters - [...head, ...foot].join("\n").length;
   for (; first > 0; first--) {
-    room -= blocks[first - 1]!.join("\n").length + 1;
-    if (room < 0) break;
+    remaining -= blocks[first - 1]!.join("\n").length + 1;
+    if (remaining < 0) break;
   }
   if (first > 0) {
     const open = run.operations.filter(({ begin, end = first }) => begin < first && end >= first);

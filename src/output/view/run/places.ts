@@ -1,6 +1,6 @@
 /** Converts spans to line ranges, and collects the source files that they refer to. */
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
-import type { LineRange, MistakeData } from "./data.ts";
+import type { DiagnosticData, LineRange } from "./data.ts";
 
 /** The source text of each range. It is kept in a side table so that ranges remain plain data. */
 const texts = new WeakMap<object, string>();
@@ -25,7 +25,7 @@ export function filesIn(data: unknown): Readonly<Record<string, string>> {
   return Object.fromEntries(files);
 }
 
-export function mistakeData({ message, expected, found, hint, span }: Omit<Diagnostic, "rule">): MistakeData {
+export function diagnosticData({ message, expected, found, hint, span }: Omit<Diagnostic, "rule">): DiagnosticData {
   const parts = [message, expected && `expected ${expected}`, found && `found ${found}`];
   return { message: parts.filter(Boolean).join("; "), hint, place: span && lineRange(span) };
 }

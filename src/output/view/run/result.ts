@@ -4,31 +4,31 @@
  */
 
 import { type Span, spanText } from "../../../base/source/index.ts";
-import { type JobResult, looksFor, witnessesOf } from "../../../checker/checker/index.ts";
+import { checksProperty, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
 import { type Finding, formulaText, oneLine } from "../../../checker/counterexample/index.ts";
 import type { Machine } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import {
+  boundsText,
   type CheckListOptions,
   checksOfResult,
   checksOfVerdict,
-  coverageWords,
+  coverageContent,
   expectationOf,
   type FamilySummary,
   type Footnote,
   footnotesOf,
-  type NoteRequest,
+  type NoteOptions,
   qualifiedName,
   verdictParts,
   verdictTone,
-  within,
 } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
 import { liveFinding, liveScenario } from "./cards.ts";
-import type { AskedData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
-import { filesIn, lineRange, mistakeData } from "./places.ts";
+import type { CheckData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
+import { diagnosticData, filesIn, lineRange } from "./places.ts";
 
-interface Options extends NoteRequest, CheckListOptions {
+interface Options extends NoteOptions, CheckListOptions {
   /** The command that reproduces the result. */
   readonly again?: string;
   /**
@@ -47,13 +47,16 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
   const checks = checksOfResult(result, options);
   const { text, size } = verdictParts(job.name, job.model, verdict, checks);
   const notes: ResultData["notes"][number][] = footnotesOf(result, options).map(noteData);
-  const said = expectationOf(result);
-  if (said) {
-    const text = said.met === true ? `${said.found}, as expected` : `expected ${said.expected}; found ${said.found}`;
-    notes.push({ text, tone: toneOf(said.met) });
+  const expectation = expectationOf(result);
+  if (expectation) {
+    const text =
+      expectation.met === true
+        ? `${expectation.found}, as expected`
+        : `expected ${expectation.expected}; found ${expectation.found}`;
+    notes.push({ text, tone: toneOf(expectation.met) });
   }
   if (profile?.limit) notes.push({ text: "step counts cover only part of the state space", tone: "open" });
-  const coverage = result.coverage && coverageWords(result.coverage);
+  const coverage = result.coverage && coverageContent(result.coverage);
   if (coverage?.caveat) notes.push({ text: coverage.caveat, tone: "open" });
   const shortest = !verdict.isRetraced && (simulation?.found?.shortest ?? true);
   return withRuns(
@@ -65,8 +68,8 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
       verdict: text,
       figures: size.split(" · "),
       notes,
-      warnings: result.warnings.map(mistakeData),
-      asked: askedOf(result, options),
+      warnings: result.warnings.map(diagnosticData),
+      asked: checksDataOf(result, options),
       bounds: verdict.statistics.cut > 0 ? boundsOf(job.model) : undefined,
       actions: profile?.actions.flatMap(({ fired, fresh, cut }, at) => {
         const action = job.model.actions[at];
@@ -79,7 +82,7 @@ export function liveResult(result: JobResult, options: Options = {}): LiveResult
           cut,
         };
       }),
-      coverage: coverage && { summary: coverage.summary, gaps: coverage.gaps.map(mistakeData) },
+      coverage: coverage && { summary: coverage.summary, gaps: coverage.gaps.map(diagnosticData) },
     },
     [
       ...[...verdict.findings, ...witnessesOf(result)].map((one) => liveFinding(one, machine, shortest, options.again)),
@@ -108,7 +111,7 @@ function boundsOf(model: Model): ResultData["bounds"] {
 /** Converts a saved counterexample that a replay has confirmed. */
 export function liveReplay(finding: Finding, machine: Machine, name: string): LiveResult {
   const { model } = machine;
-  const bounds = within(model, { cut: 0 });
+  const bounds = boundsText(model, { cut: 0 });
   const verdict = `${name} fails${bounds && ` for ${bounds}`}`;
   return withRuns({ ...emptyResult, name, path: model.path, tone: "bad", verdict }, [
     liveFinding(finding, machine, false),
@@ -131,13 +134,13 @@ const whereItHolds = {
   possible: "in some fair behaviour",
 } as const;
 
-function askedOf(result: JobResult, options: Options): readonly AskedData[] {
+function checksDataOf(result: JobResult, options: Options): readonly CheckData[] {
   const { job } = result;
   const declared = new Map(
     [...job.model.properties, ...job.model.behaviours.properties].map((one) => [`${one.kind} ${one.name}`, one]),
   );
   const byName = new Map(checksOfVerdict(result, options).map((check) => [check.name, check]));
-  const asked = [...byName.values()].map((check): AskedData => {
+  const asked = [...byName.values()].map((check): CheckData => {
     const { name } = check;
     const property = declared.get(name);
     const about = property ? { name, formula: formulaText(property), place: lineRange(property.span) } : { name };
@@ -146,18 +149,18 @@ function askedOf(result: JobResult, options: Options): readonly AskedData[] {
     if (check.verdict !== "violated") return { ...about, tone: "open", answer: "undecided" };
     return { ...about, tone: "bad", answer: check.rule === "unreached" ? "not reached" : "violated" };
   });
-  if (looksFor("deadlock", job)) return asked;
+  if (checksProperty("deadlock", job)) return asked;
   return asked.toSpliced(-1, 0, { name: "no deadlock", tone: "open", answer: "not checked" });
 }
 
 /** The maximum number of members listed per tone. A family may have thousands. */
-const mostMembers = 100;
+const maxMembers = 100;
 
 /** Converts a family. `shown` is the member whose runs represent it, such as the first with an unexpected verdict. */
 export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResult {
-  const { family, met, headline, rows, left, size, notes } = summary.words();
+  const { family, met, headline, rows, left, size, notes } = summary.content();
   const listed = [false, "unchecked", true].flatMap((kind) =>
-    rows.filter((row) => row.met === kind).slice(0, mostMembers),
+    rows.filter((row) => row.met === kind).slice(0, maxMembers),
   );
   const place = lineRange(family.configuration.span);
   return withRuns(
@@ -173,7 +176,7 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
         ...(listed.length < rows.length ? [{ text: `only ${listed.length} members are listed` }] : []),
         ...(shown ? [{ text: `showing: ${shown.data.verdict}` }] : []),
       ],
-      warnings: summary.warnings.map(mistakeData),
+      warnings: summary.warnings.map(diagnosticData),
       asked: listed.map((row) => ({ name: row.member, tone: toneOf(row.met), answer: row.found, place })),
     },
     shown?.runs ?? [],
@@ -181,7 +184,7 @@ export function liveFamily(summary: FamilySummary, shown?: LiveResult): LiveResu
 }
 
 /** The number of steps that get precomputed alternatives. Each costs an expansion and some kilobytes. */
-const mostAlternatives = 200;
+const maxAlternatives = 200;
 
 /**
  * Builds the data for a standalone page. It has no model to query, so the alternatives for the last steps of each run
@@ -191,7 +194,7 @@ export function standalone(results: readonly LiveResult[]): PageData {
   const answered = ({ data, alternatives }: LiveRun) => ({
     ...data,
     steps: data.steps.map((step, at) =>
-      at < data.steps.length - mostAlternatives ? step : { ...step, alternatives: alternatives(at) },
+      at < data.steps.length - maxAlternatives ? step : { ...step, alternatives: alternatives(at) },
     ),
   });
   const all = results.map(({ data, runs }) => ({

@@ -7,7 +7,7 @@ import {
   blockedActions,
   inFlightTexts,
   messageText,
-  shower,
+  valueFormatter,
   valuesByOwner,
 } from "../../../checker/counterexample/index.ts";
 import type { Label, Machine, State } from "../../../checker/interpreter/index.ts";
@@ -25,7 +25,7 @@ export const stateData = (state: State, machine: Machine): StateData => ({
 
 /** Formats a step so that it is distinct from the others of its state: `b2 on Copy{version: 1} from primary`. */
 export function stepText(label: Label, machine: Machine): string {
-  const show = shower(machine);
+  const show = valueFormatter(machine);
   const { action, envelope, forged } = label;
   const message = envelope && `${forged ? "forged " : ""}${messageText(envelope, show)} from ${envelope.from}`;
   const name = !message
@@ -42,14 +42,14 @@ export const blockedData = ({ span, ...blocked }: BlockedAction): BlockedData =>
 });
 
 /** The maximum number of alternative steps listed. One Byzantine sender alone can have thousands. */
-const mostInstead = 60;
+const maxAlternativeSteps = 60;
 
 export function alternativesIn(state: State, machine: Machine, taken?: Label): Alternatives {
   const others = new Set(machine.expand(state).steps.map(({ label }) => stepText(label, machine)));
   if (taken) others.delete(stepText(taken, machine));
-  const more = others.size > mostInstead ? [`… and ${count(others.size - mostInstead)} more`] : [];
+  const more = others.size > maxAlternativeSteps ? [`… and ${count(others.size - maxAlternativeSteps)} more`] : [];
   return {
-    instead: [...[...others].slice(0, mostInstead), ...more],
+    instead: [...[...others].slice(0, maxAlternativeSteps), ...more],
     blocked: blockedActions(state, machine).map(blockedData),
   };
 }

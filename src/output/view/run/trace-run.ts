@@ -2,7 +2,14 @@
  * Converts any trace to a run, with lanes, steps, messages and operations, and answers the queries that need the model.
  */
 
-import { type Account, eventsOf, lastState, stateAt, type Trace, tell } from "../../../checker/counterexample/index.ts";
+import {
+  type Explanation,
+  eventsOf,
+  formatTrace,
+  lastState,
+  stateAt,
+  type Trace,
+} from "../../../checker/counterexample/index.ts";
 import type { ImmutableSet, Label, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import { plural } from "../../report/index.ts";
@@ -14,17 +21,17 @@ import { alternativesIn, stateData } from "./state.ts";
 import { linesOfSteps } from "./step-lines.ts";
 
 /** Extra information for a trace that shows a finding. */
-interface Told extends Pick<Account, "story" | "unexplained"> {
+interface FindingDetails extends Pick<Explanation, "formattedTrace" | "unexplained"> {
   /** A step after the last one that fails partway. */
   readonly failing?: Label;
 }
 
-export function liveTrace(trace: Trace, machine: Machine, title: string, told: Told = {}): LiveRun {
+export function liveTrace(trace: Trace, machine: Machine, title: string, details: FindingDetails = {}): LiveRun {
   const { model } = machine;
-  const { story = tell(trace, machine), failing, unexplained } = told;
+  const { formattedTrace = formatTrace(trace, machine), failing, unexplained } = details;
   const failed: readonly Step[] = failing ? [{ label: failing, sent: [], target: lastState(trace) }] : [];
   const whole = { ...trace, steps: [...trace.steps, ...failed] };
-  const rows = new Map(story.rows.map((row) => [row.number, row]));
+  const rows = new Map(formattedTrace.rows.map((row) => [row.number, row]));
   const places = linesOfSteps(whole, model);
   const steps = whole.steps.map(({ label, target }, index): StepData => {
     const { process, action, changes, messages, history = [] } = rows.get(index + 1)!;
@@ -57,7 +64,7 @@ export function liveTrace(trace: Trace, machine: Machine, title: string, told: T
     trace,
     watch(text) {
       const read = readExpression(text, machine);
-      return "mistake" in read ? read : { values: states.map((state, step) => read.show(state, states[step - 1])) };
+      return "error" in read ? read : { values: states.map((state, step) => read.show(state, states[step - 1])) };
     },
     alternatives: (step) =>
       alternativesIn(stateAt(whole, step), machine, (whole.steps[step] ?? whole.steps[trace.loop ?? step])?.label),
@@ -91,7 +98,11 @@ export function laneMark(
   }
 }
 
-function operationsOn(trace: Trace, machine: Machine, unexplained: Told["unexplained"]): readonly OperationData[] {
+function operationsOn(
+  trace: Trace,
+  machine: Machine,
+  unexplained: FindingDetails["unexplained"],
+): readonly OperationData[] {
   const events = eventsOf(trace, machine);
   return events.flatMap(({ kind, invocation, step }, at) => {
     if (kind !== "invoke") return [];

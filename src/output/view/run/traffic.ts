@@ -7,16 +7,16 @@ import type { MessageData } from "./data.ts";
 /** A message with its sender and receiver. */
 export type Addressed = Pick<MessageData, "from" | "to" | "name" | "text">;
 
-const wayOf = ({ from, to }: Addressed): string => JSON.stringify([from, to]);
-const keyOf = (message: Addressed): string => wayOf(message) + message.text;
+const channelOf = ({ from, to }: Addressed): string => JSON.stringify([from, to]);
+const keyOf = (message: Addressed): string => channelOf(message) + message.text;
 
 export class Traffic {
   readonly #all: MessageData[] = [];
   /** For each group of equal messages, the indices of those in flight (oldest first) and of the one that ended last. */
-  readonly #equal = new Map<string, { readonly flying: number[]; last?: number }>();
+  readonly #equal = new Map<string, { readonly inFlight: number[]; last?: number }>();
 
   send(message: Addressed, step: number): void {
-    this.#like(message).flying.push(this.#add(message, { origin: "sent", begin: step }));
+    this.#like(message).inFlight.push(this.#add(message, { origin: "sent", begin: step }));
   }
 
   /** Records a message that is never in flight: a rendezvous, a forgery, or one that a full network drops. */
@@ -26,9 +26,13 @@ export class Traffic {
 
   /** Records a duplication. `skipped` is the number of equal messages ahead of the duplicated one. */
   double(message: Addressed, step: number, skipped = 0): void {
-    const { flying } = this.#like(message);
-    if (flying.length === 0) this.send(message, 0);
-    flying.splice(skipped + 1, 0, this.#add(message, { origin: "doubled", begin: step, original: flying[skipped] }));
+    const { inFlight } = this.#like(message);
+    if (inFlight.length === 0) this.send(message, 0);
+    inFlight.splice(
+      skipped + 1,
+      0,
+      this.#add(message, { origin: "doubled", begin: step, original: inFlight[skipped] }),
+    );
   }
 
   /**
@@ -39,7 +43,7 @@ export class Traffic {
     const equal = this.#like(message);
     const original = equal.last;
     const at =
-      equal.flying.splice(skipped, 1)[0] ??
+      equal.inFlight.splice(skipped, 1)[0] ??
       this.#add(
         message,
         original === undefined
@@ -50,8 +54,8 @@ export class Traffic {
     equal.last = at;
   }
 
-  isFlying(message: Addressed): boolean {
-    return this.#like(message).flying.length > 0;
+  isInFlight(message: Addressed): boolean {
+    return this.#like(message).inFlight.length > 0;
   }
 
   messages(): readonly MessageData[] {
@@ -63,7 +67,7 @@ export class Traffic {
   }
 
   #like(message: Addressed) {
-    const equal = this.#equal.get(keyOf(message)) ?? { flying: [] };
+    const equal = this.#equal.get(keyOf(message)) ?? { inFlight: [] };
     this.#equal.set(keyOf(message), equal);
     return equal;
   }
@@ -77,8 +81,8 @@ export function markLate(all: readonly MessageData[]): readonly MessageData[] {
   const newest = new Map<string, number>();
   const late = new Set<number>();
   for (const [at, message] of receipts.sort(([, a], [, b]) => a.end! - b.end!)) {
-    if (sentIn[at]! < (newest.get(wayOf(message)) ?? 0)) late.add(at);
-    else newest.set(wayOf(message), sentIn[at]!);
+    if (sentIn[at]! < (newest.get(channelOf(message)) ?? 0)) late.add(at);
+    else newest.set(channelOf(message), sentIn[at]!);
   }
   return all.map((message, at) => (late.has(at) ? { ...message, late: true } : message));
 }

@@ -4,7 +4,7 @@
  */
 import type { BlockedData, NamedValue, StateData, Tone } from "./data.ts";
 
-export const signs: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", open: "?" };
+export const toneMarks: Readonly<Record<Tone, string>> = { good: "✓", bad: "✗", open: "?" };
 
 export const blockedLine = ({ processes, action, reason }: BlockedData): string =>
   `${processes.join(", ")} ${action}: ${reason}`;

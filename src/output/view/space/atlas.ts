@@ -10,20 +10,20 @@ import {
   layOut,
   openProbe,
   type Probe,
-  withMoreRoom,
+  withDoubledCapacity,
 } from "../../../checker/engine/index.ts";
-import { AbstractSteps, NumberedRows } from "../../../checker/explore/index.ts";
+import { AbstractSteps, RowInterner } from "../../../checker/explore/index.ts";
 import type { State } from "../../../checker/interpreter/index.ts";
-import { within } from "../../report/index.ts";
+import { boundsText } from "../../report/index.ts";
 import type { Extent, GraphNode } from "./data.ts";
 import type { Stepper } from "./stepper.ts";
 
 /** The maximum number of states that are drawn individually. */
-export const mostNodes = 2000;
+export const maxNodes = 2000;
 /** The depth limit. The path to a state must be short enough to replay in the interpreter and draw as a run. */
-const mostLevels = 5000;
-const mostBytes = 256 * 2 ** 20;
-const mostImages = 20_000;
+const maxLevels = 5000;
+const maxBytes = 256 * 2 ** 20;
+const maxImages = 20_000;
 /** The memory per state of the arrays below and of a chart. */
 const bytesPerState = 48;
 
@@ -32,10 +32,10 @@ interface Limits {
   readonly levels?: number;
 }
 
-export class Atlas {
+export class ExploredGraph {
   readonly stepper: Stepper;
   readonly layout: Layout;
-  readonly rows: NumberedRows;
+  readonly rows: RowInterner;
   /**
    * For each discovered state: its parent, the index of the step among the parent's steps, and the action. An initial
    * state has parent and action -1.
@@ -63,7 +63,7 @@ export class Atlas {
   #crowded: number | undefined;
   /** These fields describe the state that is being visited. */
   #ordinal = 0;
-  #complaints = 0;
+  #violationCount = 0;
   #isDeadlock = false;
   readonly #outside: Uint32Array[] = [];
 
@@ -71,7 +71,7 @@ export class Atlas {
     this.stepper = stepper;
     this.layout = layout;
     this.#limits = limits;
-    this.rows = new NumberedRows(layout.wordCount);
+    this.rows = new RowInterner(layout.wordCount);
     this.stepsByAction = layout.model.actions.map(() => 0);
     this.#probe = this.#open();
     for (const [ordinal, state] of stepper.initial.states.entries()) {
@@ -99,19 +99,21 @@ export class Atlas {
 
   get title(): string {
     const { model } = this.layout;
-    return `${model.name} ${within(model, this.extent)}`.trim();
+    return `${model.name} ${boundsText(model, this.extent)}`.trim();
   }
 
   /**
    * Visits states until `isEnough` returns true, and returns the graph. If the state layout overflows, the search
    * restarts in a new graph, which is returned instead.
    */
-  search(isEnough: (atlas: Atlas) => boolean): Atlas {
+  search(isEnough: (graph: ExploredGraph) => boolean): ExploredGraph {
     while (this.#crowded === undefined) {
       if (this.#limit || this.flaws.length === this.rows.size || isEnough(this)) return this;
       this.#visit(this.flaws.length);
     }
-    return new Atlas(this.stepper, this.#limits, withMoreRoom(this.layout, this.#crowded)).search(isEnough);
+    return new ExploredGraph(this.stepper, this.#limits, withDoubledCapacity(this.layout, this.#crowded)).search(
+      isEnough,
+    );
   }
 
   state(number: number): State {
@@ -124,47 +126,47 @@ export class Atlas {
   }
 
   /** Returns the path to a state, as the index of an initial state followed by the index of each step. */
-  wayTo(number: number): readonly number[] {
-    const way: number[] = [];
-    for (let at = number; at >= 0; at = this.parents[at]!) way.push(this.ordinals[at]!);
-    return way.reverse();
+  pathTo(number: number): readonly number[] {
+    const path: number[] = [];
+    for (let at = number; at >= 0; at = this.parents[at]!) path.push(this.ordinals[at]!);
+    return path.reverse();
   }
 
   #open(): Probe {
     const { properties, actions } = this.layout.model;
-    const looked = [...properties.keys()].filter((at) => properties[at]!.kind !== "reachable");
-    const assembly = assembleProbe(this.layout, looked, { everyImage: true });
+    const checked = [...properties.keys()].filter((at) => properties[at]!.kind !== "reachable");
+    const assembly = assembleProbe(this.layout, checked, { everyImage: true });
     const abstract = new Map(
-      [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, mostImages)]),
+      [...assembly.images].map(([at, image]) => [at, new AbstractSteps(image.abstract, maxImages)]),
     );
-    const complain = () => void this.#complaints++;
-    const crowded = (room: number) => {
-      this.#crowded ??= room;
+    const noteViolation = () => void this.#violationCount++;
+    const crowded = (capacityIndex: number) => {
+      this.#crowded ??= capacityIndex;
     };
     const deadlock = () => {
-      this.#isDeadlock = this.stepper.mindsDeadlocks;
+      this.#isDeadlock = this.stepper.checksDeadlock;
     };
     const probe = openProbe(assembly, {
       emit: (action) => this.#emit(action),
-      violated: complain,
-      failed: complain,
-      fail: (action) => (action === actions.length ? deadlock() : complain()),
+      violated: noteViolation,
+      failed: noteViolation,
+      fail: (action) => (action === actions.length ? deadlock() : noteViolation()),
       deadlock,
       crowded,
       image: (at) => {
         const answer = abstract.get(at)!.allows(probe.images.get(at)!);
-        if (answer === "refused") complain();
-        else if (answer !== "allowed") crowded(assembly.images.get(at)!.roomFrom + answer.crowded);
+        if (answer === "refused") noteViolation();
+        else if (answer !== "allowed") crowded(assembly.images.get(at)!.capacityIdOffset + answer.crowded);
       },
     });
-    for (const { position, ofSteps } of assembly.properties)
-      (ofSteps ? this.#stepProperties : this.#invariants).push(probe.properties.get(position)!);
+    for (const { position, isStepProperty } of assembly.properties)
+      (isStepProperty ? this.#stepProperties : this.#invariants).push(probe.properties.get(position)!);
     return probe;
   }
 
   #visit(number: number): void {
     if (number === this.#levelEnd) {
-      if (this.levels.length === (this.#limits.levels ?? mostLevels)) {
+      if (this.levels.length === (this.#limits.levels ?? maxLevels)) {
         this.#limit = "depth";
         return;
       }
@@ -172,14 +174,14 @@ export class Atlas {
       this.#levelEnd = this.rows.size;
     }
     this.#ordinal = 0;
-    this.#complaints = 0;
+    this.#violationCount = 0;
     this.#isDeadlock = false;
-    if (number < mostNodes) this.successors.push(new Map());
+    if (number < maxNodes) this.successors.push(new Map());
     this.#check(this.rows.row(number));
-    const isWrong = this.#complaints > 0 || (this.levels.length === 1 && this.#startsWrongly(number));
+    const isWrong = this.#violationCount > 0 || (this.levels.length === 1 && this.#violatesInitialRefinement(number));
     this.#probe.expand();
     while (this.#outside.length > 0) this.#check(this.#outside.pop()!);
-    this.flaws.push(isWrong || this.#isDeadlock ? "state" : this.#complaints > 0 ? "step" : undefined);
+    this.flaws.push(isWrong || this.#isDeadlock ? "state" : this.#violationCount > 0 ? "step" : undefined);
   }
 
   #check(words: Uint32Array): void {
@@ -188,7 +190,7 @@ export class Atlas {
   }
 
   /** Checks the initial condition of refinements with the interpreter, because it is not compiled. */
-  #startsWrongly(number: number): boolean {
+  #violatesInitialRefinement(number: number): boolean {
     const { stepper } = this;
     return (
       this.#probe.images.size > 0 && stepper.flawsOfStep(stepper.initial.states[this.ordinals[number]!]!).length > 0
@@ -206,17 +208,17 @@ export class Atlas {
     else if (inside === 0) {
       this.#constrained += 1;
       this.#outside.push(this.#probe.successor.slice());
-    } else this.#complaints += 1;
+    } else this.#violationCount += 1;
   }
 
   #enter(words: Uint32Array, parent: number, ordinal: number, action: number): void {
     if (this.#limit) return;
     const number = this.rows.numberOf(words);
-    if (number < mostNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
+    if (number < maxNodes && !this.successors[parent]?.has(number)) this.successors[parent]?.set(number, action);
     if (number < this.parents.length) return;
     this.parents.push(parent);
     this.ordinals.push(ordinal);
     this.actions.push(action);
-    if (this.rows.bytes + number * bytesPerState > (this.#limits.bytes ?? mostBytes)) this.#limit = "memory";
+    if (this.rows.bytes + number * bytesPerState > (this.#limits.bytes ?? maxBytes)) this.#limit = "memory";
   }
 }

@@ -2,7 +2,7 @@
  * The plain data for drawing and stepping through a state space. States are numbered from 0 in breadth-first order, and
  * a state's level is its distance in steps from an initial state.
  */
-import type { BlockedData, LineRange, MistakeData, RunData, WatchedData } from "../run/index.ts";
+import type { BlockedData, DiagnosticData, LineRange, RunData, WatchedData } from "../run/index.ts";
 
 /** The progress of the search. The counts match those of the checker with `--continue --symmetry off`. */
 export interface Extent {
@@ -133,7 +133,7 @@ export interface Situation {
 export interface LiveSpace {
   search(): Extent;
   /** Charts the states found so far. If the result is a `grouped` count, the work is unfinished; call again. */
-  chart(by: Grouping): Chart | { readonly grouped: number } | { readonly mistake: MistakeData };
+  chart(by: Grouping): Chart | { readonly grouped: number } | { readonly error: DiagnosticData };
   /**
    * Returns a shortest route to a state, to a state in a fold of the last chart, or to the next state with a violation.
    */
@@ -142,7 +142,7 @@ export interface LiveSpace {
   routeOfRun(run: number): Route;
   walk(route: WantedRoute): WalkData;
   /** Describes the end of a route, listing the first `maxOffers` choices whose names contain all of `words`. */
-  situation(route: Route, most: number, words: string): Situation;
+  situation(route: Route, maxOffers: number, words: string): Situation;
   watch(route: Route, expression: string): WatchedData;
   /** Returns the state graph in Graphviz format, if it is small enough to draw. */
   dot(): string;

@@ -2,7 +2,7 @@
 import type { State } from "../../../checker/interpreter/index.ts";
 import { plural, printable, wrap } from "../../report/index.ts";
 import { stateData, stepText, valueLine } from "../run/index.ts";
-import type { Atlas } from "./atlas.ts";
+import type { ExploredGraph } from "./atlas.ts";
 import type { Flaw } from "./data.ts";
 
 const lineWidth = 60;
@@ -25,28 +25,28 @@ function attributes(lines: readonly string[], flaws: readonly Flaw[], other: str
   return `[${[`label=${quoted(label)}`, flaws.length > 0 && red, other].filter(Boolean).join(", ")}]`;
 }
 
-export function dotOf(atlas: Atlas): string {
-  const { states, transitions, depth, end } = atlas.extent;
-  const figures = `${plural(states, "state")} · ${plural(transitions, "transition")} · depth ${depth}`;
-  const caption = [atlas.title, end === "complete" ? figures : `incomplete: ${figures}`];
+export function dotOf(graph: ExploredGraph): string {
+  const { states, transitions, depth, end } = graph.extent;
+  const statistics = `${plural(states, "state")} · ${plural(transitions, "transition")} · depth ${depth}`;
+  const caption = [graph.title, end === "complete" ? statistics : `incomplete: ${statistics}`];
   const shortcut = shortcuts.find(({ beyond }) => transitions > beyond);
   const lines = [
     `graph [label=${quoted(caption)}, labelloc=t, labeljust=l, fontname="sans-serif"]`,
     ...(shortcut ? [shortcut.setting] : []),
     'node [shape=box, style="rounded,filled", fillcolor=white, fontname="monospace", fontsize=10]',
     'edge [color="#7e848d", fontname="monospace", fontsize=9]',
-    ...atlas.flaws.flatMap((_, number) => statementsOf(atlas, number)),
+    ...graph.flaws.flatMap((_, number) => statementsOf(graph, number)),
   ];
   return `digraph {\n${lines.map((line) => `  ${line};\n`).join("")}}\n`;
 }
 
 /** Returns the node of a state, and one edge for each successor. */
-function statementsOf(atlas: Atlas, number: number): readonly string[] {
-  const { stepper } = atlas;
+function statementsOf(graph: ExploredGraph, number: number): readonly string[] {
+  const { stepper } = graph;
   const { machine } = stepper;
-  const state = atlas.state(number);
-  const isInitial = atlas.parents[number] === -1;
-  const isFlawed = atlas.flaws[number] !== undefined;
+  const state = graph.state(number);
+  const isInitial = graph.parents[number] === -1;
+  const isFlawed = graph.flaws[number] !== undefined;
   const { steps, failures, cut } = machine.expand(state);
   const flaws = isFlawed ? [...(isInitial ? stepper.flawsOfStep(state) : []), ...stepper.flawsOfState(state)] : [];
   for (const { label, failure } of failures)
@@ -55,18 +55,19 @@ function statementsOf(atlas: Atlas, number: number): readonly string[] {
   let undrawn = cut;
   for (const { label, target } of steps) {
     const name = stepText(label, machine);
-    const wrong = isFlawed ? stepper.flawsOfStep(target, state) : [];
-    const to = atlas.numberOf(target);
-    if (to !== undefined && to < atlas.flaws.length) {
-      edges.set(to, { names: (edges.get(to)?.names ?? new Set<string>()).add(name), flaws: wrong });
+    const stepViolations = isFlawed ? stepper.flawsOfStep(target, state) : [];
+    const to = graph.numberOf(target);
+    if (to !== undefined && to < graph.flaws.length) {
+      edges.set(to, { names: (edges.get(to)?.names ?? new Set<string>()).add(name), flaws: stepViolations });
       continue;
     }
     undrawn += 1;
-    for (const { text } of [...wrong, ...stepper.flawsOfState(target)]) flaws.push({ text: `after ${name}: ${text}` });
+    for (const { text } of [...stepViolations, ...stepper.flawsOfState(target)])
+      flaws.push({ text: `after ${name}: ${text}` });
   }
-  const text = [...valuesOf(atlas, state), ...(undrawn > 0 ? [`(${plural(undrawn, "step")} cut)`] : [])];
+  const text = [...valuesOf(graph, state), ...(undrawn > 0 ? [`(${plural(undrawn, "step")} cut)`] : [])];
   // Only edges to the next level constrain the ranks, so that each row is one level regardless of cycles.
-  const nextLevel = atlas.levels.find((first) => first > number) ?? Number.POSITIVE_INFINITY;
+  const nextLevel = graph.levels.find((first) => first > number) ?? Number.POSITIVE_INFINITY;
   return [
     `${number} ${attributes(text, flaws, isInitial && "peripheries=2")}`,
     ...[...edges].map(
@@ -76,7 +77,7 @@ function statementsOf(atlas: Atlas, number: number): readonly string[] {
   ];
 }
 
-function valuesOf({ stepper }: Atlas, state: State): readonly string[] {
+function valuesOf({ stepper }: ExploredGraph, state: State): readonly string[] {
   const { groups, inFlight } = stateData(state, stepper.machine);
   const lines = groups.flatMap(({ owner, values }) => {
     const texts = values.map(valueLine);

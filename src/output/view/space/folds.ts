@@ -3,12 +3,12 @@
  * to its states.
  */
 import { plural, qualifiedName } from "../../report/index.ts";
-import { type Atlas, mostNodes } from "./atlas.ts";
+import { type ExploredGraph, maxNodes } from "./atlas.ts";
 import type { Band, Chart, Fold, Grouping } from "./data.ts";
 import type { Valuation } from "./valuation.ts";
 
-const mostColumns = 64;
-const mostBands = 12;
+const maxColumns = 64;
+const maxBands = 12;
 
 export interface Banding {
   readonly bands: readonly Pick<Band, "name" | "steps">[];
@@ -17,7 +17,7 @@ export interface Banding {
 
 export const byLevel: Banding = { bands: [{ name: "visited" }], of: () => 0 };
 
-export function byAction({ layout: { model }, actions, stepsByAction }: Atlas): Banding {
+export function byAction({ layout: { model }, actions, stepsByAction }: ExploredGraph): Banding {
   const bands = model.actions.map((action, at) => ({ name: qualifiedName(action, model), steps: stepsByAction[at] }));
   return { bands: [{ name: "start" }, ...bands], of: (state) => actions[state]! + 1 };
 }
@@ -29,7 +29,7 @@ export function byAction({ layout: { model }, actions, stepsByAction }: Atlas): 
 export function byValue({ names, values }: Valuation): Banding {
   const all = [...names].map(([name, value]) => ({ name, value, states: 0 }));
   for (const value of values) all[value]!.states += 1;
-  const kept = all.length > mostBands ? all.toSorted((a, b) => b.states - a.states).slice(0, mostBands - 1) : all;
+  const kept = all.length > maxBands ? all.toSorted((a, b) => b.states - a.states).slice(0, maxBands - 1) : all;
   const areNumbers = kept.every(({ name }) => /^-?\d+$/.test(name));
   kept.sort((a, b) => (areNumbers ? Number(a.name) - Number(b.name) : a.value - b.value));
   const bandOf = all.map(() => kept.length);
@@ -44,9 +44,13 @@ export class Folds {
   /** The first state of each column, followed by the end of the last column. */
   readonly #starts: readonly number[];
 
-  constructor({ extent, title, layout, levels, flaws, parents, successors }: Atlas, by: Grouping, banding: Banding) {
-    const isGraph = extent.states <= mostNodes;
-    const levelsPerColumn = Math.max(1, Math.ceil(levels.length / mostColumns));
+  constructor(
+    { extent, title, layout, levels, flaws, parents, successors }: ExploredGraph,
+    by: Grouping,
+    banding: Banding,
+  ) {
+    const isGraph = extent.states <= maxNodes;
+    const levelsPerColumn = Math.max(1, Math.ceil(levels.length / maxColumns));
     const columns = levels.filter((_, level) => level % levelsPerColumn === 0);
     this.#banding = banding;
     this.#starts = [...columns, extent.states];

@@ -1,6 +1,6 @@
 /** The state space of a model for the web UI: as a graph, as a chart of grouped states, and step by step. */
 
-export { Atlas, mostNodes } from "./atlas.ts";
+export { ExploredGraph, maxNodes } from "./atlas.ts";
 export type * from "./data.ts";
 export { dotOf } from "./dot.ts";
 export { liveSpace } from "./live-space.ts";

@@ -6,7 +6,7 @@ import { lastState, type Trace } from "../../../checker/counterexample/index.ts"
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
 import { count } from "../../report/index.ts";
 import { liveTrace, readExpression } from "../run/index.ts";
-import { Atlas, mostNodes } from "./atlas.ts";
+import { ExploredGraph, maxNodes } from "./atlas.ts";
 import type { Grouping, LiveSpace } from "./data.ts";
 import { dotOf } from "./dot.ts";
 import { type Banding, byAction, byLevel, byValue, Folds } from "./folds.ts";
@@ -15,8 +15,8 @@ import { Valuation } from "./valuation.ts";
 
 const sliceMilliseconds = 100;
 /** Reading a browser's clock can take longer than visiting a state, so it is read only this often. */
-const statesBetweenLooks = 32;
-const mostValues = 10_000;
+const statesPerClockCheck = 32;
+const maxValues = 10_000;
 const title = "manual walk";
 
 /** `traces` are the traces of the result's runs. */
@@ -27,50 +27,50 @@ export function liveSpace(
   traces: readonly (Trace | undefined)[] = [],
 ): LiveSpace {
   let made: Stepper | undefined;
-  let searched: Atlas | undefined;
-  let valued: { readonly atlas: Atlas; readonly expression: string; readonly valuation: Valuation } | undefined;
-  let shown: { readonly atlas: Atlas; readonly folds: Folds } | undefined;
+  let searched: ExploredGraph | undefined;
+  let valued: { readonly graph: ExploredGraph; readonly expression: string; readonly valuation: Valuation } | undefined;
+  let shown: { readonly graph: ExploredGraph; readonly folds: Folds } | undefined;
   const stepper = () => (made ??= new Stepper(job, machine));
-  const atlas = () => (searched ??= new Atlas(stepper()));
+  const graph = () => (searched ??= new ExploredGraph(stepper()));
 
   /** Starts a time slice, and returns a function that tests whether it is over. */
   function slice(): () => boolean {
     const end = now() + sliceMilliseconds;
     let asked = 0;
-    return () => ++asked % statesBetweenLooks === 0 && now() >= end;
+    return () => ++asked % statesPerClockCheck === 0 && now() >= end;
   }
 
   function show(by: Grouping, banding: Banding) {
-    shown = { atlas: atlas(), folds: new Folds(atlas(), by, banding) };
+    shown = { graph: graph(), folds: new Folds(graph(), by, banding) };
     return shown.folds.chart;
   }
 
   function chartOf(expression: string): ReturnType<LiveSpace["chart"]> {
-    if (valued?.expression !== expression || valued.atlas !== atlas()) {
+    if (valued?.expression !== expression || valued.graph !== graph()) {
       const read = readExpression(expression, machine);
-      if ("mistake" in read) return read;
+      if ("error" in read) return read;
       if (readsPast(read.expr))
         return {
-          mistake: {
+          error: {
             message: "`old` refers to a step, so it cannot be used to group states",
             hint: "watch the expression along a walk instead",
           },
         };
-      valued = { atlas: atlas(), expression, valuation: new Valuation(atlas(), read.expr) };
+      valued = { graph: graph(), expression, valuation: new Valuation(graph(), read.expr) };
     }
     const { valuation } = valued;
-    const { states } = atlas().extent;
+    const { states } = graph().extent;
     for (const isOver = slice(); valuation.values.length < states; valuation.advance()) {
       if (isOver()) return { grouped: valuation.values.length };
-      if (valuation.names.size <= mostValues) continue;
-      const message = `the expression has more than ${count(mostValues)} distinct values`;
-      return { mistake: { message, hint: "group by a part of the value, by its size, or by a condition" } };
+      if (valuation.names.size <= maxValues) continue;
+      const message = `the expression has more than ${count(maxValues)} distinct values`;
+      return { error: { message, hint: "group by a part of the value, by its size, or by a condition" } };
     }
     return show({ expression }, byValue(valuation));
   }
 
-  function placeOf(value: State) {
-    const state = shown?.atlas.numberOf(value);
+  function chartPositionOf(value: State) {
+    const state = shown?.graph.numberOf(value);
     if (state === undefined) return null;
     const fold = shown?.folds.foldOf(state);
     return fold ? { ...fold, state } : null;
@@ -79,23 +79,23 @@ export function liveSpace(
   function stateOf(goal: Parameters<LiveSpace["routeTo"]>[0]): number | undefined {
     if (typeof goal === "number") return goal;
     if ("rank" in goal) return shown?.folds.statesOf(goal)[goal.rank];
-    const after = (first: number) => shown?.atlas.flaws.findIndex((flaw, state) => flaw && state > first) ?? -1;
+    const after = (first: number) => shown?.graph.flaws.findIndex((flaw, state) => flaw && state > first) ?? -1;
     return [goal.flawedAfter, -1].map(after).find((state) => state >= 0);
   }
 
   return {
     search() {
-      searched = atlas().search(slice());
+      searched = graph().search(slice());
       return searched.extent;
     },
     chart: (by) =>
-      typeof by === "string" ? show(by, by === "level" ? byLevel : byAction(atlas())) : chartOf(by.expression),
+      typeof by === "string" ? show(by, by === "level" ? byLevel : byAction(graph())) : chartOf(by.expression),
     routeTo(goal) {
       const state = stateOf(goal);
       if (state === undefined || !shown?.folds.foldOf(state)) return [];
-      const { route, trace } = stepper().follow(shown.atlas.wayTo(state).map((ordinal) => ({ ordinal })));
+      const { route, trace } = stepper().follow(shown.graph.pathTo(state).map((ordinal) => ({ ordinal })));
       assert(
-        trace && shown.atlas.numberOf(lastState(trace)) === state,
+        trace && shown.graph.numberOf(lastState(trace)) === state,
         "the engine and the interpreter must reach the same state",
       );
       return route;
@@ -106,18 +106,21 @@ export function liveSpace(
       const { route, trace } = followed.trace ? followed : stepper().follow([{ ordinal: 0 }]);
       const states = trace ? [trace.initial, ...trace.steps.map(({ target }) => target)] : [];
       const run = trace && liveTrace(trace, machine, title).data;
-      return { route, run, places: shown ? states.map(placeOf) : [], starts: stepper().initial.states.length };
+      return { route, run, places: shown ? states.map(chartPositionOf) : [], starts: stepper().initial.states.length };
     },
-    situation(route, most, words) {
+    situation(route, maxOffers, words) {
       const { trace } = stepper().follow(route);
-      const place = trace && placeOf(lastState(trace));
-      const rank = place ? shown?.folds.statesOf(place).indexOf(place.state) : undefined;
-      return { ...stepper().situation(trace, { most, words }, (state) => placeOf(state)?.state), rank };
+      const position = trace && chartPositionOf(lastState(trace));
+      const rank = position ? shown?.folds.statesOf(position).indexOf(position.state) : undefined;
+      return {
+        ...stepper().situation(trace, { most: maxOffers, words }, (state) => chartPositionOf(state)?.state),
+        rank,
+      };
     },
     watch(route, expression) {
       const { trace } = stepper().follow(route);
       return trace ? liveTrace(trace, machine, title).watch(expression) : { values: [] };
     },
-    dot: () => (atlas().extent.states <= mostNodes ? dotOf(atlas()) : ""),
+    dot: () => (graph().extent.states <= maxNodes ? dotOf(graph()) : ""),
   };
 }

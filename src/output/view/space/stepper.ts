@@ -4,8 +4,8 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { type Job, looksFor } from "../../../checker/checker/index.ts";
-import { lastState, stateBeforeLast, type Trace, tell } from "../../../checker/counterexample/index.ts";
+import { checksProperty, type Job } from "../../../checker/checker/index.ts";
+import { formatTrace, lastState, stateBeforeLast, type Trace } from "../../../checker/counterexample/index.ts";
 import { asSearchable, type Failure, type Machine, type State, type Step } from "../../../checker/interpreter/index.ts";
 import type { Property } from "../../../language/ir/index.ts";
 import { alternativesIn, lineRange, stepText } from "../run/index.ts";
@@ -28,7 +28,7 @@ const flawOf = ({ message, span }: Failure, subject: string): Flaw => ({
 export class Stepper {
   readonly machine: Machine;
   readonly initial: ReturnType<Machine["initialStates"]>;
-  readonly mindsDeadlocks: boolean;
+  readonly checksDeadlock: boolean;
   readonly #searchable: ReturnType<typeof asSearchable>;
   /** The last route that was followed. The next one usually shares a prefix with it. */
   readonly #known: Taken[] = [];
@@ -36,7 +36,7 @@ export class Stepper {
   constructor(job: Job, machine: Machine) {
     this.machine = machine;
     this.initial = machine.initialStates();
-    this.mindsDeadlocks = looksFor("deadlock", job);
+    this.checksDeadlock = checksProperty("deadlock", job);
     this.#searchable = asSearchable(machine);
   }
 
@@ -123,7 +123,7 @@ export class Stepper {
     const flaws = this.#violated(["invariant"], state);
     const inside = this.#searchable.inside(state);
     if ("failure" in inside) return [...flaws, flawOf(inside.failure, "a constraint")];
-    if (!inside.value || !this.mindsDeadlocks || !this.machine.expand(state).deadlocked) return flaws;
+    if (!inside.value || !this.checksDeadlock || !this.machine.expand(state).deadlocked) return flaws;
     const terminal = this.#searchable.terminal(state);
     if ("failure" in terminal) return [...flaws, flawOf(terminal.failure, "terminal")];
     return terminal.value ? flaws : [...flaws, { text: "deadlock" }];
@@ -157,7 +157,7 @@ export class Stepper {
   /** Lists what the last step changed and sent, or without steps, the choices of the initial state. */
   #effects(initial: State, steps: readonly Step[]): readonly string[] {
     if (steps[0] && this.machine.key(steps[0].target) === this.machine.key(initial)) return ["changes nothing"];
-    const row = tell({ model: this.machine.model, initial, steps }, this.machine).rows.at(-1);
+    const row = formatTrace({ model: this.machine.model, initial, steps }, this.machine).rows.at(-1);
     const sent = row?.messages.filter(({ kind }) => kind === "sent" || kind === "dropped") ?? [];
     return [...(row?.changes ?? []), ...sent.map(({ text }) => text)];
   }

@@ -3,33 +3,33 @@
  * the slower interpreter formats each distinct value only once.
  */
 
-import { shower } from "../../../checker/counterexample/index.ts";
+import { valueFormatter } from "../../../checker/counterexample/index.ts";
 import { assembleProbe, canEvaluate, openProbe, type Probe } from "../../../checker/engine/index.ts";
-import { NumberedRows } from "../../../checker/explore/index.ts";
+import { RowInterner } from "../../../checker/explore/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
-import type { Atlas } from "./atlas.ts";
+import type { ExploredGraph } from "./atlas.ts";
 
 const noValue = "no value";
 /** The memory limit for the compiled values that are cached. */
-const mostBytes = 50e6;
+const maxBytes = 50e6;
 
 export class Valuation {
   /** Maps each formatted value to its number, in order of first occurrence. */
   readonly names = new Map<string, number>();
   /** The number of each state's value, for the states evaluated so far. */
   readonly values: number[] = [];
-  readonly #atlas: Atlas;
+  readonly #graph: ExploredGraph;
   readonly #expr: Expr;
-  readonly #compiled: { readonly probe: Probe; readonly seen: NumberedRows; readonly values: number[] } | undefined;
+  readonly #compiled: { readonly probe: Probe; readonly seen: RowInterner; readonly values: number[] } | undefined;
   #isCrowded = false;
 
-  constructor(atlas: Atlas, expr: Expr) {
-    this.#atlas = atlas;
+  constructor(graph: ExploredGraph, expr: Expr) {
+    this.#graph = graph;
     this.#expr = expr;
-    if (!canEvaluate(expr, atlas.layout.plan.shapes)) return;
-    const assembly = assembleProbe(atlas.layout, [], { observed: expr });
+    if (!canEvaluate(expr, graph.layout.plan.shapes)) return;
+    const assembly = assembleProbe(graph.layout, [], { observed: expr });
     const probe = openProbe(assembly, { emit() {}, crowded: () => (this.#isCrowded = true) });
-    this.#compiled = { probe, seen: new NumberedRows(assembly.observe!.cells), values: [] };
+    this.#compiled = { probe, seen: new RowInterner(assembly.observe!.cells), values: [] };
   }
 
   /** Evaluates the expression in the next state. */
@@ -38,10 +38,10 @@ export class Valuation {
   }
 
   #valueIn(state: number): number {
-    if (!this.#compiled || this.#compiled.seen.bytes > mostBytes) return this.#interpret(state);
+    if (!this.#compiled || this.#compiled.seen.bytes > maxBytes) return this.#interpret(state);
     const { probe, seen, values } = this.#compiled;
     this.#isCrowded = false;
-    probe.load(this.#atlas.rows.row(state));
+    probe.load(this.#graph.rows.row(state));
     const cells = probe.observe();
     if (this.#isCrowded) return this.#interpret(state);
     if (!cells) return this.#numberOf(noValue);
@@ -51,9 +51,9 @@ export class Valuation {
   }
 
   #interpret(state: number): number {
-    const { machine } = this.#atlas.stepper;
-    const value = machine.value(this.#expr, this.#atlas.state(state));
-    return this.#numberOf(value === undefined ? noValue : shower(machine)(value, this.#expr.type));
+    const { machine } = this.#graph.stepper;
+    const value = machine.value(this.#expr, this.#graph.state(state));
+    return this.#numberOf(value === undefined ? noValue : valueFormatter(machine)(value, this.#expr.type));
   }
 
   #numberOf(name: string): number {

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { endable } from "../../../../src/node/endable.ts";
+import { cancellable } from "../../../../src/node/endable.ts";
 import { disk, type Host } from "../../../../src/node/host.ts";
 import type { CheckItem } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "./fake-host.ts";
@@ -83,8 +83,8 @@ async function run(args: readonly string[], ending: Ending, isDue: (places: read
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    endable(work) {
-      const done = endable(work);
+    cancellable(work) {
+      const done = cancellable(work);
       return "ended" in done && ending.startsWith("time") ? { ended: "time" } : done;
     },
   };

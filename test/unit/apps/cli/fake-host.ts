@@ -83,8 +83,8 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    endable: (work) => ({ value: work() }),
-    breathe: async () => {
+    cancellable: (work) => ({ value: work() }),
+    yieldToEventLoop: async () => {
       breaths += 1;
       if (breaths === settings.interruptAfter) for (const handler of handlers) handler();
     },

@@ -5,7 +5,7 @@ import path from "node:path";
 import ts from "typescript";
 import { afterAll, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { protocolParts } from "../../../../src/conformance/protocol/definition/parts.ts";
+import { protocolProperties } from "../../../../src/conformance/protocol/definition/parts.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 
@@ -35,7 +35,7 @@ it("shows every part of a definition, which works as it stands", async () => {
     .map((line) => (/^ {2}\/\/ (?=[*}]| |[a-z_]\w*(?::|,$))/.test(line) ? line.replace("// ", "") : line));
   writeFileSync(definition, lines.join("\n"));
   const { default: whole } = (await import(definition)) as { default: object };
-  expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolParts).sort());
+  expect(Object.keys(whole).sort()).toEqual(Object.keys(protocolProperties).sort());
   expect(await run("lockstep", folder)).toMatchObject({ exit: 0 });
   expect(await run("simulate", folder, "--seeds", "3")).toMatchObject({ exit: 0 });
   const program = ts.createProgram([definition], {

@@ -174,9 +174,9 @@ const failing: Record<
   },
 };
 
-/** Ends the `n`th piece of endable work from outside, and all that follow it. */
+/** Ends the `n`th piece of cancellable work from outside, and all that follow it. */
 function endingAt(n: number, ended: "time" | "interrupted", counter: { calls: number }): Adjust {
-  return () => ({ endable: (work) => (++counter.calls >= n ? { ended } : { value: work() }) });
+  return () => ({ cancellable: (work) => (++counter.calls >= n ? { ended } : { value: work() }) });
 }
 
 describe("a limit that expires", () => {

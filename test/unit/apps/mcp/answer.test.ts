@@ -1,12 +1,12 @@
 /** The bound on answers: nothing is longer, and nothing is left out without saying so. */
 import { expect, it } from "vitest";
-import { compacted, mostAnswerBytes, withinBound } from "../../../../src/apps/mcp/answer.ts";
+import { compacted, maxAnswerBytes, truncateAnswer } from "../../../../src/apps/mcp/answer.ts";
 
 it("keeps both ends of a long report, and accounts for the rest", () => {
   const report = Array.from({ length: 5000 }, (_, at) => `步 ${at} `.repeat(10));
   const places = [{ role: "guard", text: "状".repeat(100_000) }];
-  const short = withinBound(compacted({ verdict: "violated", next: "Mend it.", report, places }), 7);
-  expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(mostAnswerBytes);
+  const short = truncateAnswer(compacted({ verdict: "violated", next: "Mend it.", report, places }), 7);
+  expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(maxAnswerBytes);
   expect(short.omitted).toMatchObject([{ answer: 7, field: "report" }]);
   const { from, count } = short.omitted![0]!;
   expect(short.report).toEqual(report.toSpliced(from, count, "…"));

@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { mostAnswerBytes } from "../../../../src/apps/mcp/answer.ts";
+import { maxAnswerBytes } from "../../../../src/apps/mcp/answer.ts";
 import { isFull } from "../../../sample.ts";
 import { connect } from "./client.ts";
 import { bank, dedup, forks, lock, peterson } from "./models.ts";
@@ -59,7 +59,7 @@ it("advises an `overflow` clause for a full network", async () => {
 it("gives what is too long in pieces", async () => {
   const answers = [await agent.ask("explain", { topic: "docs/traces.md" })];
   for (const { omitted } of answers) if (omitted) answers.push(await agent.ask("more", omitted[0]!));
-  expect(answers.filter((answer) => Buffer.byteLength(JSON.stringify(answer)) > mostAnswerBytes)).toEqual([]);
+  expect(answers.filter((answer) => Buffer.byteLength(JSON.stringify(answer)) > maxAnswerBytes)).toEqual([]);
   expect(answers.flatMap(({ report }) => report).join("")).toBe(
     readFileSync("docs/traces.md", "utf8").replace(/<!--.*?-->|\n/gs, ""),
   );

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { overlap } from "../../../../src/apps/web/result/diagram/captions.ts";
-import { coursesOf } from "../../../../src/apps/web/result/diagram/courses.ts";
+import { routesOf } from "../../../../src/apps/web/result/diagram/courses.ts";
 import { marks } from "../../../../src/apps/web/result/diagram/marks.ts";
 import { measure } from "../../../../src/apps/web/result/diagram/sheet.ts";
 import { tablesByKind } from "../../../../src/apps/web/result/tabulate.ts";
@@ -17,17 +17,19 @@ const nodes = (count: number) => Array.from({ length: count }, (_, index) => `n$
 
 function drawn(data: RunData, width = room.width) {
   const sheet = measure(data, { ...room, width });
-  const { lines, signs, captions } = marks(data, sheet);
+  const { lines, symbols, captions } = marks(data, sheet);
   const stepAt = (y: number) => sheet.rows.findIndex((row) => row.y === y);
   return {
     sheet,
     captions,
-    strokes: [...lines, ...signs],
+    strokes: [...lines, ...symbols],
     texts: captions.map(({ text }) => text),
-    courses: coursesOf(data.messages, sheet).flat(),
+    courses: routesOf(data.messages, sheet).flat(),
     /** From which step to which the shapes of a kind reach. */
     spans: (kind: string) =>
-      [...lines, ...signs].filter((stroke) => stroke.kind === kind).map(({ top, bottom }) => [top, bottom].map(stepAt)),
+      [...lines, ...symbols]
+        .filter((stroke) => stroke.kind === kind)
+        .map(({ top, bottom }) => [top, bottom].map(stepAt)),
   };
 }
 const sending = (...messages: MessageData[]) => drawn(run(abc, ["a", "b", "b", "b"], { messages }));
@@ -150,7 +152,7 @@ it("a state's table is turned over 56 characters, and continued after seven memb
     tablesByKind([{ kind: "Node", members: nodes(count) }], {
       groups: nodes(count).map((owner) => ({ owner, values: [{ name: "x", value }, { name: "down" }] })),
       inFlight: [],
-    }).map(({ members, variables, isTurned }) => `${members.length} ${variables} ${isTurned}`);
+    }).map(({ members, variables, isTransposed }) => `${members.length} ${variables} ${isTransposed}`);
   expect(tables(10, "0")).toEqual(["7 x false", "3 x false"]);
   expect(tables(2, "0".repeat(57))).toEqual(["2 x true"]);
 });

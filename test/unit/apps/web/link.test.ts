@@ -6,7 +6,7 @@ import {
   packTexts,
   readLink,
   unpackTexts,
-  versionProblem,
+  validateVersion,
   writeLink,
 } from "../../../../src/apps/web/app/link.ts";
 
@@ -40,7 +40,7 @@ it("is not unpacked beyond a megabyte", async () => {
 });
 
 it("refuses a later format by name, and takes a link without a version for the first", () => {
-  expect(versionProblem(readLink("#file=a.spec"))).toBeUndefined();
-  expect(versionProblem(readLink(writeLink({ file: "a.spec", v: linkVersion })))).toBeUndefined();
-  expect(versionProblem(readLink("#file=a.spec&v=2"))).toContain("format version 2");
+  expect(validateVersion(readLink("#file=a.spec"))).toBeUndefined();
+  expect(validateVersion(readLink(writeLink({ file: "a.spec", v: linkVersion })))).toBeUndefined();
+  expect(validateVersion(readLink("#file=a.spec&v=2"))).toContain("format version 2");
 });

@@ -57,7 +57,8 @@ it("marks the step's lines and the property, or counts", () => {
     cut: 0,
   }));
   const reader = reading(result([run(["a"], steps, { place: lines(9) })], { actions }));
-  const marks = () => [...lineMarks(reader, "m.spec")].map(([line, { kind, sign = "" }]) => `${line} ${kind} ${sign}`);
+  const marks = () =>
+    [...lineMarks(reader, "m.spec")].map(([line, { kind, gutterText = "" }]) => `${line} ${kind} ${gutterText}`);
   expect(marks()).toEqual(["2 lit 1", "3 lit ", "9 false ✗"]);
   reader.goTo("summary");
   expect(marks()).toEqual(["1 count 12K", "2 never 0"]);

@@ -1,7 +1,7 @@
 /** The search for a chart ends when it is told to, also where the worker does not answer. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { RemoteSpace } from "../../../../src/apps/web/space/remote.ts";
-import { Surveyor } from "../../../../src/apps/web/space/surveyor.ts";
+import { ChartBuilder } from "../../../../src/apps/web/space/surveyor.ts";
 import { spaceOf } from "../../output/view/space-models.ts";
 
 beforeEach(() => vi.useFakeTimers());
@@ -16,7 +16,7 @@ function searching(milliseconds: number) {
       new Promise((resolve) => setTimeout(() => resolve(Reflect.apply(space[method], space, args)), milliseconds)),
     abandon,
   };
-  const surveyor = new Surveyor(remote);
+  const surveyor = new ChartBuilder(remote);
   surveyor.search(60);
   return { surveyor, remote, abandon };
 }

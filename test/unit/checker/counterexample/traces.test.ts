@@ -1,11 +1,11 @@
 /** What is made of traces: changes in words, ITF and back, replay, scenarios, a better order of steps. */
 import { describe, expect, test } from "vitest";
 import {
-  account,
   asRun,
   decodeValue,
   encodeTrace,
   encodeValue,
+  explainFinding,
   readDocument,
   reorder,
   replay,
@@ -64,8 +64,8 @@ const trace = walk(machine, "p1.paint(Mixed(p2, 3), p2)", "p2.meet", "p2.on Pain
 const property = machine.model.properties[0]!;
 
 test("changes in words", () => {
-  const { story } = account({ kind: "violated", property, trace }, machine);
-  expect(story?.rows.map((row) => [row.process, row.action, row.changes])).toEqual([
+  const { formattedTrace } = explainFinding({ kind: "violated", property, trace }, machine);
+  expect(formattedTrace?.rows.map((row) => [row.process, row.action, row.changes])).toEqual([
     ["", "start", ["level = 1"]],
     [
       "p1",
@@ -81,7 +81,7 @@ test("changes in words", () => {
     ["p2", "on Paint", ["stock: + Mixed(p2, 3)"]],
     ["p1", "on Wipe", ["mood.value: 2 → 1"]],
   ]);
-  expect(story?.rows[3]?.messages.map((message) => message.text)).toEqual([
+  expect(formattedTrace?.rows[3]?.messages.map((message) => message.text)).toEqual([
     "received Paint{colour: Mixed(p2, 3), row: {at: (2, False), to: None}} from p1",
     "p2 ─Wipe→ p1",
   ]);

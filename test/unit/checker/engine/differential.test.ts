@@ -11,7 +11,7 @@ import { sparseTypes } from "./sparse-types.ts";
 const root = new URL("../../../..", import.meta.url).pathname;
 
 /** States of each model that are looked at; the published counts and the random models go further. */
-const mostStates = 80;
+const maxStates = 80;
 
 const files = ["models/from-tla", "test/fixtures/models", "models"]
   .flatMap((folder) => readdirSync(join(root, folder)).map((name) => join(folder, name)))
@@ -22,7 +22,7 @@ const files = ["models/from-tla", "test/fixtures/models", "models"]
 describe("files", () => {
   test.each(files.filter((_, at) => isSampled(at, 8)))("%s", (path) => {
     for (const name of configurationNames(join(root, path)).slice(0, isFull ? undefined : 1)) {
-      const { states, difference } = compare(modelOf(join(root, path), name), mostStates);
+      const { states, difference } = compare(modelOf(join(root, path), name), maxStates);
       expect(`${name}: ${difference ?? "same"}`).toBe(`${name}: same`);
       expect(states).toBeGreaterThan(0);
     }
@@ -33,7 +33,7 @@ describe("constructs", () => {
   test.each([...constructs, ...largeIntegers, ...sparseTypes].filter((_, at) => isSampled(at, 16)))(
     "%s",
     (_name, text) => {
-      expect(compare(modelOfText(text), mostStates).difference).toBeUndefined();
+      expect(compare(modelOfText(text), maxStates).difference).toBeUndefined();
     },
   );
 });

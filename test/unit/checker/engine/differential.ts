@@ -117,7 +117,7 @@ export class Harness {
       parent: module.global("i32", parent),
       site: module.global("i32", 0, "site"),
     };
-    const compiled = compile(model, this.layout, module, runtime, { remembered });
+    const compiled = compile(model, this.layout, module, runtime, { maxMemoEntries: remembered });
     for (const [name, index] of Object.entries({
       unpack: compiled.unpack,
       expand: compiled.expand,
@@ -346,7 +346,7 @@ class Comparing {
   #compareSites({ failures }: Expansion, events: readonly Extract<Event, { kind: "fail" }>[]): string | undefined {
     for (const [at, { site }] of events.entries()) {
       const failure = failures[at]?.failure;
-      const place = failure ? asSearchable(this.#machine).classify(failure).place : "nothing";
+      const place = failure ? asSearchable(this.#machine).classify(failure).location : "nothing";
       const before = this.#placeOfSite.get(site) ?? place;
       if (before !== place) return `site ${site} is that of ${before} and of ${place} (${failure?.message})`;
       this.#placeOfSite.set(site, place);

@@ -148,10 +148,10 @@ const named = chosen
   .map((each) => [each.path, each.config ?? each.settings ?? "default", each] as const);
 
 /** As far as the interpreter comes in some seconds. */
-const mostStates = 5_000;
+const maxStates = 5_000;
 
 test.each(named)("%s, %s", async (path, _, { config, settings, least = 1000 }) => {
-  const { states } = await expectSame(modelOf(path, { config, settings }), mostStates);
+  const { states } = await expectSame(modelOf(path, { config, settings }), maxStates);
   expect(states).toBeGreaterThanOrEqual(least);
   expect(states).toBeLessThanOrEqual(200_000);
 });

@@ -32,7 +32,7 @@ export interface Toy {
   /** Counting past this sum fails. */
   readonly failingSum?: number;
   /** States with a larger sum are outside the constraints. */
-  readonly mostSum?: number;
+  readonly maxSum?: number;
   /** What `reachable` asks for. */
   readonly wantedSum?: number;
   /** Branches that are cut, in a state of this sum. */
@@ -80,8 +80,8 @@ export function toyMachine(toy: Toy): Searchable<Counters, Step, number, string>
       return { value: sum(state) === toy.wantedSum };
     },
     terminal: () => ({ value: toy.terminal ?? true }),
-    inside: (state) => ({ value: toy.mostSum === undefined || sum(state) <= toy.mostSum }),
-    classify: (failure) => ({ kind: "error", place: failure }),
+    inside: (state) => ({ value: toy.maxSum === undefined || sum(state) <= toy.maxSum }),
+    classify: (failure) => ({ kind: "error", location: failure }),
   };
 }
 
@@ -149,9 +149,9 @@ const compileToy =
         : when(i32.eq(total(frame, bytes), i32.const(toy.badStepSum)), call(runtime.violated, i32.const(1)));
 
     let inside: number | undefined;
-    if (toy.mostSum !== undefined) {
+    if (toy.maxSum !== undefined) {
       const builder = module.function("inside", ["i32"], ["i32"]);
-      builder.body = i32.leS(total(local.get(0), 0), i32.const(toy.mostSum));
+      builder.body = i32.leS(total(local.get(0), 0), i32.const(toy.maxSum));
       inside = builder.index;
     }
     return {

@@ -53,10 +53,10 @@ describe("a compiled search", () => {
     ["finds a failure", { ...grid, failingSum: 3 }],
     ["finds a failure and a violation at once", { ...grid, failingSum: 3, badSum: 4 }],
     ["finds a violation before a failure", { ...grid, failingSum: 4, badSum: 4 }],
-    ["leaves out what the constraints exclude", { ...grid, mostSum: 7 }],
-    ["looks at what it leaves out", { ...grid, mostSum: 7, badSum: 8 }],
+    ["leaves out what the constraints exclude", { ...grid, maxSum: 7 }],
+    ["looks at what it leaves out", { ...grid, maxSum: 7, badSum: 8 }],
     ["finds that something is reachable", { ...grid, wantedSum: 11 }],
-    ["finds what is reachable outside the constraints only", { ...grid, wantedSum: 8, mostSum: 7 }],
+    ["finds what is reachable outside the constraints only", { ...grid, wantedSum: 8, maxSum: 7 }],
     ["finds that something is not reachable", { ...grid, wantedSum: 99 }],
     ["counts what is cut", { ...grid, cutSum: 6 }],
     [
@@ -97,7 +97,7 @@ describe("a compiled search", () => {
     "continues in the next table when one is full",
     async () => {
       const toy = { counters: 6, limit: 7 };
-      const { outcome } = await compiled(toy, { mostTablePages: 30 }, toyEngine(toy, { tables: 4 }));
+      const { outcome } = await compiled(toy, { maxTablePages: 30 }, toyEngine(toy, { tables: 4 }));
       expect(outcome.statistics.states).toBe(8 ** 6);
     },
     timeout,

@@ -1,5 +1,5 @@
 /** Graphs written down as machines: `{ a: ["b", "c"] }`. What a state is, fails or satisfies is told by its name. */
-import type { Answer, PropertyOutline, Searchable } from "../../../../src/checker/explore/index.ts";
+import type { Evaluation, PropertyOutline, Searchable } from "../../../../src/checker/explore/index.ts";
 
 export interface Step {
   readonly target: string;
@@ -22,7 +22,7 @@ export interface Graph {
 }
 
 /** A formula that returns a text fails with it. */
-const answer = (result: boolean | string): Answer<string> =>
+const answer = (result: boolean | string): Evaluation<string> =>
   typeof result === "string" ? { failure: result } : { value: result };
 
 export function graph(description: Graph): Searchable<string, Step, string, string> {
@@ -47,6 +47,6 @@ export function graph(description: Graph): Searchable<string, Step, string, stri
     property: (position, state, old) => answer(listed[position]![1](state, old)),
     terminal: (state) => answer(description.terminal?.(state) ?? false),
     inside: (state) => answer(description.inside?.(state) ?? true),
-    classify: (failure) => ({ kind: failure.includes("assert") ? "assertion" : "error", place: failure }),
+    classify: (failure) => ({ kind: failure.includes("assert") ? "assertion" : "error", location: failure }),
   };
 }

@@ -40,7 +40,7 @@ describe("several workers", () => {
     ["an invariant is violated", { ...large, badSum: 20 }],
     ["the last state is a deadlock", { counters: 4, limit: 9, terminal: false }],
     ["a step fails", { ...large, failingSum: 12 }],
-    ["something is reachable", { ...large, wantedSum: 30, mostSum: 40, cutSum: 35 }],
+    ["something is reachable", { ...large, wantedSum: 30, maxSum: 40, cutSum: 35 }],
   ])(
     "agree with one when %s",
     async (_name, toy) => {

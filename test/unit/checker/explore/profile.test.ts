@@ -8,7 +8,7 @@ import { measureCoverage } from "../../../../src/checker/checker/coverage.ts";
 import { profile } from "../../../../src/checker/checker/profile.ts";
 import { checkSafety } from "../../../../src/checker/checker/safety.ts";
 import { DistinctValues } from "../../../../src/checker/explore/profile/distinct-values.ts";
-import { NumberedRows } from "../../../../src/checker/explore/search/numbered-rows.ts";
+import { RowInterner } from "../../../../src/checker/explore/search/numbered-rows.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { lcovText } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
@@ -67,7 +67,7 @@ invariant Low: forall p in P: p.n < 3
 });
 
 test("known states are numbered in their order, each once", () => {
-  const known = new NumberedRows(2);
+  const known = new RowInterner(2);
   for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(true);
   for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(false);
   expect(known.add(Uint32Array.of(0, 1))).toBe(true);

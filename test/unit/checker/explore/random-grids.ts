@@ -101,7 +101,7 @@ export async function lookAtGrid(seed: number, run: number, print: boolean, star
   const { statistics, findings, properties } = await checkModel(
     createMachine(modelIn(text)),
     { ...usualRequest, ...request, deadlock: true, spreadFrom: 500 },
-    { ...createFakeHost(new Map()), now: () => performance.now(), breathe: setImmediate, computer },
+    { ...createFakeHost(new Map()), now: () => performance.now(), yieldToEventLoop: setImmediate, computer },
   );
   const found: Readonly<Record<string, unknown>> = {
     ...statistics,

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findingOf } from "../../../../src/checker/checker/findings.ts";
 import { toPlain } from "../../../../src/checker/checker/plain-states.ts";
-import { lastState, minimise, type Traced } from "../../../../src/checker/counterexample/index.ts";
-import { assembleProbe, withEnoughRoom } from "../../../../src/checker/engine/index.ts";
+import { lastState, minimize, type Traced } from "../../../../src/checker/counterexample/index.ts";
+import { assembleProbe, withSufficientCapacity } from "../../../../src/checker/engine/index.ts";
 import { randomWalks, type SimulationOptions } from "../../../../src/checker/explore/index.ts";
 import { createGenerator } from "../../../../src/checker/explore/simulation/generator.ts";
 import { SeenStates } from "../../../../src/checker/explore/simulation/seen.ts";
@@ -28,7 +28,7 @@ const timeout = 60_000;
 
 async function walk(machine: Machine, options: Partial<SimulationOptions> = {}) {
   const { model } = machine;
-  return withEnoughRoom(model, (layout) => {
+  return withSufficientCapacity(model, (layout) => {
     const simulated = {
       probe: assembleProbe(layout, [...model.properties.keys()]),
       encode: (state: State) => layout.encode(toPlain(layout, state)),
@@ -165,7 +165,7 @@ describe("a shortened trace", () => {
     const { outcome } = await walk(machine);
     if (outcome.kind !== "violated") throw new Error("nothing found");
     const found = findingOf(outcome.violations[0], machine) as Traced;
-    const { trace } = minimise(found, machine);
+    const { trace } = minimize(found, machine);
     expect(found.trace.steps.length).toBeGreaterThan(3);
     // Three tokens are passed on by one node.
     expect(trace.steps.map(({ label }) => label.action.name)).toEqual(["pass", "pass", "pass"]);

@@ -1,6 +1,6 @@
 /** Tests `WorkerPool` with fake workers that respond only when the test says so. */
 import { describe, expect, it } from "vitest";
-import { Ended } from "../../../../src/checker/explore/search/stretches.ts";
+import { Cancelled } from "../../../../src/checker/explore/search/stretches.ts";
 import type { Worker } from "../../../../src/checker/explore/search/worker.ts";
 import { type PollResult, WorkerPool } from "../../../../src/checker/explore/search/worker-pool.ts";
 
@@ -70,7 +70,7 @@ describe("a worker pool", () => {
   });
 
   it("gives up on workers that ignore a request to stop", async () => {
-    await expect(setUp().broadcast(async () => "stopping")).rejects.toBeInstanceOf(Ended);
+    await expect(setUp().broadcast(async () => "stopping")).rejects.toBeInstanceOf(Cancelled);
   });
 
   it("terminates the workers without waiting for responses", async () => {

@@ -1,7 +1,7 @@
 /** Types as sets of values and the one order of values: enumerations are complete, sorted, told apart by their texts. */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { expect, test } from "vitest";
-import { bagOf, enumerate, misfit } from "../../../../src/checker/interpreter/values/domains.ts";
+import { bagOf, enumerate, findTypeMismatch } from "../../../../src/checker/interpreter/values/domains.ts";
 import { Order } from "../../../../src/checker/interpreter/values/order.ts";
 import { equal, mapValue, some, variant } from "../../../../src/checker/interpreter/values/values.ts";
 import { bool, cardinality, integer, type Type } from "../../../../src/language/ir/index.ts";
@@ -73,7 +73,7 @@ test.each(types)("%s", (_, type, size, texts) => {
   const values = enumerate(type, order);
   expect(values.map(order.text).join(" ")).toBe(texts);
   expect(cardinality(type)).toBe(size);
-  expect(values.every((value) => misfit(type, value, order) === undefined)).toBe(true);
+  expect(values.every((value) => findTypeMismatch(type, value, order) === undefined)).toBe(true);
   for (const [at, left] of values.entries()) {
     for (const [other, right] of values.entries()) {
       expect(Math.sign(order.compare(left, right))).toBe(Math.sign(at - other));
@@ -107,23 +107,25 @@ test("what does not fit says where and why", () => {
   const entry: Type = { kind: "record", fields: [{ name: "term", type: integer(0, 2) }] };
   const log: Type = { kind: "seq", item: entry, max: 1 };
   const of = (term: number) => ImmutableMap([["term", term]]);
-  expect(misfit(log, List([of(3)]), order)).toMatchObject({
+  expect(findTypeMismatch(log, List([of(3)]), order)).toMatchObject({
     rule: "range",
     path: "[1].term",
     value: 3,
     words: "outside 0..2",
   });
-  expect(misfit(log, List([of(1), of(1)]), order)).toMatchObject({
+  expect(findTypeMismatch(log, List([of(1), of(1)]), order)).toMatchObject({
     rule: "capacity",
     path: "",
     words: "over its capacity of 1",
   });
-  expect(misfit({ kind: "set", item: server, max: 1 }, ImmutableSet(["s1", "s2"]), order)).toMatchObject({
+  expect(findTypeMismatch({ kind: "set", item: server, max: 1 }, ImmutableSet(["s1", "s2"]), order)).toMatchObject({
     rule: "capacity",
   });
-  expect(misfit({ kind: "option", item: small }, some(2), order)).toMatchObject({ path: ".value", value: 2 });
-  expect(misfit(shape, variant("A", 1, [2, true]), order)).toMatchObject({ path: ".x" });
-  expect(misfit({ kind: "map", key: bool, value: small }, mapValue(ImmutableMap([[true, 5]])), order)).toMatchObject({
+  expect(findTypeMismatch({ kind: "option", item: small }, some(2), order)).toMatchObject({ path: ".value", value: 2 });
+  expect(findTypeMismatch(shape, variant("A", 1, [2, true]), order)).toMatchObject({ path: ".x" });
+  expect(
+    findTypeMismatch({ kind: "map", key: bool, value: small }, mapValue(ImmutableMap([[true, 5]])), order),
+  ).toMatchObject({
     path: "[True]",
   });
 });

@@ -6,7 +6,11 @@ import type { Json } from "../../../../src/base/log/index.ts";
 import { type Address, addressesOf, isFailure, parsePeers } from "../../../../src/conformance/cluster/index.ts";
 import { findFreeAddresses } from "../../../../src/conformance/cluster/network/addresses.ts";
 import { Channel } from "../../../../src/conformance/cluster/network/channel.ts";
-import { Entrance, type Quotas, type Visitors } from "../../../../src/conformance/cluster/network/entrance.ts";
+import {
+  type ConnectionHandlers,
+  NodeServer,
+  type Quotas,
+} from "../../../../src/conformance/cluster/network/entrance.ts";
 import { FrameReader, FrameWriter } from "../../../../src/conformance/cluster/network/frames.ts";
 import type { PeerHello } from "../../../../src/conformance/cluster/network/hello.ts";
 import { Link } from "../../../../src/conformance/cluster/network/link.ts";
@@ -102,16 +106,16 @@ async function enter(limits?: Quotas) {
   const heard: Json[] = [];
   const told: string[] = [];
   const open = async () => {
-    const visitors: Visitors = {
+    const visitors: ConnectionHandlers = {
       message: (from, frame) => frame !== "nonsense" && heard.push(`${from} ${JSON.stringify(frame)}`) > 0,
       request: (frame, answer) => {
         answer({ echo: frame });
         return true;
       },
-      left: () => {},
+      disconnected: () => {},
       tell: (line) => told.push(line),
     };
-    const entrance = new Entrance(identity, key, visitors, limits);
+    const entrance = new NodeServer(identity, key, visitors, limits);
     expect(await entrance.listen(address)).toBeUndefined();
     closing.push(() => entrance.close());
     return entrance;
@@ -244,7 +248,7 @@ describe("who is let in, and what they can make a node keep:", () => {
     closing.push(() => clearInterval(trickle));
     await vi.waitFor(() => expect([silent.state.closed, slow.state.closed]).toEqual([true, true]), patient);
     expect(at).toBeLessThan(greeting.length);
-    expect(entrance.visits).toEqual({ strangers: 0, clients: 0, peers: 0 });
+    expect(entrance.connectionCounts).toEqual({ strangers: 0, clients: 0, peers: 0 });
   });
 
   it("so many strangers and clients, and always those who know the key", async () => {
@@ -258,8 +262,8 @@ describe("who is let in, and what they can make a node keep:", () => {
     await vi.waitFor(() => expect(three.events.refused).toEqual(["it has 2 clients already"]), patient);
     const peer = link(address);
     await vi.waitFor(() => expect(peer.events.up).toBe(1), patient);
-    expect(entrance.visits).toMatchObject({ clients: 2, peers: 1 });
-    expect(entrance.visits.strangers).toBeLessThanOrEqual(4);
+    expect(entrance.connectionCounts).toMatchObject({ clients: 2, peers: 1 });
+    expect(entrance.connectionCounts.strangers).toBeLessThanOrEqual(4);
   });
 
   /** A caller who knows the key, and then does what a test wants. */
@@ -293,6 +297,6 @@ describe("who is let in, and what they can make a node keep:", () => {
     socket.pause();
     const asking = setInterval(() => channel.send("x".repeat(200_000), 1e6, 1e9), 1);
     closing.push(() => clearInterval(asking));
-    await vi.waitFor(() => expect(entrance.visits.clients).toBe(0), patient);
+    await vi.waitFor(() => expect(entrance.connectionCounts.clients).toBe(0), patient);
   });
 });

@@ -2,25 +2,25 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
-  type Hand,
+  type HandshakeParams,
+  handshake,
   type Progress,
   type Role,
-  shakeHands,
 } from "../../../../src/conformance/cluster/network/handshake.ts";
 
 const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 });
-const hand = (role: Role, key: Uint8Array, nonce: Uint8Array): Hand => ({ role, key, nonce });
+const hand = (role: Role, key: Uint8Array, nonce: Uint8Array): HandshakeParams => ({ role, key, nonce });
 const sides = (key: Uint8Array, one: Uint8Array, two: Uint8Array) =>
   [hand("caller", key, one), hand("called", key, two)] as const;
 const saidBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
 
 /** Both talk until nobody has anything new to say; what passes between them may be changed. */
-function converse(caller: Hand, called: Hand, change = (words: Buffer, _from: Role) => words) {
-  let [one, two]: [Progress, Progress] = [shakeHands(caller, Buffer.alloc(0)), shakeHands(called, Buffer.alloc(0))];
+function converse(caller: HandshakeParams, called: HandshakeParams, change = (words: Buffer, _from: Role) => words) {
+  let [one, two]: [Progress, Progress] = [handshake(caller, Buffer.alloc(0)), handshake(called, Buffer.alloc(0))];
   for (let turn = 0; turn < 4 && one.kind !== "refused"; turn++) {
-    two = shakeHands(called, change(saidBy(one), "caller"));
+    two = handshake(called, change(saidBy(one), "caller"));
     if (two.kind === "refused") break;
-    one = shakeHands(caller, change(saidBy(two), "called"));
+    one = handshake(caller, change(saidBy(two), "called"));
   }
   return [one, two] as const;
 }
@@ -46,8 +46,8 @@ describe("two who know the key", () => {
       [caller, saidBy(two)],
     ] as const) {
       for (let length = 0; length < words.length; length++)
-        expect(shakeHands(own, words.subarray(0, length)).kind, `${own.role}, ${length} bytes`).toBe("waiting");
-      expect(shakeHands(own, Buffer.concat([words, Buffer.from("more")]))).toMatchObject({ used: words.length });
+        expect(handshake(own, words.subarray(0, length)).kind, `${own.role}, ${length} bytes`).toBe("waiting");
+      expect(handshake(own, Buffer.concat([words, Buffer.from("more")]))).toMatchObject({ used: words.length });
     }
   });
 });
@@ -61,7 +61,7 @@ describe("nobody gets in", () => {
         fc.pre(!Buffer.from(one).equals(other));
         const [caller] = converse(hand("caller", one, a), hand("called", other, b));
         expect(caller).toEqual({ kind: "refused", why: "other-key" });
-        expect(saidBy(shakeHands(hand("caller", one, a), saidBy(shakeHands(hand("called", other, b), a)))).length).toBe(
+        expect(saidBy(handshake(hand("caller", one, a), saidBy(handshake(hand("called", other, b), a)))).length).toBe(
           48,
         );
       }),
@@ -84,26 +84,26 @@ describe("nobody gets in", () => {
 
   it("by repeating what was said in another conversation", () => {
     const [one, two] = converse(...sides(key, a, b));
-    expect(shakeHands(hand("called", key, c), saidBy(one))).toEqual({ kind: "refused", why: "other-key" });
-    expect(shakeHands(hand("caller", key, c), saidBy(two))).toEqual({ kind: "refused", why: "other-key" });
+    expect(handshake(hand("called", key, c), saidBy(one))).toEqual({ kind: "refused", why: "other-key" });
+    expect(handshake(hand("caller", key, c), saidBy(two))).toEqual({ kind: "refused", why: "other-key" });
   });
 
   it("by giving somebody back their own words, or those of another who is called", () => {
     const called = hand("called", key, b);
-    const own = saidBy(shakeHands(called, saidBy(shakeHands(hand("caller", key, a), Buffer.alloc(0)))));
-    expect(shakeHands(called, own)).toEqual({ kind: "refused", why: "other-key" });
-    const other = saidBy(shakeHands(hand("called", key, c), own.subarray(0, 48)));
-    expect(shakeHands(called, other)).toEqual({ kind: "refused", why: "other-key" });
+    const own = saidBy(handshake(called, saidBy(handshake(hand("caller", key, a), Buffer.alloc(0)))));
+    expect(handshake(called, own)).toEqual({ kind: "refused", why: "other-key" });
+    const other = saidBy(handshake(hand("called", key, c), own.subarray(0, 48)));
+    expect(handshake(called, other)).toEqual({ kind: "refused", why: "other-key" });
     const caller = hand("caller", key, a);
-    const echo = Buffer.concat([saidBy(shakeHands(caller, Buffer.alloc(0))), Buffer.alloc(32)]);
-    expect(shakeHands(caller, echo)).toEqual({ kind: "refused", why: "other-key" });
+    const echo = Buffer.concat([saidBy(handshake(caller, Buffer.alloc(0))), Buffer.alloc(32)]);
+    expect(handshake(caller, echo)).toEqual({ kind: "refused", why: "other-key" });
   });
 
   it("who says something else: its first byte is enough", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (words) => {
         fc.pre(words[0] !== "l".charCodeAt(0));
-        expect(shakeHands(hand("called", key, b), Buffer.from(words))).toEqual({ kind: "refused", why: "stranger" });
+        expect(handshake(hand("called", key, b), Buffer.from(words))).toEqual({ kind: "refused", why: "stranger" });
       }),
     );
   });

@@ -37,15 +37,15 @@ function open(past: Past, name = file): NodeTrace {
   return trace;
 }
 
-const step = (trace: NodeTrace, action: string) => trace.write(trace.place([{ action }], undefined));
+const step = (trace: NodeTrace, action: string) => trace.write(trace.stamp([{ action }], undefined));
 const told = () => readTrace(file).slice(1);
 
 describe("a node that comes back", () => {
   it("goes on after its last event, with its clock", () => {
     const trace = open(first);
-    trace.write(trace.place([{ action: "one" }], { b: 4 }));
+    trace.write(trace.stamp([{ action: "one" }], { b: 4 }));
     const back = open(again);
-    back.writeRestart(back.placeRestart({ set: { x: 1 } }, 2));
+    back.writeRestart(back.stampRestart({ set: { x: 1 } }, 2));
     step(back, "two");
     expect(told()).toEqual([
       { node: "a", i: 1, action: "one", vc: { a: 1, b: 4 } },
@@ -76,11 +76,11 @@ describe("a node that comes back", () => {
   it("takes the step that it could not tell from its log, once", () => {
     const trace = open(first);
     step(trace, "one");
-    const [event] = trace.place([{ action: "two" }], undefined);
+    const [event] = trace.stamp([{ action: "two" }], undefined);
     const events: readonly EventLine[] = event ? [event] : [];
     for (const round of [1, 2]) {
       const back = open({ ...again, events });
-      back.writeRestart(back.placeRestart({}, 2));
+      back.writeRestart(back.stampRestart({}, 2));
       expect(told().filter((line) => "action" in line).length, `round ${round}`).toBe(2);
     }
     expect(told()[1]).toEqual({ node: "a", i: 2, action: "two", vc: { a: 2 } });

@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { type Identity, isFailure, openNodeLog } from "../../../../src/conformance/cluster/index.ts";
-import { Clientele } from "../../../../src/conformance/cluster/node/clientele.ts";
+import { ClientRegistry } from "../../../../src/conformance/cluster/node/clientele.ts";
 import { DurableData, writtenShape } from "../../../../src/conformance/cluster/node/durable-data.ts";
 import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
-import { Gate } from "../../../../src/conformance/cluster/node/gate.ts";
+import { InputValidator } from "../../../../src/conformance/cluster/node/gate.ts";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { server } from "../lockstep/lock.ts";
 import { Memory } from "./memory.ts";
@@ -54,7 +54,7 @@ describe("a request that makes no sense", () => {
       { model: "lock.spec", processes: { Server: server } },
       "test/unit/conformance/lockstep/lock.spec",
     );
-    const gate = new Gate(system, system.nodes[0]!);
+    const gate = new InputValidator(system, system.nodes[0]!);
     const problemOf = (client: string, message: object) =>
       gate.request({ client, request: { message: { ...message, from: client } } });
     const messages = [{ type: "Grant" }, { type: "Request", count: 3 }, { type: "restart" }];
@@ -132,7 +132,7 @@ describe("the disk of a node", () => {
 });
 
 it("a node keeps the names of so many clients, and no more", () => {
-  const clients = new Clientele();
+  const clients = new ClientRegistry();
   const heard: unknown[] = [];
   for (let number = 0; number <= 10_000; number++) clients.remember(`c${number}`, (value) => heard.push(value));
   clients.answer("c0", {});
@@ -141,11 +141,11 @@ it("a node keeps the names of so many clients, and no more", () => {
 });
 
 it("a node answers a client that has only asked others through every program that is there", () => {
-  const clients = new Clientele();
+  const clients = new ClientRegistry();
   const heard: string[] = [];
   const programs = ["one", "other", "gone"].map((name) => () => heard.push(name));
-  for (const program of programs) clients.welcome(program);
-  clients.forget(programs[2]!);
+  for (const program of programs) clients.addConnection(program);
+  clients.removeConnection(programs[2]!);
   clients.answer("ann", {});
   clients.remember("ann", programs[1]!);
   clients.answer("ann", {});

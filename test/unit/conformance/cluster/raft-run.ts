@@ -65,7 +65,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
         ...(settings.traced ? { traceFolder: folder } : {}),
         optionsOf: () => ["--lose-unsynced", "--wait", "election=300-600"],
         route: (from, to) => proxies.get(`${from} ${to}`)?.address,
-        hear: () => {},
+        onOutput: () => {},
       },
       addresses,
     ),

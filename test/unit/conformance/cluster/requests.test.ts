@@ -22,7 +22,7 @@ it("says what was meant", () => {
 
 it("says which field was meant", () => {
   const { outside } = systemWith(register, "test/unit/conformance/simulation/register.spec");
-  expect(outside.problemWithMessage(["Replica"], { type: "Ask", from: "r2", opration: 1 })).toBe(
+  expect(outside.validateMessage(["Replica"], { type: "Ask", from: "r2", opration: 1 })).toBe(
     "of Ask: there is no field `opration`: did you mean `operation`?",
   );
 });

@@ -13,7 +13,7 @@ const [good, stale] = ["2", "1"].map((read) => op("write", "1") + op("write", "2
 function ending(nth: number, ended: "time" | "interrupted", after = false): Partial<Host> {
   let pieces = 0;
   return {
-    endable(work, milliseconds) {
+    cancellable(work, milliseconds) {
       expect(milliseconds).toBeLessThanOrEqual(10_500);
       if (++pieces !== nth) return { value: work() };
       if (after) work();

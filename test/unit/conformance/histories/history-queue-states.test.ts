@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import type { Datum } from "../../../../src/conformance/histories/index.ts";
 import { QueueStates } from "../../../../src/conformance/histories/queue-states.ts";
 import { LinearizationSearch } from "../../../../src/conformance/histories/search.ts";
-import type { QueueStep, Stay } from "../../../../src/conformance/histories/sequential-object.ts";
-import { unfit } from "../../../../src/conformance/histories/state-table.ts";
+import type { DequeueInterval, QueueStep } from "../../../../src/conformance/histories/sequential-object.ts";
+import { noState } from "../../../../src/conformance/histories/state-table.ts";
 import { layOutOperations } from "../../../../src/conformance/histories/timetable.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { objectOf } from "./objects.ts";
@@ -34,7 +34,7 @@ it("gives two queues the same number exactly when their contents are equal", () 
       const [state, items] = random.chance(0.9) ? visited.at(-1)! : random.pick(visited);
       const effect = random.between(0, steps.length - 1);
       const [next, expected] = [states.next(state, effect), plainStep(items, steps[effect]!)];
-      expect(next === unfit ? undefined : states.state(next)).toEqual(expected);
+      expect(next === noState ? undefined : states.state(next)).toEqual(expected);
       if (!expected) continue;
       expect(next).toBe(numbers.get(JSON.stringify(expected)) ?? next);
       numbers.set(JSON.stringify(expected), next);
@@ -45,7 +45,7 @@ it("gives two queues the same number exactly when their contents are equal", () 
 
 it("prunes a queue exactly when its new item must leave before an item that is still in it", () => {
   const random = createRandom(1);
-  const stays = Array.from({ length: 3000 }, (_, at): Stay => {
+  const stays = Array.from({ length: 3000 }, (_, at): DequeueInterval => {
     const from = at + random.between(-60, 60);
     return { from, to: from + random.between(0, 90) };
   });
@@ -57,7 +57,7 @@ it("prunes a queue exactly when its new item must leave before an item that is s
   for (const [item, { to }] of stays.entries()) {
     const isInOrder = (states.state(state) as number[]).every((before) => stays[before]!.from <= to);
     const next = states.next(state, item);
-    expect(states.hasOutlook(next)).toBe(isInOrder);
+    expect(states.isViable(next)).toBe(isInOrder);
     if (isInOrder) state = next;
     else pruned++;
     while (random.chance(0.47) && state !== states.initial) state = states.next(state, dequeue);
@@ -69,10 +69,10 @@ it("searches as it does with arrays for states", () => {
   const shape = { object: "queue", clients: 4, operations: 60, values: 3, pending: 0.05, failing: 0 } as const;
   for (let seed = 1; seed <= 40; seed++) {
     const operations = createHistory(seed, { ...shape, lies: seed % 2, unique: seed % 4 < 2 });
-    const { timetable } = layOutOperations(operations, objectOf("queue", operations), false);
-    const effects = timetable.effects.map((effect) => ({ ...effect, queueStep: undefined }));
-    const compact = new LinearizationSearch(timetable, [], false);
-    const plain = new LinearizationSearch({ ...timetable, effects }, [], false);
+    const { table } = layOutOperations(operations, objectOf("queue", operations), false);
+    const effects = table.effects.map((effect) => ({ ...effect, queueStep: undefined }));
+    const compact = new LinearizationSearch(table, [], false);
+    const plain = new LinearizationSearch({ ...table, effects }, [], false);
     expect(compact.states).toBeInstanceOf(QueueStates);
     expect(plain.states).not.toBeInstanceOf(QueueStates);
     compact.advance(3000);

@@ -1,8 +1,8 @@
 /** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
 
 import { describe, expect, it } from "vitest";
-import { checkHistory, firstValue, type Operation } from "../../../../src/conformance/histories/index.ts";
-import { type HistoryAccount, historyText, historyTimeline } from "../../../../src/output/report/conform/index.ts";
+import { checkHistory, inferInitialValue, type Operation } from "../../../../src/conformance/histories/index.ts";
+import { type HistoryReport, historyText, historyTimeline } from "../../../../src/output/report/conform/index.ts";
 import { createPaint, displayWidth } from "../../../../src/output/report/index.ts";
 import { type Element, readXml } from "../../output/report/xml.ts";
 import { objectNames, objectOf, specified } from "./objects.ts";
@@ -13,7 +13,7 @@ const all = (element: Element, name: string): readonly Element[] => [
   ...element.children.flatMap((child) => all(child, name)),
 ];
 
-const accountOf = (operations: readonly Operation[], object: (typeof objectNames)[number]): HistoryAccount => ({
+const accountOf = (operations: readonly Operation[], object: (typeof objectNames)[number]): HistoryReport => ({
   path: "a <&> b.jsonl",
   object,
   events: 2 * operations.length,
@@ -99,7 +99,7 @@ describe("what every first read sees, and nobody wrote", () => {
       end: 2 * at + 1,
       firstLine: at,
     }));
-  const hint = (...calls: readonly Called[]) => firstValue(history(...calls), specified("kv"));
+  const hint = (...calls: readonly Called[]) => inferInitialValue(history(...calls), specified("kv"));
 
   it("is probably there from the beginning", () => {
     expect(hint(["get", "x", ""], ["get", "y", ""], ["put", "x", "a"], ["get", "x", "a"])).toEqual({

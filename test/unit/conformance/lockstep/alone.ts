@@ -3,7 +3,7 @@
  * two things that a step does. It shares nothing with the search, which has to have been in all of these states, too.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { Me, Processes } from "../../../../src/index.ts";
+import type { NodeContext, Processes } from "../../../../src/index.ts";
 
 interface Node {
   /** Nothing while it is down. */
@@ -39,10 +39,10 @@ export function statesAlone(
   processes: Processes,
   kinds: { readonly [kind: string]: readonly string[] },
   actions: Actions,
-  mostCrashes: number,
+  maxCrashes: number,
 ): readonly Together[] {
   const all = Object.entries(kinds).flatMap(([kind, names]) =>
-    names.map((name) => ({ kind, process: processes[kind]!, me: { name, nodes: kinds } as unknown as Me })),
+    names.map((name) => ({ kind, process: processes[kind]!, me: { name, nodes: kinds } as unknown as NodeContext })),
   );
   const known = new Map<string, Together>();
   const add = (state: Together) => {
@@ -54,7 +54,7 @@ export function statesAlone(
     const { process, me } = all[at]!;
     const changed = (after: Node) => ({ ...before, sent, nodes: before.nodes.with(at, after) });
     const crash = () => {
-      if (before.crashes < mostCrashes)
+      if (before.crashes < maxCrashes)
         add({ ...changed({ memory: undefined, disk, timers: [] }), crashes: before.crashes + 1 });
     };
     let { memory, disk, timers } = node;
@@ -92,7 +92,7 @@ export function statesAlone(
         take(state, at, { memory: process.recover(disk, me), disk, timers }, { type: "restart" });
         continue;
       }
-      if (state.crashes < mostCrashes)
+      if (state.crashes < maxCrashes)
         add({
           ...state,
           crashes: state.crashes + 1,

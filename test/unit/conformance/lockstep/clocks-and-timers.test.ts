@@ -6,7 +6,7 @@ import { runInNewContext } from "node:vm";
 import { lockstep, type Process } from "lockstep";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { guardProtocol, restoreGlobals } from "../../../../src/conformance/lockstep/index.ts";
-import { endable } from "../../../../src/node/endable.ts";
+import { cancellable } from "../../../../src/node/endable.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
@@ -149,7 +149,7 @@ it("restores them when the code is terminated from outside", () => {
     for (;;);
   });
   const { step } = guardProtocol({ processes: { Server } }).protocol.processes.Server;
-  expect(endable(() => step({}, { type: "Request" }, {} as never), 50)).toEqual({ ended: "time" });
+  expect(cancellable(() => step({}, { type: "Request" }, {} as never), 50)).toEqual({ ended: "time" });
   restoreGlobals();
   expect(globals()).toEqual(before);
 });

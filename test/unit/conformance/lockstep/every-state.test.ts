@@ -15,7 +15,7 @@ import { nodesOf } from "../../../../src/conformance/lockstep/code/membership.ts
 import { CodeNode } from "../../../../src/conformance/lockstep/code/node.ts";
 import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
 import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
-import type { StatePair } from "../../../../src/conformance/lockstep/pairs.ts";
+import type { ProductState } from "../../../../src/conformance/lockstep/pairs.ts";
 import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
 import { statesAlone, textOf } from "./alone.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
@@ -23,7 +23,7 @@ import { coordinator, manager } from "./two-phase-commit.ts";
 const processes = { Coordinator: coordinator, ResourceManager: manager };
 
 /** All pairs. */
-function pairsOf(set: { readonly [name: string]: number }): readonly StatePair[] {
+function pairsOf(set: { readonly [name: string]: number }): readonly ProductState[] {
   const selected = jobsOf("models/two-phase-commit.spec", { config: "recovers", set }, files);
   if ("diagnostics" in selected) throw new Error(selected.diagnostics[0]?.message);
   const [{ model }] = selected.jobs;
@@ -33,12 +33,14 @@ function pairsOf(set: { readonly [name: string]: number }): readonly StatePair[]
   );
   const side = new ModelSide(createMachine(model), nodes);
   const successors = new Successors({ nodes, model: side, unbounded: () => undefined, values, calls: new Calls() });
-  const known = new Map<string, StatePair>();
-  const add = (pair: StatePair) => {
-    const key = [...pair.nodes.map(({ id }) => id), ...pair.states.map((state) => side.sight.key(state))].join("\n");
+  const known = new Map<string, ProductState>();
+  const add = (pair: ProductState) => {
+    const key = [...pair.nodes.map(({ id }) => id), ...pair.states.map((state) => side.projection.key(state))].join(
+      "\n",
+    );
     if (!known.has(key)) known.set(key, pair);
   };
-  for (const pair of successors.first() as readonly StatePair[]) add(pair);
+  for (const pair of successors.first() as readonly ProductState[]) add(pair);
   for (const pair of known.values())
     for (const successor of successors.of(pair)) if (successor.kind === "pair") add(successor.pair);
   return [...known.values()];

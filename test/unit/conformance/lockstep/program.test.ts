@@ -1,10 +1,10 @@
 /** Programs that answer in lines of JSON, and what they do wrong: each is told with the question, and nobody waits for ever. */
 import { expect, it } from "vitest";
 import { programProcess } from "../../../../src/conformance/lockstep/index.ts";
-import type { Complaint } from "../../../../src/conformance/protocol/runtime/index.ts";
+import type { ImplementationError } from "../../../../src/conformance/protocol/runtime/index.ts";
 import { type Process, program } from "../../../../src/index.ts";
 import { Coprocess } from "../../../../src/node/coprocess.ts";
-import { wordsOfCommand } from "../../../../src/node/program.ts";
+import { splitCommand } from "../../../../src/node/program.ts";
 import { failureOf } from "./failure.ts";
 
 const me = { name: "server", names: {}, peers: [], nodes: {}, parameters: {} };
@@ -13,7 +13,7 @@ const outcomeOf = (process: Process): string => {
   try {
     return JSON.stringify(process.recover({ holder: "c1" }, me));
   } catch (problem) {
-    const { message, details } = problem as Complaint;
+    const { message, details } = problem as ImplementationError;
     return [message.replace(/^`.*?` /, ""), ...details].join("\n");
   }
 };
@@ -88,7 +88,7 @@ it("refuses what JSON can't say", () => {
 });
 
 it("separates the words of a command at spaces, and sees no shell in them", () => {
-  expect(wordsOfCommand(`java  -cp "a b:c" Main --name='x y' $HOME *`)).toEqual([
+  expect(splitCommand(`java  -cp "a b:c" Main --name='x y' $HOME *`)).toEqual([
     "java",
     "-cp",
     "a b:c",
@@ -97,6 +97,6 @@ it("separates the words of a command at spaces, and sees no shell in them", () =
     "$HOME",
     "*",
   ]);
-  expect([wordsOfCommand(`python3 "server.py`), wordsOfCommand("  ")]).toEqual([undefined, undefined]);
+  expect([splitCommand(`python3 "server.py`), splitCommand("  ")]).toEqual([undefined, undefined]);
   expect(() => program("")).toThrow("this is no command");
 });

@@ -77,7 +77,7 @@ it("is written as a test", () => {
   const text = savedTestText({
     runner: "node:test",
     title: "the code does what the model can't",
-    card: "✗ a card */",
+    report: "✗ a card */",
     code: { definition: "./lock/index.js" },
     programs: { Client: "node client.js" },
     options: { set: { Clients: 2 } },

@@ -8,11 +8,11 @@ import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedVariables } from "../../../../src/conformance/lockstep/code/compared-fields.ts";
-import { isOfCode, NodeView } from "../../../../src/conformance/lockstep/memo/view.ts";
+import { isCodeAction, NodeView } from "../../../../src/conformance/lockstep/memo/view.ts";
 import { withoutGhosts } from "../../../../src/conformance/logs/index.ts";
 import { isFull } from "../../../sample.ts";
 
-const mostStates = isFull ? 400 : 40;
+const maxStates = isFull ? 400 : 40;
 const models = readdirSync("models").filter((file) => file.endsWith(".spec"));
 
 function machineOf(file: string): Machine | undefined {
@@ -23,7 +23,7 @@ function machineOf(file: string): Machine | undefined {
 function statesOf(machine: Machine): readonly State[] {
   const states = [...machine.initialStates().states.slice(0, 5)];
   const known = new Set(states.map((state) => machine.key(state)));
-  for (let at = 0; at < states.length && states.length < mostStates; at++)
+  for (let at = 0; at < states.length && states.length < maxStates; at++)
     for (const { target } of machine.expand(states[at]!).steps) {
       const key = machine.key(target);
       if (!known.has(key)) states.push(target);
@@ -32,10 +32,10 @@ function statesOf(machine: Machine): readonly State[] {
   return states;
 }
 
-type IsMeant = typeof isOfCode;
+type IsMeant = typeof isCodeAction;
 
 /** What a node can do by itself, and with which effects. */
-function deedsOf(machine: Machine, state: State, name: string, kind: string, isMeant: IsMeant): string {
+function effectsOf(machine: Machine, state: State, name: string, kind: string, isMeant: IsMeant): string {
   const { actions, variables } = machine.model;
   const all = (of: State) =>
     variables.flatMap((variable) =>
@@ -58,7 +58,7 @@ function deedsOf(machine: Machine, state: State, name: string, kind: string, isM
 
 it.each<[string, IsMeant]>([
   ["all actions", () => true],
-  ["those of the code", isOfCode],
+  ["those of the code", isCodeAction],
 ])("holds in all models, of %s", (_which, isMeant) => {
   let compared = 0;
   for (const file of models) {
@@ -74,10 +74,10 @@ it.each<[string, IsMeant]>([
           const text = view.textOf(state);
           if (text === undefined) continue;
           const key = `${text}\n${shown.map((variable) => machine.show(state.get(variable, name))).join()}`;
-          const deeds = deedsOf(machine, state, name, kind, isMeant);
+          const effects = effectsOf(machine, state, name, kind, isMeant);
           if (known.has(key)) compared++;
-          expect(known.get(key) ?? deeds, `${name} of ${file}`).toBe(deeds);
-          known.set(key, deeds);
+          expect(known.get(key) ?? effects, `${name} of ${file}`).toBe(effects);
+          known.set(key, effects);
         }
       }
   }

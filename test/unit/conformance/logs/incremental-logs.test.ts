@@ -11,7 +11,7 @@ import { requestOf, simulated, textOf } from "./logs.ts";
 
 /** The states of the whole model, with its ghosts, that explain a log. */
 function pathOf(model: string, log: string) {
-  const outcome = conform({ ...requestOf(`models/${model}.spec`, log), remembered: Infinity });
+  const outcome = conform({ ...requestOf(`models/${model}.spec`, log), movesToKeep: Infinity });
   if (outcome.kind !== "held") throw new Error(`the log was ${outcome.kind}`);
   const { fitted, recent, path: report } = outcome.conformance;
   const machine = createMachine(fitted.whole);

@@ -13,7 +13,7 @@ import {
 } from "../../../../src/conformance/logs/index.ts";
 import { runOnce } from "../../../../src/conformance/simulation/run.ts";
 import type { RunPlan } from "../../../../src/conformance/simulation/run-plan.ts";
-import { drawnPlan } from "../../../../src/conformance/simulation/scene.ts";
+import { planForSeed } from "../../../../src/conformance/simulation/scene.ts";
 import { type Library, link } from "../../../../src/language/ir/index.ts";
 import { parse, type Setting } from "../../../../src/language/syntax/index.ts";
 import { sceneIn } from "../simulation/simulators.ts";
@@ -24,7 +24,7 @@ export const calm: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reo
 export function simulated(protocol: Protocol, seed: number, changes: Partial<RunPlan> = {}): readonly TraceLine[] {
   const lines: TraceLine[] = [];
   const scene = sceneIn(protocol);
-  const plan = { ...drawnPlan(scene, seed), ...changes };
+  const plan = { ...planForSeed(scene, seed), ...changes };
   runOnce(scene, { seed, plan, write: (line) => lines.push(JSON.parse(line) as TraceLine) });
   return lines;
 }

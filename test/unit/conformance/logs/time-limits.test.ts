@@ -24,27 +24,27 @@ const logWith = (...actions: readonly string[]) =>
 /** Each look at the clock takes a second. */
 const ticking = (files: Map<string, string>) => createFakeHost(files, { tick: 1000 });
 
-/** Like Ctrl-C, which ends endable work wherever it is: here, at the given look at the clock. */
+/** Like Ctrl-C, which ends cancellable work wherever it is: here, at the given look at the clock. */
 const interruptedAt =
   (look: number) =>
   (files: Map<string, string>): FakeHost => {
     const interrupt = new Error("interrupt");
-    let [looks, isEndable] = [0, false];
+    let [looks, isCancellable] = [0, false];
     return {
       ...createFakeHost(files),
       now() {
-        if (isEndable && ++looks === look) throw interrupt;
+        if (isCancellable && ++looks === look) throw interrupt;
         return 0;
       },
-      endable(work) {
-        isEndable = true;
+      cancellable(work) {
+        isCancellable = true;
         try {
           return { value: work() };
         } catch (problem) {
           if (problem !== interrupt) throw problem;
           return { ended: "interrupted" };
         } finally {
-          isEndable = false;
+          isCancellable = false;
         }
       },
     };

@@ -2,9 +2,9 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import {
   type Code,
-  type Ground,
   LiveNode,
   type ModelNames,
+  type NodeBackend,
   type TypedData,
   waitOf,
 } from "../../../../src/conformance/protocol/runtime/index.ts";
@@ -63,7 +63,7 @@ const names: ModelNames = {
 
 const done: unknown[] = [];
 let left = Number.POSITIVE_INFINITY;
-const ground: Ground = {
+const ground: NodeBackend = {
   isUp: () => left-- > 0,
   write: ({ fields, items }, disk, [note]) => done.push({ write: fields, items, disk, note }),
   note: (note) => done.push({ note }),
@@ -85,9 +85,9 @@ describe("a node that runs", () => {
 
   it("writes first, with the event, then sends, then starts its timers", () => {
     const node = started();
-    const call = node.ask(request);
+    const call = node.computeStep(request);
     expect(node.state).toEqual({ holder: null, queue: [] });
-    expect(node.carryOut(call, true)).toEqual({ happened: true, unsent: [] });
+    expect(node.apply(call, true)).toEqual({ happened: true, unsent: [] });
     const received = { message: "Request", from: "c1", to: "server", fields: {} };
     const sent = [{ message: "Grant", from: "server", to: "c1", fields: { round: 1 } }];
     expect(done).toEqual([
@@ -107,12 +107,12 @@ describe("a node that runs", () => {
 
   it("has an event for each step, and sequences as what was added to them", () => {
     const node = started({ holder: "c1" });
-    node.carryOut(node.ask({ type: "Request", from: "c2" }), true);
+    node.apply(node.computeStep({ type: "Request", from: "c2" }), true);
     expect(done).toMatchObject([
       { disk: { holder: "c1", log: [1] }, note: { set: { queue: { "#keep": 0, "#append": ["c2"] } } } },
     ]);
     done.length = 0;
-    node.carryOut(node.ask({ type: "Release", from: "c1" }), true);
+    node.apply(node.computeStep({ type: "Release", from: "c1" }), true);
     expect(done).toMatchObject([
       { note: { node: "server", action: null, set: { holder: null } } },
       { note: { node: "server", action: null, set: { holder: "c2", queue: { "#keep": 0, "#append": [] } } } },
@@ -122,8 +122,8 @@ describe("a node that runs", () => {
 
   it("tells of a message that changes nothing, and of nothing else that does not", () => {
     const node = started();
-    node.carryOut(node.ask({ type: "Grant", from: "c1", round: 1 }), true);
-    node.carryOut(node.ask({ type: "look", from: "server" }));
+    node.apply(node.computeStep({ type: "Grant", from: "c1", round: 1 }), true);
+    node.apply(node.computeStep({ type: "look", from: "server" }));
     expect(done).toEqual([
       {
         note: {
@@ -137,7 +137,7 @@ describe("a node that runs", () => {
 
   it("is back with all of its variables, and with what it sends at once", () => {
     const node = started({ holder: "c1" });
-    node.carryOut(node.ask({ type: "restart", from: "server" }));
+    node.apply(node.computeStep({ type: "restart", from: "server" }));
     const sent = [{ message: "Back", from: "server", to: "c1", fields: {} }];
     expect(done[0]).toEqual({
       note: { fault: "restart", node: "server", set: { holder: "c1", queue: [] }, msg: { sent } },
@@ -153,7 +153,7 @@ describe("a node that runs", () => {
   ])("stops after %i things that it has done", (crash, performed, happened, unsent) => {
     left = crash;
     const node = started();
-    const outcome = node.carryOut(node.ask(request), true);
+    const outcome = node.apply(node.computeStep(request), true);
     expect(done).toHaveLength(performed);
     expect({ happened: outcome.happened, unsent: outcome.unsent.length }).toEqual({ happened, unsent });
   });

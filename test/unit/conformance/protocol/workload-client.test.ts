@@ -1,9 +1,9 @@
 /** A client does one operation after the other, says what it knows of each, and goes on under another name when it knows nothing. */
 import { describe, expect, it } from "vitest";
 import {
-  type ClientMove,
+  type ClientAction,
   type ClientSettings,
-  OperationDraw,
+  OperationGenerator,
   type TypedData,
   WorkloadClient,
 } from "../../../../src/conformance/protocol/runtime/index.ts";
@@ -17,7 +17,7 @@ const settings: Omit<ClientSettings, "workload"> = {
   object: "lock",
   operations: 3,
   nodes: { Server: ["a", "b"] },
-  everybody: ["a", "b"],
+  recipients: ["a", "b"],
   random: randomOf(0.9),
   fresh: randomOf(1, 2, 3),
 };
@@ -29,7 +29,8 @@ function* asking({ kind }: { readonly kind: string }): Generator<unknown, unknow
   }
   return undefined;
 }
-const linesOf = ({ told }: ClientMove) => told.map(({ operation, client, id }) => `${operation} ${client} ${id}`);
+const linesOf = ({ historyLines }: ClientAction) =>
+  historyLines.map(({ operation, client, id }) => `${operation} ${client} ${id}`);
 
 describe("a client of a workload", () => {
   it("asks, asks again, and tells when its operation begins and ends", () => {
@@ -37,9 +38,9 @@ describe("a client of a workload", () => {
     const first = client.begin();
     expect(first).toMatchObject({ ask: { to: "a", message: { type: "acquire", from: "client" } }, within: 100 });
     expect(linesOf(first)).toEqual(["invoke client 1"]);
-    expect(client.giveUp()).toMatchObject({ told: [], ask: { to: "b" } });
-    const end = client.hear({ to: "client", message: { type: "answer", from: "b", granted: true } });
-    expect(end).toEqual({ told: [{ operation: "ok", client: "client", id: 1, result: true }] });
+    expect(client.timeOut()).toMatchObject({ historyLines: [], ask: { to: "b" } });
+    const end = client.receive({ to: "client", message: { type: "answer", from: "b", granted: true } });
+    expect(end).toEqual({ historyLines: [{ operation: "ok", client: "client", id: 1, result: true }] });
     // Who has the lock gives it back.
     expect(client.begin()).toMatchObject({ ask: { message: { type: "release" } } });
   });
@@ -47,15 +48,15 @@ describe("a client of a workload", () => {
   it("is somebody else after an operation of which nobody knows whether it has happened", () => {
     const client = new WorkloadClient({ ...settings, workload: asking as never });
     client.begin();
-    client.giveUp();
-    expect(linesOf(client.giveUp())).toEqual(["info client 1"]);
+    client.timeOut();
+    expect(linesOf(client.timeOut())).toEqual(["info client 1"]);
     expect(linesOf(client.begin())).toEqual(["invoke client.2 1"]);
-    expect(client.hear({ to: "client", message: { type: "answer", from: "b", granted: true } })).toBeUndefined();
+    expect(client.receive({ to: "client", message: { type: "answer", from: "b", granted: true } })).toBeUndefined();
   });
 
   it("has done nothing when it has asked nobody", () => {
     const client = new WorkloadClient({ ...settings, operations: 1, workload: (() => [][Symbol.iterator]()) as never });
-    expect([client.begin(), client.isDone]).toEqual([{ told: [] }, true]);
+    expect([client.begin(), client.isDone]).toEqual([{ historyLines: [] }, true]);
   });
 
   it("asks a node by the name of any process that it is", () => {
@@ -74,7 +75,7 @@ describe("a client of a workload", () => {
 
 describe("operations of an object", () => {
   it("write each value once, and compare with what was seen", () => {
-    const draw = new OperationDraw("kv", randomOf(0, 0, 0, 0.99), randomOf(7));
+    const draw = new OperationGenerator("kv", randomOf(0, 0, 0, 0.99), randomOf(7));
     const get = draw.next();
     expect(get).toEqual({ kind: "get", key: "x" });
     draw.ended(get, 3);

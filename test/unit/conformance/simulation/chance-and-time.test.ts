@@ -1,6 +1,6 @@
 /** What simulated runs stand on: numbers that stay the same for ever, and time that runs forwards. */
 import { describe, expect, it } from "vitest";
-import { Agenda } from "../../../../src/conformance/simulation/agenda.ts";
+import { EventQueue } from "../../../../src/conformance/simulation/agenda.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 
 describe("random numbers", () => {
@@ -30,14 +30,14 @@ describe("random numbers", () => {
 });
 
 it("the agenda goes by time, then by the order of entry", () => {
-  const agenda = new Agenda();
+  const agenda = new EventQueue();
   const random = createRandom(5);
   const happened: (readonly [number, number])[] = [];
   for (let entered = 0; entered < 500; entered++)
     agenda.after(random.between(0, 40), () => void happened.push([agenda.now, entered]));
-  while (agenda.proceed(30));
+  while (agenda.runNext(30));
   expect(happened.every(([time]) => time <= 30)).toBe(true);
   const sorted = [...happened].sort(([time, entered], [other, later]) => time - other || entered - later);
   expect(happened).toEqual(sorted);
-  expect(agenda.proceed(30)).toBe(false);
+  expect(agenda.runNext(30)).toBe(false);
 });

@@ -40,7 +40,7 @@ it("holds only honest nodes to the rules", () => expect(broken(rumour(2), 20)).t
 it("finds a reader that believes a liar, and says who that is", async () => {
   const { failure } = await runs(rumour(1), 20);
   expect(failure?.violation).toMatchObject({ rule: "NoLie", why: "reader" });
-  expect(JSON.stringify(failure?.account)).toMatch(/lies of s\d/);
+  expect(JSON.stringify(failure?.explanation)).toMatch(/lies of s\d/);
 });
 
 it("lets each lie whom the model allows, or nobody, and the model accepts the traces", () => {

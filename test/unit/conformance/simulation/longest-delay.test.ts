@@ -1,12 +1,12 @@
 /** Runs of a protocol that assumes synchrony have faults, and keep to its assumption. */
 import { expect, it } from "vitest";
-import { drawnPlan } from "../../../../src/conformance/simulation/scene.ts";
+import { planForSeed } from "../../../../src/conformance/simulation/scene.ts";
 import { register } from "./register.ts";
 import { sceneIn } from "./simulators.ts";
 
 it("ends all faults and delays within `longestDelay`", () => {
   const scene = sceneIn({ ...register, longestDelay: 550 });
-  const plans = Array.from({ length: 50 }, (_, seed) => drawnPlan(scene, seed));
+  const plans = Array.from({ length: 50 }, (_, seed) => planForSeed(scene, seed));
   const ends = plans.flatMap(({ faults }) => faults.map(({ at, lasts }) => at + lasts));
   expect(ends.length).toBeGreaterThan(50);
   expect(Math.max(...ends, ...plans.map(({ calm, lateness }) => calm + lateness))).toBe(550);

@@ -5,8 +5,8 @@ import { prepareRuns, protocolModels } from "../../../../src/api/internal/protoc
 import { files } from "../../../../src/api/model-file.ts";
 import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
 import { type CampaignResult, runSeeds, type Simulator } from "../../../../src/conformance/simulation/index.ts";
-import type { Scene } from "../../../../src/conformance/simulation/run.ts";
-import { sceneOf } from "../../../../src/conformance/simulation/scene.ts";
+import type { SimulationConfig } from "../../../../src/conformance/simulation/run.ts";
+import { createSimulationConfig } from "../../../../src/conformance/simulation/scene.ts";
 import type { Protocol } from "../../../../src/index.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { pathOfModel } from "../../../../src/node/model-path.ts";
@@ -16,10 +16,10 @@ const reach = { ...files, ...disk };
 export const modelPathOf = ({ model }: Protocol): string =>
   pathOfModel(model, import.meta.filename, reach) ?? "no model";
 
-export function sceneIn(protocol: Protocol): Scene {
+export function sceneIn(protocol: Protocol): SimulationConfig {
   const models = protocolModels({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
   if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
-  return sceneOf(protocol, { ...models, specification: objectOfProtocol({ protocol }, reach)?.value });
+  return createSimulationConfig(protocol, { ...models, specification: objectOfProtocol({ protocol }, reach)?.value });
 }
 
 export function simulatorIn(protocol: Protocol): Simulator {

@@ -2,7 +2,7 @@
 
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { checkCode } from "../../../../src/conformance/static/check-code.ts";
-import { usualNames, type Vocabulary } from "../../../../src/conformance/static/names.ts";
+import { type CodeNames, defaultNames } from "../../../../src/conformance/static/names.ts";
 import { modelOf } from "../../language/ir/program.ts";
 
 const spec = `model Tiny
@@ -20,19 +20,19 @@ process P as p[1..2] {
 const model = modelOf(spec);
 
 /** What is found about trace points, as `rule line: message`. */
-export function judgePoints(code: string, names: Partial<Vocabulary> = {}): readonly string[] {
+export function judgePoints(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
-  const { findings } = checkCode([{ source, isChecked: true }], model, { ...usualNames, ...names });
+  const { findings } = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
   return findings.flatMap(({ rule, span, message }) =>
     span?.source === source ? [`${rule} ${positionAt(source, span.start).line}: ${message}`] : [],
   );
 }
 
 /** Each finding as `rule line: message`; what is found about trace points is left out. */
-export function judge(code: string, names: Partial<Vocabulary> = {}): readonly string[] {
+export function judge(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
-  const report = checkCode([{ source, isChecked: true }], model, { ...usualNames, ...names });
-  return [...report.mistakes, ...report.durability.diagnostics].map(({ rule, span }) =>
+  const report = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
+  return [...report.errors, ...report.durability.diagnostics].map(({ rule, span }) =>
     span ? `${rule} ${positionAt(span.source, span.start).line}` : rule,
   );
 }
@@ -40,7 +40,7 @@ export function judge(code: string, names: Partial<Vocabulary> = {}): readonly s
 /** Lines of the changes that the findings tell of, in order. */
 export function causes(code: string): readonly number[] {
   const source = { path: "snippet.ts", text: code };
-  const { durability } = checkCode([{ source, isChecked: true }], model, usualNames);
+  const { durability } = checkCode([{ source, isChecked: true }], model, defaultNames);
   const places = durability.diagnostics.flatMap(({ related = [] }) =>
     related.flatMap(({ span, message }) => (/ changes?$/.test(message) ? [positionAt(source, span.start).line] : [])),
   );

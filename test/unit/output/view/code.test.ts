@@ -7,7 +7,7 @@ import { files } from "../../../../src/api/model-file.ts";
 import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
 import { disk } from "../../../../src/node/host.ts";
-import { comparisonData, logData, shownMoves, simulatedData } from "../../../../src/output/view/conform/index.ts";
+import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
 import { isFull } from "../../../sample.ts";
 import { isEvent, requestOf, simulated } from "../../conformance/logs/logs.ts";
@@ -43,10 +43,10 @@ describe.runIf(isFull)("code", () => {
         path: modelPathOf(protocol),
         files,
         runner: pollingRunner(),
-        morePairs: "more",
+        stateLimitHint: "more",
       });
       if (!("result" in compared)) throw new Error(JSON.stringify(compared));
-      const { rows, calm } = compared.result.account!;
+      const { rows, calm } = compared.result.explanation!;
       const run = comparisonData(compared.result).runs[0]!;
       expectDrawable(run);
       expect(run.steps.slice(1).map(({ action }) => action)).toEqual(
@@ -67,7 +67,7 @@ describe.runIf(isFull)("code", () => {
     );
     if ("diagnostics" in prepared) throw new Error(prepared.diagnostics[0]?.message);
     const result = await runs(protocol, 60);
-    const about = { code: name, file: name, from: 1, missing: [], isPlayed: false, seconds: 0, again: "again" };
+    const about = { code: name, file: name, from: 1, missing: [], isModelDriven: false, seconds: 0, again: "again" };
     const run = simulatedData({ ...about, model: prepared.model, result }).runs[0]!;
     expectDrawable(run);
     const { account } = result.failure!;
@@ -89,13 +89,13 @@ describe.runIf(isFull)("code", () => {
     );
     const held = conform({
       ...requestOf(modelPathOf(protocol), text.join(""), { limits: { work: 0 } }),
-      remembered: shownMoves,
+      movesToKeep: maxMovesShown,
     });
     if (held.kind !== "held") throw new Error(held.diagnostics[0]?.message);
     const run = logData({ path: "run.jsonl", conformance: held.conformance, mapping: {} }).runs[0]!;
     expectDrawable(run);
     const failing = run.steps.findIndex(({ fails }) => fails);
-    expect(failing).toBeGreaterThan(shownMoves / 2);
+    expect(failing).toBeGreaterThan(maxMovesShown / 2);
     expect(run.steps[failing]!.label).toBe(String(wrong + 1));
     expect(run.messages.filter(({ end }) => end === failing)).toHaveLength(1);
     // Of a step that was left out, the next one would have changes of another process.

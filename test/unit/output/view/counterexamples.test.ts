@@ -5,15 +5,15 @@ import { expect, test } from "vitest";
 import { parseSettings } from "../../../../src/api/internal/settings.ts";
 import { selectJobs } from "../../../../src/checker/checker/index.ts";
 import {
-  account,
+  explainFinding,
   messageText,
   readDocument,
   replay,
-  shower,
   stateAt,
+  valueFormatter,
 } from "../../../../src/checker/counterexample/index.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
-import { card, createPaint } from "../../../../src/output/report/index.ts";
+import { createPaint, formatCounterexample } from "../../../../src/output/report/index.ts";
 import { liveFinding } from "../../../../src/output/view/index.ts";
 import { isSampled } from "../../../sample.ts";
 import { expectDrawable, libraryOf } from "./runs.ts";
@@ -46,7 +46,7 @@ test.each(readdirSync("counterexamples").filter((_, at) => isSampled(at, 23)))("
   expectDrawable(data);
 
   const options = { width: 100_000, paint: createPaint(false), trace: { full: true }, shortest: true };
-  const printed = card(account(finding, machine), { ...options, path: machine.model.path });
+  const printed = formatCounterexample(explainFinding(finding, machine), { ...options, path: machine.model.path });
   const [heading, ...rows] = printed.split(/^ {2}[1-9]\d* +/m);
   expect(heading).toContain(`${data.title}    ${data.extent}`);
   expect(rows.length).toBe(steps.length - 1);
@@ -60,7 +60,8 @@ test.each(readdirSync("counterexamples").filter((_, at) => isSampled(at, 23)))("
   expect(said.filter((line) => !flat(printed).includes(flat(line)))).toEqual([]);
 
   type Envelope = Parameters<typeof messageText>[0];
-  const keyOf = (envelope: Envelope) => `${envelope.from} ${envelope.to} ${messageText(envelope, shower(machine))}`;
+  const keyOf = (envelope: Envelope) =>
+    `${envelope.from} ${envelope.to} ${messageText(envelope, valueFormatter(machine))}`;
   const drawn = (fits: (message: (typeof messages)[number]) => boolean) =>
     messages
       .filter(fits)

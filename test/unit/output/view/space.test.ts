@@ -4,8 +4,8 @@ import { main } from "../../../../src/apps/cli/main.ts";
 import { checkJob, type Job } from "../../../../src/checker/checker/index.ts";
 import { readExpression } from "../../../../src/output/view/run/index.ts";
 import {
-  Atlas,
   type Chart,
+  ExploredGraph,
   type LiveSpace,
   liveSpace,
   type Route,
@@ -102,7 +102,7 @@ describe("a state space", () => {
     ]),
   ])("is grouped as the interpreter would: %s", (name, expressions) => {
     const { job, machine, space } = spaceOf(texts[name] ?? `models/${name}.spec`);
-    const atlas = new Atlas(new Stepper(job, machine)).search(() => false);
+    const atlas = new ExploredGraph(new Stepper(job, machine)).search(() => false);
     for (const expression of expressions) {
       const { graph, bands } = chartOf(space, { expression });
       const read = readExpression(expression, machine);
@@ -138,7 +138,7 @@ describe("a state space", () => {
     space.search();
     expect((space.chart("level") as Chart).extent.end).toBeUndefined();
     expect(chartOf(space).extent).toMatchObject({ states: 5000, end: "depth" });
-    expect(new Atlas(new Stepper(job, machine), { bytes: 1e5 }).search(() => false).extent.end).toBe("memory");
+    expect(new ExploredGraph(new Stepper(job, machine), { bytes: 1e5 }).search(() => false).extent.end).toBe("memory");
   });
 });
 

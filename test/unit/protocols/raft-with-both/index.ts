@@ -4,23 +4,23 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../../../../src/protocols/raft/contract.ts";
-import { dues as raftDues } from "../../../../src/protocols/raft/dues.ts";
-import { core, serverOf } from "../../../../src/protocols/raft/server.ts";
+import { obligations as raftDues } from "../../../../src/protocols/raft/dues.ts";
+import { baseServer, serverOf } from "../../../../src/protocols/raft/server.ts";
 import { timingOf } from "../../../../src/protocols/raft/timing.ts";
-import { properties, withSnapshotDues } from "../../../../src/protocols/raft-compaction/contract.ts";
+import { properties, withSnapshotObligations } from "../../../../src/protocols/raft-compaction/contract.ts";
 import compaction from "../../../../src/protocols/raft-compaction/index.ts";
 import { withSnapshots } from "../../../../src/protocols/raft-compaction/snapshots.ts";
-import { withMembershipDues } from "../../../../src/protocols/raft-membership/contract.ts";
+import { withMembershipObligations } from "../../../../src/protocols/raft-membership/contract.ts";
 import membership from "../../../../src/protocols/raft-membership/index.ts";
 import { withMembership } from "../../../../src/protocols/raft-membership/server.ts";
 
-const dues = withMembershipDues(withSnapshotDues(raftDues));
+const dues = withMembershipObligations(withSnapshotObligations(raftDues));
 const { goal, workload, waits } = membership;
 
 const both: Protocol = {
   ...compaction,
   runs: { ...compaction.runs, Servers: 4 },
-  processes: { Server: serverOf(withMembership(withSnapshots(core))) },
+  processes: { Server: serverOf(withMembership(withSnapshots(baseServer))) },
   contract: {
     ...compaction.contract,
     ...membership.contract,

@@ -1,5 +1,5 @@
 /** How the Byzantine generals are tried. */
-import { mistakes } from "../../../../src/protocols/byzantine-generals/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/byzantine-generals/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 const four = { Generals: 4, "restart.total": 0 };
@@ -22,7 +22,7 @@ export const byzantineGenerals: Subject = {
     answers: /^g1 ignored it.*^Attack$/ms,
     exit: 3,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "calls.ts takesPart: drop operand 2": {
       kind: "missed",

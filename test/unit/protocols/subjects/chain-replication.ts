@@ -1,5 +1,5 @@
 /** How chain replication is tried. */
-import { mistakes } from "../../../../src/protocols/chain-replication/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/chain-replication/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 export const chainReplication: Subject = {
@@ -20,5 +20,5 @@ export const chainReplication: Subject = {
     script: "put kept yes; kill s2; load 4 2; kill s1; load 4 2; kill s3; start s3; get kept",
     answers: /^yes$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

@@ -1,5 +1,5 @@
 /** How conflict resolution is tried. */
-import { mistakes } from "../../../../src/protocols/conflict-resolution/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/conflict-resolution/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 export const conflictResolution: Subject = {
@@ -23,5 +23,5 @@ export const conflictResolution: Subject = {
     ].join("; "),
     answers: /^n1: holds sequence=2 values=\["tea"\]/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

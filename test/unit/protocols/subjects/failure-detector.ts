@@ -1,5 +1,5 @@
 /** How the failure detector is tried. */
-import { mistakes } from "../../../../src/protocols/failure-detector/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/failure-detector/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 export const failureDetector: Subject = {
@@ -12,5 +12,5 @@ export const failureDetector: Subject = {
   seeds: 300,
   runs: [{ Recovers: false, Crashes: 2, Nodes: 4 }],
   cluster: { script: "kill n3; run; start n3; run", answers: /suspects.*n3/ },
-  mistakes,
+  mistakes: plantedBugs,
 };

@@ -1,5 +1,5 @@
 /** How the key–value store is tried. */
-import { mistakes } from "../../../../src/protocols/key-value-store/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/key-value-store/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const unread = equivalent("`caller` is read only while there is a request, and is set with each");
@@ -22,6 +22,6 @@ export const keyValueStore: Subject = {
     script: "load 9 2; put kept tea; kill r1; kill r2; kill s1; start s1; start r1; start r2; get kept",
     answers: /^"?tea"?$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: { "session.ts session.recover: drop field 5": unread, "session.ts session.Answer: drop field 8": unread },
 };

@@ -1,5 +1,5 @@
 /** How the lock with leases is tried. */
-import { mistakes } from "../../../../src/protocols/lease-lock/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/lease-lock/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const once = { Clients: 1, MaxAsks: 1 };
@@ -20,7 +20,7 @@ export const leaseLock: Subject = {
     script: "add 3; ann: acquire c1; kill c1; kill service; kill storage; start service; start storage; add 4; read",
     answers: /^7$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "service.ts service: drop field 3": equivalent("it differs only for token 0, which no client sends"),
     "terms.ts intervalOf: off by one 1": { kind: "missed", why: "it asks more often than it needs to" },

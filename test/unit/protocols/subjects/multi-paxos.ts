@@ -1,5 +1,5 @@
 /** How Multi-Paxos is tried. */
-import { mistakes } from "../../../../src/protocols/multi-paxos/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/multi-paxos/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const calm = { "restart.total": 0 };
@@ -23,7 +23,7 @@ export const multiPaxos: Subject = {
     script: "put kept yes; load 4 2; kill p1; load 4 2; kill p2; kill p3; start p1; start p3; get kept",
     answers: /^"?yes"?$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "proposer.ts proposer.Promise: shift boundary 1": equivalent("in a slot, proposals of one number have one value"),
   },

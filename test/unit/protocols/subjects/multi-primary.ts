@@ -1,5 +1,5 @@
 /** How multi-primary replication is tried. */
-import { mistakes } from "../../../../src/protocols/multi-primary/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/multi-primary/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const multiPrimary: Subject = {
@@ -16,7 +16,7 @@ export const multiPrimary: Subject = {
     script: "put kept yes; load 4 2; kill p1; kill p2; start p1; start p2; get kept",
     answers: /^yes$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "write-log.ts emptyLog: drop field 4": equivalent("it only goes to `extended`, which makes `full` anew"),
   },

@@ -1,5 +1,5 @@
 /** How optimistic transactions are tried. */
-import { mistakes } from "../../../../src/protocols/optimistic-transactions/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/optimistic-transactions/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${node}`).join("; ");
@@ -18,5 +18,5 @@ export const optimisticTransactions: Subject = {
     script: `load 10 3; put x kept; ${all("kill")}; ${all("start")}; get x; get y`,
     answers: /^kept$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

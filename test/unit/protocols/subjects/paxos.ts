@@ -1,5 +1,5 @@
 /** How Paxos is tried. */
-import { mistakes } from "../../../../src/protocols/paxos/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/paxos/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const calm = { "restart.total": 0 };
@@ -21,7 +21,7 @@ export const paxos: Subject = {
     script: "run; kill p1; kill p2; kill p3; start p2; start p3; run",
     answers: /^(v\d)$.*^\1$/ms,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "node.ts proposing.Promise: shift boundary 1": equivalent("proposals of one number have one value"),
   },

@@ -1,5 +1,5 @@
 import { everyOrder } from "../../../../src/protocols/pbft/bounds.ts";
-import { mistakes } from "../../../../src/protocols/pbft/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/pbft/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const liar = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });
@@ -35,7 +35,7 @@ export const pbft: Subject = {
     answers: /^42$/m,
     bounds: { MaxView: 4, Requests: 8 },
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "checkpoints.ts checkpoints.StateTransfer: shift boundary 3": equivalent(
       "who has executed just as far takes the state that it has: correct replicas have signed it",

@@ -1,5 +1,5 @@
 /** How the PN-counter is tried. */
-import { mistakes } from "../../../../src/protocols/pn-counter/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/pn-counter/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 export const pnCounter: Subject = {
@@ -23,5 +23,5 @@ export const pnCounter: Subject = {
     ].join("; "),
     answers: /^n1: counted sequence=3 value=5\b/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

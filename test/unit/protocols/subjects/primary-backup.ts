@@ -1,6 +1,6 @@
 /** How primary–backup replication is tried. */
 import type { Protocol } from "lockstep";
-import { mistakes } from "../../../../src/protocols/primary-backup/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/primary-backup/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const onlyR2Suspects: Protocol["within"] = (states) => !states.get("r1").proposal && !states.get("r3").proposal;
@@ -23,7 +23,7 @@ export const primaryBackup: Subject = {
     script: "put kept yes; load 4 2; kill r1; suspect peer=r1 r2; load 4 2; kill r2; start r2; get kept",
     answers: /^yes$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "replica.ts replica.request: drop change of a collection 1": equivalent(
       "a client's sequence numbers grow along the list, so its session has answered for the committed part",

@@ -1,5 +1,5 @@
 /** How quorum replication is tried. */
-import { mistakes } from "../../../../src/protocols/quorum-replication/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/quorum-replication/mistakes.ts";
 import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {
@@ -22,5 +22,5 @@ export const quorumReplication: Subject = {
     script: "load 9 2; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
     answers: /^"?tea"?$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

@@ -21,9 +21,9 @@ const missesTheFirstTerm: Part = (state) =>
 const isTypical = ({ value, configuration }: Entry) => value || `${configuration?.at(-1)}` === "s3";
 
 /** What s1 appends reaches nobody. Then s3 elects s2, whose command takes its place. */
-export const overwritten = (mostCommitted: number) =>
+export const overwritten = (maxCommitted: number) =>
   parts(
     (s1) => s1.votedFor !== "s2" && inTurn(s1) && s1.log.every(isTypical),
-    (s2) => missesTheFirstTerm(s2) && s2.commitIndex <= mostCommitted && lastIndexOf(s2) <= 1,
+    (s2) => missesTheFirstTerm(s2) && s2.commitIndex <= maxCommitted && lastIndexOf(s2) <= 1,
     (s3) => missesTheFirstTerm(s3) && s3.currentTerm !== 1 && s3.commitIndex === 0,
   );

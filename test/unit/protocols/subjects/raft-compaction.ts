@@ -1,7 +1,7 @@
 /** How Raft with snapshots is tried. */
 
 import type { ServerState } from "../../../../src/protocols/raft/types.ts";
-import { mistakes } from "../../../../src/protocols/raft-compaction/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft-compaction/mistakes.ts";
 import type { Subject } from "../subject.ts";
 import { inTurn, overwritten, parts } from "./raft-bounds.ts";
 
@@ -40,7 +40,7 @@ export const raftCompaction: Subject = {
     script: "kill s3; put kept 4711; load 10 1; kill s1; kill s2; start s2; start s3; get kept",
     answers: /^4711$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "snapshots.ts snapshotOf: drop field 4": {
       kind: "missed",

@@ -1,5 +1,5 @@
 /** How Raft with changes of membership is tried. */
-import { mistakes } from "../../../../src/protocols/raft-membership/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft-membership/mistakes.ts";
 import type { Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
 
@@ -37,5 +37,5 @@ export const raftMembership: Subject = {
     script: 'put x 4711; reconfigure members=["s2","s3"] s1; put y 1; put y 2; kill s1; kill s2; start s2; get x',
     answers: /^4711$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
 };

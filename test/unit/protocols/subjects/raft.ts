@@ -1,5 +1,5 @@
 /** How Raft is tried. */
-import { mistakes } from "../../../../src/protocols/raft/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
 
@@ -36,7 +36,7 @@ export const raft: Subject = {
     script: "load 20 2; put x 4711; kill s1; kill s2; kill s3; start s1; start s2; get x",
     answers: /^4711$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "commitment.ts commitment.apply: drop early return 2": {
       kind: "missed",

@@ -1,5 +1,5 @@
 /** How three-phase commit is tried. */
-import { mistakes } from "../../../../src/protocols/three-phase-commit/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/three-phase-commit/mistakes.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const threePhaseCommit: Subject = {
@@ -16,7 +16,7 @@ export const threePhaseCommit: Subject = {
     answers:
       /^(\w+)$[\s\S]*^\1$[\s\S]*^s2: outcome phase="(?=\1)(Committed" balances=\{"ann":5|Aborted" balances=\{\})/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "site.ts move: drop field 5": equivalent(
       "only a second Prepare, Align or restart changes no stable field, and these change nothing else: who obeys has no answers",

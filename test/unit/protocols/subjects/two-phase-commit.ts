@@ -1,5 +1,5 @@
 /** How two-phase commit is tried. */
-import { mistakes } from "../../../../src/protocols/two-phase-commit/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/two-phase-commit/mistakes.ts";
 import type { Explained, Subject } from "../subject.ts";
 
 const ofInputs: Explained = { kind: "missed", why: "it says what may come from outside: no step of a node differs" };
@@ -16,7 +16,7 @@ export const twoPhaseCommit: Subject = {
     script: "prepare r1; prepare r2; prepare r3; run; kill coordinator; start coordinator; outcome coordinator",
     answers: /^coordinator: outcome outcome="Committed"$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: { "coordinator.ts coordinator: drop field 7": ofInputs },
   mindsEveryEffect: true,
 };

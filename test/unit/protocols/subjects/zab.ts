@@ -1,5 +1,5 @@
 /** How Zab is tried. */
-import { mistakes } from "../../../../src/protocols/zab/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/zab/mistakes.ts";
 import type { State } from "../../../../src/protocols/zab/types.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -47,7 +47,7 @@ export const zab: Subject = {
     script: "put kept for-good; load 6 2; kill s1; kill s2; kill s3; start s2; start s3; get kept; start s1; load 6 2",
     answers: /^for-good$/m,
   },
-  mistakes,
+  mistakes: plantedBugs,
   explained: {
     "election.ts election.lead: drop field 4": equivalent(
       "until `best` is set, it is only asked whether it is there: undefined is as good as null",

@@ -3,15 +3,15 @@
  * model does not allow.
  */
 
-import { before, behind, closest, spanText } from "../../../../base/source/index.ts";
+import { closest, spanAfter, spanBefore, spanText } from "../../../../base/source/index.ts";
 import type { Model } from "../../../../language/ir/index.ts";
-import { breakBefore, exchange, removal, signBetween } from "../search/layout.ts";
+import { breakBefore, exchange, operatorSpan, removal } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
 import { childOf, descendants, isBranch, type ScriptNode } from "./script.ts";
 
 type Edits = Generator<CandidateFix>;
 
-export interface ScriptClues {
+export interface ScriptHints {
   readonly model: Model;
   /** The words in the explanation of the divergence and in the model lines that it refers to. */
   readonly words: ReadonlySet<string>;
@@ -20,7 +20,7 @@ export interface ScriptClues {
 }
 
 /** Groups of tokens that are easily confused. The closer two are within a group, the more likely the mix-up. */
-const confusions = [
+const confusableTokens = [
   "!== === < <= >= >",
   "!= ==",
   "&& || ??",
@@ -31,7 +31,7 @@ const confusions = [
   "some every",
   "floor ceil",
 ].map((group) => group.split(" "));
-const longest = 80;
+const maxTextLength = 80;
 
 const textOf = (node: ScriptNode | undefined): string => (node ? spanText(node.span) : "");
 const isFunction = ({ type }: ScriptNode): boolean => /Function|Method/.test(type);
@@ -48,9 +48,9 @@ const ownNodes = (node: ScriptNode): readonly ScriptNode[] => [
   ...node.children.filter((child) => !isBranch(child) && !/^(?:key|id|params)$/.test(child.key)).flatMap(ownNodes),
 ];
 
-export function* editsOfScripts(clues: ScriptClues): Edits {
-  for (const [branch, remoteness] of clues.branches)
-    for (const edit of new BranchEdits(branch, clues).all()) yield { ...edit, cost: edit.cost + remoteness };
+export function* editsOfScripts(hints: ScriptHints): Edits {
+  for (const [branch, distance] of hints.branches)
+    for (const edit of new BranchEdits(branch, hints).all()) yield { ...edit, cost: edit.cost + distance };
 }
 
 class BranchEdits {
@@ -63,14 +63,14 @@ class BranchEdits {
 
   constructor(
     readonly branch: ScriptNode,
-    readonly clues: ScriptClues,
+    readonly hints: ScriptHints,
   ) {
     const around: ScriptNode[] = [];
     for (let node: ScriptNode | undefined = branch; node; node = node.parent) around.push(node);
     const home = around.findLast(isFunction) ?? branch;
     this.#near = descendants(home);
     this.#file = descendants(around.at(-1)!);
-    const { model, words } = clues;
+    const { model, words } = hints;
     this.#fields = model.variables.map(({ name }) => name).filter((name) => words.has(name));
     const contents = model.messages
       .flatMap(({ fields }) => fields.map(({ name }) => name))
@@ -88,10 +88,10 @@ class BranchEdits {
   }
 
   #texts = (nodes: readonly ScriptNode[], isWanted: (node: ScriptNode) => boolean): readonly string[] =>
-    [...new Set(nodes.filter(isWanted).map(textOf))].filter((text) => text.length < longest);
+    [...new Set(nodes.filter(isWanted).map(textOf))].filter((text) => text.length < maxTextLength);
 
   /** Text that shares a word with the explanation is cheaper. */
-  #cost = (text: string): number => (text.split(/\W+/).some((word) => this.clues.words.has(word)) ? 0 : 1);
+  #cost = (text: string): number => (text.split(/\W+/).some((word) => this.hints.words.has(word)) ? 0 : 1);
 
   *all(): Edits {
     const { branch } = this;
@@ -104,10 +104,10 @@ class BranchEdits {
         yield candidateFix(node.span, isPath(node) ? `!${textOf(node)}` : `!(${textOf(node)})`, 1.6);
         const own = node.type === "LogicalExpression" ? `(${textOf(node)})` : textOf(node);
         for (const [other, cost] of this.#conditions()) {
-          for (const sign of ["&&", "||"])
+          for (const symbol of ["&&", "||"])
             yield candidateFix(
               node.span,
-              `${sign === node.operator ? textOf(node) : own} ${sign} ${other}`,
+              `${symbol === node.operator ? textOf(node) : own} ${symbol} ${other}`,
               2.2 + cost,
             );
           yield candidateFix(node.span, other, (node.type === "BooleanLiteral" ? 1 : 2.6) + cost);
@@ -121,7 +121,7 @@ class BranchEdits {
     for (const [condition, cost] of this.#conditions())
       for (const value of ["undefined", ...this.#messages().map((message) => `{ send: ${message} }`)])
         yield candidateFix(
-          before(branch.span),
+          spanBefore(branch.span),
           `if (${condition}) return ${value};${breakBefore(branch.span) ?? " "}`,
           2.8 + cost,
         );
@@ -131,17 +131,18 @@ class BranchEdits {
     const { span, operator, children } = node;
     const [left, right] = [childOf(node, "left"), childOf(node, "right")];
     const word = operator ?? textOf(node);
-    const group = confusions.find((one) => one.includes(word)) ?? [];
+    const group = confusableTokens.find((one) => one.includes(word)) ?? [];
     if (left || !operator)
       for (const [at, other] of group.entries())
         yield candidateFix(
-          left ? signBetween(left.span, word) : span,
+          left ? operatorSpan(left.span, word) : span,
           other,
           0.9 + Math.abs(at - group.indexOf(word)) / 10,
         );
     if (operator && !/[=<>]/.test(operator))
       for (const kept of children) yield candidateFix(span, textOf(kept), right?.type === "NumericLiteral" ? 0.9 : 1.5);
-    if (right && /[<>]/.test(word)) for (const sign of "+-") yield candidateFix(behind(right.span), ` ${sign} 1`, 2.2);
+    if (right && /[<>]/.test(word))
+      for (const symbol of "+-") yield candidateFix(spanAfter(right.span), ` ${symbol} 1`, 2.2);
     const items = children.filter(({ key }) => /^(?:elements|arguments|properties)$/.test(key));
     for (const [at, item] of items.entries()) {
       if (item.key !== "arguments") yield removal(item.span, 2.2);
@@ -159,22 +160,22 @@ class BranchEdits {
       candidateFix(span, textOf(parent) === field ? `${field}: ${value}` : value, cost);
     if (type === "NumericLiteral") for (const by of [1, -1]) yield put(String(Number(text) + by), 1.2);
     if (type === "StringLiteral") {
-      const { messages, variables, actions, processes } = this.clues.model;
+      const { messages, variables, actions, processes } = this.hints.model;
       const cases = variables.map((variable) => (variable.type.kind === "variant" ? variable.type.cases : []));
       const groups = [
         ...[messages, actions, ...cases].map((group) => group.map(({ name }) => name)),
         ...processes.map(({ members }) => members),
       ];
-      const kin = groups.filter((group) => group.includes(text.slice(1, -1)));
-      for (const name of (kin.length > 0 ? kin : groups).flat())
+      const related = groups.filter((group) => group.includes(text.slice(1, -1)));
+      for (const name of (related.length > 0 ? related : groups).flat())
         yield put(JSON.stringify(name), 1.3 + this.#cost(name));
     }
     if (!isPath(node) && !type.endsWith("Literal") && !/^(?:\[\]|new Set\(\))$/.test(text)) return;
     const cost = this.#cost(`${field} ${text}`) / 2;
     for (const term of this.#terms) {
-      const isNamesake = [field, lastWord(text), field === "to" && "from"].includes(lastWord(term));
-      yield put(term, cost + (isNamesake ? 1.3 : 2.4 + this.#cost(term)));
-      if (isNamesake && term !== text)
+      const hasSameName = [field, lastWord(text), field === "to" && "from"].includes(lastWord(term));
+      yield put(term, cost + (hasSameName ? 1.3 : 2.4 + this.#cost(term)));
+      if (hasSameName && term !== text)
         yield put(isPath(node) ? `Math.max(${term}, ${text})` : `${term} ?? ${text}`, cost + 1.4);
     }
     if (text === "undefined") for (const message of this.#messages()) yield put(`{ send: ${message} }`, 2);
@@ -185,7 +186,7 @@ class BranchEdits {
   }
 
   *#ofSpelling(node: ScriptNode): Edits {
-    const { variables, messages } = this.clues.model;
+    const { variables, messages } = this.hints.model;
     const names = [...variables, ...messages.flatMap(({ fields }) => fields)].map(({ name }) => name);
     const meant = names.includes(textOf(node)) ? undefined : closest(textOf(node), names);
     if (meant) yield candidateFix(node.span, meant, 0.8);
@@ -198,7 +199,7 @@ class BranchEdits {
     const last = node.children.at(-1);
     const add = (text: string, cost: number) =>
       last
-        ? candidateFix(behind(last.span), `,${breakBefore(last.span) ?? " "}${text}`, cost)
+        ? candidateFix(spanAfter(last.span), `,${breakBefore(last.span) ?? " "}${text}`, cost)
         : candidateFix(node.span, `{ ${text} }`, cost);
     const isEffect = (name: string) => /^(?:state|store|send|later)$/.test(name);
     const isStep = [...has.keys()].some(isEffect);
@@ -218,8 +219,8 @@ class BranchEdits {
       if (!has.has("send")) for (const message of this.#messages()) yield add(`send: ${message}`, 1.5);
       return;
     }
-    if (last && !has.has("")) yield candidateFix(before(node.children[0]!.span), "...state, ", 2);
-    const { messages } = this.clues.model;
+    if (last && !has.has("")) yield candidateFix(spanBefore(node.children[0]!.span), "...state, ", 2);
+    const { messages } = this.hints.model;
     const message = messages.find(({ name }) => name === textOf(has.get("type")).slice(1, -1));
     for (const field of (message ? ["to", ...message.fields.map(({ name }) => name)] : this.#fields).filter(
       (name) => !has.has(name),
@@ -229,7 +230,7 @@ class BranchEdits {
   }
 
   #valuesOf(field: string): readonly string[] {
-    const type = this.clues.model.variables.find(({ name }) => name === field)?.type;
+    const type = this.hints.model.variables.find(({ name }) => name === field)?.type;
     const own = this.#terms.filter((term) => lastWord(term) === field);
     if (type?.kind === "variant") return [...own, ...type.cases.map(({ name }) => `"${name}"`)];
     if (type?.kind === "int") return [...own.flatMap((term) => [`${term} + 1`, `${term} - 1`]), "0", ...this.#terms];
@@ -238,22 +239,22 @@ class BranchEdits {
 
   /** Generates whole handlers that change one field, for an input that the code ignores. */
   *#ofIgnored(): Edits {
-    const { branch, clues } = this;
+    const { branch, hints } = this;
     const [state, input] = branch.parent?.parent?.children.filter(({ key }) => key === "params").map(nameOf) ?? [];
     if (!state || !input || branch !== branch.parent?.children[0]) return;
-    for (const { name } of clues.model.messages.filter((message) => clues.words.has(message.name)))
+    for (const { name } of hints.model.messages.filter((message) => hints.words.has(message.name)))
       for (const field of this.#fields)
         for (const value of this.#valuesOf(field)) {
-          const isDurable = clues.model.variables.some((one) => one.name === field && one.storage === "durable");
+          const isDurable = hints.model.variables.some((one) => one.name === field && one.storage === "durable");
           const step = `state: { ...${state}, ${field}: ${value} }${isDurable ? `, store: { ${field}: ${value} }` : ""}`;
           const text = `if (${input}.type === "${name}") return { ${step} };${breakBefore(branch.span) ?? " "}`;
-          yield candidateFix(before(branch.span), text, 3);
+          yield candidateFix(spanBefore(branch.span), text, 3);
         }
   }
 
   /** Returns replies with the message types that the model would have sent. */
   #messages(): readonly string[] {
-    const { model, words } = this.clues;
+    const { model, words } = this.hints;
     const termFor = (name: string) => this.#terms.find((term) => lastWord(term) === name) ?? name;
     return model.messages
       .filter(({ name }) => words.has(name))
@@ -264,7 +265,7 @@ class BranchEdits {
   }
 
   *#conditions(): Generator<readonly [text: string, cost: number]> {
-    const { model, words } = this.clues;
+    const { model, words } = this.hints;
     for (const text of this.#texts(
       this.#near,
       ({ type, operator = "" }) => type === "BinaryExpression" && /[=<>]/.test(operator),
@@ -276,10 +277,10 @@ class BranchEdits {
       for (const text of [term, `!${term}`]) yield [text, 0];
       if (type?.kind === "variant")
         for (const { name } of type.cases)
-          for (const sign of ["===", "!=="]) yield [`${term} ${sign} "${name}"`, this.#cost(name)];
+          for (const symbol of ["===", "!=="]) yield [`${term} ${symbol} "${name}"`, this.#cost(name)];
       for (const other of terms.slice(at + 1))
-        for (const sign of confusions[0]!.slice(0, type?.kind === "int" ? undefined : 2))
-          yield [`${term} ${sign} ${other}`, lastWord(term) === lastWord(other) ? 0 : 0.5];
+        for (const symbol of confusableTokens[0]!.slice(0, type?.kind === "int" ? undefined : 2))
+          yield [`${term} ${symbol} ${other}`, lastWord(term) === lastWord(other) ? 0 : 0.5];
     }
   }
 }

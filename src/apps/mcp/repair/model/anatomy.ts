@@ -30,10 +30,20 @@ export interface CodePart {
    */
   readonly expressions: readonly Expression[];
   /** The extra cost of editing this part; 0 for the failing step. */
-  readonly remoteness: number;
+  readonly distance: number;
 }
 
-const claiming = ["property", "satisfies", "refines", "terminal", "constraint", "initially", "assume", "fault", "fair"];
+const specificationKinds = [
+  "property",
+  "satisfies",
+  "refines",
+  "terminal",
+  "constraint",
+  "initially",
+  "assume",
+  "fault",
+  "fair",
+];
 const symbols = {
   and: "∧",
   or: "∨",
@@ -54,7 +64,7 @@ export const wordsIn = (part: unknown): readonly string[] => [
 
 export const expressionsIn = (part: unknown) => nodesIn(part) as unknown as readonly Expression[];
 
-export class Anatomy {
+export class ModelStructure {
   readonly source: Source;
   /** Includes the declarations inside processes. */
   readonly declarations: readonly (Declaration & { readonly process?: string })[];
@@ -75,7 +85,7 @@ export class Anatomy {
     still: readonly string[],
   ) {
     this.source = unit.name.span.source;
-    this.declarations = unit.declarations.flatMap((node): Anatomy["declarations"] =>
+    this.declarations = unit.declarations.flatMap((node): ModelStructure["declarations"] =>
       node.kind === "process" ? [node, ...node.body.map((inner) => ({ ...inner, process: node.name.text }))] : [node],
     );
     const code = this.declarations.filter(({ kind }) => ["action", "handler", "task", "procedure"].includes(kind));
@@ -87,7 +97,7 @@ export class Anatomy {
       ...model.variables.filter(({ storage }) => storage === "ghost").map(({ name }) => name),
       ...still.filter((name) => written.includes(name) && times(name, mentioned) === times(name, written)),
     ]);
-    const claims = this.declarations.filter(({ kind }) => claiming.includes(kind));
+    const claims = this.declarations.filter(({ kind }) => specificationKinds.includes(kind));
     const claimed = new Set(wordsIn([claims, statements.filter((node) => this.isClaim(node))]));
     for (const name of claimed)
       for (const node of this.declarations)
@@ -125,14 +135,14 @@ export class Anatomy {
     this.blocksIn(block).flatMap(({ statements }) => statements.filter((node) => !this.isClaim(node)));
 
   /** Converts ASCII operators to Unicode if the model uses Unicode. */
-  spelt(text: string): string {
+  inFileSpelling(text: string): string {
     if (!/[∧∨¬∀∃≠≤≥◇□]/.test(spanText(this.unit.span))) return text;
     const words = /\b(?:and|or|notin|forall|exists)\b|\bnot |[!<>]=(?!>)/g;
     return text.replace(words, (word) => symbols[word as keyof typeof symbols]);
   }
 
-  #partsOf(node: Anatomy["declarations"][number]): readonly CodePart[] {
-    const part = (own: Omit<CodePart, "expressions" | "remoteness">, more: unknown = []): CodePart => {
+  #partsOf(node: ModelStructure["declarations"][number]): readonly CodePart[] {
+    const part = (own: Omit<CodePart, "expressions" | "distance">, more: unknown = []): CodePart => {
       const inStatements = this.statementsIn(own.body).map((statement) =>
         Object.entries(statement).filter(
           ([key]) =>
@@ -144,7 +154,7 @@ export class Anatomy {
       const at = this.suspects.findIndex(({ span }) =>
         name ? spanText(span).includes(name) : encloses(own.span, span),
       );
-      return { ...own, process: node.process, expressions, remoteness: at < 0 ? 1.5 : at / this.suspects.length / 2 };
+      return { ...own, process: node.process, expressions, distance: at < 0 ? 1.5 : at / this.suspects.length / 2 };
     };
     if (node.kind === "task") return node.steps.map((step) => part({ ...step, kind: "step" }));
     if (node.kind === "define") return this.claimed.has(node.name.text) ? [] : [part(node, node.value)];

@@ -3,7 +3,7 @@
  * fairness and the network.
  */
 
-import { before, behind, encloses, spanText, wordsOfText } from "../../../../base/source/index.ts";
+import { encloses, spanAfter, spanBefore, spanText, wordsOfText } from "../../../../base/source/index.ts";
 import type { Finding } from "../../../../checker/counterexample/index.ts";
 import { endsFault } from "../../../../language/ir/index.ts";
 import {
@@ -13,29 +13,34 @@ import {
   type NetworkDeclaration,
   nodesIn,
 } from "../../../../language/syntax/index.ts";
-import { exchange, pastComment, signBetween } from "../search/layout.ts";
+import { exchange, operatorSpan, pastComment } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
-import type { Anatomy } from "./anatomy.ts";
-import { isWritten } from "./suspects.ts";
+import type { ModelStructure } from "./anatomy.ts";
+import { isUserAction } from "./suspects.ts";
 import { constantsOf } from "./vocabulary.ts";
 
 type Edits = Generator<CandidateFix>;
 
-const keyword = ({ span }: Declaration, word: string) => signBetween(before(span), word);
+const keyword = ({ span }: Declaration, word: string) => operatorSpan(spanBefore(span), word);
 
 /** Inserts a declaration after the last one that is not a check or a scenario. */
-export function newDeclaration({ unit, isOwn }: Anatomy, text: string, cost: number, assumes: string): CandidateFix {
+export function newDeclaration(
+  { unit, isOwn }: ModelStructure,
+  text: string,
+  cost: number,
+  assumes: string,
+): CandidateFix {
   const last = unit.declarations.findLast(({ kind, span }) => kind !== "check" && kind !== "run" && isOwn(span));
   return candidateFix(pastComment((unit.variant ? unit : (last ?? unit)).span), `\n${text}`, cost, assumes);
 }
 
-export function* editsOfDeclarations(anatomy: Anatomy, finding: Finding | undefined): Edits {
+export function* editsOfDeclarations(structure: ModelStructure, finding: Finding | undefined): Edits {
   const rule = finding?.kind === "error" ? finding.failure.rule : undefined;
-  const hasTimers = anatomy.model.variables.some(({ role }) => role === "timer");
-  for (const node of anatomy.declarations.filter(({ span }) => anatomy.isOwn(span))) {
-    if (node.kind === "field") yield* ofField(node, anatomy);
+  const hasTimers = structure.model.variables.some(({ role }) => role === "timer");
+  for (const node of structure.declarations.filter(({ span }) => structure.isOwn(span))) {
+    if (node.kind === "field") yield* ofField(node, structure);
     if (node.kind === "network") yield* ofNetwork(node, rule === "overflow" || rule === "capacity");
-    if (node.kind === "param" && isTunable(node.name.text, anatomy)) {
+    if (node.kind === "param" && isTunable(node.name.text, structure)) {
       const { value } = node;
       const assumes = `the protocol is free to choose ${node.name.text}`;
       if (value.kind === "boolean") yield candidateFix(value.span, value.value ? "False" : "True", 1.5, assumes);
@@ -53,19 +58,19 @@ export function* editsOfDeclarations(anatomy: Anatomy, finding: Finding | undefi
       yield candidateFix(keyword(node, "weak"), "strong", 2.2, fairness.strong);
   }
   if (finding?.kind === "liveness" || finding?.kind === "deadlock")
-    yield* ofFairness(anatomy, finding.kind === "liveness");
+    yield* ofFairness(structure, finding.kind === "liveness");
 }
 
 function shifted(node: Expression, by: number, cost: number, assumes?: string): CandidateFix {
   if (node.kind === "integer") return candidateFix(node.span, String(node.value + by), cost, assumes);
-  return candidateFix(behind(node.span), by < 0 ? ` - ${-by}` : ` + ${by}`, cost, assumes);
+  return candidateFix(spanAfter(node.span), by < 0 ? ` - ${-by}` : ` + ${by}`, cost, assumes);
 }
 
 /**
  * Whether only the protocol's code uses a parameter, so that it affects neither the size of the model nor the
  * specification.
  */
-function isTunable(name: string, { claimed, declarations, parts }: Anatomy): boolean {
+function isTunable(name: string, { claimed, declarations, parts }: ModelStructure): boolean {
   const sizes = declarations.flatMap((node) => {
     if (node.kind === "process" || node.kind === "param")
       return (node.kind === "param" ? node.value : node.range) ?? [];
@@ -75,7 +80,7 @@ function isTunable(name: string, { claimed, declarations, parts }: Anatomy): boo
   return !claimed.has(name) && ![...sizes, ...bounds].some(({ span }) => wordsOfText(spanText(span)).includes(name));
 }
 
-function* ofField(node: FieldDeclaration, { model, suspects, isGhost }: Anatomy): Edits {
+function* ofField(node: FieldDeclaration, { model, suspects, isGhost }: ModelStructure): Edits {
   if (isGhost(node.name.text)) return;
   if (model.faults.some(({ kind, total }) => (kind === "crash" || kind === "restart") && total !== 0)) {
     const isLost = suspects.some(({ span }) => encloses(node.span, span));
@@ -94,9 +99,9 @@ function* ofNetwork(node: NetworkDeclaration, isFull: boolean): Edits {
     yield candidateFix(keyword(node, "unordered"), "fifo", 3.5, "messages between two processes arrive in order");
   if (!isFull || !node.capacity) return;
   for (const by of [1, 2, 4, 8]) yield shifted(node.capacity, by, 0.5 + by / 10);
-  const place = behind(node.each ? signBetween(node.capacity.span, "each") : node.capacity.span);
+  const span = spanAfter(node.each ? operatorSpan(node.capacity.span, "each") : node.capacity.span);
   yield candidateFix(
-    place,
+    span,
     " overflow bound",
     3,
     "messages accumulate without bound; states with more messages in flight are not checked",
@@ -109,12 +114,12 @@ const fairness = {
 };
 
 /** Generates fairness assumptions, weakest first. For a deadlock, only recovery from a fault can help. */
-function* ofFairness(anatomy: Anatomy, isLiveness: boolean): Edits {
-  const { actions } = anatomy.model;
+function* ofFairness(structure: ModelStructure, isLiveness: boolean): Edits {
+  const { actions } = structure.model;
   const ends = new Set(actions.filter(endsFault).map(({ kind }) => kind));
-  for (const end of ends) yield newDeclaration(anatomy, `fair weak ${end}`, 0.6, "such a fault eventually ends");
+  for (const end of ends) yield newDeclaration(structure, `fair weak ${end}`, 0.6, "such a fault eventually ends");
   if (!isLiveness) return;
-  const written = actions.filter(isWritten);
+  const written = actions.filter(isUserAction);
   const owners = new Set(written.map(({ process, name }) => process?.name ?? name));
   const singles = written.flatMap(({ process, name, parameters, receives }) => {
     const target = process ? `${process.name}.${name}` : name;
@@ -125,7 +130,7 @@ function* ofFairness(anatomy: Anatomy, isLiveness: boolean): Edits {
   const levels = [singles, [...owners], [[...owners, ...ends].join(", ")], [[...each, ...ends].join(", ")]];
   for (const [level, targets] of levels.entries())
     for (const target of targets) {
-      yield newDeclaration(anatomy, `fair weak ${target}`, 0.6 + level / 10, fairness.weak);
-      yield newDeclaration(anatomy, `fair strong ${target}`, 1.5 + level / 10, fairness.strong);
+      yield newDeclaration(structure, `fair weak ${target}`, 0.6 + level / 10, fairness.weak);
+      yield newDeclaration(structure, `fair strong ${target}`, 1.5 + level / 10, fairness.strong);
     }
 }

@@ -9,13 +9,13 @@ import type { Machine } from "../../../../checker/interpreter/index.ts";
 import type { Variable } from "../../../../language/ir/index.ts";
 import { type StateSample, shownValues } from "./sample.ts";
 
-export interface Achievements {
+export interface ReachabilityProbes {
   readonly formulas: readonly string[];
   /** Booleans and integers that never change. */
   readonly still: readonly string[];
 }
 
-export function achievementsOf(sample: StateSample, machine: Machine): Achievements {
+export function reachabilityProbesOf(sample: StateSample, machine: Machine): ReachabilityProbes {
   const formulas: string[] = [];
   const still: string[] = [];
   for (const variable of machine.model.variables.filter(({ role }) => role === "field")) {

@@ -2,31 +2,36 @@
 import type { JobResult } from "../../../../checker/checker/index.ts";
 import type { Unit } from "../../../../language/syntax/index.ts";
 import { searchFixes } from "../search/search.ts";
-import { Anatomy } from "./anatomy.ts";
+import { ModelStructure } from "./anatomy.ts";
 import { editsOfCode } from "./code-edits.ts";
 import { editsOfDeclarations } from "./declaration-edits.ts";
-import { achievementsOf } from "./probes.ts";
+import { reachabilityProbesOf } from "./probes.ts";
 import { terminalCondition } from "./resting.ts";
 import { sampleOf } from "./sample.ts";
 import { suspectsOf } from "./suspects.ts";
-import { ModelTrial, type Workshop } from "./trial.ts";
+import { ModelValidator, type RepairContext } from "./trial.ts";
 
 /** `unit` is the model's linked syntax tree. */
-export async function repairModel(wrong: JobResult, unit: Unit, workshop: Workshop): Promise<void> {
-  const { machine, verdict } = wrong;
+export async function repairModel(failure: JobResult, unit: Unit, context: RepairContext): Promise<void> {
+  const { machine, verdict } = failure;
   const [finding] = verdict.findings;
   const steps = finding && "trace" in finding ? (finding.trace?.steps ?? []) : [];
   const sample = sampleOf(
     machine,
     steps.map(({ target }) => target),
   );
-  const { formulas, still } = achievementsOf(sample, machine);
-  const doesTooMuch = finding?.kind === "violated" || finding?.kind === "error";
-  const anatomy = new Anatomy(unit, machine.model, suspectsOf(wrong), finding?.kind === "violated" ? still : []);
+  const { formulas, still } = reachabilityProbesOf(sample, machine);
+  const isSafety = finding?.kind === "violated" || finding?.kind === "error";
+  const structure = new ModelStructure(
+    unit,
+    machine.model,
+    suspectsOf(failure),
+    finding?.kind === "violated" ? still : [],
+  );
   const candidates = [
-    ...editsOfDeclarations(anatomy, finding),
-    ...editsOfCode(anatomy, doesTooMuch),
-    ...(finding?.kind === "deadlock" ? terminalCondition(anatomy, sample, machine) : []),
+    ...editsOfDeclarations(structure, finding),
+    ...editsOfCode(structure, isSafety),
+    ...(finding?.kind === "deadlock" ? terminalCondition(structure, sample, machine) : []),
   ];
-  await searchFixes(candidates, new ModelTrial(wrong, anatomy, sample, formulas, workshop).validate, workshop);
+  await searchFixes(candidates, new ModelValidator(failure, structure, sample, formulas, context).validate, context);
 }

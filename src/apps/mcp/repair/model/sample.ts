@@ -4,7 +4,7 @@ import type { Property, Variable } from "../../../../language/ir/index.ts";
 
 export type StateSample = readonly (Expansion & { readonly state: State })[];
 
-const most = { states: 300, steps: 1500 };
+const sampleLimits = { states: 300, steps: 1500 };
 
 function isTrueIn(state: State, property: Property, machine: Machine): boolean {
   const result = machine.property(property, state);
@@ -14,11 +14,11 @@ function isTrueIn(state: State, property: Property, machine: Machine): boolean {
 /** Samples states breadth-first from `seeds` and the initial states. */
 export function sampleOf(machine: Machine, seeds: readonly State[] = []): StateSample {
   const invariants = machine.model.properties.filter(({ kind }) => kind === "invariant");
-  const queue = [...seeds, ...machine.initialStates().states.slice(0, most.states)];
+  const queue = [...seeds, ...machine.initialStates().states.slice(0, sampleLimits.states)];
   const seen = new Set<string>();
   const sample: StateSample[number][] = [];
   for (const state of queue) {
-    if (sample.length >= most.states || queue.length >= most.steps) break;
+    if (sample.length >= sampleLimits.states || queue.length >= sampleLimits.steps) break;
     const key = machine.key(state);
     if (seen.has(key)) continue;
     seen.add(key);

@@ -4,24 +4,24 @@
  */
 import {
   applyEdits,
-  before,
-  behind,
   type Diagnostic,
   lineStarts,
   positionAt,
   type Span,
+  spanAfter,
+  spanBefore,
   spanText,
   wordsOfText,
 } from "../../../../base/source/index.ts";
 import { verdictKind } from "../../../../checker/counterexample/index.ts";
 import { type CandidateFix, candidateFix, searchFixes, type Validation } from "../search/search.ts";
-import { checkCandidate, holdsText, type Workshop } from "./trial.ts";
+import { checkCandidate, holdsText, type RepairContext } from "./trial.ts";
 
-export async function repairSlip(mistake: Diagnostic, span: Span, workshop: Workshop): Promise<void> {
+export async function repairCompileError(error: Diagnostic, span: Span, context: RepairContext): Promise<void> {
   const { text } = span.source;
-  const known = workshop.select(text).diagnostics.map(({ message }) => message);
+  const known = context.select(text).diagnostics.map(({ message }) => message);
   async function validate({ edits }: CandidateFix): Promise<Validation> {
-    const { value: [job] = [], diagnostics } = workshop.select(applyEdits(text, edits));
+    const { value: [job] = [], diagnostics } = context.select(applyEdits(text, edits));
     // The error may have masked others. Ignore new errors that have a fix or are on later lines, unless they are syntax
     // errors.
     const open = diagnostics.filter(({ fix, rule, message, span: place = span }) => {
@@ -29,12 +29,12 @@ export async function repairSlip(mistake: Diagnostic, span: Span, workshop: Work
       return known.includes(message) || rule === "syntax" || rule === "unbalanced" || !(fix || isLater);
     });
     if (open.length >= known.length || open.some(({ message }) => !known.includes(message))) return undefined;
-    const result = job && (await checkCandidate(job, workshop));
+    const result = job && (await checkCandidate(job, context));
     if (result && verdictKind(result.verdict) === "holds")
       return { checked: holdsText(result), penalty: result.warnings.length * 3 };
     return { checked: "this error is fixed, but the model does not hold yet", penalty: 2 + diagnostics.length };
   }
-  await searchFixes(candidatesFor(mistake, span), validate, workshop);
+  await searchFixes(candidatesFor(error, span), validate, context);
 }
 
 /** Returns the spans of the matches of `pattern` in `span`. */
@@ -52,19 +52,20 @@ function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span
   if (rule === "syntax" || rule === "unbalanced") {
     const wanted = [...expected.matchAll(/`([^` ]+)`/g)].map(([, token = ""]) => token);
     const rest = { ...span, end: lineStarts(source)[positionAt(source, span.start).line] ?? file.end };
-    const previous = behind({ ...span, end: source.text.slice(0, span.start).trimEnd().length });
+    const previous = spanAfter({ ...span, end: source.text.slice(0, span.start).trimEnd().length });
     // Try later positions for a missing closing bracket first.
-    const places =
+    const positions =
       rule === "syntax"
         ? [previous]
         : matches(rest, /[\p{L}\p{N}_]+|\S/gu)
-            .map(behind)
+            .map(spanAfter)
             .reverse();
     for (const [at, token] of [
       ...wanted,
       ...(rule === "syntax" ? [",", ":", "when", "=", "in", "action"] : []),
     ].entries()) {
-      for (const place of places) yield candidateFix(place, /^[,:)\]>]/.test(token) ? token : ` ${token}`, 1 + at / 10);
+      for (const place of positions)
+        yield candidateFix(place, /^[,:)\]>]/.test(token) ? token : ` ${token}`, 1 + at / 10);
       yield candidateFix(span, token, 1.5 + at / 10);
     }
     yield candidateFix(span, "", 2.5);
@@ -74,9 +75,9 @@ function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span
   } else if (rule.startsWith("unknown-")) {
     for (const name of wordsOfText(source.text.replace(/\/\/.*/g, ""))) {
       yield candidateFix(span, name, name[0] === text[0] ? 1 : 1.5);
-      if (name.length < 3) yield candidateFix(before(span), `${name}.`, 0.9);
+      if (name.length < 3) yield candidateFix(spanBefore(span), `${name}.`, 0.9);
     }
-    yield candidateFix(before(span), "msg.", 0.8);
+    yield candidateFix(spanBefore(span), "msg.", 0.8);
   } else if (rule === "type-mismatch") {
     for (const other of [`{${text}}`, `${text}.value`, `len(${text})`, `${text} != None`, `${text} != 0`])
       yield candidateFix(span, other, 1);
@@ -88,9 +89,9 @@ function* candidatesFor({ rule, message, expected = "" }: Diagnostic, span: Span
     for (const place of matches(file, /\b(?:durable|volatile)\b/g))
       yield candidateFix(place, "shared", 1, "the processes share memory");
   } else if (rule === "unordered") {
-    for (const place of matches(file, /\bas \S+\[.*?\]/g)) yield candidateFix(behind(place), " ordered", 1);
+    for (const place of matches(file, /\bas \S+\[.*?\]/g)) yield candidateFix(spanAfter(place), " ordered", 1);
   } else if (rule === "unhandled-message") {
     for (const place of matches(file, /\bprocess .*?\{/g))
-      yield candidateFix(behind(place), `\n  on ${message.split(" ")[0]} { }`, 1, "the message should be ignored");
+      yield candidateFix(spanAfter(place), `\n  on ${message.split(" ")[0]} { }`, 1, "the message should be ignored");
   }
 }

@@ -18,11 +18,11 @@ export interface Suspect {
   readonly role: string;
 }
 
-export const isWritten = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
+export const isUserAction = ({ kind }: Action): boolean => kind === "action" || kind === "step" || kind === "handler";
 
 export const failingRole = "fails here";
 export const blockingRole = "blocks";
-const mostBlocked = 100;
+const maxBlocked = 100;
 
 export function suspectsOf({ verdict, machine, runs }: JobResult): readonly Suspect[] {
   const [finding] = verdict.findings;
@@ -30,12 +30,12 @@ export function suspectsOf({ verdict, machine, runs }: JobResult): readonly Susp
     ...(finding ? ofFinding(finding, machine) : []),
     ...runs.flatMap(({ failure }) => (failure?.span ? [{ span: failure.span, role: "scenario fails here" }] : [])),
   ];
-  const byPlace = new Map<string, Suspect>();
+  const byLocation = new Map<string, Suspect>();
   for (const suspect of all) {
     const key = `${suspect.span.start} ${suspect.span.source.path}`;
-    if (!byPlace.has(key)) byPlace.set(key, suspect);
+    if (!byLocation.has(key)) byLocation.set(key, suspect);
   }
-  return [...byPlace.values()];
+  return [...byLocation.values()];
 }
 
 function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
@@ -46,18 +46,18 @@ function* ofFinding(finding: Finding, machine: Machine): Generator<Suspect> {
     if (trace && finding.label) yield* ofStep(finding.label, trace.steps.length, trace, machine);
   }
   if (!trace) {
-    for (const { guard, name } of machine.model.actions.filter(isWritten))
+    for (const { guard, name } of machine.model.actions.filter(isUserAction))
       if (guard) yield { span: guard.span, role: `guard of ${name}` };
     return;
   }
   if (finding.kind === "liveness") {
     const onLoop = new Set(trace.steps.slice(trace.loop).map(({ label }) => label.action));
     for (const { action } of machine.expand(lastState(trace)).steps.map(({ label }) => label))
-      if (isWritten(action) && !onLoop.has(action)) yield { span: action.span, role: "enabled, but never taken" };
+      if (isUserAction(action) && !onLoop.has(action)) yield { span: action.span, role: "enabled, but never taken" };
   }
   if (finding.kind === "deadlock" || finding.kind === "liveness")
-    for (const { action, span } of machine.blocked(lastState(trace), mostBlocked))
-      if (isWritten(action)) yield { span, role: `${blockingRole} ${action.name} in the last state` };
+    for (const { action, span } of machine.blocked(lastState(trace), maxBlocked))
+      if (isUserAction(action)) yield { span, role: `${blockingRole} ${action.name} in the last state` };
   for (const [at, { label }] of [...trace.steps.entries()].reverse()) yield* ofStep(label, at, trace, machine);
 }
 
@@ -71,8 +71,8 @@ function* ofStep(label: Label, at: number, trace: Trace, machine: Machine): Gene
       const [was, is] = [state, stateAt(trace, at + 1)].map((one) => machine.show(one.get(variable, self)));
       if (was !== is) yield { span: variable.span, role: `lost in ${step}` };
     }
-  if (isWritten(action) && action.guard) yield { span: action.guard.span, role: `guard of ${step}` };
-  else yield { span: action.span, role: isWritten(action) ? `${step}, without a guard` : step };
+  if (isUserAction(action) && action.guard) yield { span: action.guard.span, role: `guard of ${step}` };
+  else yield { span: action.span, role: isUserAction(action) ? `${step}, without a guard` : step };
   const executed: Suspect[] = [];
   machine.watch({
     evaluated() {},

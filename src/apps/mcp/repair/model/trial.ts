@@ -2,13 +2,13 @@
 
 import { applyEdits, type Phase, type SourceEdit } from "../../../../base/source/index.ts";
 import {
+  type CheckerEnvironment,
   checkJob,
+  defaultRequest,
   type Job,
   type JobResult,
   limitOf,
-  limitsOfJobs,
-  plainSearch,
-  type World,
+  unsupportedFeaturesOfJobs,
 } from "../../../../checker/checker/index.ts";
 import {
   extendedTrace,
@@ -20,16 +20,16 @@ import {
   verdictKind,
 } from "../../../../checker/counterexample/index.ts";
 import { createMachine, type Machine, type State } from "../../../../checker/interpreter/index.ts";
-import { violationsOf } from "../../../../language/ir/index.ts";
-import { plural, within } from "../../../../output/report/index.ts";
+import { expectedViolations } from "../../../../language/ir/index.ts";
+import { boundsText, plural } from "../../../../output/report/index.ts";
 import { pastComment } from "../search/layout.ts";
 import type { CandidateFix, RepairWatch, Validation } from "../search/search.ts";
-import type { Anatomy } from "./anatomy.ts";
+import type { ModelStructure } from "./anatomy.ts";
 import { effectiveActions, jaccardDistance, type StateSample, sampleOf, stepTextsOf } from "./sample.ts";
-import { isWritten } from "./suspects.ts";
+import { isUserAction } from "./suspects.ts";
 
-export interface Workshop extends RepairWatch {
-  readonly world: World;
+export interface RepairContext extends RepairWatch {
+  readonly world: CheckerEnvironment;
   /**
    * Compiles `text` as the model's file. Returns the requested configuration, with all its properties or `only` some,
    * or with `all` every configuration.
@@ -38,23 +38,27 @@ export interface Workshop extends RepairWatch {
 }
 
 /** Replaying more counterexamples would take longer than a search. */
-const mostCounterexamples = 12;
+const maxCounterexamples = 12;
 /** The state limit for checking the file's other configurations. */
-const mostStatesElsewhere = 100_000;
+const maxStatesOfOtherConfigurations = 100_000;
 const unexpected = "not as expected";
 
 /**
  * Checks a candidate, or returns undefined if a limit prevents that. It gets at most half the remaining time, since one
  * candidate may have far more states than the others.
  */
-export async function checkCandidate(job: Job, workshop: Workshop, isOther = false): Promise<JobResult | undefined> {
-  if (limitsOfJobs([job]).length > 0) return undefined;
+export async function checkCandidate(
+  job: Job,
+  context: RepairContext,
+  isOther = false,
+): Promise<JobResult | undefined> {
+  if (unsupportedFeaturesOfJobs([job]).length > 0) return undefined;
   const limits = {
-    maxTime: Math.max(0.1, workshop.secondsLeft() / 2),
-    maxStates: isOther ? mostStatesElsewhere : undefined,
+    maxTime: Math.max(0.1, context.secondsLeft() / 2),
+    maxStates: isOther ? maxStatesOfOtherConfigurations : undefined,
   };
   try {
-    return await checkJob(job, { ...plainSearch, ...limits, compares: isOther, workers: 1 }, workshop.world);
+    return await checkJob(job, { ...defaultRequest, ...limits, compares: isOther, workers: 1 }, context.world);
   } catch (error) {
     if (limitOf(error) === undefined) throw error;
     return undefined;
@@ -62,9 +66,9 @@ export async function checkCandidate(job: Job, workshop: Workshop, isOther = fal
 }
 
 export const holdsText = ({ job, verdict: { statistics } }: JobResult): string =>
-  `${job.name} holds (${[plural(statistics.states, "state"), within(job.model, statistics)].filter(Boolean).join("; ")})`;
+  `${job.name} holds (${[plural(statistics.states, "state"), boundsText(job.model, statistics)].filter(Boolean).join("; ")})`;
 
-export class ModelTrial {
+export class ModelValidator {
   #known: readonly { readonly trace: Trace; readonly start: number; readonly kind: Finding["kind"] }[] = [];
   readonly #probes: SourceEdit;
   readonly #only: readonly string[] | undefined;
@@ -75,43 +79,44 @@ export class ModelTrial {
   readonly #missed = new Map<string, boolean>();
 
   constructor(
-    readonly wrong: JobResult,
-    readonly anatomy: Anatomy,
+    readonly original: JobResult,
+    readonly structure: ModelStructure,
     sample: StateSample,
     achieved: readonly string[],
-    readonly workshop: Workshop,
+    readonly context: RepairContext,
   ) {
-    const { job, machine } = wrong;
+    const { job, machine } = original;
     const names = achieved.map((_, at) => `StillAchieved${at}`);
     const text = achieved.map((formula, at) => `\nreachable ${names[at]}: ${formula}`).join("");
-    this.#probes = { span: pastComment(anatomy.unit.span), text };
+    this.#probes = { span: pastComment(structure.unit.span), text };
     this.#only = job.configuration.checks && [...job.configuration.checks, ...(job.wanted ?? []), ...names];
     this.#stepTexts = stepTextsOf(sample, machine);
-    this.#mayIdle = job.model.networks.some(({ discipline }) => discipline === "set") || idles(sample, machine);
+    this.#mayIdle =
+      job.model.networks.some(({ discipline }) => discipline === "set") || hasHiddenDeadlock(sample, machine);
     this.#effective = [...effectiveActions(sample, machine)];
-    this.#keep(wrong);
+    this.#keep(original);
   }
 
   readonly validate = async ({ edits }: CandidateFix): Promise<Validation> => {
-    const { anatomy, workshop } = this;
+    const { structure, context } = this;
     const [job] =
-      workshop.select(applyEdits(anatomy.source.text, [this.#probes, ...edits]), { only: this.#only }).value ?? [];
+      context.select(applyEdits(structure.source.text, [this.#probes, ...edits]), { only: this.#only }).value ?? [];
     if (!job || this.#isRefuted(job)) return undefined;
-    const result = await checkCandidate(job, workshop);
+    const result = await checkCandidate(job, context);
     if (!result) return undefined;
     const { verdict, machine, warnings, mismatch } = result;
     this.#keep(result);
     if (verdictKind(verdict) !== "holds") return this.#progressOf(result);
     // A model that does less, or reaches a bound sooner, has not been repaired.
-    const wasStuck = this.wrong.verdict.findings[0]?.kind === "liveness";
+    const wasStuck = this.original.verdict.findings[0]?.kind === "liveness";
     if (warnings.some(({ rule }) => (rule === "held-up" ? wasStuck : /^(?:never|unused|empty)-/.test(rule))))
       return undefined;
     const sample = sampleOf(machine);
-    if (!this.#mayIdle && idles(sample, machine)) return undefined;
+    if (!this.#mayIdle && hasHiddenDeadlock(sample, machine)) return undefined;
     const effective = effectiveActions(sample, machine);
     if (sample.length >= verdict.statistics.states && this.#effective.some((name) => !effective.has(name)))
       return undefined;
-    const others = await this.#elsewhere(applyEdits(anatomy.source.text, edits));
+    const others = await this.#elsewhere(applyEdits(structure.source.text, edits));
     if (!others) return undefined;
     const notes = [
       holdsText(result),
@@ -119,7 +124,7 @@ export class ModelTrial {
       ...(mismatch ? ["the file expects different counts"] : []),
       ...warnings.map(({ rule }) => `warning: ${rule}`),
       ...result.runs.flatMap(({ run, failure }) => (failure ? `scenario ${run.name} fails` : [])),
-      ...(violationsOf(job.configuration) ? ["the file still expects the violation"] : []),
+      ...(expectedViolations(job.configuration) ? ["the file still expects the violation"] : []),
       ...others,
     ];
     const distance = jaccardDistance(this.#stepTexts, stepTextsOf(sample, machine));
@@ -134,7 +139,7 @@ export class ModelTrial {
     },
   }: JobResult): Validation {
     const isFarther =
-      finding && finding.kind !== "unreached" && statistics.depth >= this.wrong.verdict.statistics.depth;
+      finding && finding.kind !== "unreached" && statistics.depth >= this.original.verdict.statistics.depth;
     return isFarther ? { progress: statistics.depth } : undefined;
   }
 
@@ -148,7 +153,7 @@ export class ModelTrial {
     const { trace, kind } = finding;
     const start = machine.initialStates().states.map(machine.key).indexOf(machine.key(trace.initial));
     // Keep the original counterexample first, because it refutes most candidates.
-    this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, mostCounterexamples);
+    this.#known = this.#known.toSpliced(1, 0, { trace, start, kind }).slice(0, maxCounterexamples);
   }
 
   #isRefuted({ model, withRuns, configuration }: Job): boolean {
@@ -164,34 +169,34 @@ export class ModelTrial {
       const end = machine.expand(state);
       const isStuck = end.deadlocked
         ? !isTerminal(state, machine)
-        : !this.#mayIdle && idles([{ ...end, state }], machine);
+        : !this.#mayIdle && hasHiddenDeadlock([{ ...end, state }], machine);
       return end.failures.length > 0 || (kind === "deadlock" && isStuck);
     });
     // If the configuration expects a violation, its scenarios demonstrate that violation and may fail after a repair.
-    const keepsRuns = withRuns && !violationsOf(configuration);
+    const keepsRuns = withRuns && !expectedViolations(configuration);
     return recurs || failures.length > 0 || (keepsRuns && model.runs.some((run) => runScenario(machine, run).failure));
   }
 
   /** Checks the file's other configurations and returns notes about them, or undefined if the edit breaks one. */
   async #elsewhere(text: string): Promise<readonly string[] | undefined> {
-    const { workshop, wrong, anatomy } = this;
-    const jobs = workshop.select(text, { all: true }).value;
+    const { context, original, structure } = this;
+    const jobs = context.select(text, { all: true }).value;
     const misses = async (job: Job | undefined) => {
-      const result = job && workshop.secondsLeft() > 0 ? await checkCandidate(job, workshop, true) : undefined;
+      const result = job && context.secondsLeft() > 0 ? await checkCandidate(job, context, true) : undefined;
       const met = result?.runs.some(({ failure }) => failure) ? false : result?.expectation?.met;
       return typeof met === "boolean" ? !met : undefined;
     };
     const names: Record<string, string[]> = {};
     for (const job of jobs ?? []) {
       const { name } = job.configuration;
-      if (job.name === wrong.job.name && wrong.job.isAsWritten && wrong.job.member.length === 0) continue;
+      if (job.name === original.job.name && original.job.isAsWritten && original.job.member.length === 0) continue;
       const isMissed = await misses(job);
       if (isMissed && !this.#missed.has(job.name)) {
-        const before = workshop.select(anatomy.source.text, { all: true }).value?.find((one) => one.name === job.name);
+        const before = context.select(structure.source.text, { all: true }).value?.find((one) => one.name === job.name);
         this.#missed.set(job.name, (await misses(before)) === true);
       }
       // Several configurations may expect the violation that is being repaired.
-      const isRepairedToo = violationsOf(job.configuration) && violationsOf(wrong.job.configuration);
+      const isRepairedToo = expectedViolations(job.configuration) && expectedViolations(original.job.configuration);
       if (isMissed && !this.#missed.get(job.name) && !isRepairedToo) return undefined;
       const word = isMissed === undefined ? "undecided" : isMissed ? unexpected : "as expected";
       names[word] = [...(names[word] ?? []), name];
@@ -204,9 +209,9 @@ const isTerminal = (state: State, machine: Machine): boolean =>
   machine.model.terminal.some((condition) => machine.value(condition, state) === true);
 
 /** Whether some non-terminal state has only steps that change nothing, which is a hidden deadlock. */
-const idles = (sample: StateSample, machine: Machine): boolean =>
+const hasHiddenDeadlock = (sample: StateSample, machine: Machine): boolean =>
   sample.some(({ state, steps, cut }) => {
-    const own = steps.filter(({ label: { action } }) => isWritten(action) || action.fair || action.kind === "tick");
+    const own = steps.filter(({ label: { action } }) => isUserAction(action) || action.fair || action.kind === "tick");
     const isStill =
       own.length > 0 && cut === 0 && own.every(({ target }) => machine.key(target) === machine.key(state));
     return isStill && !isTerminal(state, machine);

@@ -26,7 +26,7 @@ export function exchange(first: Span, second: Span, cost: number): CandidateFix 
 }
 
 /** Returns the span of the operator `symbol` that follows `left`. */
-export function signBetween(left: Span, sign: string): Span {
-  const start = left.source.text.indexOf(sign, left.end);
-  return { source: left.source, start, end: start + sign.length };
+export function operatorSpan(left: Span, symbol: string): Span {
+  const start = left.source.text.indexOf(symbol, left.end);
+  return { source: left.source, start, end: start + symbol.length };
 }

@@ -25,7 +25,7 @@ export type Validation =
 export interface RepairWatch {
   secondsLeft(): number;
   /** Called once at the start and after each candidate. */
-  tell(state: RepairState): Promise<void>;
+  report(state: RepairState): Promise<void>;
 }
 
 export interface RepairState {
@@ -41,12 +41,12 @@ export const candidateFix = (span: Span, text: string, cost: number, assumes?: s
   assumes,
 });
 
-const mostSuggestions = 3;
+const maxSuggestions = 3;
 /**
  * The first candidate that passes may not be the best, so up to this many more are tried while they could still be
  * better.
  */
-const afterFirst = 120;
+const maxTriesAfterFirstPass = 120;
 /**
  * To fix two bugs at once, the `first` candidates with the most progress are combined with the `second` most likely
  * ones.
@@ -73,20 +73,20 @@ export async function searchFixes(
       tried += 1;
       if (found && "checked" in found) {
         suggestions.push({ ...candidate, checked: found.checked, cost: candidate.cost + found.penalty });
-        suggestions.sort((a, b) => a.cost - b.cost).splice(mostSuggestions);
-        last = Math.min(last, tried + afterFirst);
+        suggestions.sort((a, b) => a.cost - b.cost).splice(maxSuggestions);
+        last = Math.min(last, tried + maxTriesAfterFirstPass);
       } else if (found) halves.push({ half: candidate, progress: found.progress / candidate.cost ** 2 });
-      await watch.tell({ suggestions, tried, candidates });
+      await watch.report({ suggestions, tried, candidates });
     }
   }
 
-  await watch.tell({ suggestions, tried, candidates });
+  await watch.report({ suggestions, tried, candidates });
   await tryEach(singles);
   if (suggestions.length > 0 || tried < candidates) return;
   const pairs = halves
     .sort((a, b) => b.progress - a.progress)
     .slice(0, paired.first)
-    .flatMap(({ half }) => singles.slice(0, paired.second).flatMap((other) => together(half, other)));
+    .flatMap(({ half }) => singles.slice(0, paired.second).flatMap((other) => combine(half, other)));
   candidates += pairs.length;
   await tryEach(pairs.sort((a, b) => a.cost - b.cost));
 }
@@ -101,7 +101,7 @@ function distinct(candidates: readonly CandidateFix[]): readonly CandidateFix[] 
   return [...byEdits.values()];
 }
 
-function together(one: CandidateFix, other: CandidateFix): readonly CandidateFix[] {
+function combine(one: CandidateFix, other: CandidateFix): readonly CandidateFix[] {
   const touch = (a: Span, b: Span) => a.source === b.source && a.start <= b.end && b.start <= a.end;
   if (one.edits.some((a) => other.edits.some((b) => touch(a.span, b.span)))) return [];
   const assumes = [one.assumes, other.assumes].filter(Boolean).join("; ") || undefined;

@@ -3,7 +3,7 @@
  * one; if none is free, it is omitted.
  */
 import type { OperationData, RunData } from "../../../../output/view/run/index.ts";
-import { type Course, neverLeaves, type Pixel } from "./courses.ts";
+import { neverLeaves, type Pixel, type Route } from "./courses.ts";
 import { ellipsized, type Sheet } from "./sheet.ts";
 
 export interface Caption {
@@ -33,7 +33,7 @@ function caption(kind: Caption["kind"], text: string, [x, y]: Pixel, side: numbe
  * Returns the candidate labels for a message, in order of preference: with its fields between two lanes, the name alone
  * between two lanes, and the name across lanes.
  */
-function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
+function nameOf(bundle: readonly Route[], sheet: Sheet): Caption[] {
   const { message, direction, points } = bundle[0]!;
   if (neverLeaves(message) || message.original !== undefined) return [];
   const texts = bundle.every((course) => course.message.text === message.text)
@@ -52,8 +52,10 @@ function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
   const stops = [startX, ...crossed, ...turns.map(([x]) => x)].sort((a, b) => (a - b) * direction);
   const onLine = (x: number): Pixel => [x, startY + ((endY - startY) * (x - startX)) / (endX - startX)];
   const between = (text: string, from: number, to: number) => {
-    const play = (Math.abs(to - from) - named(text, [0, 0], 0).width - 16) / 2;
-    return play < 0 ? [] : [0, play, -play].map((shift) => named(text, onLine((from + to) / 2 + shift * direction), 0));
+    const slack = (Math.abs(to - from) - named(text, [0, 0], 0).width - 16) / 2;
+    return slack < 0
+      ? []
+      : [0, slack, -slack].map((shift) => named(text, onLine((from + to) / 2 + shift * direction), 0));
   };
   return [
     ...texts.flatMap((text) => stops.slice(1).flatMap((stop, index) => between(text, stops[index]!, stop))),
@@ -62,7 +64,7 @@ function nameOf(bundle: readonly Course[], sheet: Sheet): Caption[] {
 }
 
 /** Returns the candidate labels for message faults. */
-function faultsOf(bundle: readonly Course[], sheet: Sheet): Caption[][] {
+function faultsOf(bundle: readonly Route[], sheet: Sheet): Caption[][] {
   const beside = (text: string, [x, y]: Pixel, side: number, rise = 0) =>
     [rise, -12, 12]
       .map((dy) => caption("by-fault", text, [x + side * 6, y + dy], side, sheet))
@@ -84,11 +86,11 @@ function faultsOf(bundle: readonly Course[], sheet: Sheet): Caption[][] {
 
 function operationOf({ client, text, begin, end, order, fails }: OperationData, sheet: Sheet): Caption[] {
   const x = sheet.lanes.get(client)! + 7;
-  const room = Math.floor((Math.min(sheet.gap - 14, sheet.right - x) - 6) / letterWidth(sheet));
-  if (room < 6) return [];
-  const told = ellipsized(`${fails ? "✗ " : order ? `${order}. ` : ""}${text}`, room);
+  const maxCharacters = Math.floor((Math.min(sheet.gap - 14, sheet.right - x) - 6) / letterWidth(sheet));
+  if (maxCharacters < 6) return [];
+  const label = ellipsized(`${fails ? "✗ " : order ? `${order}. ` : ""}${text}`, maxCharacters);
   return [0, 14].map((dy) => ({
-    ...caption(fails ? "bad" : "name", told, [x, sheet.rows[begin]!.y + dy], 1, sheet),
+    ...caption(fails ? "bad" : "name", label, [x, sheet.rows[begin]!.y + dy], 1, sheet),
     steps: [begin, end],
   }));
 }
@@ -105,12 +107,12 @@ function sidesOf(run: RunData, sheet: Sheet): Caption[][] {
 export const overlap = (a: Caption, b: Caption): boolean =>
   Math.abs(a.y - b.y) < captionHeight && Math.abs(a.x - b.x) < (a.width + b.width) / 2;
 
-export function captionsOf(run: RunData, bundles: readonly (readonly Course[])[], sheet: Sheet): Caption[] {
+export function captionsOf(run: RunData, bundles: readonly (readonly Route[])[], sheet: Sheet): Caption[] {
   const toOthers = new Set(
     run.messages.filter(({ from, to }) => from !== to).map(({ begin, name }) => `${begin} ${name}`),
   );
-  const isOwnCopy = ({ message: { from, to, begin, name } }: Course) => from === to && toOthers.has(`${begin} ${name}`);
-  const wishes = [
+  const isOwnCopy = ({ message: { from, to, begin, name } }: Route) => from === to && toOthers.has(`${begin} ${name}`);
+  const candidateLists = [
     ...sidesOf(run, sheet),
     ...bundles.flatMap((bundle) => faultsOf(bundle, sheet)),
     ...run.operations.map((operation) => operationOf(operation, sheet)),
@@ -118,12 +120,12 @@ export function captionsOf(run: RunData, bundles: readonly (readonly Course[])[]
   ];
   const bands = new Map<number, Caption[]>();
   const bandOf = ({ y }: Caption) => Math.floor(y / captionHeight);
-  const isFree = (wish: Caption) =>
-    wish.x - wish.width / 2 >= sheet.left &&
-    wish.x + wish.width / 2 <= sheet.right &&
-    [-1, 0, 1].every((near) => !bands.get(bandOf(wish) + near)?.some((other) => overlap(wish, other)));
-  for (const places of wishes) {
-    const placed = places.find(isFree);
+  const isFree = (candidate: Caption) =>
+    candidate.x - candidate.width / 2 >= sheet.left &&
+    candidate.x + candidate.width / 2 <= sheet.right &&
+    [-1, 0, 1].every((near) => !bands.get(bandOf(candidate) + near)?.some((other) => overlap(candidate, other)));
+  for (const candidates of candidateLists) {
+    const placed = candidates.find(isFree);
     if (placed) bands.set(bandOf(placed), [...(bands.get(bandOf(placed)) ?? []), placed]);
   }
   return [...bands.values()].flat();

@@ -8,7 +8,7 @@ import type { Sheet } from "./sheet.ts";
 
 export type Pixel = readonly [x: number, y: number];
 
-export interface Course {
+export interface Route {
   readonly message: MessageData;
   /** The direction in which it enters the receiver's lane: 1 is rightwards, -1 leftwards. */
   readonly direction: number;
@@ -32,9 +32,9 @@ function directionOf({ from, to }: MessageData, { lanes }: Sheet): number {
 function tracksOf(waits: ReadonlyMap<MessageData, number>, sheet: Sheet): Map<MessageData, number> {
   const xs = new Map<MessageData, number>();
   const nearest = Math.min(18, sheet.gap * 0.4);
-  for (const beside of groupBy(waits, ([message]) => `${message.to} ${directionOf(message, sheet)}`).values()) {
+  for (const group of groupBy(waits, ([message]) => `${message.to} ${directionOf(message, sheet)}`).values()) {
     const takenUntil: number[] = [];
-    const tracks = beside
+    const tracks = group
       .toSorted(([, a], [, b]) => a - b || 0)
       .map(([message, until]) => {
         const free = until === Infinity ? -1 : takenUntil.findIndex((step) => step <= message.begin);
@@ -56,7 +56,7 @@ function tracksOf(waits: ReadonlyMap<MessageData, number>, sheet: Sheet): Map<Me
  * Returns the routes in bundles. Messages of one type that a step sends in one direction are drawn as one line with
  * branches.
  */
-export function coursesOf(messages: readonly MessageData[], sheet: Sheet): Course[][] {
+export function routesOf(messages: readonly MessageData[], sheet: Sheet): Route[][] {
   const x = (lane: string) => sheet.lanes.get(lane)!;
   const y = (step = Infinity) => sheet.rows[step]?.y ?? sheet.bottom - 6;
   const travels = ({ from, to, begin, end, original }: MessageData) =>

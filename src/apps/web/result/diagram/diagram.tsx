@@ -34,7 +34,7 @@ export function Diagram({ marks, width, top, bottom, focus = -1 }: Props) {
         <path clip-rule="evenodd" d={box(0, top, width, bottom - top) + holes.join("")} />
       </clipPath>
       <g clip-path="url(#beside-captions)">{drawn(marks.lines)}</g>
-      {drawn(marks.signs)}
+      {drawn(marks.symbols)}
       {captions.map((caption) => (
         <text
           class={`${caption.kind}${isNow(caption) ? " now" : ""}`}

@@ -1,7 +1,7 @@
 /** Computes the sequence diagram of a run as SVG paths and labels. The result does not depend on the selected step. */
 import type { OperationData, RunData, StepData } from "../../../../output/view/run/index.ts";
 import { type Caption, captionsOf } from "./captions.ts";
-import { type Course, coursesOf, type Pixel } from "./courses.ts";
+import { type Pixel, type Route, routesOf } from "./courses.ts";
 import { headHeight, type Sheet } from "./sheet.ts";
 
 export interface Stroke {
@@ -17,33 +17,35 @@ export interface Stroke {
 export interface Marks {
   /** Lines are clipped where they would cross a label. */
   readonly lines: readonly Stroke[];
-  readonly signs: readonly Stroke[];
+  readonly symbols: readonly Stroke[];
   readonly captions: readonly Caption[];
 }
 
-const written = (point: Pixel): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
+const pointText = (point: Pixel): string => point.map((value) => Math.round(value * 10) / 10).join(" ");
 
 /** A polyline with rounded corners. */
 function line(kind: string, ...points: readonly Pixel[]): Stroke {
   const near = ([ax, ay]: Pixel, [bx, by]: Pixel) => {
     const part = Math.min(0.5, 6 / Math.hypot(bx - ax, by - ay));
-    return written([ax + (bx - ax) * part, ay + (by - ay) * part]);
+    return pointText([ax + (bx - ax) * part, ay + (by - ay) * part]);
   };
   const corners = points
     .slice(1, -1)
-    .map((corner, index) => `L${near(corner, points[index]!)}Q${written(corner)} ${near(corner, points[index + 2]!)}`);
+    .map(
+      (corner, index) => `L${near(corner, points[index]!)}Q${pointText(corner)} ${near(corner, points[index + 2]!)}`,
+    );
   const ys = points.map(([, y]) => y);
   return {
     kind,
-    path: `M${written(points[0]!)}${corners.join("")}L${written(points.at(-1)!)}`,
+    path: `M${pointText(points[0]!)}${corners.join("")}L${pointText(points.at(-1)!)}`,
     top: Math.min(...ys),
     bottom: Math.max(...ys),
   };
 }
 
-const sign = (kind: string, outline: string, point: Pixel): Stroke => ({
+const symbol = (kind: string, outline: string, point: Pixel): Stroke => ({
   kind,
-  path: `M${written(point)}${outline}`,
+  path: `M${pointText(point)}${outline}`,
   top: point[1],
   bottom: point[1],
 });
@@ -53,40 +55,41 @@ const cross = "m-4 -4l8 8m0 -8l-8 8";
 
 function arrowhead(kind: string, [ax, ay]: Pixel, tip: Pixel): Stroke {
   const angle = Math.atan2(tip[1] - ay, tip[0] - ax);
-  const corner = (turn: number) => written([tip[0] - 8 * Math.cos(angle + turn), tip[1] - 8 * Math.sin(angle + turn)]);
-  return sign(kind, `L${corner(0.42)}L${corner(-0.42)}z`, tip);
+  const corner = (turn: number) =>
+    pointText([tip[0] - 8 * Math.cos(angle + turn), tip[1] - 8 * Math.sin(angle + turn)]);
+  return symbol(kind, `L${corner(0.42)}L${corner(-0.42)}z`, tip);
 }
 
 /** Draws a process's lane. It is dotted while the process is down or paused, which can be so from the start. */
 function lane(run: RunData, name: string, x: number, { rows, bottom }: Sheet): Stroke[] {
   const first = run.steps[0]?.state.groups.find(({ owner }) => owner === name);
-  let rests = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
+  let isInactive = first?.values.some((flag) => flag.value === undefined && ["down", "paused"].includes(flag.name));
   let top = headHeight;
-  const until = (y: number) => line(rests ? "lane down" : "lane", [x, top], [x, y]);
+  const until = (y: number) => line(isInactive ? "lane down" : "lane", [x, top], [x, y]);
   const pieces: Stroke[] = [];
   for (const [step, { process, kind }] of run.steps.entries()) {
     if (process !== name || kind === "step") continue;
     pieces.push(until(rows[step]!.y));
     top = rows[step]!.y;
-    rests = kind === "crash" || kind === "pause";
+    isInactive = kind === "crash" || kind === "pause";
   }
   return [...pieces, until(bottom)];
 }
 
-function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
-  if (fails) return [sign("fails", "m-7 0l7 -7l7 7l-7 7z", [x, y])];
+function symbolsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
+  if (fails) return [symbol("fails", "m-7 0l7 -7l7 7l-7 7z", [x, y])];
   switch (kind) {
     case "crash":
-      return [sign("fault", cross, [x, y])];
+      return [symbol("fault", cross, [x, y])];
     case "pause":
-      return [sign("ground", "m-3 -6v12h6v-12z", [x, y]), sign("fault", "m-2.5 -5v10m5 0v-10", [x, y])];
+      return [symbol("ground", "m-3 -6v12h6v-12z", [x, y]), symbol("fault", "m-2.5 -5v10m5 0v-10", [x, y])];
     case "restart":
     case "resume":
-      return [sign("fault", circle(4), [x, y])];
+      return [symbol("fault", circle(4), [x, y])];
     case "reboot":
-      return [sign("fault", cross, [x, y - 6]), sign("fault", circle(4), [x, y + 6])];
+      return [symbol("fault", cross, [x, y - 6]), symbol("fault", circle(4), [x, y + 6])];
     default:
-      return [sign("dot", circle(4.5), [x, y])];
+      return [symbol("dot", circle(4.5), [x, y])];
   }
 }
 
@@ -94,21 +97,25 @@ function signsOfStep({ kind, fails }: StepData, [x, y]: Pixel): Stroke[] {
  * A message that is never delivered waits as a dashed line, to distinguish it from a lane. The line is drawn from the
  * bottom up, so that the dashes of overlapping lines coincide.
  */
-function linesOfCourse({ message, points }: Course): Stroke[] {
+function linesOfRoute({ message, points }: Route): Stroke[] {
   if (message.fate !== "in flight") return [line("message", ...points)];
   const [[x, y], foot] = [points.at(-2)!, points.at(-1)!];
   const bend: Pixel = [x, Math.min(foot[1], y + 12)];
   return [line("message", ...points.slice(0, -1), bend), line("message stays", foot, bend)];
 }
 
-function signsOfCourse({ message: { origin, fate }, points }: Course): Stroke[] {
+function symbolsOfRoute({ message: { origin, fate }, points }: Route): Stroke[] {
   const [first, last] = [points[0]!, points.at(-1)!];
-  const signs =
-    origin === "forged" ? [sign("fault", cross, first)] : origin === "doubled" ? [sign("fault", circle(1), first)] : [];
-  if (fate === "received") return [...signs, arrowhead("tip", points.at(-2)!, last)];
+  const symbols =
+    origin === "forged"
+      ? [symbol("fault", cross, first)]
+      : origin === "doubled"
+        ? [symbol("fault", circle(1), first)]
+        : [];
+  if (fate === "received") return [...symbols, arrowhead("tip", points.at(-2)!, last)];
   return [
-    ...signs,
-    fate === "in flight" ? sign("flying", circle(3), [last[0], last[1] + 3]) : sign("fault", cross, last),
+    ...symbols,
+    fate === "in flight" ? symbol("flying", circle(3), [last[0], last[1] + 3]) : symbol("fault", cross, last),
   ];
 }
 
@@ -153,8 +160,8 @@ function loop({ loop }: RunData, { rows }: Sheet): Stroke[] {
 }
 
 export function marks(run: RunData, sheet: Sheet): Marks {
-  const bundles = coursesOf(run.messages, sheet);
-  const ofCourses = (strokes: (course: Course) => Stroke[]) =>
+  const bundles = routesOf(run.messages, sheet);
+  const ofRoutes = (strokes: (course: Route) => Stroke[]) =>
     bundles
       .flat()
       .flatMap((course) =>
@@ -164,16 +171,16 @@ export function marks(run: RunData, sheet: Sheet): Marks {
     const x = sheet.lanes.get(step.process);
     return x === undefined
       ? []
-      : signsOfStep(step, [x, sheet.rows[index]!.y]).map((stroke) => ({ ...stroke, steps: [index] }));
+      : symbolsOfStep(step, [x, sheet.rows[index]!.y]).map((stroke) => ({ ...stroke, steps: [index] }));
   });
   return {
     lines: [
       ...[...sheet.lanes].flatMap(([name, x]) => lane(run, name, x, sheet)),
       ...partitions(run, sheet),
       ...run.operations.map((operation) => interval(operation, sheet)),
-      ...ofCourses(linesOfCourse),
+      ...ofRoutes(linesOfRoute),
     ],
-    signs: [...ofCourses(signsOfCourse), ...dots, ...loop(run, sheet)],
+    symbols: [...ofRoutes(symbolsOfRoute), ...dots, ...loop(run, sheet)],
     captions: captionsOf(run, bundles, sheet),
   };
 }

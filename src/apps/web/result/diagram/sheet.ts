@@ -2,7 +2,7 @@
 import type { RunData, StepData } from "../../../../output/view/run/index.ts";
 import { groupBy, maxLength, sum } from "./lists.ts";
 
-interface Room {
+interface LayoutOptions {
   readonly width: number;
   /** The width of a character. */
   readonly ch: number;
@@ -48,18 +48,18 @@ export const lineHeight = 18;
 const namedGap = 160;
 
 /** Joins parts into lines of at most `maxCharacters`, without breaking any part. */
-export function folded(parts: readonly string[], room: number, separator: string): string[] {
+export function wrapParts(parts: readonly string[], maxCharacters: number, separator: string): string[] {
   const lines: string[] = [];
   for (const part of parts) {
     const joined = `${lines.at(-1)}${separator}${part}`;
-    if (lines.length > 0 && joined.length <= room) lines[lines.length - 1] = joined;
+    if (lines.length > 0 && joined.length <= maxCharacters) lines[lines.length - 1] = joined;
     else lines.push(part);
   }
   return lines;
 }
 
-export const ellipsized = (text: string, room: number): string =>
-  text.length > room ? `${text.slice(0, room - 1)}…` : text;
+export const ellipsized = (text: string, maxCharacters: number): string =>
+  text.length > maxCharacters ? `${text.slice(0, maxCharacters - 1)}…` : text;
 
 interface Column {
   readonly name: string;
@@ -71,22 +71,22 @@ interface Column {
 function column(
   run: RunData,
   name: string,
-  room: number,
+  maxCharacters: number,
   lines: (step: StepData, index: number) => string[],
 ): Column[] {
   const cells = run.steps.map(lines);
   const texts = cells.flat().filter((text) => text && text !== "–");
-  return texts.length > 0 ? [{ name, cells, characters: Math.min(room, maxLength([name, ...texts])) }] : [];
+  return texts.length > 0 ? [{ name, cells, characters: Math.min(maxCharacters, maxLength([name, ...texts])) }] : [];
 }
 
 /** Each nondeterministic choice, such as `dropped = {b2}`, starts a new line. */
-const actionLines = (action: string, room: number): string[] =>
-  action.split(/ (?=\S+ = )/).flatMap((part) => folded(part.split(/(?<=,) /), room, " "));
+const actionLines = (action: string, maxCharacters: number): string[] =>
+  action.split(/ (?=\S+ = )/).flatMap((part) => wrapParts(part.split(/(?<=,) /), maxCharacters, " "));
 
 /** A change that is too long breaks before its arrow, so that the new value stays readable. */
-const changeLines = (changes: readonly string[], room: number): string[] =>
-  folded(changes, room, " · ").flatMap((line) =>
-    line.length > room ? line.replace(" → ", "\n  → ").split("\n") : line,
+const changeLines = (changes: readonly string[], maxCharacters: number): string[] =>
+  wrapParts(changes, maxCharacters, " · ").flatMap((line) =>
+    line.length > maxCharacters ? line.replace(" → ", "\n  → ").split("\n") : line,
   );
 
 function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | "forever" | "bottom"> {
@@ -115,7 +115,7 @@ function rowsOf(run: RunData, columns: readonly Column[]): Pick<Sheet, "rows" | 
  * Computes the layout. The lanes get their minimum width first, then the column of changes gets up to 72 characters,
  * and the lanes get the rest.
  */
-export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room): Sheet {
+export function measure(run: RunData, { width, ch, isPhone, watched = [] }: LayoutOptions): Sheet {
   const names = run.lanes.flatMap(({ members }) => members);
   const needs = names.map((name) => Math.max(30, name.length * ch + 10));
   const hasWords = run.messages.length + run.operations.length > 0;
@@ -128,19 +128,19 @@ export function measure(run: RunData, { width, ch, isPhone, watched = [] }: Room
 
   const columns = column(run, "#", 16, ({ label }, step) => [label ?? (step > 0 ? String(step) : " ")]);
   const rest = () => width - 24 - sum(columns.map(widthOf)) - sum(watchedWidths);
-  const roomBeside = (pixels: number) => Math.floor((rest() - pixels - 15) / ch);
+  const charactersLeft = (pixels: number) => Math.floor((rest() - pixels - 15) / ch);
   if (isPhone) {
-    const room = Math.max(11, roomBeside(Math.max(sum(needs), wanted / 2)));
-    columns.push(...column(run, "action", room, ({ action }) => [action.split(/ \S+ = /)[0]!]));
+    const maxCharacters = Math.max(11, charactersLeft(Math.max(sum(needs), wanted / 2)));
+    columns.push(...column(run, "action", maxCharacters, ({ action }) => [action.split(/ \S+ = /)[0]!]));
   } else {
     columns.push(...column(run, "process", 24, ({ process }) => [process]));
     // Actions get almost half of the space for text, and at least 24 characters unless that would push lanes out of
     // view.
-    const least = Math.min(24, Math.max(12, roomBeside(sum(needs)) - 26));
-    const forAction = Math.max(least, Math.floor(roomBeside(wanted) * 0.45));
+    const minCharacters = Math.min(24, Math.max(12, charactersLeft(sum(needs)) - 26));
+    const forAction = Math.max(minCharacters, Math.floor(charactersLeft(wanted) * 0.45));
     columns.push(...column(run, "action", forAction, ({ action }) => actionLines(action, forAction)));
-    const room = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, roomBeside(wanted)));
-    columns.push(...column(run, "what changed", room, ({ changes }) => changeLines(changes, room)));
+    const maxCharacters = Math.min(names.length > 0 ? 72 : Infinity, Math.max(24, charactersLeft(wanted)));
+    columns.push(...column(run, "what changed", maxCharacters, ({ changes }) => changeLines(changes, maxCharacters)));
   }
 
   const widths = columns.map(widthOf);

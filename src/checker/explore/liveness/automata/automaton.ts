@@ -7,11 +7,11 @@
  * An automaton is specialized to one graph. It reads only letters that occur in the graph and, if it would still have
  * many states, only in orders that occur there.
  */
-import type { Normal } from "../formulas/formula.ts";
+import type { NormalFormula } from "../formulas/formula.ts";
 import type { Pause } from "../graph/pause.ts";
-import { groupsOf } from "./groups.ts";
-import type { Letters, Outline } from "./letters.ts";
-import { Tableau, TooManyWays } from "./tableau.ts";
+import { stronglyConnectedComponents } from "./groups.ts";
+import type { Alphabet, LetterGraph } from "./letters.ts";
+import { Tableau, TooManyBranches } from "./tableau.ts";
 
 export interface Transition {
   readonly target: number;
@@ -26,10 +26,10 @@ export interface Automaton {
   /** The transitions of each state. */
   readonly moves: readonly Moves[];
   /** The state with no obligations, which loops on every letter. */
-  readonly free: number | undefined;
+  readonly acceptAllState: number | undefined;
   readonly initial: number;
   /** Whether the initial state has a self-loop on every letter. */
-  readonly waits: boolean;
+  readonly initialLoops: boolean;
   readonly setCount: number;
   /**
    * The strongly connected components in topological order. `accepts` is true if an accepting run can stay in the
@@ -39,50 +39,57 @@ export interface Automaton {
 }
 
 /** Size limits. Construction gives up beyond them. */
-const mostStates = 20_000;
-const mostTransitions = 300_000;
+const maxStates = 20_000;
+const maxTransitions = 300_000;
 /** Above this number of states, it pays to scan the graph for the orders in which letters occur. */
-const fewStates = 50;
-const betweenPauses = 1_000;
+const smallAutomatonStates = 50;
+const workBetweenPauses = 1_000;
 
-type Written = Promise<Automaton | "large" | undefined>;
+type BuildResult = Promise<Automaton | "large" | undefined>;
 
 /**
  * Builds the automaton for the graph of `letters`. Returns "large" if it exceeds the limits, or undefined if stopped.
  */
-export const automatonOf = (formula: Normal, letters: Letters, stop: Pause): Written =>
+export const automatonOf = (formula: NormalFormula, letters: Alphabet, stop: Pause): BuildResult =>
   withinLimits(formula, async () => {
-    const small = await written(formula, letters, letters.loosely, fewStates, stop);
+    const small = await buildAutomaton(formula, letters, letters.unordered, smallAutomatonStates, stop);
     if (small !== "large") return small;
-    const outline = await letters.closely(stop);
-    return outline && (await written(formula, letters, outline, mostStates, stop));
+    const outline = await letters.ordered(stop);
+    return outline && (await buildAutomaton(formula, letters, outline, maxStates, stop));
   });
 
 /** Builds the automaton over all possible letters, including those that do not occur in the graph. */
-export const automatonOfAnything = (formula: Normal, letters: Letters, stop: Pause): Written =>
+export const automatonOverAllLetters = (formula: NormalFormula, letters: Alphabet, stop: Pause): BuildResult =>
   withinLimits(formula, async () => {
-    const outline = letters.ofAnything;
-    return outline ? written(formula, letters, outline, mostStates, stop) : "large";
+    const outline = letters.allLetters;
+    return outline ? buildAutomaton(formula, letters, outline, maxStates, stop) : "large";
   });
 
 /** Handles the constant formulas directly, and turns a tableau with too many branches into "large". */
-async function withinLimits(formula: Normal, write: () => Written): Written {
-  if (formula.kind === "true") return anything;
-  if (formula.kind === "false") return nothing;
+async function withinLimits(formula: NormalFormula, build: () => BuildResult): BuildResult {
+  if (formula.kind === "true") return universalAutomaton;
+  if (formula.kind === "false") return emptyAutomaton;
   try {
-    return await write();
+    return await build();
   } catch (error) {
-    if (error instanceof TooManyWays) return "large";
+    if (error instanceof TooManyBranches) return "large";
     throw error;
   }
 }
 
-const nothing: Automaton = { moves: [], free: undefined, initial: -1, waits: false, setCount: 0, components: [] };
-const anything: Automaton = {
+const emptyAutomaton: Automaton = {
+  moves: [],
+  acceptAllState: undefined,
+  initial: -1,
+  initialLoops: false,
+  setCount: 0,
+  components: [],
+};
+const universalAutomaton: Automaton = {
   moves: [new Map()],
-  free: 0,
+  acceptAllState: 0,
   initial: 0,
-  waits: true,
+  initialLoops: true,
   setCount: 0,
   components: [{ states: [0], accepts: true }],
 };
@@ -93,54 +100,58 @@ interface Draft {
   readonly postponed: bigint;
 }
 
-async function written(
-  formula: Normal,
-  letters: Letters,
-  outline: Outline,
-  most: number,
+async function buildAutomaton(
+  formula: NormalFormula,
+  letters: Alphabet,
+  outline: LetterGraph,
+  stateLimit: number,
   stop: Pause,
 ): Promise<Automaton | "large" | undefined> {
   const tableau = new Tableau(letters);
-  const owed: bigint[] = [];
+  const obligations: bigint[] = [];
   const numbers = new Map<bigint, number>();
   const drafts: Map<number, readonly Draft[]>[] = [];
   const numberOf = (set: bigint): number => {
     const known = numbers.get(set);
     if (known !== undefined) return known;
     drafts.push(new Map());
-    numbers.set(set, owed.length);
-    return owed.push(set) - 1;
+    numbers.set(set, obligations.length);
+    return obligations.push(set) - 1;
   };
-  const initial = numberOf(tableau.owing(formula));
-  const groups = outline.ways.length;
+  const initial = numberOf(tableau.obligationsOf(formula));
+  const groups = outline.edges.length;
   const seen = new Set<number>(outline.initial.map((group) => initial * groups + group));
   let work = 0;
   let count = 0;
-  for (const place of seen) {
-    const state = Math.floor(place / groups);
-    for (const { letter, to } of outline.ways[place % groups] ?? []) {
-      if (++work >= betweenPauses) {
+  for (const node of seen) {
+    const state = Math.floor(node / groups);
+    for (const { letter, to } of outline.edges[node % groups] ?? []) {
+      if (++work >= workBetweenPauses) {
         if (await stop()) return undefined;
         work = 0;
       }
       let moves = drafts[state]?.get(letter);
       if (!moves) {
-        const ways = tableau.ways(owed[state] as bigint, letter);
+        const ways = tableau.branches(obligations[state] as bigint, letter);
         moves = ways.map(({ next, postponed }) => ({ target: numberOf(next), postponed }));
         drafts[state]?.set(letter, moves);
         count += moves.length;
         work += moves.length;
-        if (owed.length > most || count > mostTransitions) return "large";
+        if (obligations.length > stateLimit || count > maxTransitions) return "large";
       }
       for (const { target } of moves) seen.add(target * groups + to);
     }
   }
-  return trimmed(accepting(drafts, initial, numbers.get(0n)));
+  return trim(withAcceptanceSets(drafts, initial, numbers.get(0n)));
 }
 
-type Plain = Omit<Automaton, "components" | "waits">;
+type Plain = Omit<Automaton, "components" | "initialLoops">;
 
-function accepting(drafts: readonly Map<number, readonly Draft[]>[], initial: number, free: number | undefined): Plain {
+function withAcceptanceSets(
+  drafts: readonly Map<number, readonly Draft[]>[],
+  initial: number,
+  acceptAllState: number | undefined,
+): Plain {
   let postponed = 0n;
   for (const moves of drafts) for (const list of moves.values()) for (const move of list) postponed |= move.postponed;
   const untils: bigint[] = [];
@@ -160,16 +171,16 @@ function accepting(drafts: readonly Map<number, readonly Draft[]>[], initial: nu
         ]),
       ),
   );
-  return { moves, initial, free, setCount: untils.length };
+  return { moves, initial, acceptAllState, setCount: untils.length };
 }
 
 /**
  * Merges states with identical transitions, for small automata only. Each state adds a copy of the graph to the
  * product.
  */
-function merged(automaton: Plain): Plain {
-  let { moves, initial, free } = automaton;
-  while (moves.length <= fewStates) {
+function mergeEquivalentStates(automaton: Plain): Plain {
+  let { moves, initial, acceptAllState } = automaton;
+  while (moves.length <= smallAutomatonStates) {
     const first = new Map<string, number>();
     const target = moves.map((byLetter) => {
       const text = textOf(byLetter);
@@ -187,9 +198,9 @@ function merged(automaton: Plain): Plain {
       return new Map([...byLetter].map(([letter, list]) => [letter, moved(list)]));
     });
     initial = target[initial] as number;
-    free = free === undefined ? undefined : target[free];
+    acceptAllState = acceptAllState === undefined ? undefined : target[acceptAllState];
   }
-  return { ...automaton, moves, initial, free };
+  return { ...automaton, moves, initial, acceptAllState };
 }
 
 function textOf(moves: Moves): string {
@@ -200,13 +211,13 @@ function textOf(moves: Moves): string {
 }
 
 /** Removes states that have no accepting run, and computes the components of the rest. */
-function trimmed(automaton: Plain): Automaton {
-  const { moves, initial, free, setCount } = merged(automaton);
+function trim(automaton: Plain): Automaton {
+  const { moves, initial, acceptAllState, setCount } = mergeEquivalentStates(automaton);
   const targets = moves.map((byLetter) => [
     ...new Set([...byLetter.values()].flatMap((list) => list.map(({ target }) => target))),
   ]);
   const groupOf = new Uint32Array(moves.length);
-  const groups = groupsOf(targets, initial);
+  const groups = stronglyConnectedComponents(targets, initial);
   for (const [at, states] of groups.entries()) for (const state of states) groupOf[state] = at;
   const all = groups.map((states, at) => ({ states, accepts: accepts(states, moves, groupOf, at, setCount) }));
   const useful = new Set<number>();
@@ -235,10 +246,10 @@ function trimmed(automaton: Plain): Automaton {
   return {
     moves: kept,
     initial: renamed.get(initial) ?? -1,
-    waits: [...(moves[initial]?.values() ?? [])].every((list) => list.some(({ target }) => target === initial)),
-    free: free === undefined ? undefined : renamed.get(free),
+    initialLoops: [...(moves[initial]?.values() ?? [])].every((list) => list.some(({ target }) => target === initial)),
+    acceptAllState: acceptAllState === undefined ? undefined : renamed.get(acceptAllState),
     setCount,
-    components: kept.length > fewStates ? joined(components) : components,
+    components: kept.length > smallAutomatonStates ? joinComponents(components) : components,
   };
 }
 
@@ -246,7 +257,7 @@ function trimmed(automaton: Plain): Automaton {
  * Joins consecutive components that are all accepting or all non-accepting, because each component costs one pass over
  * the graph.
  */
-function joined(components: Automaton["components"]): Automaton["components"] {
+function joinComponents(components: Automaton["components"]): Automaton["components"] {
   const found: { readonly states: number[]; readonly accepts: boolean }[] = [];
   for (const { states, accepts: isAccepting } of components) {
     const last = found.at(-1);

@@ -4,7 +4,10 @@
  */
 
 /** Returns the components reachable from `initial`, in topological order. Nodes are numbered from 0. */
-export function groupsOf(successors: readonly (readonly number[])[], initial: number): readonly (readonly number[])[] {
+export function stronglyConnectedComponents(
+  successors: readonly (readonly number[])[],
+  initial: number,
+): readonly (readonly number[])[] {
   const found: number[][] = [];
   /** Discovery order, from 1. 0 means unvisited. */
   const index = new Uint32Array(successors.length);

@@ -4,7 +4,7 @@
  * alphabet stays small however large the graph is.
  */
 import { assert } from "../../../../base/source/index.ts";
-import { holdsNow, type Literal, type Normal } from "../formulas/formula.ts";
+import { evaluatePropositional, type Literal, type NormalFormula } from "../formulas/formula.ts";
 import { outside, type StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 
@@ -15,19 +15,19 @@ const noEvents = 0;
  * A quotient of the graph: groups of states that yield the same letters, with an edge wherever some state of the group
  * has one.
  */
-export interface Outline {
+export interface LetterGraph {
   readonly initial: readonly number[];
   /** The outgoing edges of each group. */
-  readonly ways: readonly (readonly { readonly letter: number; readonly to: number }[])[];
+  readonly edges: readonly (readonly { readonly letter: number; readonly to: number }[])[];
 }
 
 const stepsBetweenPauses = 1 << 20;
 
-export class Letters {
+export class Alphabet {
   readonly graph: StateGraph;
   /** Maps a graph label to the index of its event combination. */
   readonly eventsOf: Uint16Array;
-  readonly #facts: readonly Normal[];
+  readonly #facts: readonly NormalFormula[];
   readonly #positions: ReadonlyMap<string, number>;
   readonly #combinations: readonly ReadonlySet<number>[];
   /** The letter plus one, by valuation and event combination. 0 means not yet computed. */
@@ -37,7 +37,7 @@ export class Letters {
   readonly #truths: string[] = [];
 
   /** `facts` must be propositional formulas. */
-  constructor(graph: StateGraph, facts: readonly Normal[]) {
+  constructor(graph: StateGraph, facts: readonly NormalFormula[]) {
     this.graph = graph;
     const byKey = new Map(facts.map((fact) => [fact.key, fact]));
     this.#facts = [...byKey.values()];
@@ -71,7 +71,7 @@ export class Letters {
   }
 
   /** Returns the value of one of the facts under a letter. */
-  isTrue(letter: number, { key }: Normal): boolean {
+  isTrue(letter: number, { key }: NormalFormula): boolean {
     const position = this.#positions.get(key);
     assert(position !== undefined, "the formula is one of the alphabet's facts");
     return this.#truths[letter]?.[position] === "1";
@@ -85,7 +85,7 @@ export class Letters {
   }
 
   #numberOf(truth: (literal: Literal) => boolean): number {
-    const name = this.#facts.map((fact) => (holdsNow(fact, truth) ? "1" : "0")).join("");
+    const name = this.#facts.map((fact) => (evaluatePropositional(fact, truth) ? "1" : "0")).join("");
     const known = this.#numbers.get(name);
     if (known !== undefined) return known;
     this.#numbers.set(name, this.#truths.length);
@@ -96,27 +96,27 @@ export class Letters {
    * A letter graph with every possible letter in any order, whether or not the graph has it. It covers whatever may follow
    * a step that a bound cut off. Undefined if there are too many literals.
    */
-  get ofAnything(): Outline | undefined {
+  get allLetters(): LetterGraph | undefined {
     const literals = [...new Set(this.#facts.flatMap(literalsIn))];
-    if (literals.length > mostLiterals) return undefined;
-    const ways = new Set<number>();
+    if (literals.length > maxLiterals) return undefined;
+    const edges = new Set<number>();
     for (let bits = 0; bits < 2 ** literals.length; bits++) {
       const truth = ({ of, number }: Literal) => (bits & (1 << literals.indexOf(nameOf(of, number)))) !== 0;
-      ways.add(this.#numberOf(truth));
+      edges.add(this.#numberOf(truth));
     }
-    return inAnyOrder(ways);
+    return inAnyOrder(edges);
   }
 
   /** A letter graph with a single group, in which the graph's letters occur in any order. */
-  get loosely(): Outline {
-    const ways = new Set<number>();
+  get unordered(): LetterGraph {
+    const edges = new Set<number>();
     for (let valuation = 0; valuation < this.graph.valuations.length; valuation++)
-      for (let events = 0; events < this.eventCount; events++) ways.add(this.letterOf(valuation, events));
-    return inAnyOrder(ways);
+      for (let events = 0; events < this.eventCount; events++) edges.add(this.letterOf(valuation, events));
+    return inAnyOrder(edges);
   }
 
   /** Computes which letters can follow which, in one pass over all steps. Returns undefined if stopped. */
-  async closely(stop: Pause): Promise<Outline | undefined> {
+  async ordered(stop: Pause): Promise<LetterGraph | undefined> {
     const { graph, eventCount } = this;
     const numbers = new Map<string, number>();
     const groupOf = Uint32Array.from(graph.valuations, (_row, valuation) => {
@@ -126,14 +126,14 @@ export class Letters {
       return known;
     });
     const known = new Set<number>();
-    const ways = Array.from({ length: numbers.size }, (): { letter: number; to: number }[] => []);
+    const edges = Array.from({ length: numbers.size }, (): { letter: number; to: number }[] => []);
     const enter = (state: number, events: number, target: number): void => {
       const from = groupOf[graph.valuation[state] as number] as number;
       const to = groupOf[graph.valuation[target] as number] as number;
       const name = (from * eventCount + events) * numbers.size + to;
       if (known.has(name)) return;
       known.add(name);
-      ways[from]?.push({ letter: this.letterOf(graph.valuation[state] as number, events), to });
+      edges[from]?.push({ letter: this.letterOf(graph.valuation[state] as number, events), to });
     };
     let untilPause = stepsBetweenPauses;
     for (let state = 1; state <= graph.size; state++) {
@@ -149,28 +149,28 @@ export class Letters {
       untilPause = stepsBetweenPauses;
     }
     const initial = new Set(graph.initial.map((state) => groupOf[graph.valuation[state] as number] as number));
-    return { initial: [...initial], ways };
+    return { initial: [...initial], edges };
   }
 }
 
 /** Each additional literal can double the number of letters. */
-const mostLiterals = 13;
+const maxLiterals = 13;
 
-const inAnyOrder = (letters: ReadonlySet<number>): Outline => ({
+const inAnyOrder = (letters: ReadonlySet<number>): LetterGraph => ({
   initial: [0],
-  ways: [[...letters].map((letter) => ({ letter, to: 0 }))],
+  edges: [[...letters].map((letter) => ({ letter, to: 0 }))],
 });
 
 const nameOf = (of: Literal["of"], number: number): string => `${of} ${number}`;
 
-function literalsIn(formula: Normal): readonly string[] {
+function literalsIn(formula: NormalFormula): readonly string[] {
   if (formula.kind === "literal") return [nameOf(formula.of, formula.number)];
   return formula.kind === "and" || formula.kind === "or" ? formula.operands.flatMap(literalsIn) : [];
 }
 
-function eventsIn(facts: readonly Normal[]): ReadonlySet<number> {
+function eventsIn(facts: readonly NormalFormula[]): ReadonlySet<number> {
   const found = new Set<number>();
-  const visit = (formula: Normal): void => {
+  const visit = (formula: NormalFormula): void => {
     if (formula.kind === "literal" && formula.of === "taken") found.add(formula.number);
     else if (formula.kind === "and" || formula.kind === "or") formula.operands.forEach(visit);
   };

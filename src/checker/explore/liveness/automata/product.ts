@@ -5,16 +5,16 @@
  * for a while or forever.
  */
 
-import type { Disjunct, Pair } from "../formulas/cases.ts";
-import { isOfNow, type Normal } from "../formulas/formula.ts";
+import type { Disjunct, StreettPair } from "../formulas/cases.ts";
+import { isPropositional, type NormalFormula } from "../formulas/formula.ts";
 import type { StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { type Automaton, automatonOf, type Transition } from "./automaton.ts";
-import { Letters } from "./letters.ts";
+import { Alphabet } from "./letters.ts";
 
 /** The maximum number of nodes in a product with a large automaton. */
-const mostNodes = 2 ** 27;
-const fewStates = 50;
+const maxNodes = 2 ** 27;
+const smallAutomatonStates = 50;
 
 /** Builds the product for one case. Returns "large" if it exceeds the limits, or undefined if stopped. */
 export async function productOf(
@@ -23,20 +23,20 @@ export async function productOf(
   stop: Pause,
 ): Promise<Product | "large" | undefined> {
   const ofPairs = pairs.flatMap(({ again, lasting }) => [again, lasting]);
-  const letters = new Letters(graph, [...partsOfNow(rest), ...recurring, ...ofPairs]);
+  const letters = new Alphabet(graph, [...propositionalParts(rest), ...recurring, ...ofPairs]);
   const automaton = await automatonOf(rest, letters, stop);
   if (automaton === undefined || automaton === "large") return automaton;
   const width = automaton.moves.length;
-  if (width > fewStates && width * graph.size > mostNodes) return "large";
+  if (width > smallAutomatonStates && width * graph.size > maxNodes) return "large";
   return new Product(letters, automaton, recurring, pairs);
 }
 
 /** Returns the maximal propositional subformulas. */
-export function partsOfNow(formula: Normal): readonly Normal[] {
-  if (isOfNow(formula)) return [formula];
-  if (formula.kind === "and" || formula.kind === "or") return formula.operands.flatMap(partsOfNow);
+export function propositionalParts(formula: NormalFormula): readonly NormalFormula[] {
+  if (isPropositional(formula)) return [formula];
+  if (formula.kind === "and" || formula.kind === "or") return formula.operands.flatMap(propositionalParts);
   return formula.kind === "until" || formula.kind === "release"
-    ? [formula.left, formula.right].flatMap(partsOfNow)
+    ? [formula.left, formula.right].flatMap(propositionalParts)
     : [];
 }
 
@@ -44,14 +44,14 @@ export class Product {
   readonly graph: StateGraph;
   readonly automaton: Automaton;
   /** Streett pairs, which are checked like strong fairness. A behaviour must satisfy one side of each. */
-  readonly pairs: readonly Pair[];
+  readonly pairs: readonly StreettPair[];
   /** The number of automaton states. */
   readonly width: number;
   readonly setCount: number;
   /** Maps a graph label to the index of its event combination. */
   readonly eventsOf: Uint16Array;
-  readonly #letters: Letters;
-  readonly #recurring: readonly Normal[];
+  readonly #letters: Alphabet;
+  readonly #recurring: readonly NormalFormula[];
   readonly #moves: (readonly Transition[] | undefined)[] = [];
   /**
    * For each letter, the indices of the pairs whose `again` side is true, and of those whose `lasting` side is false.
@@ -59,7 +59,12 @@ export class Product {
   readonly #again: (readonly number[])[] = [];
   readonly #ended: (readonly number[])[] = [];
 
-  constructor(letters: Letters, automaton: Automaton, recurring: readonly Normal[], pairs: readonly Pair[]) {
+  constructor(
+    letters: Alphabet,
+    automaton: Automaton,
+    recurring: readonly NormalFormula[],
+    pairs: readonly StreettPair[],
+  ) {
     this.graph = letters.graph;
     this.automaton = automaton;
     this.pairs = pairs;
@@ -105,16 +110,16 @@ export class Product {
     return this.#ended[letter] as readonly number[];
   }
 
-  #isTrue(letter: number, formula: Normal | undefined): boolean {
+  #isTrue(letter: number, formula: NormalFormula | undefined): boolean {
     return formula !== undefined && this.#letters.isTrue(letter, formula);
   }
 
   #computed(state: number, letter: number): readonly Transition[] {
-    const { free, setCount, moves } = this.automaton;
+    const { acceptAllState, setCount, moves } = this.automaton;
     const recurring = [...this.#recurring.keys()].flatMap((at) =>
       this.#isTrue(letter, this.#recurring[at]) ? [setCount + at] : [],
     );
-    if (state === free) return [{ target: state, sets: [...Array(setCount).keys(), ...recurring] }];
+    if (state === acceptAllState) return [{ target: state, sets: [...Array(setCount).keys(), ...recurring] }];
     const found = moves[state]?.get(letter) ?? [];
     return recurring.length === 0
       ? found

@@ -5,14 +5,14 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import type { Bits } from "../graph/bits.ts";
+import type { BitSet } from "../graph/bits.ts";
 
-export interface Walk {
+export interface Traversal {
   readonly product: Product;
   /** For each automaton state, 1 if the traversal includes it. */
   readonly region: Uint8Array;
   /** Further restricts the traversal to these nodes (default: all). */
-  readonly allowed?: Bits;
+  readonly allowed?: BitSet;
   /** Called for each node that is reached but is outside the region. */
   readonly leave?: (node: number) => void;
   /**
@@ -22,8 +22,8 @@ export interface Walk {
   readonly found: (members: Uint32Array) => void;
 }
 
-export class Components {
-  readonly #walk: Walk;
+export class ComponentFinder {
+  readonly #traversal: Traversal;
   /** The automaton states in the region, and the position of each automaton state in that list (−1 if absent). */
   readonly #inside: readonly number[];
   readonly #position: Int32Array;
@@ -38,7 +38,7 @@ export class Components {
   readonly #component: number;
   // The stack frames, as parallel arrays: the slot, the next step (0 is stuttering), the next transition for that step,
   // and whether the node may still be a root.
-  #places = new Uint32Array(1024);
+  #slots = new Uint32Array(1024);
   #cursors = new Uint32Array(1024);
   #moves = new Uint16Array(1024);
   #roots = new Uint8Array(1024);
@@ -49,25 +49,25 @@ export class Components {
   /** A reusable array for single-node components, which are the common case. */
   readonly #single = new Uint32Array(1);
 
-  constructor(walk: Walk) {
-    this.#walk = walk;
-    this.#inside = [...walk.region.keys()].filter((own) => walk.region[own] === 1);
-    this.#position = Int32Array.from(walk.region, (_isIn, own) => this.#inside.indexOf(own));
-    this.#index = new Uint32Array((walk.product.graph.size + 1) * this.#inside.length);
+  constructor(traversal: Traversal) {
+    this.#traversal = traversal;
+    this.#inside = [...traversal.region.keys()].filter((automatonState) => traversal.region[automatonState] === 1);
+    this.#position = Int32Array.from(traversal.region, (_isIn, automatonState) => this.#inside.indexOf(automatonState));
+    this.#index = new Uint32Array((traversal.product.graph.size + 1) * this.#inside.length);
     this.#component = this.#index.length + 1;
   }
 
   /** Starts a traversal at `node` unless it was already visited. Returns whether `advance` has work to do. */
   start(node: number): boolean {
-    const place = this.#placeOf(node);
-    if (this.#index[place] !== 0) return false;
-    if (this.#walk.product.width > 1 || this.#leadsOn(node)) {
-      this.#push(place);
+    const slot = this.#slotOf(node);
+    if (this.#index[slot] !== 0) return false;
+    if (this.#traversal.product.width > 1 || this.#hasUnvisitedSuccessor(node)) {
+      this.#push(slot);
       return true;
     }
-    this.#index[place] = this.#component;
+    this.#index[slot] = this.#component;
     this.#single[0] = node;
-    this.#walk.found(this.#single);
+    this.#traversal.found(this.#single);
     return false;
   }
 
@@ -75,8 +75,8 @@ export class Components {
    * For a one-state automaton: whether a step leads to another, unvisited state. If none does, the state is a component
    * on its own.
    */
-  #leadsOn(state: number): boolean {
-    const { offsets, steps, shift } = this.#walk.product.graph;
+  #hasUnvisitedSuccessor(state: number): boolean {
+    const { offsets, steps, shift } = this.#traversal.product.graph;
     const index = this.#index;
     let unseen = 0;
     for (let step = offsets[state] as number, end = offsets[state + 1] as number; step < end; step++) {
@@ -88,12 +88,12 @@ export class Components {
 
   /** Marks nodes as unvisited, so that they can be traversed again under different restrictions. */
   forget(members: Uint32Array): void {
-    for (const node of members) this.#index[this.#placeOf(node)] = 0;
+    for (const node of members) this.#index[this.#slotOf(node)] = 0;
   }
 
   /** Processes at most `budget` frames. Returns whether the traversal has finished. */
   advance(budget: number): boolean {
-    const { product, allowed, leave } = this.#walk;
+    const { product, allowed, leave } = this.#traversal;
     const { graph, width, eventsOf, eventCount } = product;
     const [inside, position] = [this.#inside, this.#position];
     const count = inside.length;
@@ -105,17 +105,17 @@ export class Components {
     while (this.#depth > 0) {
       if (left-- <= 0) return false;
       const top = this.#depth - 1;
-      const place = this.#places[top] as number;
-      const state = count === 1 ? place : Math.floor(place / count);
-      const own = count === 1 ? only : (inside[place - state * count] as number);
+      const slot = this.#slots[top] as number;
+      const state = count === 1 ? slot : Math.floor(slot / count);
+      const automatonState = count === 1 ? only : (inside[slot - state * count] as number);
       const values = valuation[state] as number;
       const first = offsets[state] as number;
       const stepCount = (offsets[state + 1] as number) - first;
       let cursor = this.#cursors[top] as number;
       let move = this.#moves[top] as number;
-      let low = index[place] as number;
+      let low = index[slot] as number;
       let child = 0;
-      let targets = this.#targetsOf(own, values, 0);
+      let targets = this.#targetsOf(automatonState, values, 0);
       let isRoot = this.#roots[top] as number;
       if (eventCount === 1 && targets.length === 0) cursor = stepCount + 1;
       walking: for (; cursor <= stepCount; cursor++) {
@@ -126,9 +126,9 @@ export class Components {
           if (target === 0) continue;
           if (eventCount > 1) {
             const label = wide ? (wide[first + cursor - 1] as number) : step & mask;
-            targets = this.#targetsOf(own, values, eventsOf[label] as number);
+            targets = this.#targetsOf(automatonState, values, eventsOf[label] as number);
           }
-        } else if (eventCount > 1) targets = this.#targetsOf(own, values, 0);
+        } else if (eventCount > 1) targets = this.#targetsOf(automatonState, values, 0);
         for (; move < targets.length; move++) {
           const to = targets[move] as number;
           const among = position[to] as number;
@@ -151,7 +151,7 @@ export class Components {
         }
         move = 0;
       }
-      index[place] = low;
+      index[slot] = low;
       this.#roots[top] = isRoot;
       if (child !== 0) {
         this.#cursors[top] = cursor;
@@ -160,14 +160,14 @@ export class Components {
         continue;
       }
       this.#depth = top;
-      if (isRoot === 1) this.#close(place);
+      if (isRoot === 1) this.#close(slot);
       else {
         if (this.#openCount === this.#open.length) this.#open = grown(this.#open);
-        this.#open[this.#openCount++] = place;
+        this.#open[this.#openCount++] = slot;
       }
       if (top > 0) {
-        const parent = this.#places[top - 1] as number;
-        const after = index[place] as number;
+        const parent = this.#slots[top - 1] as number;
+        const after = index[slot] as number;
         if (after < (index[parent] as number)) {
           index[parent] = after;
           this.#roots[top - 1] = 0;
@@ -178,7 +178,7 @@ export class Components {
   }
 
   #targetsOf(state: number, valuation: number, events: number): readonly number[] {
-    const { product } = this.#walk;
+    const { product } = this.#traversal;
     const at = (valuation * product.eventCount + events) * product.width + state;
     let targets = this.#targets[at];
     if (!targets) {
@@ -188,22 +188,22 @@ export class Components {
     return targets;
   }
 
-  #placeOf(node: number): number {
-    const { width } = this.#walk.product;
+  #slotOf(node: number): number {
+    const { width } = this.#traversal.product;
     const state = Math.floor(node / width);
     return state * this.#inside.length + (this.#position[node - state * width] as number);
   }
 
-  #nodeOf(place: number): number {
+  #nodeOf(slot: number): number {
     const count = this.#inside.length;
-    const state = Math.floor(place / count);
-    return state * this.#walk.product.width + (this.#inside[place - state * count] as number);
+    const state = Math.floor(slot / count);
+    return state * this.#traversal.product.width + (this.#inside[slot - state * count] as number);
   }
 
-  #push(place: number): void {
+  #push(slot: number): void {
     const at = this.#depth;
-    if (at === this.#places.length) {
-      this.#places = grown(this.#places);
+    if (at === this.#slots.length) {
+      this.#slots = grown(this.#slots);
       this.#cursors = grown(this.#cursors);
       const [moves, roots] = [this.#moves, this.#roots];
       this.#moves = new Uint16Array(2 * at);
@@ -211,8 +211,8 @@ export class Components {
       this.#roots = new Uint8Array(2 * at);
       this.#roots.set(roots);
     }
-    this.#index[place] = this.#next++;
-    this.#places[at] = place;
+    this.#index[slot] = this.#next++;
+    this.#slots[at] = slot;
     this.#cursors[at] = 0;
     this.#moves[at] = 0;
     this.#roots[at] = 1;
@@ -222,19 +222,19 @@ export class Components {
   /** Completes the component of `root`, which consists of it and the nodes left open since it was entered. */
   #close(root: number): void {
     const index = this.#index;
-    const own = index[root] as number;
+    const automatonState = index[root] as number;
     let start = this.#openCount;
-    while (start > 0 && (index[this.#open[start - 1] as number] as number) >= own) start -= 1;
+    while (start > 0 && (index[this.#open[start - 1] as number] as number) >= automatonState) start -= 1;
     const count = this.#openCount - start + 1;
     const members = count === 1 ? this.#single : new Uint32Array(count);
     for (let at = 0; at < count; at++) {
-      const place = at === count - 1 ? root : (this.#open[start + at] as number);
-      index[place] = this.#component;
-      members[at] = this.#nodeOf(place);
+      const slot = at === count - 1 ? root : (this.#open[start + at] as number);
+      index[slot] = this.#component;
+      members[at] = this.#nodeOf(slot);
     }
     this.#next -= members.length;
     this.#openCount = start;
-    this.#walk.found(members);
+    this.#traversal.found(members);
   }
 }
 

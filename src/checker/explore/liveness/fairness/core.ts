@@ -6,8 +6,8 @@
  */
 
 import { type Product, productOf } from "../automata/product.ts";
-import { yes } from "../formulas/formula.ts";
-import type { Bits } from "../graph/bits.ts";
+import { trueFormula } from "../formulas/formula.ts";
+import type { BitSet } from "../graph/bits.ts";
 import type { StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
 import { stepsFrom } from "../graph/within.ts";
@@ -18,13 +18,13 @@ import { findRegion, isEmptyWithin } from "./region.ts";
  * The core is used only if it is at most this fraction of the graph. Otherwise traversing it twice may cost more than
  * it saves.
  */
-const mostOfAll = 1 / 4;
+const maxCoreFraction = 1 / 4;
 
 export class FairCore {
   readonly #graph: StateGraph;
   readonly #conditions: readonly FairCondition[];
   /** "large" if the core is too large to be useful. */
-  #states: Bits | "large" | undefined;
+  #states: BitSet | "large" | undefined;
 
   constructor(graph: StateGraph, conditions: readonly FairCondition[]) {
     this.#graph = graph;
@@ -32,7 +32,7 @@ export class FairCore {
   }
 
   /** Returns the states of the core, or undefined if it is too large or the search was stopped. */
-  async states(stop: Pause): Promise<Bits | undefined> {
+  async states(stop: Pause): Promise<BitSet | undefined> {
     this.#states ??= await this.#find(stop);
     return this.#states === "large" ? undefined : this.#states;
   }
@@ -49,15 +49,15 @@ export class FairCore {
     return states !== undefined && isEmptyWithin(states, product, this.#conditions, stop);
   }
 
-  async #find(stop: Pause): Promise<Bits | "large" | undefined> {
-    const anything = await productOf(this.#graph, { rest: yes, recurring: [], pairs: [] }, stop);
-    if (!anything || anything === "large") return anything;
-    const region = await findRegion(anything, this.#conditions, stop, "loosely");
+  async #find(stop: Pause): Promise<BitSet | "large" | undefined> {
+    const product = await productOf(this.#graph, { rest: trueFormula, recurring: [], pairs: [] }, stop);
+    if (!product || product === "large") return product;
+    const region = await findRegion(product, this.#conditions, stop, "loosely");
     if (!region) return undefined;
     let count = 0;
     region.good.each(() => {
       count += 1;
     });
-    return count > this.#graph.size * mostOfAll ? "large" : region.good;
+    return count > this.#graph.size * maxCoreFraction ? "large" : region.good;
   }
 }

@@ -10,7 +10,7 @@
 
 import type { Transition } from "../automata/automaton.ts";
 import type { Product } from "../automata/product.ts";
-import type { Bits } from "../graph/bits.ts";
+import type { BitSet } from "../graph/bits.ts";
 import { Threads } from "./threads.ts";
 
 /** A fairness condition. Its steps are those whose label lists its index. */
@@ -26,7 +26,7 @@ export type Acceptance =
   | { readonly kind: "accepted" | "rejected" }
   | { readonly kind: "smaller"; readonly left: Uint32Array };
 
-export interface Judgement {
+export interface FairnessResult {
   readonly strictly: Acceptance;
   /** The result if cut-off steps do not count as enabled. Absent if it is the same. */
   readonly loosely?: Acceptance;
@@ -35,7 +35,7 @@ export interface Judgement {
 }
 
 const rejected: Acceptance = { kind: "rejected" };
-const plainlyRejected: Judgement = { strictly: rejected, heldUp: [] };
+const plainlyRejected: FairnessResult = { strictly: rejected, heldUp: [] };
 
 /** A bitset of condition indices. */
 type ConditionSet = Int32Array;
@@ -46,7 +46,7 @@ function add(set: ConditionSet, at: number): void {
 
 const has = (set: ConditionSet, at: number): boolean => ((set[at >>> 5] as number) & (1 << (at & 31))) !== 0;
 
-function meet(one: ConditionSet, other: ConditionSet): boolean {
+function intersects(one: ConditionSet, other: ConditionSet): boolean {
   for (let word = 0; word < one.length; word++)
     if (((one[word] as number) & (other[word] as number)) !== 0) return true;
   return false;
@@ -71,7 +71,7 @@ interface Enabledness {
 }
 
 /** There may be millions of small components, so rejecting one allocates nothing. */
-export class Judge {
+export class FairnessChecker {
   readonly #product: Product;
   readonly #conditions: readonly FairCondition[];
   /** Conditions from this index on stand for the product's Streett pairs, which are equivalent to strong fairness. */
@@ -110,28 +110,28 @@ export class Judge {
   }
 
   /** Evaluates a component. `inside` must contain exactly `members`. */
-  judge(members: Uint32Array, inside: Bits): Judgement {
+  evaluate(members: Uint32Array, inside: BitSet): FairnessResult {
     const { product } = this;
     const threads = product.graph.orbits && new Threads(product, members, inside, this.#conditions.length);
-    this.#forget();
+    this.#reset();
     let moves = 0;
     for (let at = 0; at < members.length; at++) {
       const node = members[at] as number;
       const threadOf = threads?.at(node);
-      moves += this.#noteMoves(node, inside, threadOf);
-      this.#noteEnabled(Math.floor(node / product.width), threadOf);
+      moves += this.#recordEdges(node, inside, threadOf);
+      this.#recordEnabled(Math.floor(node / product.width), threadOf);
     }
     if (moves === 0 || this.#sets.includes(0)) return plainlyRejected;
-    const strictly = this.#standing(members, threads, this.#strictly);
+    const strictly = this.#acceptanceOf(members, threads, this.#strictly);
     const { failing } = this.#strictly;
     // Ignoring cut-off steps enables fewer conditions, so fewer fail, and a failing strong condition may remove fewer
     // nodes.
-    if (!meet(failing, this.#cut)) return strictly === rejected ? plainlyRejected : { strictly, heldUp: [] };
+    if (!intersects(failing, this.#cut)) return strictly === rejected ? plainlyRejected : { strictly, heldUp: [] };
     const heldUp = [...this.#conditions.keys()].filter((at) => has(failing, at) && has(this.#cut, at));
-    return { strictly, loosely: this.#standing(members, threads, this.#loosely), heldUp };
+    return { strictly, loosely: this.#acceptanceOf(members, threads, this.#loosely), heldUp };
   }
 
-  #forget(): void {
+  #reset(): void {
     for (let set = 0; set < this.#sets.length; set++) this.#sets[set] = 0;
     for (let word = 0; word < this.#all.length; word++) {
       this.#taken[word] = this.#cut[word] = 0;
@@ -141,21 +141,21 @@ export class Judge {
   }
 
   /** Records what the node's edges inside the component satisfy, and returns the number of such edges. */
-  #noteMoves(node: number, inside: Bits, threadOf: Uint32Array | undefined): number {
+  #recordEdges(node: number, inside: BitSet, threadOf: Uint32Array | undefined): number {
     const { product } = this;
     const { graph, width, eventsOf } = product;
     const words = this.#all.length;
     const state = Math.floor(node / width);
-    const own = node - state * width;
+    const automatonState = node - state * width;
     const valuation = graph.valuation[state] as number;
-    const ofPause = product.moves(own, valuation, 0);
-    let count = this.#noteArrivals(ofPause, state, inside, valuation, 0);
+    const stutterMoves = product.moves(automatonState, valuation, 0);
+    let count = this.#recordTransitions(stutterMoves, state, inside, valuation, 0);
     const end = graph.offsets[state + 1] as number;
     for (let step = graph.offsets[state] as number; step < end; step++) {
       const label = graph.label(step);
       const events = eventsOf[label] as number;
-      const moves = events === 0 ? ofPause : product.moves(own, valuation, events);
-      const staying = this.#noteArrivals(moves, graph.target(step), inside, valuation, events);
+      const moves = events === 0 ? stutterMoves : product.moves(automatonState, valuation, events);
+      const staying = this.#recordTransitions(moves, graph.target(step), inside, valuation, events);
       count += staying;
       if (staying > 0 && graph.changes(state, step))
         for (let word = 0; word < words; word++)
@@ -164,7 +164,13 @@ export class Judge {
     return count;
   }
 
-  #noteArrivals(moves: readonly Transition[], state: number, inside: Bits, valuation: number, events: number): number {
+  #recordTransitions(
+    moves: readonly Transition[],
+    state: number,
+    inside: BitSet,
+    valuation: number,
+    events: number,
+  ): number {
     let count = 0;
     for (const { target, sets } of moves) {
       if (!inside.has(state * this.#product.width + target)) continue;
@@ -175,8 +181,8 @@ export class Judge {
     return count;
   }
 
-  #noteEnabled(state: number, threadOf: Uint32Array | undefined): void {
-    this.look(state);
+  #recordEnabled(state: number, threadOf: Uint32Array | undefined): void {
+    this.loadState(state);
     for (let word = 0; word < this.#all.length; word++) {
       const all = this.#all[word] as number;
       const strictly = this.#strictly.here[word] as number;
@@ -189,26 +195,30 @@ export class Judge {
     }
   }
 
-  #standing(members: Uint32Array, threads: Threads | undefined, { here, on, off, failing }: Enabledness): Acceptance {
+  #acceptanceOf(
+    members: Uint32Array,
+    threads: Threads | undefined,
+    { here, on, off, failing }: Enabledness,
+  ): Acceptance {
     for (let word = 0; word < failing.length; word++) {
       const excused = (this.#weak[word] as number) & (off[word] as number);
       failing[word] = (on[word] as number) & ~(this.#taken[word] as number) & ~excused;
     }
-    if (!meet(failing, this.#all)) return { kind: "accepted" };
+    if (!intersects(failing, this.#all)) return { kind: "accepted" };
     // A failing condition that is enabled in every node, as a failing weak condition always is, would remove all nodes.
     for (let word = 0; word < failing.length; word++)
       if (((failing[word] as number) & ~(off[word] as number)) !== 0) return rejected;
     const left = members.filter((node) => {
-      this.look(Math.floor(node / this.#product.width));
+      this.loadState(Math.floor(node / this.#product.width));
       return threads
         ? !threads.at(node).some((thread, at) => has(here, at) && has(failing, thread))
-        : !meet(here, failing);
+        : !intersects(here, failing);
     });
     return left.length === 0 ? rejected : { kind: "smaller", left };
   }
 
   /** Computes the conditions enabled in a state, for `isEnabled`. */
-  look(state: number): void {
+  loadState(state: number): void {
     const { graph } = this.product;
     const words = this.#all.length;
     const end = graph.offsets[state + 1] as number;

@@ -5,9 +5,9 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import { Bits } from "../graph/bits.ts";
+import { BitSet } from "../graph/bits.ts";
 import type { GraphStep } from "../graph/graph.ts";
-import type { Judge } from "./fair.ts";
+import type { FairnessChecker } from "./fair.ts";
 import type { Region } from "./region.ts";
 
 export interface Lasso {
@@ -33,16 +33,16 @@ interface Edge {
   readonly sets: readonly number[];
 }
 
-export function lassoIn(product: Product, region: Region, judge: Judge): Lasso {
+export function lassoIn(product: Product, region: Region, fairness: FairnessChecker): Lasso {
   const { graph, width, automaton } = product;
   const starts = graph.initial.map((state) => state * width + automaton.initial);
-  const seen = new Bits((graph.size + 1) * width);
+  const seen = new BitSet((graph.size + 1) * width);
   const arrivals = new Map<number, Arrival>();
   let entry: number | undefined = starts.find((node) => region.good.has(node));
   if (entry === undefined) {
     for (const node of starts) seen.add(node);
     entry = explore(product, starts, (edge) => {
-      if (!seen.enter(edge.to)) return "known";
+      if (!seen.addIfAbsent(edge.to)) return "known";
       arrivals.set(edge.to, edge);
       return region.good.has(edge.to) ? "found" : "new";
     })?.to;
@@ -50,16 +50,16 @@ export function lassoIn(product: Product, region: Region, judge: Judge): Lasso {
   if (entry === undefined) throw new Error("a non-empty region must be reachable");
   const prefix = pathTo(entry, arrivals);
   const group = region.groups.find((members) => members.includes(entry)) ?? Uint32Array.of(entry);
-  const inside = new Bits((graph.size + 1) * width);
+  const inside = new BitSet((graph.size + 1) * width);
   for (const node of group) inside.add(node);
-  const loop = new Loop(product, judge, inside, entry).find();
+  const loop = new LoopBuilder(product, fairness, inside, entry).find();
   const first = prefix[0]?.from ?? entry;
   const toSteps = (edges: readonly Arrival[]) =>
     edges.filter(({ step }) => step >= 0).map(({ step }) => graph.stepAt(step));
   return { initial: Math.floor(first / width), prefix: toSteps(prefix), loop: toSteps(loop) };
 }
 
-const nodesOf = ({ graph, width }: Product): number => (graph.size + 1) * width;
+const nodeCountOf = ({ graph, width }: Product): number => (graph.size + 1) * width;
 
 /**
  * Breadth-first search over edges, in which stuttering has zero cost. Returns the edge for which `visit` says "found".
@@ -72,16 +72,16 @@ function explore(
   visit: (edge: Edge) => "known" | "new" | "found",
 ): Edge | undefined {
   const { graph, width, eventsOf } = product;
-  const nodes = nodesOf(product);
+  const nodes = nodeCountOf(product);
   for (let level = [...starts]; level.length > 0; ) {
     const next: number[] = [];
     for (let at = 0; at < level.length; at++) {
       const from = level[at] as number;
       const state = Math.floor((from % nodes) / width);
-      const own = from % width;
+      const automatonState = from % width;
       const valuation = graph.valuation[state] as number;
-      for (const { target, sets } of product.moves(own, valuation, 0)) {
-        const edge = { from, to: from - own + target, step: -1, sets };
+      for (const { target, sets } of product.moves(automatonState, valuation, 0)) {
+        const edge = { from, to: from - automatonState + target, step: -1, sets };
         const result = visit(edge);
         if (result === "found") return edge;
         if (result === "new") level.push(edge.to);
@@ -89,7 +89,7 @@ function explore(
     }
     for (const from of level) {
       const state = Math.floor((from % nodes) / width);
-      const own = from % width;
+      const automatonState = from % width;
       const valuation = graph.valuation[state] as number;
       const end = graph.offsets[state + 1] as number;
       for (let step = graph.offsets[state] as number; step < end; step++) {
@@ -97,7 +97,11 @@ function explore(
         if (to === 0) continue;
         const carried = Math.floor(from / nodes) - 1;
         const after = carried < 0 ? carried : (graph.conditionsAfter(step)?.[carried] ?? carried);
-        for (const { target, sets } of product.moves(own, valuation, eventsOf[graph.label(step)] as number)) {
+        for (const { target, sets } of product.moves(
+          automatonState,
+          valuation,
+          eventsOf[graph.label(step)] as number,
+        )) {
           const edge = { from, to: nodes * (after + 1) + to * width + target, step, sets };
           const result = visit(edge);
           if (result === "found") return edge;
@@ -116,68 +120,69 @@ function pathTo(node: number, arrivals: ReadonlyMap<number, Arrival>): readonly 
   return path.reverse();
 }
 
-class Loop {
+class LoopBuilder {
   readonly #product: Product;
-  readonly #judge: Judge;
-  readonly #inside: Bits;
+  readonly #fairness: FairnessChecker;
+  readonly #inside: BitSet;
   readonly #start: number;
   readonly #edges: Edge[] = [];
-  #owedSets = new Set<number>();
+  #outstandingSets = new Set<number>();
   /** The conditions that are outstanding, taken and enabled, by their indices at the start of the loop. */
-  #owed = new Set<number>();
+  #outstanding = new Set<number>();
   readonly #taken = new Set<number>();
   readonly #enabled = new Set<number>();
   /** Maps a condition's index at the start of the loop to its index at the current node. */
-  #here: readonly number[] = [];
+  #current: readonly number[] = [];
 
-  constructor(product: Product, judge: Judge, inside: Bits, start: number) {
+  constructor(product: Product, fairness: FairnessChecker, inside: BitSet, start: number) {
     this.#product = product;
-    this.#judge = judge;
+    this.#fairness = fairness;
     this.#inside = inside;
     this.#start = start;
   }
 
   find(): readonly Edge[] {
-    const { conditions } = this.#judge;
-    const owed = new Set([...conditions.keys()].filter((at) => conditions[at]?.strength === "weak"));
+    const { conditions } = this.#fairness;
+    const outstanding = new Set([...conditions.keys()].filter((at) => conditions[at]?.strength === "weak"));
     for (;;) {
       this.#edges.length = 0;
-      this.#owedSets = new Set(Array.from({ length: this.#product.setCount }, (_none, at) => at));
-      this.#owed = new Set(owed);
+      this.#outstandingSets = new Set(Array.from({ length: this.#product.setCount }, (_none, at) => at));
+      this.#outstanding = new Set(outstanding);
       this.#taken.clear();
       this.#enabled.clear();
-      this.#here = [...conditions.keys()];
-      this.#settleNode(this.#start);
+      this.#current = [...conditions.keys()];
+      this.#visitNode(this.#start);
       let at = this.#start;
-      while (this.#owedSets.size > 0 || this.#owed.size > 0) at = this.#nearest(at);
+      while (this.#outstandingSets.size > 0 || this.#outstanding.size > 0) at = this.#nearest(at);
       if (at !== this.#start || this.#edges.length === 0) this.#append([at], (edge) => edge.to === this.#start);
       const missing = [...this.#enabled].filter(
         (one) => conditions[one]?.strength === "strong" && !this.#taken.has(one),
       );
       if (missing.length === 0) return this.#edges;
-      for (const condition of missing) owed.add(condition);
+      for (const condition of missing) outstanding.add(condition);
     }
   }
 
   /** Extends the loop to the nearest edge or node that satisfies an outstanding obligation. */
   #nearest(from: number): number {
-    const owed = [...this.#owed].map((at) => this.#here[at] as number);
-    if (!this.#product.graph.orbits) return this.#append([from], (edge) => this.#owes(edge, owed, owed));
-    const nodes = nodesOf(this.#product);
+    const outstanding = [...this.#outstanding].map((at) => this.#current[at] as number);
+    if (!this.#product.graph.orbits)
+      return this.#append([from], (edge) => this.#satisfiesObligation(edge, outstanding, outstanding));
+    const nodes = nodeCountOf(this.#product);
     const carried = (node: number) => (node < nodes ? [] : [Math.floor(node / nodes) - 1]);
-    return this.#append([from, ...owed.map((at) => from + nodes * (at + 1))], (edge) =>
-      this.#owes(this.#plain(edge), carried(edge.from), carried(edge.to)),
+    return this.#append([from, ...outstanding.map((at) => from + nodes * (at + 1))], (edge) =>
+      this.#satisfiesObligation(this.#untracked(edge), carried(edge.from), carried(edge.to)),
     );
   }
 
   /** Strips the tracked condition from both ends of an edge. */
-  #plain(edge: Edge): Edge {
-    const nodes = nodesOf(this.#product);
+  #untracked(edge: Edge): Edge {
+    const nodes = nodeCountOf(this.#product);
     return { ...edge, from: edge.from % nodes, to: edge.to % nodes };
   }
 
   #append(starts: readonly number[], isGoal: (edge: Edge) => boolean): number {
-    const nodes = nodesOf(this.#product);
+    const nodes = nodeCountOf(this.#product);
     const arrivals = new Map<number, Edge | undefined>(starts.map((start) => [start, undefined]));
     const goal = explore(this.#product, starts, (edge) => {
       if (!this.#inside.has(edge.to % nodes)) return "known";
@@ -188,8 +193,8 @@ class Loop {
     });
     if (!goal) throw new Error("every obligation must be satisfiable within the component");
     const path: Edge[] = [];
-    for (let edge: Edge | undefined = goal; edge; edge = arrivals.get(edge.from)) path.push(this.#plain(edge));
-    for (const edge of path.reverse()) this.#settle(edge);
+    for (let edge: Edge | undefined = goal; edge; edge = arrivals.get(edge.from)) path.push(this.#untracked(edge));
+    for (const edge of path.reverse()) this.#addEdge(edge);
     return goal.to % nodes;
   }
 
@@ -197,34 +202,34 @@ class Loop {
    * Whether an edge satisfies an outstanding obligation. `before` and `after` are the outstanding conditions, by their
    * indices at the edge's source and target.
    */
-  #owes(edge: Edge, before: readonly number[], after: readonly number[]): boolean {
-    if (edge.sets.some((set) => this.#owedSets.has(set))) return true;
+  #satisfiesObligation(edge: Edge, before: readonly number[], after: readonly number[]): boolean {
+    if (edge.sets.some((set) => this.#outstandingSets.has(set))) return true;
     if (this.#fairOf(edge).some((at) => before.includes(at))) return true;
-    const { conditions } = this.#judge;
+    const { conditions } = this.#fairness;
     const weak = after.filter((at) => conditions[at]?.strength === "weak");
     if (weak.length === 0) return false;
-    this.#judge.look(Math.floor(edge.to / this.#product.width));
-    return weak.some((at) => !this.#judge.isEnabled(at));
+    this.#fairness.loadState(Math.floor(edge.to / this.#product.width));
+    return weak.some((at) => !this.#fairness.isEnabled(at));
   }
 
-  #settle(edge: Edge): void {
+  #addEdge(edge: Edge): void {
     this.#edges.push(edge);
-    for (const set of edge.sets) this.#owedSets.delete(set);
-    for (const here of this.#fairOf(edge)) {
-      const at = this.#here.indexOf(here);
-      this.#owed.delete(at);
+    for (const set of edge.sets) this.#outstandingSets.delete(set);
+    for (const current of this.#fairOf(edge)) {
+      const at = this.#current.indexOf(current);
+      this.#outstanding.delete(at);
       this.#taken.add(at);
     }
     const images = edge.step < 0 ? undefined : this.#product.graph.conditionsAfter(edge.step);
-    if (images) this.#here = this.#here.map((at) => images[at] ?? at);
-    this.#settleNode(edge.to);
+    if (images) this.#current = this.#current.map((at) => images[at] ?? at);
+    this.#visitNode(edge.to);
   }
 
-  #settleNode(node: number): void {
-    this.#judge.look(Math.floor(node / this.#product.width));
-    for (const [at, here] of this.#here.entries()) {
-      if (this.#judge.isEnabled(here)) this.#enabled.add(at);
-      else if (this.#judge.conditions[at]?.strength === "weak") this.#owed.delete(at);
+  #visitNode(node: number): void {
+    this.#fairness.loadState(Math.floor(node / this.#product.width));
+    for (const [at, current] of this.#current.entries()) {
+      if (this.#fairness.isEnabled(current)) this.#enabled.add(at);
+      else if (this.#fairness.conditions[at]?.strength === "weak") this.#outstanding.delete(at);
     }
   }
 
@@ -236,7 +241,7 @@ class Loop {
     const { graph, width, eventsOf } = this.#product;
     const state = Math.floor(from / width);
     const events = step < 0 ? 0 : (eventsOf[graph.label(step)] as number);
-    const again = this.#judge.again(graph.valuation[state] as number, events);
+    const again = this.#fairness.again(graph.valuation[state] as number, events);
     if (step < 0 || !graph.changes(state, step)) return again;
     return [...(graph.labels[graph.label(step)]?.fair ?? []), ...again];
   }

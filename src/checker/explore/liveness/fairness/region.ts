@@ -5,13 +5,13 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import { Bits } from "../graph/bits.ts";
+import { BitSet } from "../graph/bits.ts";
 import type { Pause } from "../graph/pause.ts";
-import { Components, type Walk } from "./components.ts";
-import { type Acceptance, type FairCondition, Judge } from "./fair.ts";
+import { ComponentFinder, type Traversal } from "./components.ts";
+import { type Acceptance, type FairCondition, FairnessChecker } from "./fair.ts";
 
 export interface Region {
-  readonly good: Bits;
+  readonly good: BitSet;
   /** The accepted components with more than one node. Any other node in `good` is a component on its own. */
   readonly groups: readonly Uint32Array[];
   readonly isEmpty: boolean;
@@ -19,7 +19,7 @@ export interface Region {
   readonly heldUp: readonly number[];
 }
 
-const slice = 1 << 18;
+const sliceSize = 1 << 18;
 
 /** Whether steps that a bound cut off count as enabled ("strictly") or not ("loosely"). */
 export type Strictness = "strictly" | "loosely";
@@ -31,7 +31,7 @@ export async function findRegion(
   stop: Pause,
   strictness: Strictness = "strictly",
 ): Promise<Region | undefined> {
-  const finder = new Finder(product, conditions, stop, strictness);
+  const finder = new RegionFinder(product, conditions, stop, strictness);
   return (await finder.run()) ? finder.region : undefined;
 }
 
@@ -40,33 +40,33 @@ export async function findRegion(
  * reachable. Returns undefined if stopped.
  */
 export async function isEmptyWithin(
-  states: Bits,
+  states: BitSet,
   product: Product,
   conditions: readonly FairCondition[],
   stop: Pause,
 ): Promise<boolean | undefined> {
-  const finder = new Finder(product, conditions, stop, "loosely");
+  const finder = new RegionFinder(product, conditions, stop, "loosely");
   return (await finder.runWithin(states)) ? finder.region.isEmpty : undefined;
 }
 
-interface WayOut {
+interface Exit {
   readonly to: number;
   readonly stays: boolean;
 }
 
-class Finder {
+class RegionFinder {
   readonly #product: Product;
-  readonly #judge: Judge;
+  readonly #fairness: FairnessChecker;
   readonly #stop: Pause;
-  readonly #entered: Bits;
-  readonly #good: Bits;
-  readonly #inside: Bits;
+  readonly #reached: BitSet;
+  readonly #good: BitSet;
+  readonly #inside: BitSet;
   readonly #groups: Uint32Array[] = [];
   readonly #heldUp = new Set<number>();
   /** For each label, 1 if its steps belong to some fairness condition. */
   readonly #isFair: Uint8Array;
-  readonly #resting: (boolean | undefined)[] = [];
-  readonly #leaving: (readonly WayOut[] | undefined)[] = [];
+  readonly #stutterCache: (boolean | undefined)[] = [];
+  readonly #exitCache: (readonly Exit[] | undefined)[] = [];
   #isEmpty = true;
   /** The remainders of components from which nodes were removed, still to be examined. */
   readonly #waiting: { readonly members: Uint32Array; readonly heldUp: readonly number[] | undefined }[] = [];
@@ -77,12 +77,12 @@ class Finder {
   constructor(product: Product, conditions: readonly FairCondition[], stop: Pause, strictness: Strictness) {
     const nodes = (product.graph.size + 1) * product.width;
     this.#product = product;
-    this.#judge = new Judge(product, conditions);
+    this.#fairness = new FairnessChecker(product, conditions);
     this.#stop = stop;
     this.#isLoose = strictness === "loosely";
-    this.#entered = new Bits(nodes);
-    this.#good = new Bits(nodes);
-    this.#inside = new Bits(nodes);
+    this.#reached = new BitSet(nodes);
+    this.#good = new BitSet(nodes);
+    this.#inside = new BitSet(nodes);
     this.#isFair = Uint8Array.from(product.graph.labels, ({ fair }) => (fair.length > 0 ? 1 : 0));
   }
 
@@ -98,31 +98,31 @@ class Finder {
   async run(): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     if (automaton.initial < 0) return true;
-    for (const state of graph.initial) this.#entered.add(state * width + automaton.initial);
+    for (const state of graph.initial) this.#reached.add(state * width + automaton.initial);
     // If the automaton accepts everything from the start, every graph state is reached.
-    if (automaton.initial === automaton.free)
-      for (let state = 1; state <= graph.size; state++) this.#entered.add(state * width + automaton.initial);
+    if (automaton.initial === automaton.acceptAllState)
+      for (let state = 1; state <= graph.size; state++) this.#reached.add(state * width + automaton.initial);
     for (const { states, accepts } of automaton.components) {
       const region = new Uint8Array(width);
       for (const state of states) region[state] = 1;
-      const isDone = accepts ? await this.#judgeEntered(region) : await this.#reach(region, states);
+      const isDone = accepts ? await this.#evaluateReached(region) : await this.#reach(region, states);
       if (!isDone) return false;
     }
     return true;
   }
 
   /** Examines all nodes over these states whose automaton component is accepting, as if they were reachable. */
-  async runWithin(within: Bits): Promise<boolean> {
+  async runWithin(within: BitSet): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     for (const { states, accepts } of automaton.components) {
       if (!accepts) continue;
       const region = new Uint8Array(width);
       for (const state of states) region[state] = 1;
-      const allowed = new Bits((graph.size + 1) * width);
+      const allowed = new BitSet((graph.size + 1) * width);
       within.each((state) => {
-        for (const own of states) allowed.add(state * width + own);
+        for (const automatonState of states) allowed.add(state * width + automatonState);
       });
-      if (!(await this.#judgeAll({ region, allowed }, allowed))) return false;
+      if (!(await this.#evaluateComponents({ region, allowed }, allowed))) return false;
     }
     return true;
   }
@@ -131,10 +131,10 @@ class Finder {
   async #reach(region: Uint8Array, states: readonly number[]): Promise<boolean> {
     const { graph, width, automaton } = this.#product;
     const [only] = states;
-    if (states.length === 1 && only === automaton.initial && automaton.waits) {
+    if (states.length === 1 && only === automaton.initial && automaton.initialLoops) {
       // The automaton can wait in its initial state, so every graph state is reached.
       for (let state = 1; state <= graph.size; state++) {
-        if (state % slice === 0 && (await this.#stop())) return false;
+        if (state % sliceSize === 0 && (await this.#stop())) return false;
         this.#leave(state, only);
       }
       return true;
@@ -144,8 +144,8 @@ class Finder {
     const behind: number[] = [];
     let swept = -1;
     for (let count = 1; ; count++) {
-      if (count % slice === 0 && (await this.#stop())) return false;
-      const node = behind.pop() ?? this.#entered.next(swept + 1);
+      if (count % sliceSize === 0 && (await this.#stop())) return false;
+      const node = behind.pop() ?? this.#reached.next(swept + 1);
       if (node < 0) return true;
       swept = Math.max(swept, node);
       if (region[node % width] === 1) this.#follow(Math.floor(node / width), node % width, swept, behind);
@@ -153,89 +153,89 @@ class Finder {
   }
 
   /** Marks the successors of a node. Those with the same automaton state may be skipped. */
-  #leave(state: number, own: number): void {
+  #leave(state: number, automatonState: number): void {
     const { product } = this;
     const { graph, eventCount, width } = product;
     if (eventCount === 1) {
       const end = graph.offsets[state + 1] as number;
-      for (const { to, stays } of this.#waysOut(own, graph.valuation[state] as number)) {
-        this.#entered.add(state * width + to);
+      for (const { to, stays } of this.#exitsOf(automatonState, graph.valuation[state] as number)) {
+        this.#reached.add(state * width + to);
         // A run that stutters here first reaches the same nodes.
         if (stays) continue;
         for (let step = graph.offsets[state] as number; step < end; step++) {
           const target = graph.target(step);
-          if (target !== 0) this.#entered.add(target * width + to);
+          if (target !== 0) this.#reached.add(target * width + to);
         }
       }
       return;
     }
-    this.#follow(state, own, 0, []);
+    this.#follow(state, automatonState, 0, []);
   }
 
   /**
    * Returns the other states that the automaton can move to, and for each whether it can stay there on the next step.
    */
-  #waysOut(own: number, valuation: number): readonly WayOut[] {
+  #exitsOf(automatonState: number, valuation: number): readonly Exit[] {
     const { product } = this;
-    const at = valuation * product.width + own;
-    let ways = this.#leaving[at];
-    if (!ways) {
-      const targets = new Set(product.moves(own, valuation, 0).map(({ target }) => target));
-      targets.delete(own);
-      ways = [...targets].map((to) => ({
+    const at = valuation * product.width + automatonState;
+    let exits = this.#exitCache[at];
+    if (!exits) {
+      const targets = new Set(product.moves(automatonState, valuation, 0).map(({ target }) => target));
+      targets.delete(automatonState);
+      exits = [...targets].map((to) => ({
         to,
         stays: product.moves(to, valuation, 0).some(({ target }) => target === to),
       }));
-      this.#leaving[at] = ways;
+      this.#exitCache[at] = exits;
     }
-    return ways;
+    return exits;
   }
 
   /** Marks the successors of a node. New nodes below `swept` are added to `behind`. */
-  #follow(state: number, own: number, swept: number, behind: number[]): void {
-    const [product, entered] = [this.#product, this.#entered];
+  #follow(state: number, automatonState: number, swept: number, behind: number[]): void {
+    const [product, reached] = [this.#product, this.#reached];
     const { graph, width, eventsOf, eventCount } = product;
     const valuation = graph.valuation[state] as number;
     const [first, end] = [graph.offsets[state] as number, graph.offsets[state + 1] as number];
-    const uneventful = product.moves(own, valuation, 0);
+    const uneventful = product.moves(automatonState, valuation, 0);
     // The last iteration is the stuttering step.
     for (let step = first; step <= end; step++) {
       const next = step === end ? state : graph.target(step);
       if (next === 0) continue;
       const events = step === end || eventCount === 1 ? 0 : (eventsOf[graph.label(step)] as number);
-      const moves = events === 0 ? uneventful : product.moves(own, valuation, events);
+      const moves = events === 0 ? uneventful : product.moves(automatonState, valuation, events);
       for (let move = 0; move < moves.length; move++) {
         const node = next * width + moves[move]!.target;
-        if (entered.enter(node) && node < swept) behind.push(node);
+        if (reached.addIfAbsent(node) && node < swept) behind.push(node);
       }
     }
   }
 
-  #judgeEntered(region: Uint8Array): Promise<boolean> {
-    return this.#judgeAll({ region, leave: (node) => this.#entered.add(node) }, this.#entered);
+  #evaluateReached(region: Uint8Array): Promise<boolean> {
+    return this.#evaluateComponents({ region, leave: (node) => this.#reached.add(node) }, this.#reached);
   }
 
   /** Finds and evaluates all components reachable from `starts`. Start nodes outside the region are ignored. */
-  async #judgeAll(where: Pick<Walk, "region" | "allowed" | "leave">, starts: Bits): Promise<boolean> {
+  async #evaluateComponents(where: Pick<Traversal, "region" | "allowed" | "leave">, starts: BitSet): Promise<boolean> {
     const { product } = this;
     const found = (members: Uint32Array) => this.#component(members);
-    const first = new Components({ product, ...where, found });
+    const first = new ComponentFinder({ product, ...where, found });
     // Most steps lead to higher numbers, so starting from the end keeps traversals short and reads memory sequentially.
     for (let node = starts.before(), count = 1; node >= 0; node = starts.before(node), count++) {
-      if (count % slice === 0 && (await this.#stop())) return false;
+      if (count % sliceSize === 0 && (await this.#stop())) return false;
       if (where.region[node % product.width] === 0) continue;
-      if (first.start(node) && !first.advance(slice) && !(await this.#walkOn(first))) return false;
+      if (first.start(node) && !first.advance(sliceSize) && !(await this.#finishTraversal(first))) return false;
     }
     if (this.#waiting.length === 0) return true;
     // After nodes have been removed from a component, decompose the remainder again.
-    const allowed = new Bits((product.graph.size + 1) * product.width);
-    const again = new Components({ product, region: where.region, allowed, found });
+    const allowed = new BitSet((product.graph.size + 1) * product.width);
+    const again = new ComponentFinder({ product, region: where.region, allowed, found });
     for (let next = this.#waiting.pop(); next; next = this.#waiting.pop()) {
       const { members } = next;
       this.#heldUpHere = next.heldUp;
       for (const node of members) allowed.add(node);
       for (const node of members)
-        if (again.start(node) && !again.advance(slice) && !(await this.#walkOn(again))) return false;
+        if (again.start(node) && !again.advance(sliceSize) && !(await this.#finishTraversal(again))) return false;
       again.forget(members);
       for (const node of members) allowed.remove(node);
     }
@@ -244,20 +244,20 @@ class Finder {
   }
 
   /** Finishes a long traversal, pausing between slices. Returns false if stopped. */
-  async #walkOn(components: Components): Promise<boolean> {
+  async #finishTraversal(components: ComponentFinder): Promise<boolean> {
     do if (await this.#stop()) return false;
-    while (!components.advance(slice));
+    while (!components.advance(sliceSize));
     return true;
   }
 
   #component(members: Uint32Array): void {
     if (members.length === 1) {
-      const standing = this.#standing(members[0] as number);
-      if (standing === "accepted") this.#accept(members, this.#heldUpHere);
-      if (standing !== "unknown") return;
+      const acceptance = this.#acceptance(members[0] as number);
+      if (acceptance === "accepted") this.#accept(members, this.#heldUpHere);
+      if (acceptance !== "unknown") return;
     }
     for (const node of members) this.#inside.add(node);
-    const { strictly, loosely = strictly, heldUp } = this.#judge.judge(members, this.#inside);
+    const { strictly, loosely = strictly, heldUp } = this.#fairness.evaluate(members, this.#inside);
     for (const node of members) this.#inside.remove(node);
     const before = this.#heldUpHere;
     const isStrict = !this.#isLoose && before === undefined;
@@ -265,9 +265,9 @@ class Finder {
     if (isStrict && loosely !== strictly) this.#settle(members, loosely, heldUp);
   }
 
-  #settle(members: Uint32Array, standing: Acceptance, heldUp: readonly number[] | undefined): void {
-    if (standing.kind === "smaller") this.#waiting.push({ members: standing.left, heldUp });
-    else if (standing.kind === "accepted") this.#accept(members, heldUp);
+  #settle(members: Uint32Array, acceptance: Acceptance, heldUp: readonly number[] | undefined): void {
+    if (acceptance.kind === "smaller") this.#waiting.push({ members: acceptance.left, heldUp });
+    else if (acceptance.kind === "accepted") this.#accept(members, heldUp);
   }
 
   /** Records a component in which a behaviour can stay forever, or could if not for the conditions in `heldUp`. */
@@ -285,15 +285,15 @@ class Finder {
    * The fast path for single-node components, which are the common case. The node can only stutter or take a self-loop,
    * and stuttering is fair if no fair step is enabled. Returns "unknown" if the full check is needed.
    */
-  #standing(node: number): "accepted" | "rejected" | "unknown" {
+  #acceptance(node: number): "accepted" | "rejected" | "unknown" {
     const { graph, width, eventCount, pairs } = this.#product;
     const { offsets, steps, shift } = graph;
     const state = Math.floor(node / width);
-    const own = node - state * width;
-    const rests = this.#rests(own, graph.valuation[state] as number);
-    if (!rests && eventCount === 1) return "rejected";
+    const automatonState = node - state * width;
+    const acceptsStuttering = this.#acceptsStuttering(automatonState, graph.valuation[state] as number);
+    if (!acceptsStuttering && eventCount === 1) return "rejected";
     if (pairs.length > 0) return "unknown";
-    if (graph.orbits && this.#turns(state)) return "unknown";
+    if (graph.orbits && this.#movesWithinOrbit(state)) return "unknown";
     let stepsToItself = false;
     let isCut = false;
     for (let step = offsets[state] as number; step < (offsets[state + 1] as number); step++) {
@@ -301,14 +301,14 @@ class Finder {
       if (target === state) stepsToItself = true;
       else if (this.#isFair[graph.label(step)] === 0) continue;
       else if (target === 0) isCut = true;
-      else if (rests) return "rejected";
+      else if (acceptsStuttering) return "rejected";
     }
-    if (rests) return isCut ? "unknown" : "accepted";
+    if (acceptsStuttering) return isCut ? "unknown" : "accepted";
     return stepsToItself ? "unknown" : "rejected";
   }
 
   /** Whether a step leads to a different state of the same orbit. */
-  #turns(state: number): boolean {
+  #movesWithinOrbit(state: number): boolean {
     const { graph } = this.#product;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++)
       if (graph.target(step) === state && graph.changes(state, step)) return true;
@@ -316,15 +316,16 @@ class Finder {
   }
 
   /** Whether the automaton accepts stuttering forever in such a node. */
-  #rests(own: number, valuation: number): boolean {
-    const at = valuation * this.#product.width + own;
-    let rests = this.#resting[at];
-    if (rests === undefined) {
-      const moves = this.#product.moves(own, valuation, 0).filter(({ target }) => target === own);
-      rests = moves.length > 0 && new Set(moves.flatMap(({ sets }) => sets)).size === this.#product.setCount;
-      this.#resting[at] = rests;
+  #acceptsStuttering(automatonState: number, valuation: number): boolean {
+    const at = valuation * this.#product.width + automatonState;
+    let acceptsStuttering = this.#stutterCache[at];
+    if (acceptsStuttering === undefined) {
+      const moves = this.#product.moves(automatonState, valuation, 0).filter(({ target }) => target === automatonState);
+      acceptsStuttering =
+        moves.length > 0 && new Set(moves.flatMap(({ sets }) => sets)).size === this.#product.setCount;
+      this.#stutterCache[at] = acceptsStuttering;
     }
-    return rests;
+    return acceptsStuttering;
   }
 
   get product(): Product {

@@ -8,7 +8,7 @@
  * behaviour can make it hold for every condition of that thread.
  */
 import type { Product } from "../automata/product.ts";
-import type { Bits } from "../graph/bits.ts";
+import type { BitSet } from "../graph/bits.ts";
 
 export class Threads {
   readonly #nodes: Uint32Array;
@@ -22,7 +22,7 @@ export class Threads {
    * `inside` must contain exactly `members`. Of the `count` conditions, those that the graph does not have are never
    * renamed.
    */
-  constructor(product: Product, members: Uint32Array, inside: Bits, count: number) {
+  constructor(product: Product, members: Uint32Array, inside: BitSet, count: number) {
     const { graph, width } = product;
     this.#nodes = members.toSorted();
     this.#count = count;
@@ -37,20 +37,24 @@ export class Threads {
       const to = this.#positionOf(node);
       const images = step === undefined ? undefined : graph.conditionsAfter(step);
       for (let at = 0; at < count; at++) {
-        const [name, place] = [names[from * count + at] as number, to * count + (images?.[at] ?? at)];
-        if (isReached[to] === 0) names[place] = name;
-        else if (names[place] !== name) this.#parents[this.#threadOf(name)] = this.#threadOf(names[place] as number);
+        const [name, slot] = [names[from * count + at] as number, to * count + (images?.[at] ?? at)];
+        if (isReached[to] === 0) names[slot] = name;
+        else if (names[slot] !== name) this.#parents[this.#threadOf(name)] = this.#threadOf(names[slot] as number);
       }
       if (isReached[to] === 0) waiting.push(to);
       isReached[to] = 1;
     };
     for (let from = waiting.pop(); from !== undefined; from = waiting.pop()) {
       const node = this.#nodes[from] as number;
-      const [state, own] = [Math.floor(node / width), node % width];
+      const [state, automatonState] = [Math.floor(node / width), node % width];
       const valuation = graph.valuation[state] as number;
-      for (const { target } of product.moves(own, valuation, 0)) follow(from, state * width + target);
+      for (const { target } of product.moves(automatonState, valuation, 0)) follow(from, state * width + target);
       for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++)
-        for (const { target } of product.moves(own, valuation, product.eventsOf[graph.label(step)] as number))
+        for (const { target } of product.moves(
+          automatonState,
+          valuation,
+          product.eventsOf[graph.label(step)] as number,
+        ))
           follow(from, graph.target(step) * width + target, step);
     }
     for (let at = 0; at < names.length; at++) names[at] = this.#threadOf(names[at] as number);

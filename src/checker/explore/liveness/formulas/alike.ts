@@ -4,10 +4,10 @@
  * the result is the same as without this reduction.
  */
 import { caseKey, type Disjunct } from "./cases.ts";
-import { conjunction, disjunction, type Literal, literal, type Normal, release, until } from "./formula.ts";
+import { conjunction, disjunction, type Literal, literal, type NormalFormula, release, until } from "./formula.ts";
 
 /** The permutations of atoms, events and fairness conditions that swapping two members induces. */
-export interface Exchange {
+export interface MemberSwap {
   readonly atoms: readonly number[];
   readonly events: readonly number[];
   readonly fairness: readonly number[];
@@ -20,7 +20,10 @@ export interface Representative {
 }
 
 /** Returns the first case of each symmetry class, in the original order. */
-export function representatives(cases: readonly Disjunct[], exchanges: readonly Exchange[]): readonly Representative[] {
+export function representatives(
+  cases: readonly Disjunct[],
+  exchanges: readonly MemberSwap[],
+): readonly Representative[] {
   const waiting = new Map(cases.map((item) => [caseKey(item), item]));
   const found: Representative[] = [];
   for (const example of cases) {
@@ -43,8 +46,8 @@ export function representatives(cases: readonly Disjunct[], exchanges: readonly 
   return found;
 }
 
-function exchanged({ rest, recurring, pairs }: Disjunct, exchange: Exchange): Disjunct {
-  const image = (formula: Normal) => renamed(formula, exchange);
+function exchanged({ rest, recurring, pairs }: Disjunct, exchange: MemberSwap): Disjunct {
+  const image = (formula: NormalFormula) => renamed(formula, exchange);
   return {
     rest: image(rest),
     recurring: recurring.map(image),
@@ -52,7 +55,7 @@ function exchanged({ rest, recurring, pairs }: Disjunct, exchange: Exchange): Di
   };
 }
 
-function renamed(formula: Normal, exchange: Exchange): Normal {
+function renamed(formula: NormalFormula, exchange: MemberSwap): NormalFormula {
   switch (formula.kind) {
     case "true":
     case "false":
@@ -70,6 +73,6 @@ function renamed(formula: Normal, exchange: Exchange): Normal {
   }
 }
 
-function renamedLiteral({ of, number, negated }: Literal, { atoms, events }: Exchange): Normal {
+function renamedLiteral({ of, number, negated }: Literal, { atoms, events }: MemberSwap): NormalFormula {
   return literal(of, (of === "state" ? atoms : events)[number] as number, negated);
 }

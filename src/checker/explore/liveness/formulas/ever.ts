@@ -5,7 +5,7 @@ import type { Formula } from "./formula.ts";
 
 /** Returns undefined if the formula contains a temporal operator. */
 export function isEverTrue(graph: StateGraph, formula: Formula): boolean | undefined {
-  if (!isOfNow(formula)) return undefined;
+  if (!isPropositional(formula)) return undefined;
   const none: ReadonlySet<number> = new Set();
   // Every state can stutter.
   if (graph.valuations.some((_row, valuation) => isTrue(graph, valuation, none, formula))) return true;
@@ -26,13 +26,13 @@ export function isEverTrue(graph: StateGraph, formula: Formula): boolean | undef
   return false;
 }
 
-function isOfNow(formula: Formula): boolean {
+function isPropositional(formula: Formula): boolean {
   switch (formula.kind) {
     case "not":
-      return isOfNow(formula.operand);
+      return isPropositional(formula.operand);
     case "and":
     case "or":
-      return formula.operands.every(isOfNow);
+      return formula.operands.every(isPropositional);
     default:
       return formula.kind === "constant" || formula.kind === "state" || formula.kind === "taken";
   }

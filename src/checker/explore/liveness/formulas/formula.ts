@@ -25,29 +25,34 @@ export interface Literal {
 }
 
 /** A formula in normal form. `key` identifies it uniquely. */
-export type Normal =
+export type NormalFormula =
   | { readonly kind: "true" | "false"; readonly key: string }
   | Literal
-  | { readonly kind: "and" | "or"; readonly operands: readonly Normal[]; readonly key: string }
-  | { readonly kind: "until" | "release"; readonly left: Normal; readonly right: Normal; readonly key: string };
+  | { readonly kind: "and" | "or"; readonly operands: readonly NormalFormula[]; readonly key: string }
+  | {
+      readonly kind: "until" | "release";
+      readonly left: NormalFormula;
+      readonly right: NormalFormula;
+      readonly key: string;
+    };
 
-export const yes: Normal = { kind: "true", key: "1" };
-export const no: Normal = { kind: "false", key: "0" };
+export const trueFormula: NormalFormula = { kind: "true", key: "1" };
+export const falseFormula: NormalFormula = { kind: "false", key: "0" };
 
 /** Returns the value of an atom or event if it is constant across the graph, otherwise undefined. */
-export type Known = (of: Literal["of"], number: number) => boolean | undefined;
+export type ConstantLookup = (of: Literal["of"], number: number) => boolean | undefined;
 
-const nothingKnown: Known = () => undefined;
+const noConstants: ConstantLookup = () => undefined;
 
-export function normalForm(formula: Formula, negated: boolean, known: Known = nothingKnown): Normal {
-  const simple = (of: Literal["of"], number: number): Normal => {
+export function normalForm(formula: Formula, negated: boolean, known: ConstantLookup = noConstants): NormalFormula {
+  const simple = (of: Literal["of"], number: number): NormalFormula => {
     const value = known(of, number);
     if (value === undefined) return literal(of, number, negated);
-    return value !== negated ? yes : no;
+    return value !== negated ? trueFormula : falseFormula;
   };
   switch (formula.kind) {
     case "constant":
-      return formula.value !== negated ? yes : no;
+      return formula.value !== negated ? trueFormula : falseFormula;
     case "state":
       return simple("state", formula.atom);
     case "taken":
@@ -57,7 +62,7 @@ export function normalForm(formula: Formula, negated: boolean, known: Known = no
     case "always":
     case "eventually": {
       const operand = normalForm(formula.operand, negated, known);
-      return (formula.kind === "always") !== negated ? release(no, operand) : until(yes, operand);
+      return (formula.kind === "always") !== negated ? release(falseFormula, operand) : until(trueFormula, operand);
     }
     case "and":
     case "or": {
@@ -72,23 +77,28 @@ export function normalForm(formula: Formula, negated: boolean, known: Known = no
 }
 
 /** Whether simplification alone, given the constant atoms and events, shows that the formula is valid. */
-export const isTrueByForm = (formula: Formula, known: Known): boolean =>
+export const isTriviallyTrue = (formula: Formula, known: ConstantLookup): boolean =>
   normalForm(formula, false, known).kind === "true";
 
 export function literal(of: Literal["of"], number: number, negated: boolean): Literal {
   return { kind: "literal", of, number, negated, key: `${negated ? "!" : ""}${of === "state" ? "p" : "t"}${number}` };
 }
 
-export function conjunction(operands: readonly Normal[]): Normal {
-  return joined("and", operands, yes, no);
+export function conjunction(operands: readonly NormalFormula[]): NormalFormula {
+  return joined("and", operands, trueFormula, falseFormula);
 }
 
-export function disjunction(operands: readonly Normal[]): Normal {
-  return joined("or", operands, no, yes);
+export function disjunction(operands: readonly NormalFormula[]): NormalFormula {
+  return joined("or", operands, falseFormula, trueFormula);
 }
 
-function joined(kind: "and" | "or", operands: readonly Normal[], neutral: Normal, absorbing: Normal): Normal {
-  const parts = new Map<string, Normal>();
+function joined(
+  kind: "and" | "or",
+  operands: readonly NormalFormula[],
+  neutral: NormalFormula,
+  absorbing: NormalFormula,
+): NormalFormula {
+  const parts = new Map<string, NormalFormula>();
   for (const item of operands.flatMap((operand) => (operand.kind === kind ? operand.operands : [operand]))) {
     if (item.kind === absorbing.kind) return absorbing;
     if (item.kind !== neutral.kind) parts.set(item.key, item);
@@ -104,7 +114,7 @@ function joined(kind: "and" | "or", operands: readonly Normal[], neutral: Normal
 }
 
 /** Whether the formula is suffix-invariant, that is, a Boolean combination of □◇ and ◇□ formulas. */
-export function isEternal(formula: Normal): boolean {
+export function isEternal(formula: NormalFormula): boolean {
   switch (formula.kind) {
     case "true":
     case "false":
@@ -121,52 +131,57 @@ export function isEternal(formula: Normal): boolean {
   }
 }
 
-function parted(formula: Normal, kind: "and" | "or"): { readonly eternal: Normal[]; readonly rest: Normal[] } {
+function splitEternal(
+  formula: NormalFormula,
+  kind: "and" | "or",
+): { readonly eternal: NormalFormula[]; readonly rest: NormalFormula[] } {
   const operands = formula.kind === kind ? formula.operands : [formula];
   return { eternal: operands.filter(isEternal), rest: operands.filter((operand) => !isEternal(operand)) };
 }
 
-export function until(left: Normal, right: Normal): Normal {
+export function until(left: NormalFormula, right: NormalFormula): NormalFormula {
   if (isEternal(right)) return right;
   if (left.kind === "false") return right;
-  if (left.kind !== "true" && isEternal(left)) return disjunction([right, conjunction([left, until(yes, right)])]);
+  if (left.kind !== "true" && isEternal(left))
+    return disjunction([right, conjunction([left, until(trueFormula, right)])]);
   for (const kind of ["and", "or"] as const) {
-    const { eternal, rest } = parted(right, kind);
+    const { eternal, rest } = splitEternal(right, kind);
     if (eternal.length === 0) continue;
     const join = kind === "and" ? conjunction : disjunction;
     return join([...eternal, until(left, join(rest))]);
   }
   if (left.kind === "true") {
-    const inner = insideOfAll(right, "and");
-    if (inner) return lasting(inner);
-    if (right.kind === "until") return until(yes, right.right);
+    const inner = commonOperand(right, "and");
+    if (inner) return eventuallyAlways(inner);
+    if (right.kind === "until") return until(trueFormula, right.right);
     // ◇(a R b) = ◇(a ∧ b) ∨ ◇□b.
     if (right.kind === "release")
-      return disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)]);
-    if (right.kind === "or" && !right.operands.every(isOfNow))
-      return disjunction(right.operands.map((operand) => until(yes, operand)));
+      return disjunction([until(trueFormula, conjunction([right.left, right.right])), eventuallyAlways(right.right)]);
+    if (right.kind === "or" && !right.operands.every(isPropositional))
+      return disjunction(right.operands.map((operand) => until(trueFormula, operand)));
   }
   return { kind: "until", left, right, key: `(${left.key}U${right.key})` };
 }
 
-export function release(left: Normal, right: Normal): Normal {
+export function release(left: NormalFormula, right: NormalFormula): NormalFormula {
   if (isEternal(right)) return right;
   if (left.kind === "true") return right;
-  if (left.kind !== "false" && isEternal(left)) return conjunction([disjunction([left, release(no, right)]), right]);
+  if (left.kind !== "false" && isEternal(left))
+    return conjunction([disjunction([left, release(falseFormula, right)]), right]);
   for (const kind of ["and", "or"] as const) {
-    const { eternal, rest } = parted(right, kind);
+    const { eternal, rest } = splitEternal(right, kind);
     if (eternal.length === 0) continue;
     const join = kind === "and" ? conjunction : disjunction;
     return join([...eternal, release(left, join(rest))]);
   }
   if (left.kind === "false") {
-    const inner = insideOfAll(right, "or");
-    if (inner) return again(inner);
-    if (right.kind === "release") return release(no, right.right);
+    const inner = commonOperand(right, "or");
+    if (inner) return infinitelyOften(inner);
+    if (right.kind === "release") return release(falseFormula, right.right);
     if (right.kind === "until")
-      return conjunction([release(no, disjunction([right.left, right.right])), again(right.right)]);
-    if (right.kind === "and" && !right.operands.every(isOfNow))
-      return conjunction(right.operands.map((operand) => release(no, operand)));
+      return conjunction([release(falseFormula, disjunction([right.left, right.right])), infinitelyOften(right.right)]);
+    if (right.kind === "and" && !right.operands.every(isPropositional))
+      return conjunction(right.operands.map((operand) => release(falseFormula, operand)));
   }
   return { kind: "release", left, right, key: `(${left.key}R${right.key})` };
 }
@@ -175,9 +190,9 @@ export function release(left: Normal, right: Normal): Normal {
  * For "or", matches ◇φ ∨ ◇ψ and returns φ ∨ ψ. For "and", matches □φ ∧ □ψ and returns φ ∧ ψ. Otherwise returns
  * undefined.
  */
-function insideOfAll(formula: Normal, kind: "and" | "or"): Normal | undefined {
-  const inner: Normal[] = [];
-  const [wanted, neutral] = kind === "or" ? (["until", yes] as const) : (["release", no] as const);
+function commonOperand(formula: NormalFormula, kind: "and" | "or"): NormalFormula | undefined {
+  const inner: NormalFormula[] = [];
+  const [wanted, neutral] = kind === "or" ? (["until", trueFormula] as const) : (["release", falseFormula] as const);
   for (const operand of formula.kind === kind ? formula.operands : [formula]) {
     if (operand.kind !== wanted || operand.left.kind !== neutral.kind) return undefined;
     inner.push(operand.right);
@@ -186,57 +201,67 @@ function insideOfAll(formula: Normal, kind: "and" | "or"): Normal | undefined {
 }
 
 /** The maximum number of distinct nested eternal subformulas to hoist. Each can double the size of the formula. */
-const mostTakenOut = 4;
+const maxHoisted = 4;
 
 /** Builds □◇φ in simplified form. */
-function again(operand: Normal): Normal {
-  const late = atLast(operand);
+function infinitelyOften(operand: NormalFormula): NormalFormula {
+  const late = inTheLimit(operand);
   if (isEternal(late)) return late;
-  if (late.kind === "until") return again(late.right);
-  if (late.kind === "release") return disjunction([again(conjunction([late.left, late.right])), lasting(late.right)]);
-  if (late.kind === "or" && !isOfNow(late)) {
-    const ofNow = disjunction(late.operands.filter(isOfNow));
-    return disjunction([again(ofNow), ...late.operands.filter((item) => !isOfNow(item)).map(again)]);
+  if (late.kind === "until") return infinitelyOften(late.right);
+  if (late.kind === "release")
+    return disjunction([infinitelyOften(conjunction([late.left, late.right])), eventuallyAlways(late.right)]);
+  if (late.kind === "or" && !isPropositional(late)) {
+    const propositional = disjunction(late.operands.filter(isPropositional));
+    return disjunction([
+      infinitelyOften(propositional),
+      ...late.operands.filter((item) => !isPropositional(item)).map(infinitelyOften),
+    ]);
   }
-  const out = takenOut(late, again);
+  const out = hoistEternal(late, infinitelyOften);
   if (out) return out;
-  const right: Normal = { kind: "until", left: yes, right: late, key: `(1U${late.key})` };
-  return { kind: "release", left: no, right, key: `(0R${right.key})` };
+  const right: NormalFormula = { kind: "until", left: trueFormula, right: late, key: `(1U${late.key})` };
+  return { kind: "release", left: falseFormula, right, key: `(0R${right.key})` };
 }
 
 /** Builds ◇□φ in simplified form. */
-function lasting(operand: Normal): Normal {
-  const late = atLast(operand);
+function eventuallyAlways(operand: NormalFormula): NormalFormula {
+  const late = inTheLimit(operand);
   if (isEternal(late)) return late;
-  if (late.kind === "release") return lasting(late.right);
-  if (late.kind === "until") return conjunction([lasting(disjunction([late.left, late.right])), again(late.right)]);
-  if (late.kind === "and" && !isOfNow(late)) {
-    const ofNow = conjunction(late.operands.filter(isOfNow));
-    return conjunction([lasting(ofNow), ...late.operands.filter((item) => !isOfNow(item)).map(lasting)]);
+  if (late.kind === "release") return eventuallyAlways(late.right);
+  if (late.kind === "until")
+    return conjunction([eventuallyAlways(disjunction([late.left, late.right])), infinitelyOften(late.right)]);
+  if (late.kind === "and" && !isPropositional(late)) {
+    const propositional = conjunction(late.operands.filter(isPropositional));
+    return conjunction([
+      eventuallyAlways(propositional),
+      ...late.operands.filter((item) => !isPropositional(item)).map(eventuallyAlways),
+    ]);
   }
-  const out = takenOut(late, lasting);
+  const out = hoistEternal(late, eventuallyAlways);
   if (out) return out;
-  const right: Normal = { kind: "release", left: no, right: late, key: `(0R${late.key})` };
-  return { kind: "until", left: yes, right, key: `(1U${right.key})` };
+  const right: NormalFormula = { kind: "release", left: falseFormula, right: late, key: `(0R${late.key})` };
+  return { kind: "until", left: trueFormula, right, key: `(1U${right.key})` };
 }
 
 /**
  * Returns a formula that is equivalent from some point on. Eventually ◇φ has the same value as □◇φ, and □φ the same
  * value as ◇□φ.
  */
-function atLast(formula: Normal): Normal {
-  if (isOfNow(formula) || isEternal(formula)) return formula;
+function inTheLimit(formula: NormalFormula): NormalFormula {
+  if (isPropositional(formula) || isEternal(formula)) return formula;
   switch (formula.kind) {
     case "and":
-      return conjunction(formula.operands.map(atLast));
+      return conjunction(formula.operands.map(inTheLimit));
     case "or":
-      return disjunction(formula.operands.map(atLast));
+      return disjunction(formula.operands.map(inTheLimit));
     case "until":
-      return formula.left.kind === "true" ? again(formula.right) : until(atLast(formula.left), atLast(formula.right));
+      return formula.left.kind === "true"
+        ? infinitelyOften(formula.right)
+        : until(inTheLimit(formula.left), inTheLimit(formula.right));
     case "release":
       return formula.left.kind === "false"
-        ? lasting(formula.right)
-        : release(atLast(formula.left), atLast(formula.right));
+        ? eventuallyAlways(formula.right)
+        : release(inTheLimit(formula.left), inTheLimit(formula.right));
     default:
       return formula;
   }
@@ -246,22 +271,25 @@ function atLast(formula: Normal): Normal {
  * Hoists a nested eternal subformula e by a case split: f(e) = (e ∧ f(true)) ∨ f(false). This is valid because all
  * operators are monotone.
  */
-function takenOut(formula: Normal, whole: (rest: Normal) => Normal): Normal | undefined {
-  const eternal = new Map<string, Normal>();
-  const visit = (part: Normal): void => {
+function hoistEternal(
+  formula: NormalFormula,
+  whole: (rest: NormalFormula) => NormalFormula,
+): NormalFormula | undefined {
+  const eternal = new Map<string, NormalFormula>();
+  const visit = (part: NormalFormula): void => {
     if (isEternal(part)) eternal.set(part.key, part);
     else if (part.kind === "and" || part.kind === "or") part.operands.forEach(visit);
     else if (part.kind === "until" || part.kind === "release") [part.left, part.right].forEach(visit);
   };
   visit(formula);
-  for (const constant of [yes, no]) eternal.delete(constant.key);
+  for (const constant of [trueFormula, falseFormula]) eternal.delete(constant.key);
   const [first] = eternal.values();
-  if (!first || eternal.size > mostTakenOut) return undefined;
-  const given = (value: Normal) => whole(replaced(formula, first.key, value));
-  return disjunction([conjunction([first, given(yes)]), given(no)]);
+  if (!first || eternal.size > maxHoisted) return undefined;
+  const given = (value: NormalFormula) => whole(replaced(formula, first.key, value));
+  return disjunction([conjunction([first, given(trueFormula)]), given(falseFormula)]);
 }
 
-function replaced(formula: Normal, key: string, value: Normal): Normal {
+function replaced(formula: NormalFormula, key: string, value: NormalFormula): NormalFormula {
   if (formula.key === key) return value;
   switch (formula.kind) {
     case "and":
@@ -278,7 +306,7 @@ function replaced(formula: Normal, key: string, value: Normal): Normal {
 }
 
 /** Whether the formula has no temporal operator, so that it refers only to a state and the step from it. */
-export function isOfNow(formula: Normal): boolean {
+export function isPropositional(formula: NormalFormula): boolean {
   switch (formula.kind) {
     case "true":
     case "false":
@@ -286,21 +314,21 @@ export function isOfNow(formula: Normal): boolean {
       return true;
     case "and":
     case "or":
-      return formula.operands.every(isOfNow);
+      return formula.operands.every(isPropositional);
     default:
       return false;
   }
 }
 
 /** Evaluates a propositional formula. */
-export function holdsNow(formula: Normal, truth: (literal: Literal) => boolean): boolean {
+export function evaluatePropositional(formula: NormalFormula, truth: (literal: Literal) => boolean): boolean {
   switch (formula.kind) {
     case "literal":
       return truth(formula) !== formula.negated;
     case "and":
-      return formula.operands.every((operand) => holdsNow(operand, truth));
+      return formula.operands.every((operand) => evaluatePropositional(operand, truth));
     case "or":
-      return formula.operands.some((operand) => holdsNow(operand, truth));
+      return formula.operands.some((operand) => evaluatePropositional(operand, truth));
     default:
       return formula.kind === "true";
   }

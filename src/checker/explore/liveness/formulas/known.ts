@@ -1,17 +1,17 @@
 /** Finds the atoms and events that are constant across a graph, so that formulas can be simplified. */
 
 import type { StateGraph } from "../graph/graph.ts";
-import type { Known } from "./formula.ts";
+import type { ConstantLookup } from "./formula.ts";
 
-const remembered = new WeakMap<StateGraph, Known>();
+const cache = new WeakMap<StateGraph, ConstantLookup>();
 
-export function knownIn(graph: StateGraph): Known {
-  const known = remembered.get(graph) ?? lookedUp(graph);
-  remembered.set(graph, known);
+export function constantsIn(graph: StateGraph): ConstantLookup {
+  const known = cache.get(graph) ?? findConstants(graph);
+  cache.set(graph, known);
   return known;
 }
 
-function lookedUp({ valuations, labels }: StateGraph): Known {
+function findConstants({ valuations, labels }: StateGraph): ConstantLookup {
   const [first = new Uint32Array()] = valuations;
   const everywhere = first.slice();
   const somewhere = first.slice();

@@ -16,7 +16,7 @@ export type ReachFormula =
   | { readonly kind: "and" | "or"; readonly operands: readonly ReachFormula[] }
   | { readonly kind: "until"; readonly left: ReachFormula; readonly right: ReachFormula };
 
-export class Reach {
+export class Reachability {
   /** The graph, extended with the two atoms of each goal. */
   readonly graph: StateGraph;
   readonly #atomCount: number;
@@ -36,10 +36,10 @@ export class Reach {
       return wide;
     });
     let extended = new StateGraph(graph, { valuation: graph.valuation, valuations: widened });
-    const arrivals = new Arrivals(graph);
+    const reverse = new ReverseGraph(graph);
     for (const [goal, formula] of goals.entries()) {
-      const can = arrivals.before(goodStates(extended, this.formula(formula, false)), false);
-      const might = arrivals.before(goodStates(extended, this.formula(formula, true)), true);
+      const can = reverse.before(goodStates(extended, this.formula(formula, false)), false);
+      const might = reverse.before(goodStates(extended, this.formula(formula, true)), true);
       const [first, second] = this.#atomsOf(goal);
       extended = withAtom(withAtom(extended, first, can), second, might);
     }
@@ -59,20 +59,24 @@ export class Reach {
    * Translates a formula for `graph`. Unknown answers are resolved in the formula's favour if `optimistic` is set, and
    * against it otherwise.
    */
-  formula(formula: ReachFormula, doubt: boolean): Formula {
+  formula(formula: ReachFormula, optimistic: boolean): Formula {
     switch (formula.kind) {
       case "canReach":
-        return { kind: "state", atom: this.#atomsOf(formula.goal)[doubt ? 1 : 0] };
+        return { kind: "state", atom: this.#atomsOf(formula.goal)[optimistic ? 1 : 0] };
       case "not":
-        return { kind: "not", operand: this.formula(formula.operand, !doubt) };
+        return { kind: "not", operand: this.formula(formula.operand, !optimistic) };
       case "always":
       case "eventually":
-        return { kind: formula.kind, operand: this.formula(formula.operand, doubt) };
+        return { kind: formula.kind, operand: this.formula(formula.operand, optimistic) };
       case "and":
       case "or":
-        return { kind: formula.kind, operands: formula.operands.map((operand) => this.formula(operand, doubt)) };
+        return { kind: formula.kind, operands: formula.operands.map((operand) => this.formula(operand, optimistic)) };
       case "until":
-        return { kind: "until", left: this.formula(formula.left, doubt), right: this.formula(formula.right, doubt) };
+        return {
+          kind: "until",
+          left: this.formula(formula.left, optimistic),
+          right: this.formula(formula.right, optimistic),
+        };
       default:
         return formula;
     }
@@ -101,7 +105,7 @@ function goodStates(graph: StateGraph, formula: Formula): Uint8Array {
 }
 
 /** The reverse graph, in compressed sparse row form. */
-class Arrivals {
+class ReverseGraph {
   readonly #graph: StateGraph;
   readonly #starts: Uint32Array;
   readonly #sources: Uint32Array;

@@ -7,7 +7,7 @@
  *     | permutation: one word per member | image of refinement 0 | image of refinement 1 | ...
  */
 import { assert } from "../../../../base/source/index.ts";
-import { NumberedRows } from "../../search/numbered-rows.ts";
+import { RowInterner } from "../../search/numbered-rows.ts";
 
 /** Maps each member's number to the number of its image. */
 export type Permutation = Uint32Array;
@@ -28,14 +28,14 @@ export interface AnnotationShape {
 
 export class Annotations {
   readonly shape: AnnotationShape;
-  readonly rows: NumberedRows;
+  readonly rows: RowInterner;
   readonly #members: number;
   readonly #conditions = new Map<number, readonly number[]>();
   readonly #renames: boolean[] = [];
 
   constructor(shape: AnnotationShape) {
     this.shape = shape;
-    this.rows = new NumberedRows(shape.width);
+    this.rows = new RowInterner(shape.width);
     this.#members = shape.members;
   }
 
@@ -64,7 +64,7 @@ export class Annotations {
   conditions(annotation: number): readonly number[] {
     let images = this.#conditions.get(annotation);
     if (!images) {
-      if (this.#conditions.size >= mostRemembered) this.#conditions.clear();
+      if (this.#conditions.size >= maxCached) this.#conditions.clear();
       images = this.#conditionsUnder(this.renaming(annotation));
       this.#conditions.set(annotation, images);
     }
@@ -87,4 +87,4 @@ export class Annotations {
   }
 }
 
-const mostRemembered = 2 ** 18;
+const maxCached = 2 ** 18;

@@ -1,5 +1,5 @@
 /** A fixed-size bitset. */
-export class Bits {
+export class BitSet {
   readonly #words: Uint32Array;
 
   /** Creates an empty set for `from` numbers, or wraps existing words. */
@@ -21,7 +21,7 @@ export class Bits {
   }
 
   /** Adds a number and returns whether it was absent. */
-  enter(number: number): boolean {
+  addIfAbsent(number: number): boolean {
     const at = number >>> 5;
     const before = this.#words[at] as number;
     const bit = 1 << (number & 31);

@@ -8,7 +8,7 @@ import { GraphDraft, type GraphSize, outside, type StateGraph, type StepLabel } 
 import type { Pause } from "./pause.ts";
 
 /** A transition system whose steps carry label numbers. */
-export interface Labelled<State> {
+export interface LabelledSystem<State> {
   initial(): readonly State[];
   expand(state: State): {
     readonly steps: readonly { readonly target: State; readonly label: number }[];
@@ -36,7 +36,7 @@ export interface BuiltGraph<State> {
 
 /** Builds the graph. Returns undefined if stopped. */
 export async function buildGraph<State>(
-  source: Labelled<State>,
+  source: LabelledSystem<State>,
   size: GraphSize,
   labels: readonly StepLabel[],
   atomCount: number,

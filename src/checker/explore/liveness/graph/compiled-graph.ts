@@ -2,19 +2,19 @@
  * Builds the state graph of a compiled model. States are expanded in number order, in chunks, on this thread or by
  * workers, and the results are merged in the same order. Full states are kept only until they have been expanded.
  */
-import { type Crowded, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
+import { type CapacityOverflow, type GraphAssembly, pageBytes } from "../../../engine/index.ts";
 import type { StartWorkerFor } from "../../search/worker.ts";
 import { WorkerPool } from "../../search/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
 import type { BuiltGraph } from "./build.ts";
-import type { Expanded, GraphTask } from "./expander.ts";
+import type { ExpandedChunk, GraphTask } from "./expander.ts";
 import { GraphDraft, type GraphSize, type StepLabel } from "./graph.ts";
-import { GraphInstance, type GraphPiece, Larger } from "./graph-instance.ts";
+import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
 import type { Pause } from "./pause.ts";
 
 export interface GraphEngine<State> {
   readonly assembly: GraphAssembly;
-  encode(state: State): Uint32Array | Crowded;
+  encode(state: State): Uint32Array | CapacityOverflow;
   /** The table that interns annotations, if the assembly produces any. */
   readonly annotations?: Annotations;
   /** Parallelism: `workers` workers run the module from `assemble` once `from` states have been expanded. */
@@ -28,7 +28,7 @@ export interface GraphEngine<State> {
 
 export type CompiledGraph<State> =
   | ({ readonly kind: "graph" } & BuiltGraph<State>)
-  | Crowded
+  | CapacityOverflow
   | { readonly kind: "stopped" }
   /** The model has more states than the given size. */
   | { readonly kind: "larger" }
@@ -37,11 +37,11 @@ export type CompiledGraph<State> =
 
 const chunksBetweenPauses = 8;
 /** The number of chunks queued per worker, so that no worker waits for input. */
-const chunksOfWorker = 4;
+const chunksPerWorker = 4;
 /** The minimum number of states to send to a worker. Fewer are faster to expand than to send. */
-const leastShared = 64;
+const minStatesToDispatch = 64;
 
-export async function writeCompiledGraph<State>(
+export async function buildCompiledGraph<State>(
   engine: GraphEngine<State>,
   initial: readonly State[],
   size: GraphSize,
@@ -50,25 +50,25 @@ export async function writeCompiledGraph<State>(
   atomCount: number,
   stop: Pause,
 ): Promise<CompiledGraph<State>> {
-  const writing = new Writing(engine, new GraphDraft(size, labels, atomCount, engine.annotations), seed);
+  const builder = new GraphBuilder(engine, new GraphDraft(size, labels, atomCount, engine.annotations), seed);
   try {
-    return await writing.run(initial, stop);
+    return await builder.run(initial, stop);
   } catch (error) {
-    if (error instanceof Larger) return { kind: "larger" };
+    if (error instanceof TooManyStates) return { kind: "larger" };
     throw error;
   } finally {
-    await writing.pool?.terminate();
+    await builder.pool?.terminate();
   }
 }
 
-class Writing<State> {
-  pool: WorkerPool<Uint32Array, Expanded | undefined> | undefined;
+class GraphBuilder<State> {
+  pool: WorkerPool<Uint32Array, ExpandedChunk | undefined> | undefined;
   readonly #engine: GraphEngine<State>;
   readonly #draft: GraphDraft;
   readonly #seed: number;
   readonly #instance: GraphInstance;
   /** Numbered states that are not yet expanded, in order: first the chunks sent to workers, then the local queue. */
-  readonly #shared: { readonly chunk: Uint32Array; readonly expanded: Promise<Expanded | undefined> }[] = [];
+  readonly #dispatched: { readonly chunk: Uint32Array; readonly expanded: Promise<ExpandedChunk | undefined> }[] = [];
   readonly #queue: Uint32Array[] = [];
   #queuedWords = 0;
   /** The number of atom words written so far. */
@@ -95,12 +95,12 @@ class Writing<State> {
       const number = instance.enter(instance.representative(words))[0] as number;
       if (number > this.#draft.initial.length) this.#draft.initial.push(number);
     }
-    for (let count = 1; this.#queuedWords + this.#shared.length > 0; count++) {
-      this.#shareOut();
-      const shared = this.#shared.shift();
-      const expanded = shared && (await shared.expanded);
-      if (expanded) this.#adopt(expanded);
-      else instance.expand(shared?.chunk ?? this.#nextChunk());
+    for (let count = 1; this.#queuedWords + this.#dispatched.length > 0; count++) {
+      this.#dispatch();
+      const dispatched = this.#dispatched.shift();
+      const expanded = dispatched && (await dispatched.expanded);
+      if (expanded) this.#mergeWorkerOutput(expanded);
+      else instance.expand(dispatched?.chunk ?? this.#nextChunk());
       if (instance.crowded !== undefined) return { kind: "crowded", crowded: instance.crowded };
       if (instance.namesMatter) return { kind: "names matter" };
       if (instance.hasFailed) break;
@@ -113,24 +113,24 @@ class Writing<State> {
     return { kind: "graph", graph: this.#draft.finish(), numberOf, failed: instance.hasFailed };
   }
 
-  #shareOut(): void {
+  #dispatch(): void {
     const { help, assembly } = this.#engine;
     if (!help || this.#draft.size < help.from) return;
     while (
-      this.#shared.length < chunksOfWorker * help.workers &&
-      this.#queuedWords >= leastShared * assembly.wordCount
+      this.#dispatched.length < chunksPerWorker * help.workers &&
+      this.#queuedWords >= minStatesToDispatch * assembly.wordCount
     ) {
       if (!this.pool) {
         const task = { kind: "graph", assembly: help.assemble(), seed: this.#seed } as const;
         this.pool = new WorkerPool(help.workers, (worker) => help.start({ ...task, worker }));
       }
       const chunk = this.#nextChunk();
-      this.#shared.push({ chunk, expanded: this.pool.ask(chunk) });
+      this.#dispatched.push({ chunk, expanded: this.pool.ask(chunk) });
     }
   }
 
   #nextChunk(): Uint32Array {
-    const chunk = new Uint32Array(Math.min(this.#queuedWords, this.#engine.assembly.places.inputBytes / 4));
+    const chunk = new Uint32Array(Math.min(this.#queuedWords, this.#engine.assembly.addresses.inputBytes / 4));
     for (let taken = 0; taken < chunk.length; ) {
       const first = this.#queue.shift() as Uint32Array;
       const part = first.subarray(0, chunk.length - taken);
@@ -143,7 +143,7 @@ class Writing<State> {
   }
 
   /** Merges a worker's output, translating its local state and annotation numbers. */
-  #adopt({ worker, pieces, rows, firstRow }: Expanded): void {
+  #mergeWorkerOutput({ worker, pieces, rows, firstRow }: ExpandedChunk): void {
     if (firstRow === 0) this.#annotationNumbers[worker] = [];
     const ofRows = this.#annotationNumbers[worker]!;
     for (const number of this.#engine.annotations?.numbersOf(rows) ?? []) ofRows.push(number);
@@ -172,7 +172,7 @@ class Writing<State> {
     const [before, count] = [draft.stepCount, steps.length / stepWords];
     for (const start of starts) draft.offsets[++draft.size] = before + start / stepWords;
     draft.stepCount += count;
-    draft.makeRoom(draft.stepCount);
+    draft.ensureCapacity(draft.stepCount);
     const { wide, orbits } = draft;
     if (!wide) draft.steps.set(steps, before);
     else {
@@ -188,11 +188,11 @@ class Writing<State> {
 }
 
 /** Estimates the peak memory needed to build the graph, in bytes. */
-export function bytesOfWriting(
-  { places, atomWords }: GraphAssembly,
+export function graphBuildBytes(
+  { addresses, atomWords }: GraphAssembly,
   { states, steps }: GraphSize,
   wide: boolean,
 ): number {
-  const stepBytes = (wide ? 6 : 4) + (places.annotations ? 4 : 0);
-  return places.pages * pageBytes + steps * stepBytes + states * (4 + 4 * atomWords + 4);
+  const stepBytes = (wide ? 6 : 4) + (addresses.annotations ? 4 : 0);
+  return addresses.pages * pageBytes + steps * stepBytes + states * (4 + 4 * atomWords + 4);
 }

@@ -3,8 +3,8 @@
  * discovery order. When the main thread inserts them in that order, they get the same numbers as in a sequential build.
  */
 import type { GraphAssembly } from "../../../engine/index.ts";
-import { NumberedRows } from "../../search/numbered-rows.ts";
-import { GraphInstance, type GraphPiece, Larger } from "./graph-instance.ts";
+import { RowInterner } from "../../search/numbered-rows.ts";
+import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
 
 export interface GraphTask {
   readonly kind: "graph";
@@ -19,7 +19,7 @@ export interface GraphTask {
  * A worker's output for one chunk. Workers intern annotations locally and send each only once, because a lookup per
  * step would make the main thread the bottleneck.
  */
-export interface Expanded {
+export interface ExpandedChunk {
   readonly worker: number;
   /** The graph pieces, with worker-local annotation numbers. */
   readonly pieces: readonly GraphPiece[];
@@ -29,15 +29,19 @@ export interface Expanded {
 }
 
 /** A worker resets its annotation table when it exceeds this many words. */
-const mostWords = 2 ** 22;
+const maxWords = 2 ** 22;
 
 /**
  * Returns a handler that expands one chunk per request. It returns undefined if anything exceptional happens, and the
  * main thread then expands that chunk itself.
  */
-export function beginExpanding({ assembly, seed, worker }: GraphTask): (chunk: Uint32Array) => Expanded | undefined {
-  const width = assembly.places.annotations?.width ?? 1;
-  let rows = new NumberedRows(width);
+export function createGraphHandler({
+  assembly,
+  seed,
+  worker,
+}: GraphTask): (chunk: Uint32Array) => ExpandedChunk | undefined {
+  const width = assembly.addresses.annotations?.width ?? 1;
+  let rows = new RowInterner(width);
   const pieces: GraphPiece[] = [];
   const keep = ({ states, steps, starts, atoms, annotations }: GraphPiece) =>
     pieces.push({
@@ -49,18 +53,18 @@ export function beginExpanding({ assembly, seed, worker }: GraphTask): (chunk: U
     });
   let instance = new GraphInstance(assembly, seed, keep);
   return (chunk) => {
-    if (rows.words.length > mostWords) rows = new NumberedRows(width);
+    if (rows.words.length > maxWords) rows = new RowInterner(width);
     const firstRow = rows.size;
     try {
-      instance.forget();
+      instance.clear();
       instance.expand(chunk);
       if (instance.crowded === undefined && !instance.hasFailed && !instance.namesMatter)
         return { worker, pieces: pieces.splice(0), rows: rows.words.slice(firstRow * width), firstRow };
     } catch (error) {
-      if (!(error instanceof Larger)) throw error;
+      if (!(error instanceof TooManyStates)) throw error;
     }
     pieces.length = 0;
-    rows = new NumberedRows(width);
+    rows = new RowInterner(width);
     instance = new GraphInstance(assembly, seed, keep);
     return undefined;
   };

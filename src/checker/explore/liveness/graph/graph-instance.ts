@@ -18,7 +18,7 @@ export interface GraphPiece extends RecordedPiece {
 }
 
 /** There are more states than the module was sized for. Thrown through the generated code before its table fills up. */
-export class Larger extends Error {}
+export class TooManyStates extends Error {}
 
 export class GraphInstance {
   /** The id of a capacity that overflowed, if any. */
@@ -30,10 +30,10 @@ export class GraphInstance {
 
   /** `take` receives each piece, which is valid only during the call. */
   constructor(assembly: GraphAssembly, seed: number, take: (piece: GraphPiece) => void) {
-    const { places, search, wordCount } = assembly;
+    const { addresses, search, wordCount } = assembly;
     this.#assembly = assembly;
     this.#take = take;
-    const memory = new WebAssembly.Memory({ initial: places.pages, maximum: places.pages });
+    const memory = new WebAssembly.Memory({ initial: addresses.pages, maximum: addresses.pages });
     const crowded = (id: number) => {
       this.crowded ??= id;
     };
@@ -41,8 +41,8 @@ export class GraphInstance {
     this.#exports = new WebAssembly.Instance(new WebAssembly.Module(search), { graph })
       .exports as unknown as GraphExports;
     this.#words = new Uint32Array(memory.buffer);
-    this.#words.set(new Uint32Array(randomKeys(keyCount(wordCount), seed).buffer), places.keys / 4);
-    for (const { offset, values } of places.tables) this.#words.set(values, (graphFrame + offset) / 4);
+    this.#words.set(new Uint32Array(randomKeys(keyCount(wordCount), seed).buffer), addresses.keys / 4);
+    for (const { offset, values } of addresses.tables) this.#words.set(values, (graphFrame + offset) / 4);
     this.#reset();
   }
 
@@ -57,7 +57,7 @@ export class GraphInstance {
   }
 
   expand(states: Uint32Array): void {
-    const { input } = this.#assembly.places;
+    const { input } = this.#assembly.addresses;
     this.#words.set(states, input / 4);
     this.#exports.run(input, input + states.byteLength);
     this.#drain();
@@ -68,7 +68,7 @@ export class GraphInstance {
    * until the next call on this instance.
    */
   representative(state: Uint32Array, renaming?: Permutation): Uint32Array {
-    const { output, annotations } = this.#assembly.places;
+    const { output, annotations } = this.#assembly.addresses;
     this.#words.set(state, output / 4);
     if (renaming && annotations) {
       this.#words.set(renaming, annotations.list / 4);
@@ -79,7 +79,7 @@ export class GraphInstance {
 
   /** Returns a state's number, or 0 if it has none. */
   numberOf(state: Uint32Array): number {
-    this.#words.set(state, this.#assembly.places.output / 4);
+    this.#words.set(state, this.#assembly.addresses.output / 4);
     return this.#exports.find(0);
   }
 
@@ -88,24 +88,24 @@ export class GraphInstance {
    * result is valid until the next call on this instance.
    */
   enter(states: Uint32Array): Uint32Array {
-    const { places, wordCount } = this.#assembly;
-    this.#words.set(states, places.output / 4);
-    this.#exports.enter(places.output + states.byteLength, places.steps);
+    const { addresses, wordCount } = this.#assembly;
+    this.#words.set(states, addresses.output / 4);
+    this.#exports.enter(addresses.output + states.byteLength, addresses.steps);
     this.#drain();
-    return this.#words.subarray(places.steps / 4, places.steps / 4 + states.length / wordCount);
+    return this.#words.subarray(addresses.steps / 4, addresses.steps / 4 + states.length / wordCount);
   }
 
   /** Clears the table, so that numbering restarts at 1. */
-  forget(): void {
-    const { from, to } = this.#assembly.places.known;
+  clear(): void {
+    const { from, to } = this.#assembly.addresses.known;
     this.#words.fill(0, from / 4, to / 4);
     this.#exports.count.value = 0;
   }
 
   #drain(): void {
     const { count, out, stepTail, startTail, atomTail, annotationTail } = this.#exports;
-    const { output, steps, starts, atoms, annotations } = this.#assembly.places;
-    if (count.value > this.#assembly.states) throw new Larger();
+    const { output, steps, starts, atoms, annotations } = this.#assembly.addresses;
+    if (count.value > this.#assembly.states) throw new TooManyStates();
     const part = (from = 0, end?: WebAssembly.Global<"i32">) => this.#words.subarray(from / 4, (end?.value ?? 0) / 4);
     this.#take({
       states: part(output, out),
@@ -119,7 +119,7 @@ export class GraphInstance {
 
   #reset(): void {
     const { out, tail, stepTail, startTail, atomTail, annotationTail } = this.#exports;
-    const { output, steps, starts, atoms, annotations } = this.#assembly.places;
+    const { output, steps, starts, atoms, annotations } = this.#assembly.addresses;
     if (annotations && annotationTail) annotationTail.value = annotations.start;
     out.value = output;
     tail.value = output;

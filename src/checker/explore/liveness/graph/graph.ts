@@ -15,7 +15,7 @@
  * same label.
  */
 import { assert } from "../../../../base/source/index.ts";
-import { NumberedRows } from "../../search/numbered-rows.ts";
+import { RowInterner } from "../../search/numbered-rows.ts";
 import type { Annotations } from "./annotations.ts";
 
 /** A step: the numbers of its target, its label and, with symmetry reduction, its annotation. */
@@ -54,7 +54,10 @@ export function shiftFor(states: number, labels: number): number | undefined {
 export const outside = 0;
 
 /** The structure of a graph, without its valuations. */
-type Shape = Pick<StateGraph, "initial" | "size" | "labels" | "offsets" | "steps" | "shift" | "wide" | "orbits">;
+type GraphStructure = Pick<
+  StateGraph,
+  "initial" | "size" | "labels" | "offsets" | "steps" | "shift" | "wide" | "orbits"
+>;
 
 export class StateGraph {
   readonly initial: readonly number[];
@@ -74,7 +77,7 @@ export class StateGraph {
   readonly valuations: readonly Uint32Array[];
 
   constructor(
-    { initial, size, labels, offsets, steps, shift, wide, orbits }: Shape,
+    { initial, size, labels, offsets, steps, shift, wide, orbits }: GraphStructure,
     { valuation, valuations }: Pick<StateGraph, "valuation" | "valuations">,
   ) {
     this.initial = initial;
@@ -168,7 +171,7 @@ export class GraphDraft {
   }
 
   /** Ensures capacity for `count` steps. */
-  makeRoom(count: number): void {
+  ensureCapacity(count: number): void {
     if (count <= this.steps.length) return;
     assert(this.#hasMore, "the graph has no more steps than the earlier search found");
     const length = Math.max(count, 2 * this.steps.length);
@@ -186,7 +189,7 @@ export class GraphDraft {
 
   addStep(target: number, label: number): void {
     const at = this.stepCount;
-    this.makeRoom(at + 1);
+    this.ensureCapacity(at + 1);
     this.stepCount = at + 1;
     this.steps[at] = this.wide ? target : ((target << this.shift) | label) >>> 0;
     if (this.wide) this.wide[at] = label;
@@ -205,26 +208,26 @@ export class GraphDraft {
 }
 
 /** Builds a graph from its structure and `atomWords` words of atom bits per state. */
-export function stateGraphOf(shape: Shape, atoms: Uint32Array, atomWords: number): StateGraph {
-  return new StateGraph(shape, numbered(atoms, atomWords, shape.size));
+export function stateGraphOf(shape: GraphStructure, atoms: Uint32Array, atomWords: number): StateGraph {
+  return new StateGraph(shape, internValuations(atoms, atomWords, shape.size));
 }
 
 /** Interns the rows of atom bits, using the narrowest index type that fits. */
-function numbered(
+function internValuations(
   atoms: Uint32Array,
   words: number,
   size: number,
 ): { readonly valuation: StateGraph["valuation"]; readonly valuations: readonly Uint32Array[] } {
   if (words === 0) return { valuation: new Uint8Array(size + 1), valuations: [new Uint32Array(0)] };
-  const rows = new NumberedRows(words);
+  const rows = new RowInterner(words);
   let valuation: StateGraph["valuation"] = new Uint8Array(size + 1);
-  let room = 2 ** 8;
+  let indexLimit = 2 ** 8;
   for (let state = 1; state <= size; state++) {
-    const isAsBefore = words === 1 && state > 1 && atoms[state] === atoms[state - 1];
-    const number: number = isAsBefore ? (valuation[state - 1] as number) : rows.numberOf(atoms, state * words);
-    if (number === room) {
-      valuation = room === 2 ** 8 ? new Uint16Array(valuation) : new Uint32Array(valuation);
-      room *= room;
+    const isSameAsPrevious = words === 1 && state > 1 && atoms[state] === atoms[state - 1];
+    const number: number = isSameAsPrevious ? (valuation[state - 1] as number) : rows.numberOf(atoms, state * words);
+    if (number === indexLimit) {
+      valuation = indexLimit === 2 ** 8 ? new Uint16Array(valuation) : new Uint32Array(valuation);
+      indexLimit *= indexLimit;
     }
     valuation[state] = number;
   }

@@ -3,12 +3,12 @@
  * without copying and can be read by other threads.
  */
 const pageBytes = 65536;
-const wordsInPage = pageBytes / 4;
-const mostPages = 65536;
+const wordsPerPage = pageBytes / 4;
+const maxPages = 65536;
 /** Up to this many words, an ordinary typed array is cheaper. */
-const small = 1 << 18;
+const maxPlainWords = 1 << 18;
 
-export class GrowingWords {
+export class GrowableWords {
   length = 0;
   #words: Uint32Array = new Uint32Array(1024);
   #memory: WebAssembly.Memory | undefined;
@@ -34,25 +34,28 @@ export class GrowingWords {
   append(count: number): Uint32Array | undefined {
     const end = this.length + count;
     if (end > this.#words.length && !this.#grow(end)) return undefined;
-    const place = this.#words.subarray(this.length, end);
+    const view = this.#words.subarray(this.length, end);
     this.length = end;
-    return place;
+    return view;
   }
 
   #grow(words: number): boolean {
-    if (words <= small) {
-      const larger = new Uint32Array(Math.max(words, Math.min(small, 2 * this.#words.length)));
+    if (words <= maxPlainWords) {
+      const larger = new Uint32Array(Math.max(words, Math.min(maxPlainWords, 2 * this.#words.length)));
       larger.set(this.#words);
       this.#words = larger;
       return true;
     }
-    const wanted = Math.ceil(words / wordsInPage);
+    const wanted = Math.ceil(words / wordsPerPage);
     // Over-allocate so that growth is rare. Only pages that are written use physical memory.
-    const pages = Math.min(mostPages, Math.max(wanted, Math.ceil(this.#pages * 1.1), (2 * small) / wordsInPage));
+    const pages = Math.min(
+      maxPages,
+      Math.max(wanted, Math.ceil(this.#pages * 1.1), (2 * maxPlainWords) / wordsPerPage),
+    );
     if (pages < wanted || !this.#reserve(pages - this.#pages)) return false;
     const before = this.#words;
     try {
-      this.#memory ??= new WebAssembly.Memory({ initial: 0, maximum: mostPages, shared: true });
+      this.#memory ??= new WebAssembly.Memory({ initial: 0, maximum: maxPages, shared: true });
       this.#memory.grow(pages - this.#pages);
     } catch {
       return false;

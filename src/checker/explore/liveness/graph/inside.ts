@@ -4,7 +4,7 @@
  */
 import { GraphDraft, StateGraph } from "./graph.ts";
 
-export function insideOf(graph: StateGraph, atom: number): StateGraph {
+export function subgraphWhere(graph: StateGraph, atom: number): StateGraph {
   const { offsets, orbits, valuations } = graph;
   const numbers = new Uint32Array(graph.size + 1);
   let states = 0;

@@ -3,7 +3,7 @@
  * is abandoned and the search continues without it.
  */
 import { type StateGraph, type StepLabel, stateGraphOf } from "./graph.ts";
-import { GrowingWords } from "./growing-words.ts";
+import { GrowableWords } from "./growing-words.ts";
 
 /** The format in which a search records its graph. */
 export interface RecordingShape {
@@ -24,12 +24,14 @@ export interface RecordedPiece {
 export class Recording {
   readonly #shape: RecordingShape;
   readonly #release: (pages: number) => void;
-  #columns: { readonly steps: GrowingWords; readonly offsets: GrowingWords; readonly atoms: GrowingWords } | undefined;
+  #columns:
+    | { readonly steps: GrowableWords; readonly offsets: GrowableWords; readonly atoms: GrowableWords }
+    | undefined;
 
   constructor(shape: RecordingShape, reserve: (pages: number) => boolean, release: (pages: number) => void) {
     this.#shape = shape;
     this.#release = release;
-    const words = () => new GrowingWords(reserve);
+    const words = () => new GrowableWords(reserve);
     this.#columns = { steps: words(), offsets: words(), atoms: words() };
     // State 0 is `outside`: it has no steps, and all its atoms are false.
     this.#columns.offsets.append(1);
@@ -46,7 +48,7 @@ export class Recording {
   }
 
   /** Allocates space for `pieces` and calls `write` to fill it. `before` is the number of steps already recorded. */
-  append(pieces: readonly RecordedPiece[], states: number, write: (room: RecordedPiece, before: number) => void): void {
+  append(pieces: readonly RecordedPiece[], states: number, write: (into: RecordedPiece, before: number) => void): void {
     const columns = this.#columns;
     if (!columns) return;
     const sizeOf = (name: keyof RecordedPiece) => pieces.reduce((sum, piece) => sum + piece[name].length, 0);
@@ -54,7 +56,7 @@ export class Recording {
     const starts = columns.offsets.append(sizeOf("starts"));
     const steps = columns.steps.append(sizeOf("steps"));
     const atoms = columns.atoms.append(sizeOf("atoms"));
-    if (!starts || !steps || !atoms || (states + 1) * 2 ** this.#shape.shift > 2 ** 32) this.giveUp();
+    if (!starts || !steps || !atoms || (states + 1) * 2 ** this.#shape.shift > 2 ** 32) this.abandon();
     else write({ steps, starts, atoms }, before);
   }
 
@@ -75,7 +77,7 @@ export class Recording {
     return stateGraphOf({ ...shape, offsets, steps: columns.steps.words }, columns.atoms.words, atomWords);
   }
 
-  giveUp(): void {
+  abandon(): void {
     for (const { pages } of Object.values(this.#columns ?? {})) this.#release(pages);
     this.#columns = undefined;
   }

@@ -1,10 +1,10 @@
 /**
  * Returns the graph with only the steps that start in `states`, which is enough for behaviours that stay within them.
  */
-import type { Bits } from "./bits.ts";
+import type { BitSet } from "./bits.ts";
 import { StateGraph } from "./graph.ts";
 
-export function stepsFrom(states: Bits, graph: StateGraph): StateGraph {
+export function stepsFrom(states: BitSet, graph: StateGraph): StateGraph {
   const { initial, size, labels, shift, valuation, valuations } = graph;
   const offsets = new Uint32Array(size + 2);
   const inAll = (state: number) => [graph.offsets[state] as number, graph.offsets[state + 1] as number] as const;

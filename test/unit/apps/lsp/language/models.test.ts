@@ -5,10 +5,16 @@ import { describe, expect, it } from "vitest";
 import { nameSpansIn } from "../../../../../src/apps/lsp/language/colours.ts";
 import { EditedFile } from "../../../../../src/apps/lsp/language/document.ts";
 import { asRenamable } from "../../../../../src/apps/lsp/language/rename.ts";
-import { distinctNamesakes, renamingEdits } from "../../../../../src/apps/lsp/language/rename-edits.ts";
+import { distinctImplicitMappings, renamingEdits } from "../../../../../src/apps/lsp/language/rename-edits.ts";
 import { occurrenceKey } from "../../../../../src/apps/lsp/language/resolve-expressions.ts";
 import { SpecWorkspace } from "../../../../../src/apps/lsp/language/workspace.ts";
-import { applyEdits, positionAt, type Source, spanText, worthTelling } from "../../../../../src/base/source/index.ts";
+import {
+  applyEdits,
+  positionAt,
+  reportableDiagnostics,
+  type Source,
+  spanText,
+} from "../../../../../src/base/source/index.ts";
 import { isJob, selectJobs } from "../../../../../src/checker/checker/index.ts";
 import { configurations, type Library, link, lower } from "../../../../../src/language/ir/index.ts";
 import { lexemesOf } from "../../../../../src/language/syntax/index.ts";
@@ -40,7 +46,7 @@ const spread = <Item>(items: readonly Item[], count = places): readonly Item[] =
 it("every name is built in, or has a declaration that is called so", () => {
   const wrong = sources.flatMap((source) => {
     const analysis = workspace.analysis(source.path);
-    expect(analysis.mistakes).toEqual([]);
+    expect(analysis.errors).toEqual([]);
     return nameSpansIn(analysis.file?.units).flatMap((span) => {
       const meanings = analysis
         .at(span.start)
@@ -99,7 +105,7 @@ describe("renaming", () => {
       const root = workspace.ties.root(occurrenceKey(one));
       if (!names.has(root)) names.set(root, `${one.symbol.name}__${names.size}__`);
     }
-    const namesakes = distinctNamesakes(analyses);
+    const namesakes = distinctImplicitMappings(analyses);
     const renamed = libraryOf(
       analyses.map((analysis) => {
         const edits = renamingEdits(analysis, namesakes, (key) => names.get(workspace.ties.root(key)));
@@ -168,7 +174,9 @@ it("prefixes and damaged texts survive every question, and have the command's mi
       const own = libraryOf([{ path, text }]);
       const files = { ...library, load: (wanted: string) => (wanted === path ? own : library).load(wanted) };
       const { diagnostics } = selectJobs(path, files, { all: false, only: [], settings: [], families: true });
-      const told = worthTelling(own.diagnostics, diagnostics).map(({ message }) => expect.stringContaining(message));
+      const told = reportableDiagnostics(own.diagnostics, diagnostics).map(({ message }) =>
+        expect.stringContaining(message),
+      );
       if (told.length > 0)
         expect
           .soft(

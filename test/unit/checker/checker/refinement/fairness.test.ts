@@ -3,7 +3,7 @@
  * Both evaluators decide it, and the behaviour that is shown has been judged by the interpreter before anybody sees it.
  */
 import { describe, expect, it } from "vitest";
-import { account } from "../../../../../src/checker/counterexample/index.ts";
+import { explainFinding } from "../../../../../src/checker/counterexample/index.ts";
 import { symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../language/ir/program.ts";
 import { check, summary } from "../../explore/liveness/check.ts";
@@ -143,7 +143,7 @@ describe("of several members", () => {
     expect(summary(await check(text("fair weak Node")))).toBe("Upper: holds");
     const { machine, verdict } = await check(text("fair weak (Node.light) as Somebody"));
     expect(verdict.properties).toMatchObject([{ name: "Upper" }]);
-    const told = verdict.findings.map((finding) => account(finding, machine).owed);
+    const told = verdict.findings.map((finding) => explainFinding(finding, machine).owed);
     for (const owed of told) expect(owed).toMatchObject({ model: "Upper", strength: "weak" });
   });
 
@@ -151,7 +151,7 @@ describe("of several members", () => {
     const { machine, verdict } = await check(text(""));
     const [finding] = verdict.findings;
     expect(verdict.findings).toMatchObject([{ kind: "liveness", property: { kind: "refinement" } }]);
-    expect(finding && account(finding, machine).owed).toMatchObject({
+    expect(finding && explainFinding(finding, machine).owed).toMatchObject({
       model: "Upper",
       condition: "n1: Node",
       strength: "weak",

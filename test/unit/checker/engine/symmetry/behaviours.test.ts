@@ -1,6 +1,6 @@
 /** Properties of behaviours on orbits: who is followed, what is fair to each, and lassos with everybody's name. */
 import { describe, expect, it } from "vitest";
-import { Followed, symmetryOf } from "../../../../../src/language/ir/index.ts";
+import { symmetryOf, TrackedMembers } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
 import { check, summary } from "../../explore/liveness/check.ts";
@@ -33,7 +33,7 @@ it.each([
   ["invariant P: ∀ p ∈ Node: canReach(p.inside)", 1],
 ])("%s follows %s of the members", (claim, count) => {
   const model = modelIn(mutex(5, claim));
-  expect(new Followed(model, symmetryOf(model).sorts, false).sorts[0]?.followed ?? "all").toBe(count);
+  expect(new TrackedMembers(model, symmetryOf(model).sorts, false).sorts[0]?.followed ?? "all").toBe(count);
 });
 
 describe("fairness to each of twelve, whose states are two orbits", () => {

@@ -32,11 +32,11 @@ export interface Compared {
 
 const options = { now: () => performance.now(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
 
-/** `mostStates`: of a search; `mostCounted`: where orbits are counted one by one. */
+/** `mostStates`: of a search; `maxCounted`: where orbits are counted one by one. */
 export async function compareReduced(
   whole: Model,
-  mostStates: number,
-  mostCounted = mostStates,
+  maxStates: number,
+  maxCounted = maxStates,
   alsoExact = isFull,
 ): Promise<Compared> {
   // What is said about behaviours is decided on the graph of all states, and keeps everything else from being reduced.
@@ -44,11 +44,11 @@ export async function compareReduced(
   const { sorts } = symmetryOf(model);
   if (sorts.length === 0) return { sorts, differences: [], verdict: "", states: 0 };
   const machine = createMachine(model);
-  const full = await exploreReduced(machine, [], { maxStates: mostStates });
+  const full = await exploreReduced(machine, [], { maxStates });
   const verdict = verdictOf(full);
   const compared = { sorts, verdict, states: full.statistics.states };
   if (full.kind === "inconclusive") return { ...compared, differences: [] };
-  const { outcome: reduced, resources } = await compileAndSearch(machine, { ...options, sorts, maxStates: mostStates });
+  const { outcome: reduced, resources } = await compileAndSearch(machine, { ...options, sorts, maxStates });
   // Who asks for symmetry is given all states then.
   if (resources.orderShows) return { ...compared, differences: [] };
   const differences = [
@@ -58,7 +58,7 @@ export async function compareReduced(
   ];
   if (full.kind !== "holds") return { ...compared, differences };
   differences.push(...differing("depth", full.statistics.depth, reduced.statistics.depth));
-  if (full.statistics.states > mostCounted) return { ...compared, differences };
+  if (full.statistics.states > maxCounted) return { ...compared, differences };
   const layout = layOut(model, { slots: layOut(model).slots.map((count) => count && count * 8) });
   const { count, strangers } = countOrbits(
     layout,

@@ -9,8 +9,8 @@ import { configurationsOf, modelOf, root } from "../../../../e2e/models/model.ts
 import { isFull, isSampled } from "../../../../sample.ts";
 import { compareReduced } from "./comparison.ts";
 
-const mostStates = isFull ? 400_000 : 5_000;
-const mostCounted = isFull ? 3_000 : 400;
+const maxStates = isFull ? 400_000 : 5_000;
+const maxCounted = isFull ? 3_000 : 400;
 
 const paths = ["models", "models/as-written", "models/from-tla"].flatMap((folder) =>
   readdirSync(join(root, folder))
@@ -25,8 +25,8 @@ describe("the models of the package", () => {
     for (const { name } of configurationsOf(path)) {
       const { differences, sorts, orbits } = await compareReduced(
         modelOf(path, { config: name }),
-        mostStates,
-        mostCounted,
+        maxStates,
+        maxCounted,
       );
       expect(differences, name).toEqual([]);
       if (sorts.length > 0) reduced += 1;

@@ -27,9 +27,9 @@ export type Comparison =
   /** Too small to be interesting, too large to be judged slowly, or no model. */
   | { readonly kind: "left out" };
 
-const mostStates = 2500;
+const maxStates = 2500;
 /** Guesses are the powers of two of it. */
-const mostOperators = 12;
+const maxOperators = 12;
 
 /** Small models are easily made, and soon all alike: most of the others are wanted. */
 const fewStates = 60;
@@ -37,7 +37,7 @@ const smallOnesToo = 5;
 
 /** Model number `run`. */
 export async function compare(text: string, run: number): Promise<Comparison> {
-  const compiled = await check(text, { maxStates: mostStates });
+  const compiled = await check(text, { maxStates });
   const { machine, verdict } = compiled;
   const { model } = machine;
   const { fairness, properties } = model.behaviours;
@@ -46,7 +46,7 @@ export async function compare(text: string, run: number): Promise<Comparison> {
     return { kind: "left out" };
   if (verdict.statistics.states < fewStates && run % smallOnesToo !== 0) return { kind: "left out" };
   const operators = temporalParts(property.formula);
-  const graph = operators > mostOperators ? undefined : graphOf(machine, mostStates);
+  const graph = operators > maxOperators ? undefined : graphOf(machine, maxStates);
   const lasting = graph ? decideSlowly(graph, property.formula, fairness, false) : "too large";
   if (!graph || lasting === "too large") return { kind: "left out" };
   // Where steps are cut, no lasso may be left of a behaviour that is lost from its beginning on.
@@ -65,7 +65,7 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   const unbounded = text.replace(/^constraint .*$/m, "").replace(/ bound (x < \d|not flag|level = 0) /g, " ");
   if (slowly === "violated" && unbounded !== text) {
     // Bounds hide behaviours; they never make any.
-    const { verdict: whole } = await check(unbounded, { maxStates: 10 * mostStates });
+    const { verdict: whole } = await check(unbounded, { maxStates: 10 * maxStates });
     const same = whole.properties.find(({ name }) => name === property.name);
     if (whole.limit === undefined && same?.verdict !== "violated")
       differences.push(`violated within bounds, and ${same?.verdict} without`);

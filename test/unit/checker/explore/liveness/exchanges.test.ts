@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { representatives } from "../../../../../src/checker/explore/liveness/formulas/alike.ts";
 import { casesOf } from "../../../../../src/checker/explore/liveness/formulas/cases.ts";
 import { normalForm } from "../../../../../src/checker/explore/liveness/formulas/formula.ts";
-import { exchanges, interchangeable } from "../../../../../src/language/ir/index.ts";
+import { interchangeableMembers, symmetricSwaps } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { check, summary } from "./check.ts";
 
@@ -27,7 +27,7 @@ function casesIn(model: string): string {
   const { formula } = property!;
   if (formula.kind === "canReach") throw new Error("this has no cases");
   const all = casesOf(normalForm(formula as Parameters<typeof normalForm>[0], true));
-  return `${representatives(all, exchanges(lowered)).length} of ${all.length}`;
+  return `${representatives(all, symmetricSwaps(lowered)).length} of ${all.length}`;
 }
 
 describe("cases that are images of each other", () => {
@@ -57,8 +57,8 @@ describe("cases that are images of each other", () => {
   });
 
   it("members are the same if nothing but their type's order could tell them apart", () => {
-    expect(interchangeable(modelIn(text("◇ ∃ q ∈ P: q.x > 0")))).toEqual([["p1", "p2", "p3", "p4"]]);
-    expect(interchangeable(modelIn(text("◇ ∃ q ∈ P: q.x > 0", { ordered: "ordered" })))).toEqual([]);
+    expect(interchangeableMembers(modelIn(text("◇ ∃ q ∈ P: q.x > 0")))).toEqual([["p1", "p2", "p3", "p4"]]);
+    expect(interchangeableMembers(modelIn(text("◇ ∃ q ∈ P: q.x > 0", { ordered: "ordered" })))).toEqual([]);
   });
 });
 

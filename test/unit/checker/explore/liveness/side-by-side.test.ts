@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
-import type { World } from "../../../../../src/checker/checker/world.ts";
-import { beginTask, type StartWorker } from "../../../../../src/checker/explore/index.ts";
+import type { CheckerEnvironment } from "../../../../../src/checker/checker/world.ts";
+import { createTaskHandler, type StartWorker } from "../../../../../src/checker/explore/index.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
@@ -23,7 +23,12 @@ property Rests: eventually always x = 3
 property Returns: x = 7 ⇝ x = 0
 `;
 
-async function decided(text: string, workers: number, startWorker: StartWorker, more: Partial<World> = {}) {
+async function decided(
+  text: string,
+  workers: number,
+  startWorker: StartWorker,
+  more: Partial<CheckerEnvironment> = {},
+) {
   const machine = createMachine(modelIn(text));
   const computer = {
     cores: 2,
@@ -44,7 +49,7 @@ async function decided(text: string, workers: number, startWorker: StartWorker, 
 it("random models, on orbits too, when later cases are done first", async () => {
   let started = 0;
   const inThisThread: StartWorker = (task) => {
-    const carryOut = beginTask(structuredClone(task));
+    const carryOut = createTaskHandler(structuredClone(task));
     const delay = task.kind === "cases" ? 3 * (++started % 2) : 0;
     let report: (found: never) => void;
     return {

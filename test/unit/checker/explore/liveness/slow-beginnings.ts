@@ -11,14 +11,14 @@ type Formula = Model["behaviours"]["properties"][number]["formula"];
 /** Whether a predicate or an event is so. */
 type Letter = (part: Extract<Formula, { readonly kind: "state" | "taken" }>) => boolean;
 
-const mostTemporal = 6;
-const mostLiterals = 7;
-const mostNodes = 100_000;
+const maxTemporal = 6;
+const maxLiterals = 7;
+const maxNodes = 100_000;
 
 export function isLostSomewhere({ places, initial }: Walkable, formula: Formula): boolean | "too large" {
   const temporal = temporalIn(formula);
   const literals = [...new Set(literalsIn(formula))];
-  if (temporal.length > mostTemporal || literals.length > mostLiterals) return "too large";
+  if (temporal.length > maxTemporal || literals.length > maxLiterals) return "too large";
   const positions = new Map(temporal.map((part, at) => [part, at]));
   const isTrue = (part: Formula, guess: number, letter: Letter): boolean => {
     switch (part.kind) {
@@ -63,7 +63,7 @@ export function isLostSomewhere({ places, initial }: Walkable, formula: Formula)
   for (const at of initial) enter(at, after(at, new Set(), undefined));
   for (const { at, left } of waiting) {
     if (left.length === 0) return true;
-    if (waiting.length > mostNodes) return "too large";
+    if (waiting.length > maxNodes) return "too large";
     for (const step of places[at]!.steps) enter(step.to, after(at, step.events, left));
   }
   return false;

@@ -32,12 +32,12 @@ export interface SlowGraph {
 }
 
 /** As many bits as a number has without its sign. */
-const mostConditions = 31;
+const maxConditions = 31;
 
 /** Undefined when there are more states than that, more conditions than bits, or something is wrong with the model. */
 export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
   const { fairness, events, atoms } = machine.model.behaviours;
-  if (fairness.length > mostConditions) return undefined;
+  if (fairness.length > maxConditions) return undefined;
   const states: State[] = [];
   const numbers = new Map<string, number>();
   const enter = (state: State, key: string): number => {

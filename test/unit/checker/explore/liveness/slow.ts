@@ -48,8 +48,8 @@ interface Guessed {
 }
 
 /** More nodes or edges than that are too many. */
-const mostNodes = 60_000;
-const mostEdges = 600_000;
+const maxNodes = 60_000;
+const maxEdges = 600_000;
 
 export type Slowly = "holds" | "violated" | "too large";
 
@@ -144,7 +144,7 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
   const truths = places.map(({ truth }) => truth.map(Number).join(""));
   const known = new Map<string, Onward>();
   for (let node = 0; node < place.length; node++) {
-    if (node > mostNodes || from!.length > mostEdges) return undefined;
+    if (node > maxNodes || from!.length > maxEdges) return undefined;
     const [at, now] = [place[node]!, guessOf[node]!];
     for (const step of places[at]!.steps) {
       const key = `${now} ${truths[at]} ${[...step.events]}`;

@@ -4,7 +4,7 @@
  */
 
 import type { Json } from "../../../../../src/base/log/index.ts";
-import { unexplainedIn } from "../../../../../src/checker/counterexample/unexplained.ts";
+import { explainLinearizability } from "../../../../../src/checker/counterexample/unexplained.ts";
 import {
   createMachine,
   createObjectRunner,
@@ -130,7 +130,9 @@ export class Judges {
         holds = take(`${name}Ends`, client, answer === undefined ? [] : [answer]);
       }
     }
-    const card = withCard ? unexplainedIn(model.properties[0]!, { model, initial, steps }, machine) : undefined;
+    const card = withCard
+      ? explainLinearizability(model.properties[0]!, { model, initial, steps }, machine)
+      : undefined;
     const isCardRight = !withCard || (holds ? card === undefined : card?.why.includes(`–${steps.length}):`));
     if (isCardRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
     throw new Error(`seed ${seed}: the monitor says ${holds}, the card ${card?.why}, of ${JSON.stringify(lines)}`);
