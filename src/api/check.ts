@@ -19,10 +19,10 @@ import {
 } from "../output/report/index.ts";
 import { callerOf } from "./caller.ts";
 import type { Diagnostic } from "./diagnostic.ts";
+import { libraryEnvironment } from "./environment.ts";
 import type { ModelOptions } from "./internal/jobs.ts";
 import { diagnosticsError, jobOf, type ModelText, paint, width } from "./model-file.ts";
 import { type ModelTrace, traceData } from "./state-data.ts";
-import { libraryEnvironment } from "./world.ts";
 
 /** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {

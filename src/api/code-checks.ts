@@ -5,8 +5,8 @@ import type { CodeWarning } from "../conformance/protocol/definition/index.ts";
 import { stoppedWhileLoading } from "../output/report/conform/index.ts";
 import { type Checked, type CheckItem, checkItems, printableLines } from "../output/report/index.ts";
 import { type Caller, errorAt } from "./caller.ts";
+import { libraryEnvironment } from "./environment.ts";
 import { LimitedRunner } from "./internal/runner.ts";
-import { libraryEnvironment } from "./world.ts";
 
 /** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {

@@ -3,7 +3,7 @@
  * would offer to download the registry's `check`, which is an unrelated package.
  */
 import { basename, delimiter, dirname, isAbsolute, relative, resolve, sep } from "node:path";
-import { shellQuote } from "./shell-word.ts";
+import { shellQuote } from "./shell-quote.ts";
 
 export interface Start {
   /** `process.argv[1]`: a link to the program, or the program itself. */

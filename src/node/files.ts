@@ -7,8 +7,8 @@ import { dirname, isAbsolute, join, normalize, resolve } from "node:path";
 import { closest, type Diagnostic, type Source } from "../base/source/index.ts";
 import type { Library } from "../language/ir/index.ts";
 import { type File, parse } from "../language/syntax/index.ts";
+import { displayPath } from "./display-paths.ts";
 import type { Host } from "./host.ts";
-import { displayPath } from "./whereabouts.ts";
 
 /** The part of the host that reading models needs. */
 export type Files = Pick<Host, "kind" | "read" | "packageFolder">;

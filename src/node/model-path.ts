@@ -5,8 +5,8 @@
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Model, Protocol } from "../conformance/protocol/definition/index.ts";
+import { displayPath } from "./display-paths.ts";
 import type { Host } from "./host.ts";
-import { displayPath } from "./whereabouts.ts";
 
 export const fileOfModel = (of: string | URL | Model): string | URL =>
   typeof of === "object" && "file" in of ? of.file : of;

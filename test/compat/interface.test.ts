@@ -80,7 +80,7 @@ describe.each(["0f38c42", "7ab3765"])("release %s", (release) => {
       // Only the first unknown flag is reported, so the message tells whether the flag before this one is known.
       const args = [...(command ? [command] : []), ...required, ...flag.split(" "), "--never-a-flag"];
       const parsed = await parseArguments(args, "check", "0", 80);
-      const message = parsed.kind === "mistake" ? parsed.diagnostic.message : parsed.kind;
+      const message = parsed.kind === "error" ? parsed.diagnostic.message : parsed.kind;
       expect(message, flag).toMatch(/--never-a-flag|^invalid value /);
     }
   });

@@ -217,7 +217,7 @@ function parseWith(
       if (!options.watch) return;
       const once = args.filter((arg) => arg !== "--watch");
       const named = paths.concat(request.replay ?? []);
-      work = async (context) => (await import("./check/on-save.ts")).checkOnSave(once, named, context);
+      work = async (context) => (await import("./check/watch.ts")).checkOnSave(once, named, context);
     });
   for (const [name, subcommand] of declared) {
     const child = configure(program.command(name));

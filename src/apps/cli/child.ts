@@ -5,10 +5,10 @@
 import { once } from "node:events";
 import { resolve, sep } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { ChildMessage, ChildRequest } from "../../node/apart.ts";
+import { stampOf } from "../../node/file-watcher.ts";
 import { withTexts } from "../../node/files.ts";
 import { createHost, type Host } from "../../node/host.ts";
-import { stampOf } from "../../node/saves.ts";
+import type { ChildMessage, ChildRequest } from "../../node/subprocess.ts";
 import { guardedEraseLine } from "../../output/report/index.ts";
 import type { ToolCall } from "../mcp/call.ts";
 import { main, mainOfProcess } from "./main.ts";
@@ -58,6 +58,6 @@ if (order.texts) host = withTexts(host, order.texts);
 if (order.reportsInputs) host = withInputReporting(host);
 if (order.reportsProgress) host = withProgressReporting(host);
 if (order.toolCall) {
-  const { answerCall } = await import("../mcp/answering.ts");
+  const { answerCall } = await import("../mcp/run-call.ts");
   await answerCall(order.toolCall as ToolCall, main, host, (draft) => sendToParent({ draft }));
 } else await mainOfProcess(order.args, host);

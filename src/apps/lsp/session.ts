@@ -6,7 +6,7 @@ import {
   ResponseError,
   type TextDocumentIdentifier,
 } from "vscode-languageserver";
-import { cancellable } from "../../node/endable.ts";
+import { cancellable } from "../../node/cancellable.ts";
 import type { Host } from "../../node/host.ts";
 import { type Publisher, secondsForAnalysis } from "./publisher.ts";
 import type { OpenFile, Workspace } from "./workspace.ts";

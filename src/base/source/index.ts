@@ -1,11 +1,13 @@
 /** Source text, spans and diagnostics. Any other module may import this one. */
-export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./alike.ts";
+
 export { assert, InternalError, isOutOfMemoryError, unreachable } from "./assert.ts";
 export { cached } from "./cached.ts";
+export { codePointsOf, confusablePairs, mixesConfusableScripts } from "./confusables.ts";
 export type { Diagnostic, Guidance, Phase } from "./diagnostic.ts";
 export { applyEdits, type Fix, replace, type SourceEdit, spanAfter, spanBefore, withLineEndingsOf } from "./fix.ts";
-export { foreignWordGuidance, foreignWordHint } from "./habits.ts";
+export { foreignWordGuidance, foreignWordHint } from "./foreign-words.ts";
 export { deprecation, removedKeywordHint } from "./legacy.ts";
+export { reportableDiagnostics } from "./reportable.ts";
 export type { Rule } from "./rule.ts";
 export { type RuleId, rules, typeSizeRules } from "./rules.ts";
 export { closest, didYouMean } from "./suggest.ts";
@@ -22,4 +24,3 @@ export {
   spanText,
   wordsOfText,
 } from "./text.ts";
-export { reportableDiagnostics } from "./worth-telling.ts";

@@ -2,12 +2,13 @@
  * The registry of all diagnostic rules, with the text that `explain RULE` prints. Rule ids are readable words and must
  * stay stable across versions, because users search for them and scripts match them.
  */
+
+import { clusterRules } from "./cluster-rules.ts";
+import { codeRules } from "./code-rules.ts";
+import { logRules } from "./log-rules.ts";
 import type { Rule } from "./rule.ts";
-import { codeRules } from "./rules-of-code.ts";
-import { logRules } from "./rules-of-logs.ts";
-import { semanticRules } from "./rules-of-meaning.ts";
-import { clusterRules } from "./rules-of-processes.ts";
-import { vacuityRules } from "./rules-of-vacuity.ts";
+import { semanticRules } from "./semantic-rules.ts";
+import { vacuityRules } from "./vacuity-rules.ts";
 
 export type RuleId = keyof typeof rules;
 

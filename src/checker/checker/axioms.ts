@@ -8,9 +8,9 @@ import type { PropertyDeclaration, Unit } from "../../language/syntax/tree.ts";
 import { couldFail, type Verdict } from "../counterexample/index.ts";
 import { createMachine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
 import { checksProperty, type Job } from "./selection.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 /** The verdict for one axiom in one model. */
 export type AxiomVerdict =

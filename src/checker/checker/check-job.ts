@@ -18,15 +18,15 @@ import { Cancelled, type Profile } from "../explore/index.ts";
 import { createMachine, type Machine } from "../interpreter/index.ts";
 import { checkModel } from "./check-model.ts";
 import { measureCoverage } from "./coverage.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { checkExpectation, countMismatch, type Expectation, missingViolation, withoutCounts } from "./expectation.ts";
 import type { CounterexampleCache } from "./families/counterexamples.ts";
 import { profile } from "./profile.ts";
 import type { JobRequest } from "./request.ts";
 import { checksProperty, type Job } from "./selection.ts";
 import { type Simulation, simulateModel } from "./simulate.ts";
+import { Supervisor } from "./supervisor.ts";
 import { planSymmetry } from "./symmetry.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 export interface JobResult {
   readonly job: Job;

@@ -7,7 +7,7 @@ import { checkJob, type JobResult, refuteJob, unsupportedFeaturesOfJobs } from "
 import { CounterexampleCache } from "./families/counterexamples.ts";
 import type { JobRequest } from "./request.ts";
 import type { Family, Job } from "./selection.ts";
-import type { Supervisor } from "./watch.ts";
+import type { Supervisor } from "./supervisor.ts";
 
 /**
  * Yields one result per member. If `mayRetrace` is set, replaying one member's counterexample may replace the search of

@@ -3,11 +3,11 @@
 import { stepClasses } from "../../language/ir/index.ts";
 import type { Verdict } from "../counterexample/index.ts";
 import type { Machine } from "../interpreter/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { checkLiveness } from "./liveness.ts";
 import { needsGraph } from "./needs-graph.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 export async function checkModel(
   machine: Machine,

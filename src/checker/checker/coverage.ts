@@ -8,9 +8,9 @@ import type { Model } from "../../language/ir/index.ts";
 import { type Coverage, CoverageCounter, coverageOf } from "../counterexample/index.ts";
 import { search } from "../explore/index.ts";
 import { asSearchable, createMachine, type Failure, type Label, type State, type Step } from "../interpreter/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import type { SearchRequest } from "./request.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
+import { Supervisor } from "./supervisor.ts";
 
 /** The maximum number of states to expand, unless `maxStates` asks for more. */
 const defaultMaxStates = 300_000;

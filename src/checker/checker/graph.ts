@@ -27,11 +27,11 @@ import {
 } from "../explore/index.ts";
 import type { Machine, State } from "../interpreter/index.ts";
 import { fairRefinements } from "./abstract-fairness.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import type { Naming } from "./numbering.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
 import { renamingsAmong } from "./symmetry.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 /** The size of a 32-bit WebAssembly memory, minus a reserve for everything other than the table. */
 const maxTableBytes = 2 ** 32 - 2 ** 28;

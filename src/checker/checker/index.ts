@@ -3,6 +3,7 @@
 export { type AxiomVerdict, axiomsOf, type CheckedAxiom, checkAxioms } from "./axioms.ts";
 export { checkJob, type JobResult, unsupportedFeaturesOfJobs, witnessesOf } from "./check-job.ts";
 export { checkMembers } from "./check-members.ts";
+export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./environment.ts";
 export type { Expectation } from "./expectation.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
@@ -18,5 +19,4 @@ export {
 } from "./selection.ts";
 export type { Simulation } from "./simulate.ts";
 export { limitOf, stoppedDiagnostic } from "./stopped.ts";
-export { Supervisor } from "./watch.ts";
-export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressStatistics } from "./world.ts";
+export { Supervisor } from "./supervisor.ts";

@@ -24,13 +24,13 @@ import {
 } from "../explore/index.ts";
 import type { Label, Machine, State } from "../interpreter/index.ts";
 import { decideAbstractFairness, fairRefinements } from "./abstract-fairness.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { atomsOf, graphSize, type ImagedGraph, labelsOf, writeGraph } from "./graph.ts";
 import { labelling, type Naming, numberingOf } from "./numbering.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
+import { Supervisor } from "./supervisor.ts";
 import { withLivenessSymmetry } from "./symmetry.ts";
 import { pathToLast, TemporalChecker, unknown } from "./temporal.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 /**
  * Returns `verdict` extended with the results for temporal properties. They are checked only if the safety search was

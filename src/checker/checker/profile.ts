@@ -7,10 +7,10 @@ import type { Verdict } from "../counterexample/index.ts";
 import { withSufficientCapacity } from "../engine/index.ts";
 import { type Profile, profileStates } from "../explore/index.ts";
 import { asSearchable, type Machine } from "../interpreter/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { toPlain } from "./plain-states.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
+import { Supervisor } from "./supervisor.ts";
 
 /** Returns limits that make the profiling pass stop where the search did. */
 function extentOf(verdict: Verdict, continues: boolean): { readonly maxDepth?: number; readonly maxStates?: number } {

@@ -1,7 +1,7 @@
 /** The options of a model check: what to look for, which engine to use, and when to stop. */
 import type { Sort } from "../../language/ir/index.ts";
 import type { SymmetryUse } from "../counterexample/index.ts";
-import type { CheckerEnvironment } from "./world.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 
 /** Options for one search, and for the liveness check on the states that it finds. */
 export interface SearchRequest {

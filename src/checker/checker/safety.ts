@@ -8,12 +8,12 @@ import { recordMarks, type SymmetryUse, type Verdict } from "../counterexample/i
 import { Cancelled, type Outcome, type Resources, search } from "../explore/index.ts";
 import type { Failure, Label, Machine, State, Step } from "../interpreter/index.ts";
 import { compileAndSearch } from "./compiled.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import type { ImagedGraph } from "./graph.ts";
 import { memoryFor, type SearchRequest } from "./request.ts";
+import { Supervisor } from "./supervisor.ts";
 import { skippedForOrderDependence, skippedForSmallModel } from "./symmetry.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
 
 interface SafetyResult {
   readonly verdict: Verdict;

@@ -7,12 +7,12 @@ import { type Finding, minimize, type Traced, type Verdict } from "../counterexa
 import { assembleProbe, withSufficientCapacity } from "../engine/index.ts";
 import { randomWalks, type SimulationResult, type WalkStatistics } from "../explore/index.ts";
 import { asSearchable, type Failure, type Label, type Machine, type State, type Step } from "../interpreter/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
 import { findingOf, reordered } from "./findings.ts";
 import { toPlain } from "./plain-states.ts";
 import type { SearchRequest } from "./request.ts";
 import { checkSafety } from "./safety.ts";
-import { Supervisor } from "./watch.ts";
-import type { CheckerEnvironment } from "./world.ts";
+import { Supervisor } from "./supervisor.ts";
 
 interface SimulationRequest extends SearchRequest {
   readonly walks?: number;

@@ -10,7 +10,7 @@ import type { Machine, State, Step } from "../interpreter/index.ts";
 import { endsInStuttering, loopStart } from "./behaviours/behaviour.ts";
 import { validateTemporalTrace } from "./behaviours/lasso.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
-import { type Snapshot, snapshot } from "./story.ts";
+import { type Snapshot, snapshot } from "./formatted-trace.ts";
 import { actionText } from "./text/label.ts";
 import { valueFormatter } from "./text/show.ts";
 

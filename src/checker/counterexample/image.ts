@@ -7,7 +7,7 @@ import type { Span } from "../../base/source/index.ts";
 import type { Property } from "../../language/ir/index.ts";
 import type { Image, Machine, State } from "../interpreter/index.ts";
 import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
-import { type Snapshot, snapshot } from "./story.ts";
+import { type Snapshot, snapshot } from "./formatted-trace.ts";
 import { stateChanges } from "./text/changes.ts";
 import { oneLine } from "./text/expressions.ts";
 import { actionText } from "./text/label.ts";

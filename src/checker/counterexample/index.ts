@@ -6,10 +6,9 @@ export {
   type FairnessViolation,
   validateFairnessViolation,
 } from "./abstract-fairness.ts";
-export { type Explanation, explainFinding, formulaText } from "./account.ts";
 export { asRun } from "./as-run.ts";
-export { valueOfPrefix } from "./behaviours/beginning.ts";
 export { holdsOn, type Reaching } from "./behaviours/behaviour.ts";
+export { valueOfPrefix } from "./behaviours/finite-prefix.ts";
 export { type Numbering, traceOfLasso, validateTemporalTrace } from "./behaviours/lasso.ts";
 export { reachingBySearch } from "./behaviours/reaching.ts";
 export { timelockFailure, timelockIn } from "./behaviours/timelock.ts";
@@ -20,19 +19,27 @@ export { type Coverage, CoverageCounter, type CoveredPoint, coverageOf, type Gap
 export { recordMarks } from "./coverage-marks.ts";
 export { executedOn } from "./executed.ts";
 export { culprits, explain } from "./explain.ts";
+export { type Explanation, explainFinding, formulaText } from "./explanation.ts";
+export {
+  type FormattedTrace,
+  formatTrace,
+  inFlightTexts,
+  type Row,
+  type Snapshot,
+  valuesByOwner,
+} from "./formatted-trace.ts";
 export { type FullNetwork, fullNetworkHint, fullNetworkOf } from "./full-network.ts";
 export type { RefinementExplanation } from "./image.ts";
 export { encodeTrace, type ItfDocument, type TraceOrigin } from "./itf/document.ts";
 export { readDocument, storedDocument } from "./itf/file.ts";
 export { decodeValue, encodeValue } from "./itf/values.ts";
 export { sameEnvelope } from "./match.ts";
-export { minimize, type Traced } from "./minimise.ts";
+export { minimize, type Traced } from "./minimize.ts";
 export { type Closure, stateReads } from "./reads.ts";
 export { reorder } from "./reorder.ts";
 export { replay } from "./replay.ts";
 export { extendedTrace, retraceOn } from "./retrace.ts";
 export { type RunResult, runScenario } from "./scenario.ts";
-export { type FormattedTrace, formatTrace, inFlightTexts, type Row, type Snapshot, valuesByOwner } from "./story.ts";
 export { differences } from "./text/changes.ts";
 export { oneLine } from "./text/expressions.ts";
 export { actionText, actor, arrow, messageText } from "./text/label.ts";

@@ -4,8 +4,8 @@
  */
 import type { Machine, State, Step } from "../interpreter/index.ts";
 import { stateAt, type Trace } from "./behaviours/trace.ts";
+import { processSwitches } from "./formatted-trace.ts";
 import { sameLabel } from "./match.ts";
-import { processSwitches } from "./story.ts";
 import { actor } from "./text/label.ts";
 
 /** The maximum number of states to expand for one trace. */

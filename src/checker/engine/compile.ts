@@ -4,10 +4,10 @@
  */
 import { type Action, coverageMarksOf, type Expr, type Property } from "../../language/ir/index.ts";
 import { checkImplications, setMark } from "./actions/coverage-marks.ts";
+import { callActions } from "./actions/dispatch.ts";
 import { someCompletes } from "./actions/enabled.ts";
 import { eachInstance, type Instance } from "./actions/instances.ts";
 import { runInstance } from "./actions/run.ts";
-import { callActions } from "./actions/whereabouts.ts";
 import type { Compile, CompiledModel, CompileOptions, ImageBuffer, Runtime } from "./code/compiled-model.ts";
 import { evaluate, holds } from "./code/evaluate.ts";
 import { packWords, unpackWords, wordsOf } from "./code/packing.ts";
@@ -18,8 +18,8 @@ import { evaluateForm } from "./expressions/forms.ts";
 import { atomsFunction, type LabelTables, setLabel } from "./labels.ts";
 import type { Layout } from "./layout/layout.ts";
 import type { Plan } from "./layout/plan.ts";
+import { memoize, statesOfStep } from "./memo/properties.ts";
 import { refinementFunction } from "./refinement.ts";
-import { memoize, statesOfStep } from "./remembered/properties.ts";
 import { defineOrbits } from "./symmetry/representatives.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, i64, local, ret, select } from "./wasm/instructions.ts";

@@ -5,8 +5,8 @@
 
 import { cached, type Diagnostic, type Span, spanText } from "../../base/source/index.ts";
 import { type Expr, isTestedByStructure, type Model, type Type, testedTypes } from "../../language/ir/index.ts";
+import { makeCapacities } from "./layout/capacities.ts";
 import { contentType } from "./layout/plan.ts";
-import { makeCapacities } from "./layout/room.ts";
 import { Shapes } from "./layout/shapes.ts";
 import { canEnumerate } from "./values/enumeration.ts";
 

@@ -13,7 +13,7 @@ import { type Address, addressCode, offsetBy } from "./code/representation.ts";
 import { type Compilation, Routine, type Scope } from "./code/routine.ts";
 import { copyCells, sameCells } from "./code/values.ts";
 import { type Layout, layOutAbstraction } from "./layout/layout.ts";
-import { memoize, statesOfStep } from "./remembered/properties.ts";
+import { memoize, statesOfStep } from "./memo/properties.ts";
 import { convertInto } from "./values/conversion.ts";
 import { type Code, call, global, i32, local, ret } from "./wasm/instructions.ts";
 import { when } from "./wasm/structure.ts";

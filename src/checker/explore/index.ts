@@ -56,11 +56,11 @@ export {
   type PropertyProfile,
   profileStates,
 } from "./profile/profile.ts";
-export { RowInterner } from "./search/numbered-rows.ts";
 export type { Limit, Outcome, Path, PropertyVerdict, SearchStatistics, Violation } from "./search/outcome.ts";
+export { RowInterner } from "./search/row-interner.ts";
 export { type Progress, type SearchOptions, search } from "./search/search.ts";
 export type { Edge, Evaluation, FailedStep, PropertyOutline, Searchable } from "./search/searchable.ts";
-export { type Cancellable, Cancelled } from "./search/stretches.ts";
+export { type Cancellable, Cancelled } from "./search/time-slices.ts";
 export type { Worker } from "./search/worker.ts";
 export {
   randomWalks,

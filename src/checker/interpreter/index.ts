@@ -4,8 +4,8 @@
 export { is, isCollection, List, Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 export { valuesInAnyState } from "./any-state.ts";
 export { createMachine } from "./create-machine.ts";
+export { readsPast } from "./expressions/memoize.ts";
 export type { Observer } from "./expressions/observer.ts";
-export { readsPast } from "./expressions/recall.ts";
 export { IncrementalEvaluator } from "./incremental-evaluator.ts";
 export type * from "./machine.ts";
 export { createObjectRunner } from "./object-runner.ts";

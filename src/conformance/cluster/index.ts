@@ -21,8 +21,8 @@ export {
   parsePeers,
   showAddress,
 } from "./network/addresses.ts";
-export { type Answer, NodeServer } from "./network/entrance.ts";
 export { Link } from "./network/link.ts";
+export { type Answer, NodeServer } from "./network/node-server.ts";
 export { type CrashPoint, dieAfter, never } from "./node/crash-point.ts";
 export { type NodeFileOptions, type NodeFiles, openNodeFiles, storedIdentity } from "./node/node-files.ts";
 export type { ProcessNode } from "./node/process-node.ts";

@@ -7,10 +7,10 @@
  */
 import type { Datum } from "./datum.ts";
 import type { Operation } from "./operation.ts";
+import type { OperationTable } from "./operation-table.ts";
 import type { Linearization } from "./search.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import type { States } from "./state-table.ts";
-import type { OperationTable } from "./timetable.ts";
 
 /** An open operation that is not in the linearization. */
 export interface OpenOperation {

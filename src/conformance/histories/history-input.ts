@@ -4,11 +4,11 @@
  */
 import type { Diagnostic, Phase } from "../../base/source/index.ts";
 import { type ByteSource, lineSpan, lineText } from "../input/index.ts";
+import { type AlternativeInterpretation, findAlternatives } from "./alternative-interpretations.ts";
 import { type HistoryFile, maxErrors, readHistory, sourceOf } from "./history-file.ts";
 import { detectKeys } from "./independent-keys.ts";
-import { type AlternativeInterpretation, findAlternatives } from "./other-readings.ts";
+import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./interpret.ts";
 import { prefixOf } from "./pairing.ts";
-import { type Choices, type HistoryOptions, type InterpretedHistory, interpret } from "./reading.ts";
 import type { Specification } from "./sequential-object.ts";
 
 export interface HistoryInput extends HistoryFile {

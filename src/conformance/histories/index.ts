@@ -8,14 +8,14 @@ export {
   type HistoryResult,
 } from "./check.ts";
 export { canonical, type Datum, datumOf, formatDatum, isFields, jsonOf } from "./datum.ts";
-export { type InferredInitialValue, inferInitialValue } from "./first-value.ts";
 export { historyOfLines } from "./from-lines.ts";
 export { type HistoryFile, readHistory } from "./history-file.ts";
 export { type HistoryInput, prepareHistory } from "./history-input.ts";
+export { type InferredInitialValue, inferInitialValue } from "./initial-value.ts";
+export type { HistoryOptions, InterpretedHistory } from "./interpret.ts";
 export { locateViolation } from "./locate-violation.ts";
 export { isNilRead } from "./nil-reads.ts";
 export type { Call, History, InvalidOperation, Operation, OperationOutcome } from "./operation.ts";
 export { prefixOf } from "./pairing.ts";
 export type { PartitionResult } from "./partition.ts";
-export type { HistoryOptions, InterpretedHistory } from "./reading.ts";
 export type { SequentialObject, Specification } from "./sequential-object.ts";

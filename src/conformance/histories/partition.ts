@@ -7,9 +7,9 @@ import { assert } from "../../base/source/index.ts";
 import { type Anomaly, anomalyOf } from "./anomaly.ts";
 import type { Datum } from "./datum.ts";
 import type { InvalidOperation, Operation } from "./operation.ts";
+import { layOutOperations, type OperationTable } from "./operation-table.ts";
 import { type Linearization, LinearizationSearch } from "./search.ts";
 import { type Effect, isEffect, type SequentialObject } from "./sequential-object.ts";
-import { layOutOperations, type OperationTable } from "./timetable.ts";
 
 /** The result for one object of the history. */
 export interface PartitionResult {

@@ -14,10 +14,10 @@
  * nothing before it can remove anything, or if the object reports that its state is a dead end.
  */
 import { type Datum, isList } from "./datum.ts";
-import { VisitedConfigurations } from "./known-configurations.ts";
+import { fromStart, noSource, type OperationTable } from "./operation-table.ts";
 import { QueueStates } from "./queue-states.ts";
 import { noState, type States, StateTable } from "./state-table.ts";
-import { fromStart, noSource, type OperationTable } from "./timetable.ts";
+import { VisitedConfigurations } from "./visited-configurations.ts";
 
 /** A configuration that cannot be extended: the indexes of the linearized operations, in order, and the state. */
 interface DeadEnd {

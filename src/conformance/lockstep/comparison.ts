@@ -7,18 +7,18 @@ import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
-import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./account.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
 import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
+import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
+import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
 import { ModelSide } from "./model-side.ts";
 import type { Stop } from "./pausable.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
-import { type DivergenceContext, divergenceContextOf } from "./scene.ts";
 import { type Compared, type Exploration, explorePairs } from "./search.ts";
 
 export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy"> {

@@ -1,17 +1,15 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
-export { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./account.ts";
 export { isActiveStep } from "./activity.ts";
-export { formatFaultFreeRun } from "./calm-story.ts";
-export { Calls } from "./code/calls.ts";
-export { comparedFields } from "./code/compared-fields.ts";
-export { actionInputs } from "./code/inputs.ts";
 export {
   byzantineSetsOf,
   processesOf,
   validateByzantineImplementations,
   withByzantineImplementation,
-} from "./code/liars.ts";
+} from "./code/byzantine-nodes.ts";
+export { Calls } from "./code/calls.ts";
+export { comparedFields } from "./code/compared-fields.ts";
+export { actionInputs } from "./code/inputs.ts";
 export { type Membership, nodesOf, parametersOf } from "./code/membership.ts";
 export { CodeNode } from "./code/node.ts";
 export {
@@ -25,17 +23,19 @@ export {
 export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";
+export type { DivergenceContext } from "./divergence-context.ts";
+export { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
+export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";
 export type { Sides, Successor } from "./outcome.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
-export type { Divergence, ProductEvent, ProductState, RoundPart } from "./pairs.ts";
 export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
+export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product-state.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { loadingWithHooks } from "./purity/interception.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
-export type { DivergenceContext } from "./scene.ts";
 export { Successors } from "./successors.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

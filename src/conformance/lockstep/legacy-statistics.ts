@@ -2,7 +2,7 @@
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import type { Successor } from "./outcome.ts";
-import type { ProductState } from "./pairs.ts";
+import type { ProductState } from "./product-state.ts";
 
 /** The deprecated options of `check lockstep`. */
 export interface LegacyOptions {

@@ -10,12 +10,12 @@ import { matchesRequest, mismatchedParameters } from "../logs/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { Input, StepEffects } from "./code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
-import { StepCache } from "./memo/known-steps.ts";
+import { StepCache } from "./memo/step-cache.ts";
 import { type Actor, Adversary, type Explained } from "./model/adversary.ts";
 import { Clocks } from "./model/clocks.ts";
-import { InFlightMessages, onlyIn } from "./model/mail.ts";
+import { InFlightMessages, onlyIn } from "./model/in-flight-messages.ts";
+import { ObservableProjection } from "./model/observable-projection.ts";
 import { SharedVariables, type Writes } from "./model/shared-variables.ts";
-import { ObservableProjection } from "./model/sight.ts";
 import { Synchrony } from "./model/synchrony.ts";
 
 /** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */

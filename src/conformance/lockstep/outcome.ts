@@ -3,13 +3,13 @@ import type { State } from "../../checker/interpreter/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../protocol/runtime/index.ts";
 import type { Calls } from "./code/calls.ts";
-import { extraPayloadsAfter } from "./code/cargo.ts";
+import { extraPayloadsAfter } from "./code/extra-payloads.ts";
 import type { Forgeries } from "./code/forgeries.ts";
 import type { CodeNode, NodeState } from "./code/node.ts";
 import type { Values } from "./code/values.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { ModelSide } from "./model-side.ts";
-import type { Divergence, ProductEvent, ProductState } from "./pairs.ts";
+import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 
 export interface Sides {
   readonly nodes: readonly CodeNode[];

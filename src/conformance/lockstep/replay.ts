@@ -8,7 +8,7 @@ import { messageText, valueFormatter } from "../../checker/counterexample/index.
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import { canonicalText } from "../protocol/runtime/index.ts";
 import type { Successor } from "./outcome.ts";
-import type { Divergence, ProductEvent, ProductState } from "./pairs.ts";
+import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 import type { Successors } from "./successors.ts";
 
 /**

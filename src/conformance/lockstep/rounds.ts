@@ -14,7 +14,7 @@ import {
   sharedIn,
   unfollowedSuccessor,
 } from "./outcome.ts";
-import type { ProductEvent, ProductState, RoundPart } from "./pairs.ts";
+import type { ProductEvent, ProductState, RoundPart } from "./product-state.ts";
 
 export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor> {
   const { model, nodes } = sides;

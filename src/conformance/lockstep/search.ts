@@ -7,16 +7,16 @@ import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { isActiveStep } from "./activity.ts";
 import { Calls } from "./code/calls.ts";
-import { ExtraPayloadKeys } from "./code/cargo.ts";
+import { ExtraPayloadKeys } from "./code/extra-payloads.ts";
 import type { CodeNode } from "./code/node.ts";
+import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { Sides, Successor } from "./outcome.ts";
-import type { Divergence, ProductState } from "./pairs.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
-import { runPurityPrecheck } from "./rehearsal.ts";
+import type { Divergence, ProductState } from "./product-state.ts";
+import { runPurityPrecheck } from "./purity-precheck.ts";
 import { replayPath } from "./replay.ts";
-import { GoalChecker } from "./standstills.ts";
 import { Successors } from "./successors.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {

@@ -7,10 +7,10 @@ import { cached } from "../../base/source/index.ts";
 import type { State } from "../../checker/interpreter/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import type { CallResult } from "./code/calls.ts";
-import { ArrivingInputs } from "./code/cargo.ts";
+import { ArrivingInputs } from "./code/extra-payloads.ts";
 import { inputsInAny } from "./code/inputs.ts";
 import { type CodeNode, hasSentToSelf, type Input, type NodeState, type StepEffects } from "./code/node.ts";
-import { type MatchResult, type Query, TransitionCache } from "./memo/precedents.ts";
+import { type MatchResult, type Query, TransitionCache } from "./memo/transition-cache.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
@@ -24,7 +24,7 @@ import {
   unfollowedSuccessor,
   withoutSteps,
 } from "./outcome.ts";
-import type { Divergence, ProductEvent, ProductState } from "./pairs.ts";
+import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 import { roundsOf } from "./rounds.ts";
 
 export class Successors {

@@ -6,9 +6,9 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import { equal, type State } from "../../checker/interpreter/index.ts";
 import type { Model, Variable } from "../../language/ir/index.ts";
-import { allLoggedVariables } from "./log/told.ts";
-import type { SearchNode } from "./log-position.ts";
+import { allLoggedVariables } from "./log/logged.ts";
 import type { Moves } from "./moves.ts";
+import type { SearchNode } from "./search-node.ts";
 
 export interface Advice {
   /** The number of events on the accepted path that have more than one explanation. */

@@ -6,7 +6,7 @@ import type { Json } from "../../base/log/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
 import { equal } from "../../checker/interpreter/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
-import { type IsRetained, isSameEnvelope } from "./code-steps.ts";
+import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 

@@ -1,15 +1,12 @@
 /** Trace validation: checks the log of a running system against a model. */
 
 export type { Advice } from "./advisor.ts";
-export { matchesRequest, mismatchedParameters, type RequestedAction } from "./asked-action.ts";
-export { type ConformanceRequest, defaultLimits, type Limits } from "./attempt.ts";
 export type { Difference } from "./comparison.ts";
 export { conform } from "./conformance.ts";
 export { explainEvent, type ModelEvent } from "./event.ts";
-export { spanOfLine } from "./log/damage.ts";
 export type { Item } from "./log/items.ts";
-export { allLoggedVariables } from "./log/told.ts";
-export type { SearchNode } from "./log-position.ts";
+export { spanOfLine } from "./log/log-errors.ts";
+export { allLoggedVariables } from "./log/logged.ts";
 export type { Mismatch } from "./matcher.ts";
 export { boundingParameters } from "./model/bounds.ts";
 export { withoutBounds, withoutGhosts } from "./model/lean-model.ts";
@@ -26,5 +23,8 @@ export {
 } from "./model-value.ts";
 export { type Conformance, type ConformanceOutcome, type ConformancePhase, type Stop, verdictOf } from "./outcome.ts";
 export type { InvariantReport } from "./path-check.ts";
+export { type ConformanceRequest, defaultLimits, type Limits } from "./prepare-search.ts";
 export type { BlockedEvent, Prefix, Rejection } from "./rejection.ts";
 export type { Remedy } from "./remedies.ts";
+export { matchesRequest, mismatchedParameters, type RequestedAction } from "./requested-action.ts";
+export type { SearchNode } from "./search-node.ts";

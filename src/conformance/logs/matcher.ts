@@ -14,14 +14,20 @@ import {
 } from "../../base/log/index.ts";
 import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
 import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
-import { compatibleParameters, loggedParameters, type RequestedAction } from "./asked-action.ts";
 import { byzantineNodes, isForged } from "./byzantine.ts";
-import { type Explanation, type FollowUps, followUpsOf, matchImplementationStep, retainedIn } from "./code-steps.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
+import {
+  type Explanation,
+  type FollowUps,
+  followUpsOf,
+  matchImplementationStep,
+  retainedIn,
+} from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import { MessageViews } from "./message-views.ts";
 import { isIgnored, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
+import { compatibleParameters, loggedParameters, type RequestedAction } from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
 
 /** A step sequence that the model can take but that differs from the logged event. */

@@ -8,16 +8,16 @@ import type { HeaderLine } from "../../base/log/index.ts";
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
-import { isSameEnvelope } from "./code-steps.ts";
 import type { IgnoredVariables } from "./comparison.ts";
+import { isSameEnvelope } from "./implementation-steps.ts";
 import { TooManyInstances } from "./limited-machine.ts";
 import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/items.ts";
-import type { Move, SearchNode } from "./log-position.ts";
 import { type Matcher, type Matches, nodeActionKinds } from "./matcher.ts";
-import type { MessageTracker } from "./messages.ts";
+import type { MessageTracker } from "./message-tracker.ts";
 import { checkBounds } from "./model/out-of-bounds.ts";
-import { messagesOf, type SendLookahead } from "./outlook.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
+import type { Move, SearchNode } from "./search-node.ts";
+import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
 
 /** Extra assumptions about a log. Empty except when searching for changes that would make a rejected log pass. */
 export interface Assumptions {

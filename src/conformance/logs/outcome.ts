@@ -1,14 +1,14 @@
 /** The result of checking a log against a model. */
 import type { Diagnostic } from "../../base/source/index.ts";
 import type { Advice } from "./advisor.ts";
-import type { LogSearch } from "./attempt.ts";
 import type { Survey } from "./log/survey.ts";
-import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import type { PathReport } from "./path-check.ts";
+import type { LogSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
 import type { Remedy } from "./remedies.ts";
 import type { SearchResult } from "./search.ts";
+import type { SearchNode } from "./search-node.ts";
 
 /** The phases of a check. `loading` is handled by the caller, before `conform` is called. */
 export type ConformancePhase = "loading" | "reading" | "fitting" | "search" | "invariants" | "explanation" | "remedies";

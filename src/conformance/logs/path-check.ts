@@ -15,13 +15,13 @@ import {
   type Value,
 } from "../../checker/interpreter/index.ts";
 import type { Property } from "../../language/ir/index.ts";
-import type { ConformanceRequest, Limits } from "./attempt.ts";
-import { isSameEnvelope } from "./code-steps.ts";
 import { FaultBudgets, isAboutFaultsOnly } from "./fault-assumptions.ts";
+import { isSameEnvelope } from "./implementation-steps.ts";
 import { limitedMachine } from "./limited-machine.ts";
-import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { initialStatesInBounds, OutOfBounds } from "./model/out-of-bounds.ts";
+import type { ConformanceRequest, Limits } from "./prepare-search.ts";
+import type { SearchNode } from "./search-node.ts";
 
 /** Why an invariant is not evaluated in later states. */
 interface InvariantEnd {

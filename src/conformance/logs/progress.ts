@@ -3,16 +3,16 @@
  * unwinding the stack, so each result is stored here as soon as it is known, and the outcome is built from this object.
  */
 import type { Advisor } from "./advisor.ts";
-import type { LogSearch, PreparedSearch } from "./attempt.ts";
-import type { LogErrors } from "./log/damage.ts";
+import type { LogErrors } from "./log/log-errors.ts";
 import type { Survey } from "./log/survey.ts";
-import type { SearchNode } from "./log-position.ts";
 import type { FittedModel } from "./model/fitted-model.ts";
 import { whyNotLocal } from "./model/locality.ts";
 import type { Conformance, ConformanceOutcome, ConformancePhase, Stop } from "./outcome.ts";
 import type { PathCheck } from "./path-check.ts";
+import type { LogSearch, PreparedSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
 import type { Remedy } from "./remedies.ts";
+import type { SearchNode } from "./search-node.ts";
 
 /** One search from the start of the log, with the invariants along its path. Larger bounds need a new pass. */
 export interface Pass {

@@ -7,7 +7,7 @@
 import type { HeaderLine } from "../../base/log/index.ts";
 import type { Envelope, State } from "../../checker/interpreter/index.ts";
 import type { Action, Model } from "../../language/ir/index.ts";
-import { isSameEnvelope } from "./code-steps.ts";
+import { isSameEnvelope } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
 import type { MessageViews } from "./message-views.ts";
 import { readsBeyondVariables } from "./model/reads.ts";

@@ -5,11 +5,11 @@
 
 import type { Span } from "../../base/source/index.ts";
 import type { Refusal } from "../../checker/interpreter/index.ts";
-import type { LogSearch } from "./attempt.ts";
 import type { Item } from "./log/items.ts";
-import type { SearchNode } from "./log-position.ts";
 import type { Matches, Mismatch } from "./matcher.ts";
 import type { Moves } from "./moves.ts";
+import type { LogSearch } from "./prepare-search.ts";
+import type { SearchNode } from "./search-node.ts";
 
 export interface BlockedEvent {
   readonly node: string;

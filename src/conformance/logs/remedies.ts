@@ -4,15 +4,15 @@
  */
 import { lower } from "../../language/ir/index.ts";
 import { readSettings } from "../../language/syntax/index.ts";
-import { type ConformanceRequest, type LogSearch, prepareSearch } from "./attempt.ts";
 import type { IgnoredVariables } from "./comparison.ts";
 import type { Item } from "./log/items.ts";
 import type { Survey } from "./log/survey.ts";
-import type { SearchNode } from "./log-position.ts";
 import { type FittedModel, ModelFitter } from "./model/fitted-model.ts";
 import { NoInitialState, OutOfBounds } from "./model/out-of-bounds.ts";
 import { type Assumptions, eventName } from "./moves.ts";
+import { type ConformanceRequest, type LogSearch, prepareSearch } from "./prepare-search.ts";
 import type { Rejection } from "./rejection.ts";
+import type { SearchNode } from "./search-node.ts";
 import { TooFewMembers } from "./values.ts";
 
 export interface Remedy {

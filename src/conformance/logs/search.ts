@@ -12,8 +12,8 @@
  * search space, so the first to finish decides.
  */
 import { fingerprint } from "./fingerprint.ts";
-import { movesTo, type SearchNode } from "./log-position.ts";
 import type { Moves, Preference } from "./moves.ts";
+import { movesTo, type SearchNode } from "./search-node.ts";
 
 interface SearchSettings {
   /** The maximum number of search nodes to visit. */

@@ -6,7 +6,7 @@
 import type { OperationLine } from "../../base/log/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { type ClientAction, type ClientObject, type Outgoing, WorkloadClient } from "../protocol/runtime/index.ts";
-import type { EventQueue } from "./agenda.ts";
+import type { EventQueue } from "./event-queue.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 

@@ -3,8 +3,9 @@
  * failed since the last poll. It is therefore accurate unless a partition misleads it, but may miss a node that
  * restarts quickly.
  */
-import type { EventQueue } from "./agenda.ts";
-import type { EnabledFaults } from "./hazards.ts";
+
+import type { EnabledFaults } from "./enabled-faults.ts";
+import type { EventQueue } from "./event-queue.ts";
 import type { Random } from "./random.ts";
 import type { SimulatedNetwork } from "./simulated-network.ts";
 import type { SimulatedNode } from "./simulated-node.ts";

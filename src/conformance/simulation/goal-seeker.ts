@@ -4,8 +4,8 @@
  */
 import type { Protocol } from "../protocol/definition/index.ts";
 import type { Outgoing, Self, TypedData } from "../protocol/runtime/index.ts";
-import type { EventQueue } from "./agenda.ts";
-import { evaluateRule } from "./referee.ts";
+import type { EventQueue } from "./event-queue.ts";
+import { evaluateRule } from "./invariant-checker.ts";
 
 interface Connection {
   readonly eventQueue: EventQueue;

@@ -1,5 +1,5 @@
 /** Schedules the start and end of each fault in a run's plan. */
-import type { EventQueue } from "./agenda.ts";
+import type { EventQueue } from "./event-queue.ts";
 import type { PlannedFault } from "./run-plan.ts";
 
 /** The operations that inject faults. Each does nothing if the fault is not possible at that time. */

@@ -3,7 +3,7 @@
  * have only one kind, so that one fault cannot mask a bug that another would expose. A plan is plain data, so that a
  * failing run can be replayed and shrunk.
  */
-import type { EnabledFaults } from "./hazards.ts";
+import type { EnabledFaults } from "./enabled-faults.ts";
 import type { Random } from "./random.ts";
 
 /** A node fault, with its start and duration in virtual milliseconds. */

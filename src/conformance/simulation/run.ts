@@ -17,20 +17,20 @@ import {
   viewOf,
   waitOf,
 } from "../protocol/runtime/index.ts";
-import { EventQueue } from "./agenda.ts";
-import { EventLog, type RunEvent } from "./chronicle.ts";
+import { ClientTracer } from "./client-tracer.ts";
 import { Clients } from "./clients.ts";
+import type { EnabledFaults } from "./enabled-faults.ts";
+import { EventLog, type RunEvent } from "./event-log.ts";
+import { EventQueue } from "./event-queue.ts";
 import { detectFailures } from "./failure-detectors.ts";
 import { GoalSeeker } from "./goal-seeker.ts";
-import type { EnabledFaults } from "./hazards.ts";
 import { checkOperations, type HistoryViolation, type TimedOperation } from "./history.ts";
+import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
 import { scheduleFaults } from "./planned-faults.ts";
 import { createRandom, type Random } from "./random.ts";
-import { InvariantChecker, type RuleViolation } from "./referee.ts";
 import { paceOf, type RunPlan } from "./run-plan.ts";
 import { type InFlight, SimulatedNetwork } from "./simulated-network.ts";
 import { type NodeEnvironment, type NodePlan, SimulatedNode } from "./simulated-node.ts";
-import { ClientTracer } from "./told-clients.ts";
 
 /** The configuration that all runs share. */
 export interface SimulationConfig {

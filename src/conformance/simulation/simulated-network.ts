@@ -4,9 +4,9 @@
  */
 import type { VectorClock } from "../../base/log/index.ts";
 import type { Outgoing } from "../protocol/runtime/index.ts";
-import type { EventQueue } from "./agenda.ts";
-import type { EventLog } from "./chronicle.ts";
-import type { EnabledFaults } from "./hazards.ts";
+import type { EnabledFaults } from "./enabled-faults.ts";
+import type { EventLog } from "./event-log.ts";
+import type { EventQueue } from "./event-queue.ts";
 import type { Random } from "./random.ts";
 import type { RunPlan } from "./run-plan.ts";
 

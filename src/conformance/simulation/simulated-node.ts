@@ -12,7 +12,7 @@ import {
   type TraceNote,
   type TypedData,
 } from "../protocol/runtime/index.ts";
-import type { RunEvent } from "./chronicle.ts";
+import type { RunEvent } from "./event-log.ts";
 import type { InFlight } from "./simulated-network.ts";
 
 export interface NodePlan {

@@ -11,12 +11,12 @@ import {
   runToEnd,
 } from "../lockstep/index.ts";
 import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
-import { explainRun, type RunExplanation } from "./account.ts";
-import { mapClientsToProcesses } from "./cast.ts";
-import { evaluateRule, type RuleViolation } from "./referee.ts";
+import { mapClientsToProcesses } from "./client-names.ts";
+import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./config.ts";
+import { explainRun, type RunExplanation } from "./explanation.ts";
+import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
 import { type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
-import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./scene.ts";
-import { type FailingRun, shrinkPath, shrinkRun } from "./shorten.ts";
+import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 
 /** A seed whose run violates a rule. */

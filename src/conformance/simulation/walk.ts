@@ -20,9 +20,9 @@ import {
 } from "../lockstep/index.ts";
 import { type Call, effectsOf, type Protocol } from "../protocol/definition/index.ts";
 import { canonicalText, ImplementationError, waitOf } from "../protocol/runtime/index.ts";
-import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./odds.ts";
+import { InvariantChecker, type RuleViolation } from "./invariant-checker.ts";
+import { drawMeanDelays, type MeanDelays, meanDelayOf, withoutFaults } from "./mean-delays.ts";
 import { createRandom, type Random } from "./random.ts";
-import { InvariantChecker, type RuleViolation } from "./referee.ts";
 
 export interface WalkSetup {
   readonly protocol: Protocol;

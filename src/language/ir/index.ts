@@ -15,21 +15,21 @@
  */
 
 export { type CoverageMarks, coverageMarksOf, type ImplicationMark, type PickStmt } from "./analysis/coverage-marks.ts";
-export { interchangeableMembers, symmetricSwaps } from "./analysis/exchanges.ts";
-export { TrackedMembers } from "./analysis/followed.ts";
-export { renamableParts } from "./analysis/renamable.ts";
 export {
   describeLoop,
   maxComparedIterations,
   type OrderProof,
   proofOfLoop,
   proofOfRound,
-} from "./analysis/row-order.ts";
+} from "./analysis/loop-order.ts";
+export { renamableParts } from "./analysis/renamable.ts";
 export { labelKey, type StepClasses, type StepLabel, stepClasses } from "./analysis/step-classes.ts";
+export { interchangeableMembers, symmetricSwaps } from "./analysis/swaps.ts";
 export { type Asymmetry, namedOrders, type Sort, symmetryOf } from "./analysis/symmetry.ts";
+export { TrackedMembers } from "./analysis/tracked-members.ts";
 export { isSystemAction } from "./environment/timelock.ts";
 export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instance.ts";
-export { propertyUsesHistory } from "./histories/unread.ts";
+export { propertyUsesHistory } from "./histories/usage.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { endsFault } from "./model/declarations.ts";

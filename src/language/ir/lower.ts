@@ -18,7 +18,7 @@ import { elaborateDefine } from "./expressions/defines.ts";
 import { condition } from "./expressions/expected.ts";
 import { lowerExpression } from "./expressions/expressions.ts";
 import { declareHistories } from "./histories/declare-histories.ts";
-import { unusedHistories } from "./histories/unread.ts";
+import { unusedHistories } from "./histories/usage.ts";
 import type { Action, Exception, Message, Model, Network, Run, Variable } from "./model/model.ts";
 import { Context } from "./names/context.ts";
 import { checkHandshakeSends } from "./names/handshake-rules.ts";

@@ -5,7 +5,7 @@
 import type { Phase } from "../../base/source/index.ts";
 import type { Expression } from "../syntax/tree.ts";
 import { expression } from "./expressions/expected.ts";
-import { usesLinearizable } from "./histories/unread.ts";
+import { usesLinearizable } from "./histories/usage.ts";
 import type { Expr } from "./model/model.ts";
 import type { Context } from "./names/context.ts";
 import type { Names } from "./names/names.ts";

@@ -1,6 +1,6 @@
 /** Tokenizes text without error recovery, for syntax highlighting and for navigating incomplete code. */
 import { type IToken, type TokenType, tokenMatcher } from "chevrotain";
-import { foreignSymbols } from "./lexer/mistakes.ts";
+import { foreignSymbols } from "./lexer/foreign-symbols.ts";
 import { getLexer, Identifier, Integer, TextToken, tokenTypeFor, UnterminatedText } from "./lexer/tokens.ts";
 
 export interface Lexeme {

@@ -4,12 +4,12 @@
  * diagnostic. For other input, errors are reported and the tree contains every declaration and statement that parsed.
  */
 import { type Diagnostic, type Phase, type Source, spanText } from "../../base/source/index.ts";
-import { toDiagnostic } from "./grammar/complaint.ts";
 import { NestingError } from "./grammar/cursor.ts";
 import { Grammar } from "./grammar/grammar.ts";
+import { toDiagnostic } from "./grammar/syntax-error.ts";
 import { modernize } from "./legacy/modernize.ts";
+import { foreignSymbols } from "./lexer/foreign-symbols.ts";
 import { hiddenCharacters } from "./lexer/hidden.ts";
-import { foreignSymbols } from "./lexer/mistakes.ts";
 import { type Tokens, tokenize } from "./lexer/tokenize.ts";
 import { tokenSpan } from "./lexer/tokens.ts";
 import type { File } from "./tree/index.ts";

@@ -31,14 +31,13 @@ export { createProgressLine } from "./progress.ts";
 export { sarifText } from "./sarif.ts";
 export { simulationJson } from "./simulation.ts";
 export { diagnosticText, type Severity } from "./text/diagnostics.ts";
-export { jsonText, printable, printableLines } from "./text/foreign.ts";
+export { jsonText, printable, printableLines } from "./text/escape.ts";
 export { count, plural } from "./text/numbers.ts";
 export type { Output } from "./text/output.ts";
 export { createPaint, eraseLine, guardedEraseLine, guardOutput, type Paint, wantsColor } from "./text/paint.ts";
 export { displayWidth, pad, wrap } from "./text/width.ts";
 export { type Claim, type Example, type TracedTheory, traceabilityText } from "./traceability.ts";
 export { traceabilityHtml, traceabilityJson, traceabilityMarkdown } from "./traceability-formats.ts";
-export { formatCounterexample } from "./verdict/card.ts";
 export {
   type CheckListOptions,
   checkOfScenario,
@@ -46,6 +45,7 @@ export {
   checksOfResult,
   checksOfVerdict,
 } from "./verdict/checks.ts";
+export { formatCounterexample } from "./verdict/counterexample.ts";
 export { type ExpectationText, expectationOf, expectationText } from "./verdict/expectation.ts";
 export { imageJson } from "./verdict/image.ts";
 export { type JsonResult, jsonDiagnostic, jsonDocument, jsonFix, jsonRange, jsonResult } from "./verdict/json.ts";
@@ -57,4 +57,4 @@ export {
   verdictLine,
   verdictParts,
 } from "./verdict/verdict-line.ts";
-export { verdictTerms } from "./verdict/verdict-words.ts";
+export { verdictTerms } from "./verdict/verdict-terms.ts";

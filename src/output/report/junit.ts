@@ -5,7 +5,7 @@
  */
 import { type Checked, fileOf, lineOf } from "./checks/checked.ts";
 import { isProblem, ruleOfProblem } from "./checks/conclusion.ts";
-import { escapeXml } from "./text/foreign.ts";
+import { escapeXml } from "./text/escape.ts";
 
 export function junitText(checks: readonly Checked[]): string {
   const suites = new Map<string, Checked[]>();

@@ -5,7 +5,7 @@
 import { positionAt } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint } from "../../checker/counterexample/index.ts";
 import { lineCoverage } from "./coverage.ts";
-import { printable } from "./text/foreign.ts";
+import { printable } from "./text/escape.ts";
 
 /** Returns the tracefile. `name` is the name of the configuration, and becomes the test name. */
 export function lcovText(name: string, coverage: Coverage): string {

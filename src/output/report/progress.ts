@@ -3,7 +3,7 @@
  * written occasionally, so that a log shows activity without being flooded.
  */
 import type { ProgressDisplay, ProgressStatistics } from "../../checker/checker/index.ts";
-import { printable } from "./text/foreign.ts";
+import { printable } from "./text/escape.ts";
 import { count, duration, plural } from "./text/numbers.ts";
 import type { Output } from "./text/output.ts";
 import { eraseLine } from "./text/paint.ts";

@@ -7,7 +7,7 @@ import { commandLinePath, positionAt } from "../../base/source/index.ts";
 import { type Checked, type CheckRule, describeRule, fileOf, type Location } from "./checks/checked.ts";
 import { type Conclusion, type FailedCheck, isProblem, ruleOfProblem as ruleOf } from "./checks/conclusion.ts";
 import { type ExitCode, exitCodes } from "./checks/exit-codes.ts";
-import { jsonText } from "./text/foreign.ts";
+import { jsonText } from "./text/escape.ts";
 
 /** Metadata about the run. */
 interface SarifRun {

@@ -1,6 +1,6 @@
 /** Formats the traceability table of `traceability.ts` as Markdown, HTML and JSON. */
 import type { Citation } from "../../language/ir/index.ts";
-import { escapeMarkdown, escapeMarkup, linkTo } from "./text/foreign.ts";
+import { escapeMarkdown, escapeMarkup, linkTo } from "./text/escape.ts";
 import {
   byVerdict,
   type Claim,

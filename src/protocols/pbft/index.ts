@@ -5,9 +5,9 @@
 import type { Protocol, Workload } from "lockstep";
 import { forgery, messages, shows } from "./abstraction.ts";
 import { within } from "./bounds.ts";
+import { byzantineReplica } from "./byzantine-replica.ts";
 import { type Client, client } from "./client.ts";
 import { contract } from "./contract.ts";
-import { byzantineReplica } from "./liar.ts";
 import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
 import { type Invocation, requestOf } from "./service.ts";

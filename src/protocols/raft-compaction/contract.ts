@@ -1,8 +1,8 @@
 /** Postconditions for a server with snapshots, in addition to those of plain Raft, and a cluster-wide invariant. */
 
 import { isSame } from "lockstep";
-import type { Obligations, ServerCall } from "../raft/dues.ts";
 import { discarded } from "../raft/log.ts";
+import type { Obligations, ServerCall } from "../raft/obligations.ts";
 import { onStateChange } from "../raft/properties.ts";
 import type { Store } from "../raft/store.ts";
 import type { ServerInput } from "../raft/types.ts";

@@ -4,9 +4,9 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
-import { obligations as raftDues } from "../raft/dues.ts";
 import raft from "../raft/index.ts";
 import { usualInputs, within } from "../raft/inputs.ts";
+import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";

@@ -2,8 +2,9 @@
  * Postconditions for a server under membership changes, in addition to those of plain Raft. The model checks which
  * changes are safe.
  */
-import { isInConfiguration, type Obligations, type ServerCall } from "../raft/dues.ts";
+
 import { discarded, lastIndexOf, termAt } from "../raft/log.ts";
+import { isInConfiguration, type Obligations, type ServerCall } from "../raft/obligations.ts";
 import type { ServerInput, ServerState } from "../raft/types.ts";
 import type { Status } from "./changes.ts";
 import type { Membership } from "./server.ts";

@@ -3,8 +3,8 @@
  * which timers it starts. The model defines which steps are allowed; these rules catch omitted and unnecessary effects.
  */
 import { effectsOf, isSame } from "lockstep";
-import type { Obligations, ServerCall } from "./dues.ts";
 import { discarded, entriesUpTo } from "./log.ts";
+import type { Obligations, ServerCall } from "./obligations.ts";
 import { isSameEntry, isSameLog, keeps } from "./properties.ts";
 import { isReplayed, resultOf } from "./replay.ts";
 import type { PersistentState } from "./types.ts";

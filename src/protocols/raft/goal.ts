@@ -2,8 +2,9 @@
  * The goal once faults have stopped: there is one leader, and all members have the same log, fully committed and
  * applied.
  */
-import { isInConfiguration } from "./dues.ts";
+
 import { lastIndexOf, termAt } from "./log.ts";
+import { isInConfiguration } from "./obligations.ts";
 import { isPrefix } from "./properties.ts";
 import type { Command, Operation } from "./store.ts";
 import type { Answer, ServerState } from "./types.ts";

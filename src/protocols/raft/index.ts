@@ -4,10 +4,10 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "./contract.ts";
-import { obligations } from "./dues.ts";
 import { isAnswer, missing, requests } from "./goal.ts";
 import { command } from "./inputs.ts";
 import { Raft } from "./model.ts";
+import { obligations } from "./obligations.ts";
 import { properties } from "./properties.ts";
 import { server } from "./server.ts";
 import { timingOf, waits } from "./timing.ts";

@@ -3,7 +3,7 @@
  * leader, and messages are not retransmitted too often. The contract requires that timers are started when needed.
  */
 import type { Protocol } from "lockstep";
-import type { Obligations, ServerCall } from "./dues.ts";
+import type { Obligations, ServerCall } from "./obligations.ts";
 
 /** Ranges in milliseconds. */
 export const waits = {

@@ -35,7 +35,7 @@ export const plantedBlindly = [
     name: "strong fairness gives up a whole component where the condition is enabled somewhere",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fairness-checker.ts",
         "const left = members.filter(",
         "const left = members.slice(0, 0).filter(",
       ],
@@ -173,7 +173,7 @@ export const plantedBlindly = [
     name: "a fair behaviour cannot stay in any part of a component in which two conditions of strong fairness fail",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fairness-checker.ts",
         "const left = members.filter(",
         "if (this.#conditions.filter((_one, at) => has(failing, at)).length > 1) return rejected; const left = members.filter(",
       ],
@@ -323,7 +323,7 @@ export const plantedBlindly = [
     name: "among orbits, eventually is thought to distribute over what is said of all members, as always does",
     edits: [
       [
-        "src/language/ir/analysis/followed.ts",
+        "src/language/ir/analysis/tracked-members.ts",
         'formula.kind === (ofAll ? "always" : "eventually");',
         'formula.kind === "always" || formula.kind === "eventually";',
       ],

@@ -54,7 +54,7 @@ export const plantedLast = [
     name: "what a property said is remembered by the variables it names, even where it asks what is enabled",
     edits: [
       [
-        "src/checker/engine/remembered/properties.ts",
+        "src/checker/engine/memo/properties.ts",
         "  if ([...reads.values()].some(({ everything }) => everything)) return code;\n",
         "",
       ],
@@ -165,7 +165,7 @@ export const plantedLast = [
     name: "among orbits, alternatives about different members count as clauses of their own, so too few members are followed",
     edits: [
       [
-        "src/language/ir/analysis/followed.ts",
+        "src/language/ir/analysis/tracked-members.ts",
         "more.map((other) => clauseOf([...one, ...other]))",
         "more.flatMap((other) => [one, other])",
       ],
@@ -185,12 +185,12 @@ export const plantedLast = [
     name: "of `a recurs or b lasts`, a is met only by steps that change something, not by staying where it is true",
     edits: [
       [
-        "src/checker/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fairness-checker.ts",
         "      for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
         "",
       ],
       [
-        "src/checker/explore/liveness/fairness/fair.ts",
+        "src/checker/explore/liveness/fairness/fairness-checker.ts",
         "      count += staying;\n",
         "      count += staying;\n      if (staying > 0 && graph.changes(state, step))\n        for (const at of this.again(valuation, events)) add(this.#taken, at);\n",
       ],

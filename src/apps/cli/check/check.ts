@@ -34,7 +34,7 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { withProgressLine } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
 import { checkFamily } from "./family.ts";
 import { type CheckRequest, hidesProgress, jobRequest, validateOptions } from "./requests.ts";
 import { Results } from "./results.ts";

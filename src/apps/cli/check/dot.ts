@@ -14,11 +14,11 @@ import {
 } from "../../../checker/checker/index.ts";
 import { createMachine } from "../../../checker/interpreter/index.ts";
 import { expandPaths } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
 import { count, type ExitCode, exitCodeOfLimit, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import { dotOf, ExploredGraph, maxNodes, Stepper } from "../../../output/view/space/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfError } from "../invocation/mistakes.ts";
+import { exitCodeOfError } from "../invocation/error-codes.ts";
 import type { CheckRequest } from "./requests.ts";
 
 const supportedFlags =

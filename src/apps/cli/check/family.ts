@@ -15,7 +15,7 @@ import {
   worstExitCode,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { withProgressLine } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
 import { type CheckRequest, hidesProgress, jobRequest } from "./requests.ts";
 import type { Results } from "./results.ts";
 

@@ -21,8 +21,8 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors as refuseWith } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
-import { failingStep } from "./present.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
+import { failingStep } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 
 export function replayTrace(request: CheckRequest, file: string, context: CommandContext): ExitCode {

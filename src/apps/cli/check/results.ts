@@ -15,7 +15,7 @@ import {
   lcovText,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { jsonOfResult, printResult, reproduceCommand } from "./present.ts";
+import { jsonOfResult, printResult, reproduceCommand } from "./print-result.ts";
 import type { CheckRequest } from "./requests.ts";
 import { saveTrace, traceDocument } from "./trace-document.ts";
 

@@ -13,7 +13,7 @@ import type { Unit } from "../../../language/syntax/index.ts";
 import { expandPaths, readSource, type SpecLibrary } from "../../../node/files.ts";
 import type { TracedTheory } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { withProgressLine } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
 import { type ClaimingModel, Examples, expectsFailure } from "./examples.ts";
 import { type CheckRequest, hidesProgress } from "./requests.ts";
 import { TheoryRow } from "./theory-row.ts";

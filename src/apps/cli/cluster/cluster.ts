@@ -23,7 +23,7 @@ import {
 import { conclusionOf, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
-import { type CommandResult, runCommandLoop } from "./conversation.ts";
+import { type CommandResult, runCommandLoop } from "./command-loop.ts";
 import { legacyWaits, storedNodeCount } from "./legacy.ts";
 import { mergeFiles } from "./merge.ts";
 import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";

@@ -7,7 +7,7 @@ import type { Diagnostic, RuleId } from "../../../base/source/index.ts";
 import type { Failure, Range } from "../../../conformance/cluster/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { collect } from "../invocation/subcommand.ts";
 import type { RunnableSystem } from "./runnable-system.ts";
 

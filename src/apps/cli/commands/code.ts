@@ -26,7 +26,7 @@ import {
 } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { addReportOptions, type ReportRequest } from "../invocation/reports.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
 import { checksOfCode } from "./code-checks.ts";

@@ -9,7 +9,7 @@ import { link, lower } from "../../../language/ir/index.ts";
 import { createLibrary } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { loadMapping } from "./mapping-file.ts";
 
 export interface ModelRequest {

@@ -5,7 +5,7 @@
 
 import { type Rule, rules } from "../../../base/source/index.ts";
 import { withCommand } from "../../../node/command-name.ts";
-import { packagePathsNote } from "../../../node/whereabouts.ts";
+import { packagePathsNote } from "../../../node/display-paths.ts";
 import { type ExitCode, exitCodes, pad, verdictTerms } from "../../../output/report/index.ts";
 import { closestTopic, explanationOf } from "../../help/topics.ts";
 import type { CommandContext } from "../invocation/context.ts";

@@ -22,7 +22,7 @@ import { type ByteSource, InputError, parseJson } from "../../../conformance/inp
 import type { Host } from "../../../node/host.ts";
 import { openInput } from "../../../node/open-input.ts";
 import type { HistoryReport } from "../../../output/report/conform/index.ts";
-import { withProgressLine } from "../invocation/world.ts";
+import { withProgressLine } from "../invocation/progress-host.ts";
 
 export interface HistorySettings
   extends Pick<HistoryOptions, "keyed" | "keyField" | "resultField" | "ignoreNilReads" | "order"> {

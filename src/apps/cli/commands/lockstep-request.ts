@@ -1,6 +1,6 @@
 /** The options of `check compare`, and the command line that reproduces a run. */
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
-import { shellQuote } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { CodeRequest } from "../invocation/load-code.ts";
 import type { ReportRequest } from "../invocation/reports.ts";

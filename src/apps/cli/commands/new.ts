@@ -5,7 +5,7 @@
 import { basename, join } from "node:path";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { readSource, saveText } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";

@@ -4,7 +4,7 @@ import { parse, print as printFile } from "../../../language/syntax/index.ts";
 import { createLibrary, expandPaths } from "../../../node/files.ts";
 import { type ExitCode, exitCodes, worstExitCode } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import type { Subcommand } from "../invocation/subcommand.ts";
 import { variantText } from "./variant-text.ts";
 

@@ -9,7 +9,7 @@ import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { endPrograms, runSeeds } from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../node/files.ts";
-import { shellQuote } from "../../../node/shell-word.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
 import {
   type SimulatedRuns,
   simulatedChecks,

@@ -11,7 +11,7 @@ import { configurations, defaultConfiguration, link, lower } from "../../../lang
 import { createLibrary, saveText } from "../../../node/files.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { collect, type Subcommand } from "../invocation/subcommand.ts";
 
 interface TypesRequest {

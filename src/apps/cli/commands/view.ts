@@ -3,15 +3,15 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { watchSaves } from "../../../node/file-watcher.ts";
 import { expandPaths, readSource, saveText } from "../../../node/files.ts";
 import type { Host } from "../../../node/host.ts";
 import { pageFiles } from "../../../node/page-files.ts";
-import { watchSaves } from "../../../node/saves.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { serve } from "../../web/server/server.ts";
 import { type ReadSite, siteReader } from "../../web/server/site.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { exitCodeOfErrors } from "../invocation/mistakes.ts";
+import { exitCodeOfErrors } from "../invocation/error-codes.ts";
 import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
 
 interface ViewOptions {

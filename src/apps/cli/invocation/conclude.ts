@@ -14,7 +14,7 @@ import {
   jsonDocument,
 } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
-import { exitCodeOfError } from "./mistakes.ts";
+import { exitCodeOfError } from "./error-codes.ts";
 import { type ReportRequest, saveReports } from "./reports.ts";
 
 interface CommandResult {

@@ -3,8 +3,8 @@
 import type { CommandListener } from "../../../api/internal/listener.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { withCommand } from "../../../node/command-name.ts";
+import { packagePathsNote } from "../../../node/display-paths.ts";
 import type { Host } from "../../../node/host.ts";
-import { packagePathsNote } from "../../../node/whereabouts.ts";
 import {
   createPaint,
   diagnosticText,

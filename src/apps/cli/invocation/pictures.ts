@@ -30,7 +30,7 @@ export function withPictures({ html, mermaid, json, quiet }: PictureRequest, wor
   if (html === undefined && !mermaid) return work;
   return async (given) => {
     const { host, printDiagnostics, paint } = given;
-    const pictures = new (await import("./gallery.ts")).ResultRenderer();
+    const pictures = new (await import("./result-renderer.ts")).ResultRenderer();
     const print = mermaid ? (text: string) => host.errors.write(`${text}\n`) : given.print;
     const code = await work({
       ...given,

@@ -22,11 +22,11 @@ import {
 } from "../../../language/ir/index.ts";
 import { type Declaration, type Expression, type File, parse, type Unit } from "../../../language/syntax/index.ts";
 import { TypeFacts } from "./facts.ts";
-import type { ImplicitMapping } from "./resolve-claims.ts";
+import { RenameSets } from "./rename-sets.ts";
 import type { NameOccurrence } from "./resolve-expressions.ts";
+import type { ImplicitMapping } from "./resolve-specification.ts";
 import { UnitResolver } from "./resolve-unit.ts";
 import { skeletonOf } from "./skeleton.ts";
-import { RenameSets } from "./ties.ts";
 
 /** A computation that yields after each lowering, so that a server can answer requests in between. */
 export type Sliced<T> = Generator<void, T>;

@@ -3,12 +3,12 @@
 import { type Source, spanText } from "../../../base/source/index.ts";
 import { compatible, hasInterchangeable, type Program, type Type } from "../../../language/ir/index.ts";
 import { fragmentAt, type Lexeme, type Unit } from "../../../language/syntax/index.ts";
-import type { Completion, Completions } from "./answers.ts";
 import { describeSymbol } from "./describe.ts";
 import { fieldsOfType, type TypeFacts } from "./facts.ts";
 import { keywordEntries } from "./glossary.ts";
 import { graft } from "./graft.ts";
 import { caseSymbols, fieldSymbols, kindOfRole, memberNames, type SpecSymbol, type SpecSymbols } from "./symbols.ts";
+import type { Completion, Completions } from "./types.ts";
 
 const holeName = "_cursor_";
 const maxMembers = 20;

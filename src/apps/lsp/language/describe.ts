@@ -5,10 +5,10 @@
 
 import { lineText, positionAt, type Span, spanText } from "../../../base/source/index.ts";
 import { showType, type Type } from "../../../language/ir/index.ts";
-import type { Hover } from "./answers.ts";
 import type { TypeFacts } from "./facts.ts";
+import { locationKey } from "./rename-sets.ts";
 import { memberNames, type SpecSymbol } from "./symbols.ts";
-import { locationKey } from "./ties.ts";
+import type { Hover } from "./types.ts";
 
 const maxLines = 12;
 

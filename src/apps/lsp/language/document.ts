@@ -16,17 +16,17 @@ import {
 } from "../../../language/syntax/index.ts";
 import { Alignment } from "./alignment.ts";
 import { FileAnalysis, runToCompletion, type Sliced } from "./analysis.ts";
-import type { FileRange, Problem, SpecDocument } from "./answers.ts";
-import { classified } from "./colours.ts";
 import { completionsAt } from "./completion.ts";
 import { asDeclared, describeSymbol } from "./describe.ts";
 import { keywordEntries } from "./glossary.ts";
 import { graft } from "./graft.ts";
+import { classified } from "./highlighting.ts";
 import { lensesOf, outlineOf } from "./outline.ts";
 import { fileRange, problemsOf } from "./problems.ts";
 import { asRenamable, renameIn } from "./rename.ts";
 import { occurrenceKey } from "./resolve-expressions.ts";
 import { kindOfRole } from "./symbols.ts";
+import type { FileRange, Problem, SpecDocument } from "./types.ts";
 import { SpecWorkspace } from "./workspace.ts";
 
 /** Unlike `openDocument`, this class lets internal errors propagate, so that tests see them. */

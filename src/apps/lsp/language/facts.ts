@@ -6,7 +6,7 @@
 import { encloses, type Span, spanText } from "../../../base/source/index.ts";
 import type { Field, LoweringListener, Type } from "../../../language/ir/index.ts";
 import type { Expression, HistoryDeclaration, MappingDeclaration, Name } from "../../../language/syntax/index.ts";
-import { locationKey, RenameSets } from "./ties.ts";
+import { locationKey, RenameSets } from "./rename-sets.ts";
 
 export class TypeFacts implements LoweringListener {
   readonly types = new Map<Span, Type>();

@@ -1,8 +1,8 @@
 /** Computes a file's outline (its declarations as written) and its code lenses (the runnable items). */
 import type { Span } from "../../../base/source/index.ts";
 import type { Declaration, Edit, File, TaskStep, VariantEdit } from "../../../language/syntax/index.ts";
-import type { Lens, OutlineItem, SymbolKind } from "./answers.ts";
 import { declaredSymbol, kindOfRole, type SpecSymbol, valuesOfTypeNode } from "./symbols.ts";
+import type { Lens, OutlineItem, SymbolKind } from "./types.ts";
 
 const rangeOf = ({ start, end }: Span) => ({ start, end });
 

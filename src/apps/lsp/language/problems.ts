@@ -3,7 +3,7 @@
 import { type Diagnostic, positionAt, type Span } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
-import type { FileRange, Problem } from "./answers.ts";
+import type { FileRange, Problem } from "./types.ts";
 
 export const fileRange = ({ source, start, end }: Span): FileRange => ({ path: source.path, start, end });
 

@@ -13,9 +13,9 @@ import {
 } from "../../../base/source/index.ts";
 import { type Expression, type Name, nodesIn } from "../../../language/syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
-import type { ImplicitMapping } from "./resolve-claims.ts";
+import { locationKey } from "./rename-sets.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
-import { locationKey } from "./ties.ts";
+import type { ImplicitMapping } from "./resolve-specification.ts";
 
 /** Returns the new name for a location key, or undefined if it is not renamed. */
 type NewNames = (key: string) => string | undefined;

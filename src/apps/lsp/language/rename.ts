@@ -5,11 +5,11 @@
 import { applyEdits, type SourceEdit, type Span, spanText } from "../../../base/source/index.ts";
 import { lexemesOf } from "../../../language/syntax/index.ts";
 import type { FileAnalysis } from "./analysis.ts";
-import type { Declined, SpecDocument } from "./answers.ts";
 import { fileAndLine, fileRange } from "./problems.ts";
 import { distinctImplicitMappings, entryFor, renamingEdits } from "./rename-edits.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
 import type { SpecSymbol } from "./symbols.ts";
+import type { Declined, SpecDocument } from "./types.ts";
 import { SpecWorkspace } from "./workspace.ts";
 
 type Renamable = NameOccurrence & { readonly symbol: SpecSymbol };

@@ -19,6 +19,7 @@ import type {
 } from "../../../language/syntax/index.ts";
 import type { TypeFacts } from "./facts.ts";
 import { builtIn } from "./glossary.ts";
+import { locationKey } from "./rename-sets.ts";
 import {
   actionsAmong,
   caseSymbols,
@@ -33,7 +34,6 @@ import {
   valuesOfTypeNode,
   withRole,
 } from "./symbols.ts";
-import { locationKey } from "./ties.ts";
 
 /** An occurrence of a name in a file. */
 export interface NameOccurrence {

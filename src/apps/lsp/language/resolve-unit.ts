@@ -11,8 +11,8 @@ import type {
   VariantEdit,
 } from "../../../language/syntax/index.ts";
 import { builtIn } from "./glossary.ts";
-import { SpecificationResolver } from "./resolve-claims.ts";
 import type { LexicalScope } from "./resolve-expressions.ts";
+import { SpecificationResolver } from "./resolve-specification.ts";
 import {
   aliasSymbol,
   declaredSymbol,

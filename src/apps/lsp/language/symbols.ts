@@ -11,8 +11,8 @@ import {
   type TypeNode,
   type Unit,
 } from "../../../language/syntax/index.ts";
-import type { SymbolKind } from "./answers.ts";
 import { fieldsOfType } from "./facts.ts";
+import type { SymbolKind } from "./types.ts";
 
 /** Maps the language's symbol roles to the kinds shown in editors. `members` is the `s` of `s[1..3]`. */
 export const kindOfRole = {

@@ -4,8 +4,8 @@ import type { Phase, Source } from "../../../base/source/index.ts";
 import type { Library } from "../../../language/ir/index.ts";
 import { type File, parse } from "../../../language/syntax/index.ts";
 import { FileAnalysis, runToCompletion } from "./analysis.ts";
+import { RenameSets } from "./rename-sets.ts";
 import { type NameOccurrence, occurrenceKey } from "./resolve-expressions.ts";
-import { RenameSets } from "./ties.ts";
 
 export class SpecWorkspace implements Library {
   /** The given sources and everything they use. */

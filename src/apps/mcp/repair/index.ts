@@ -12,10 +12,10 @@ export {
   scriptOf,
 } from "./code/script.ts";
 export { editsOfScripts } from "./code/script-edits.ts";
+export { repairCompileError } from "./model/compile-errors.ts";
 export { repairModel } from "./model/repair-model.ts";
-export { repairCompileError } from "./model/slips.ts";
 export { type Suspect, suspectsOf } from "./model/suspects.ts";
-export type { RepairContext } from "./model/trial.ts";
+export type { RepairContext } from "./model/validator.ts";
 export {
   type CandidateFix,
   type RepairState,

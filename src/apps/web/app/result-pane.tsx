@@ -5,8 +5,8 @@
 import type { ReadonlySignal } from "@preact/signals";
 import { useComputed } from "@preact/signals";
 import type { NoVerdict } from "../checking/protocol.ts";
+import { LocationLink, ShowLocation, VerdictSymbol } from "../result/components.tsx";
 import { Result } from "../result/result.tsx";
-import { LocationLink, ShowLocation, VerdictSymbol } from "../result/terms.tsx";
 import { LevelBars, Space } from "../space/space.tsx";
 import type { PageSession } from "./session.ts";
 import { fileName } from "./workspace.ts";

@@ -5,7 +5,7 @@ import { limitOf, type ProgressStatistics, stoppedDiagnostic } from "../../../ch
 import { createPaint, diagnosticText, plural, printable } from "../../../output/report/index.ts";
 import { lineRange, textLibrary } from "../../../output/view/index.ts";
 import { type LiveSpace, liveSpace } from "../../../output/view/space/index.ts";
-import { createBrowserEnvironment } from "../host/world.ts";
+import { createBrowserEnvironment } from "../host/environment.ts";
 import { type CheckedTarget, checkTarget } from "./check-target.ts";
 import type { CheckAnswer, CheckRequest, CheckUpdate, NoVerdict } from "./protocol.ts";
 import { notesOnOthers, surveyFile } from "./targets.ts";

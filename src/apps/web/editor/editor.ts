@@ -7,9 +7,9 @@ import { effect, type ReadonlySignal, untracked } from "@preact/signals";
 import type { FileRange } from "../../lsp/language/index.ts";
 import type { LanguageClient } from "../checking/language-client.ts";
 import { assistance } from "./assistance.tsx";
-import { colours } from "./colours.ts";
 import { changesBetween } from "./difference.ts";
 import { editing } from "./editing.ts";
+import { colours } from "./highlighting.ts";
 import { type MarkedLines, markedLines, markLines } from "./marked-lines.ts";
 
 interface EditorOptions {

@@ -2,11 +2,11 @@
 import type { ComponentChildren } from "preact";
 import type { LineRange } from "../../../output/view/run/index.ts";
 import { Switch } from "../controls/buttons.tsx";
+import { ShowLocation } from "./components.tsx";
 import type { Reader } from "./reader.ts";
 import { StatePanel } from "./state.tsx";
 import { Steps } from "./steps.tsx";
 import { Summary } from "./summary.tsx";
-import { ShowLocation } from "./terms.tsx";
 import { Headline, Selectors } from "./verdict.tsx";
 import { WatchField } from "./watch.tsx";
 import { Why } from "./why.tsx";

@@ -4,11 +4,11 @@
  */
 import { blockedLine, mermaid, type ResultData, type RunData, toneMarks } from "../../../output/view/run/index.ts";
 import { type Picture, pictureScale } from "../controls/picture.tsx";
+import { locationText } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { marks } from "./diagram/marks.ts";
 import { ellipsized, lineHeight, measure, wrapParts } from "./diagram/sheet.ts";
 import type { Reader } from "./reader.ts";
-import { locationText } from "./terms.tsx";
 import { furtherRemarks, lastReads } from "./why.tsx";
 
 /** Returns the labelled sections shown below the steps. */

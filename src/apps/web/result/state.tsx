@@ -2,9 +2,9 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { RunData } from "../../../output/view/run/index.ts";
 import { useIsPhone } from "../controls/screen.ts";
+import { Listed } from "./components.tsx";
 import { lastStep, stepAfter } from "./reader.ts";
 import { StateTables } from "./state-tables.tsx";
-import { Listed } from "./terms.tsx";
 
 interface Props {
   readonly run: RunData;

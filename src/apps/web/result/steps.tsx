@@ -3,12 +3,12 @@ import { type Signal, useComputed, useSignal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { RunData, StepData } from "../../../output/view/run/index.ts";
 import { characterWidth, keepInView, useExtent, useIsPhone, useWidth } from "../controls/screen.ts";
+import { Marked } from "./components.tsx";
 import { Diagram } from "./diagram/diagram.tsx";
 import { maxLength } from "./diagram/lists.ts";
 import { marks } from "./diagram/marks.ts";
 import { headHeight, measure, type Sheet } from "./diagram/sheet.ts";
 import { firstLoopStep, lastStep, type Reader, stepAfter } from "./reader.ts";
-import { Marked } from "./terms.tsx";
 import { useWatchedColumns, type WatchedColumn } from "./watch.tsx";
 
 /**

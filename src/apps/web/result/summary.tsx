@@ -4,8 +4,8 @@
  */
 import type { ComponentChildren } from "preact";
 import type { DiagnosticData, ResultData } from "../../../output/view/run/index.ts";
+import { LocationLink, VerdictSymbol } from "./components.tsx";
 import type { Reader } from "./reader.ts";
-import { LocationLink, VerdictSymbol } from "./terms.tsx";
 
 const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <section>

@@ -1,9 +1,9 @@
 /** The verdict header: the result and its bounds, and the selectors for results and runs. */
 import type { ComponentChildren } from "preact";
 import { type ResultData, type Tone, toneMarks } from "../../../output/view/run/index.ts";
+import { LocationLink, VerdictSymbol } from "./components.tsx";
 import type { Reader } from "./reader.ts";
 import { Notes } from "./summary.tsx";
-import { LocationLink, VerdictSymbol } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;

@@ -5,8 +5,8 @@
 import { useSignal } from "@preact/signals";
 import { type RunData, valueLine } from "../../../output/view/run/index.ts";
 import { useAnswer } from "./answer.ts";
+import { BlockedTable, Listed, LocationLink, Marked, splitAnnotation } from "./components.tsx";
 import { lastStep, type Reader } from "./reader.ts";
-import { BlockedTable, Listed, LocationLink, Marked, splitAnnotation } from "./terms.tsx";
 
 interface Props {
   readonly reader: Reader;

@@ -7,10 +7,10 @@ import type { Chart, Extent } from "../../../output/view/space/index.ts";
 import { ExpressionField } from "../controls/expression-field.tsx";
 import { sum } from "../result/diagram/lists.ts";
 import { drawsAllSteps, pageThrough, placesSoFar } from "./chart.tsx";
+import type { ChartBuilder } from "./chart-builder.ts";
 import { diamond, disc, distanceText } from "./drawings.tsx";
 import type { SpaceExplorer } from "./explorer.ts";
 import { counted } from "./layout.ts";
-import type { ChartBuilder } from "./surveyor.ts";
 
 /** How many seconds a search runs when the user continues it. */
 const continueSeconds = 60;

@@ -4,8 +4,8 @@
  */
 import { batch, computed, signal } from "@preact/signals";
 import type { Reader } from "../result/reader.ts";
+import { ChartBuilder } from "./chart-builder.ts";
 import { RemoteSpace, type SpaceConnection } from "./remote.ts";
-import { ChartBuilder } from "./surveyor.ts";
 import { ManualWalk } from "./walker.ts";
 
 export type SpaceExplorer = ReturnType<typeof createExplorer>;

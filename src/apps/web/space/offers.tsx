@@ -4,7 +4,7 @@
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Flaw } from "../../../output/view/space/index.ts";
-import { BlockedTable, Listed, LocationLink } from "../result/terms.tsx";
+import { BlockedTable, Listed, LocationLink } from "../result/components.tsx";
 import type { ManualWalk } from "./walker.ts";
 
 /** With at least this many enabled steps, a filter field is shown. */

@@ -8,8 +8,8 @@ import { InternalError } from "../../../base/source/index.ts";
 import type { TemporalProperty } from "../../../language/ir/index.ts";
 import type { GraphStep, Lasso } from "../../explore/index.ts";
 import type { Label, Machine, State, Step } from "../../interpreter/index.ts";
-import { valueOfPrefix } from "./beginning.ts";
 import { fairnessOn, holdsOn, type Reaching } from "./behaviour.ts";
+import { valueOfPrefix } from "./finite-prefix.ts";
 import type { Trace } from "./trace.ts";
 
 /** Maps states and step labels to their numbers in a graph. */

@@ -6,8 +6,8 @@
 
 import { assert } from "../../../base/source/index.ts";
 import type { Action, CoverageMarks, Expr, Message, Model, Variable } from "../../../language/ir/index.ts";
+import { type CapacityName, capacityId } from "../layout/capacities.ts";
 import type { Plan } from "../layout/plan.ts";
-import { type CapacityName, capacityId } from "../layout/room.ts";
 import type { Shapes } from "../layout/shapes.ts";
 import { type Code, call, global, i32, type ValueType } from "../wasm/instructions.ts";
 import type { FunctionBuilder, ModuleBuilder } from "../wasm/module.ts";

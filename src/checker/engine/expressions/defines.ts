@@ -7,7 +7,7 @@ import { evaluate } from "../code/evaluate.ts";
 import type { Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
 import { after, cellOf, hold } from "../code/values.ts";
-import { callMemoized } from "../remembered/definitions.ts";
+import { callMemoized } from "../memo/definitions.ts";
 import { asParameter } from "../values/conversion.ts";
 import type { Code } from "../wasm/instructions.ts";
 

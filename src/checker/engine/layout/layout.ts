@@ -5,10 +5,10 @@
 
 import { assert } from "../../../base/source/index.ts";
 import type { Abstraction, Message, Model, Property, Type } from "../../../language/ir/index.ts";
+import { type CapacityOverflow, capacityList } from "./capacities.ts";
 import type { Leaf } from "./leaves.ts";
 import { PlainCells, type PlainValue } from "./plain-values.ts";
 import { type CodeField, contentType, makePlan, type NetworkPlan, type Plan, type SlotsPlan } from "./plan.ts";
-import { type CapacityOverflow, capacityList } from "./room.ts";
 
 interface PlainEnvelope {
   readonly message: Message;

@@ -14,8 +14,8 @@
 
 import { assert } from "../../../base/source/index.ts";
 import type { Message, Model, Network, Type, Variable } from "../../../language/ir/index.ts";
+import { type Capacities, makeCapacities } from "./capacities.ts";
 import { bitsFor, type Leaf, leavesOf } from "./leaves.ts";
-import { type Capacities, makeCapacities } from "./room.ts";
 import { Shapes } from "./shapes.ts";
 
 interface VariableLocation {

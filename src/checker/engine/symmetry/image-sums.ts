@@ -18,7 +18,7 @@ import { addressCode } from "../code/representation.ts";
 import { type Compilation, Routine } from "../code/routine.ts";
 import { countedLoop } from "../code/values.ts";
 import type { SlotsPlan } from "../layout/plan.ts";
-import { createCache, maxCacheEntries } from "../remembered/memory.ts";
+import { createCache, maxCacheEntries } from "../memo/cache.ts";
 import { type Code, call, i32, i64, local, memory } from "../wasm/instructions.ts";
 import { block, jump, Label } from "../wasm/structure.ts";
 import type { Renaming } from "./images.ts";

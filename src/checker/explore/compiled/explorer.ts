@@ -14,7 +14,7 @@ import {
 } from "../../engine/index.ts";
 import type { RecordedPiece } from "../liveness/index.ts";
 import { AbstractSteps } from "./abstract-steps.ts";
-import type { ControlBlock } from "./control.ts";
+import type { ControlBlock } from "./control-block.ts";
 import { Frontier, type StateNumbers } from "./frontier.ts";
 import { type LevelShare, ShareWriter } from "./share.ts";
 import { VisitedTable } from "./visited-table.ts";

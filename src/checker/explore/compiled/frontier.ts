@@ -13,7 +13,7 @@
 
 import { assert } from "../../../base/source/index.ts";
 import { maxPages, pageBytes } from "../../engine/index.ts";
-import { type ControlBlock, controlInts } from "./control.ts";
+import { type ControlBlock, controlInts } from "./control-block.ts";
 
 /** The number of chunks by which a memory grows at a time. */
 const growth = 16;

@@ -5,7 +5,7 @@
 import type { Limit } from "../search/outcome.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
-import type { ControlBlock } from "./control.ts";
+import type { ControlBlock } from "./control-block.ts";
 import type { Counts, Event } from "./explorer.ts";
 import type { StateNumbers } from "./frontier.ts";
 import type { Preparation } from "./prepare.ts";

@@ -1,6 +1,6 @@
 /** Compiles the WebAssembly modules of a search and allocates the memory that its workers share. */
 import { type Assembly, maxPages, pageBytes } from "../../engine/index.ts";
-import { ControlBlock, controlInts } from "./control.ts";
+import { ControlBlock, controlInts } from "./control-block.ts";
 import type { Executable, SharedMemory } from "./explorer.ts";
 import { frontierInts } from "./frontier.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { type BuiltGraph, Recording } from "../liveness/index.ts";
-import type { ControlBlock } from "./control.ts";
+import type { ControlBlock } from "./control-block.ts";
 import type { Engine } from "./engine.ts";
 import type { Explorer } from "./explorer.ts";
 import { Renumbering } from "./renumbering.ts";

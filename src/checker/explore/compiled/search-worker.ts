@@ -1,5 +1,5 @@
 /** The worker side of `ParallelExpander`. Each worker has its own `Explorer`. */
-import { ControlBlock } from "./control.ts";
+import { ControlBlock } from "./control-block.ts";
 import { Explorer } from "./explorer.ts";
 import { type Assignment, type ExpandRequest, type Report, writeTally } from "./parallel-expander.ts";
 

@@ -13,9 +13,9 @@ import { Findings } from "../search/findings.ts";
 import type { Limit, SearchStatistics } from "../search/outcome.ts";
 import type { Progress } from "../search/search.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
-import { Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/stretches.ts";
-import { PredecessorLog } from "./arrivals.ts";
-import { ControlBlock } from "./control.ts";
+import { Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/time-slices.ts";
+import { confirmEvents, type LevelEvent } from "./confirm-events.ts";
+import { ControlBlock } from "./control-block.ts";
 import {
   type CompiledOutcome,
   type CompiledSearchOptions,
@@ -23,9 +23,9 @@ import {
   type Resources,
   withSymmetryReduction,
 } from "./engine.ts";
-import { confirmEvents, type LevelEvent } from "./examine.ts";
 import { type Counts, type Event, Explorer } from "./explorer.ts";
 import { ParallelExpander } from "./parallel-expander.ts";
+import { PredecessorLog } from "./predecessor-log.ts";
 import { prepare } from "./prepare.ts";
 import { RecordedGraph } from "./recorded-graph.ts";
 

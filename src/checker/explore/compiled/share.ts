@@ -3,7 +3,7 @@
  * Shares are double-buffered in shared memory, so a buffer is reused two levels later.
  */
 import type { RecordedPiece } from "../liveness/index.ts";
-import type { ControlBlock } from "./control.ts";
+import type { ControlBlock } from "./control-block.ts";
 import type { StateNumbers } from "./frontier.ts";
 
 export interface LevelShare extends RecordedPiece {

@@ -14,7 +14,7 @@ import {
   tablePages,
   wholeLines,
 } from "../../engine/index.ts";
-import type { ControlBlock } from "./control.ts";
+import type { ControlBlock } from "./control-block.ts";
 
 /** The maximum load factor: entries per home slot. */
 const maxLoadFactor = 0.75;

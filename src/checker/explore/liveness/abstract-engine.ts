@@ -3,7 +3,7 @@
  * abstract state (the image) follows the atoms. The engine expands each distinct image once and labels its steps.
  */
 import { type GraphImage, openProbe, type Probe } from "../../engine/index.ts";
-import { RowInterner } from "../search/numbered-rows.ts";
+import { RowInterner } from "../search/row-interner.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { AbstractBehaviour } from "./refined-graph.ts";
 

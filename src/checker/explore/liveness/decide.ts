@@ -4,17 +4,17 @@
  */
 
 import { productOf } from "./automata/product.ts";
-import type { FairCore } from "./fairness/core.ts";
-import type { FairCondition } from "./fairness/fair.ts";
+import type { FairCore } from "./fairness/fair-core.ts";
+import type { FairCondition } from "./fairness/fairness-checker.ts";
 import type { Lasso } from "./fairness/lasso.ts";
-import { type MemberSwap, representatives } from "./formulas/alike.ts";
 import { casesOf } from "./formulas/cases.ts";
+import { constantsIn } from "./formulas/constants.ts";
 import { type Formula, normalForm } from "./formulas/formula.ts";
-import { constantsIn } from "./formulas/known.ts";
+import { type MemberSwap, representatives } from "./formulas/symmetric-cases.ts";
 import type { StateGraph } from "./graph/graph.ts";
 import type { Pause } from "./graph/pause.ts";
-import { searchCase } from "./one-case.ts";
-import type { ParallelCaseSearch } from "./side-by-side.ts";
+import type { ParallelCaseSearch } from "./parallel-cases.ts";
+import { searchCase } from "./search-case.ts";
 
 export type Decision =
   /**

@@ -5,7 +5,7 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { RowInterner } from "../search/numbered-rows.ts";
+import { RowInterner } from "../search/row-interner.ts";
 import type { Lasso } from "./fairness/lasso.ts";
 import { type GraphStep, StateGraph, type StepLabel, shiftFor } from "./graph/graph.ts";
 

@@ -10,10 +10,10 @@ import {
   openProbe,
   type Probe,
 } from "../../engine/index.ts";
-import { RowInterner } from "../search/numbered-rows.ts";
 import type { Limit } from "../search/outcome.ts";
+import { RowInterner } from "../search/row-interner.ts";
 import type { Progress } from "../search/search.ts";
-import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/stretches.ts";
+import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "../search/time-slices.ts";
 import { DistinctValues } from "./distinct-values.ts";
 
 export interface ActionProfile {

@@ -7,7 +7,7 @@ import { Findings } from "./findings.ts";
 import type { Limit, Outcome, SearchStatistics } from "./outcome.ts";
 import type { Arrival } from "./path.ts";
 import type { Edge, Searchable } from "./searchable.ts";
-import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "./stretches.ts";
+import { type Cancellable, Cancelled, runInSlices, runToCompletion, type SlicedWork } from "./time-slices.ts";
 import { Visited } from "./visited.ts";
 
 export interface SearchOptions {

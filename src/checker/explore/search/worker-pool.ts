@@ -3,7 +3,7 @@
  * unexpected exit into an error, and terminates them.
  */
 import { InternalError } from "../../../base/source/index.ts";
-import { Cancelled } from "./stretches.ts";
+import { Cancelled } from "./time-slices.ts";
 import type { Worker } from "./worker.ts";
 
 /**

@@ -6,13 +6,13 @@
 
 import { assert } from "../../../base/source/index.ts";
 import type { CapacityOverflow, ProbeAssembly } from "../../engine/index.ts";
+import { confirmEvents, type Levels } from "../compiled/confirm-events.ts";
 import type { Engine } from "../compiled/engine.ts";
-import { confirmEvents, type Levels } from "../compiled/examine.ts";
 import { Findings } from "../search/findings.ts";
 import type { Limit, Outcome } from "../search/outcome.ts";
 import type { Arrival } from "../search/path.ts";
 import type { Edge, Searchable } from "../search/searchable.ts";
-import type { Cancellable } from "../search/stretches.ts";
+import type { Cancellable } from "../search/time-slices.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { SeenStates } from "./seen.ts";
 import { WalkRunner } from "./walk-runner.ts";

@@ -2,7 +2,7 @@
  * Runs random walks, on a worker pool or on the current thread. Walks are assigned to workers in advance (round-robin),
  * so the results do not depend on timing.
  */
-import { type Cancellable, runToCompletion } from "../search/stretches.ts";
+import { type Cancellable, runToCompletion } from "../search/time-slices.ts";
 import type { StartWorkerFor } from "../search/worker.ts";
 import { WorkerPool } from "../search/worker-pool.ts";
 import { type WalkAssignment, Walker, type WalkReport, type WalkRequest, type WalkTask } from "./walker.ts";

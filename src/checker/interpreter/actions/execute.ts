@@ -8,7 +8,7 @@ import { spanText, unreachable } from "../../../base/source/index.ts";
 import { describeLoop, type Expr, type Place, proofOfLoop, type Stmt } from "../../../language/ir/index.ts";
 import { assignments, bind } from "../expressions/bind.ts";
 import { store } from "../expressions/checked.ts";
-import { contributingValues } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributing-values.ts";
 import { matchArm } from "../expressions/match.ts";
 import { change } from "../expressions/paths.ts";
 import { evaluate, holds, type Scope } from "../expressions/scope.ts";

@@ -4,7 +4,7 @@
  * In a tie, a disabled action wins, because its guard is the better explanation.
  */
 import { is } from "immutable";
-import { contributingValues } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributing-values.ts";
 import { type Evaluator, Scope } from "../expressions/scope.ts";
 import { StoredState } from "../states/state.ts";
 import type { ClosestAction } from "../states/steps.ts";

@@ -3,7 +3,7 @@
  * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
 import type { Action } from "../../../language/ir/index.ts";
-import { contributingValues } from "../expressions/contributions.ts";
+import { contributingValues } from "../expressions/contributing-values.ts";
 import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
 import type { StoredState } from "../states/state.ts";
 import type { Attempt, Refusal, Step, StepFilter } from "../states/steps.ts";

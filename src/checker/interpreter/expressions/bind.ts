@@ -17,7 +17,7 @@ import { fail } from "../states/failure.ts";
 import { mayBeForged, sentLike } from "../states/network.ts";
 import { maxEnumeratedValues } from "../values/domains.ts";
 import { equal, mapValue, type Value } from "../values/values.ts";
-import { contributingValues } from "./contributions.ts";
+import { contributingValues } from "./contributing-values.ts";
 import { sumOf } from "./operators.ts";
 import { evaluate, evaluateNumber, holds, type Scope } from "./scope.ts";
 

@@ -5,7 +5,7 @@ import { bitwise, type Expr } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { membersOf } from "../states/universe.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
-import { contributingValues } from "./contributions.ts";
+import { contributingValues } from "./contributing-values.ts";
 import { sumOf } from "./operators.ts";
 import type { Scope } from "./scope.ts";
 

@@ -3,7 +3,7 @@ import type { Expr } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
-import { contributingValues } from "./contributions.ts";
+import { contributingValues } from "./contributing-values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
 /** Evaluates a `checked` node. `target` names where the value is being stored, for the error message. */

@@ -11,7 +11,7 @@ import {
 } from "../../../language/ir/index.ts";
 import { fail } from "../states/failure.ts";
 import { bagValue, equal, MapOrBag, type Value } from "../values/values.ts";
-import { contributingValues } from "./contributions.ts";
+import { contributingValues } from "./contributing-values.ts";
 import type { Scope } from "./scope.ts";
 
 export function calculate(

@@ -7,7 +7,7 @@ import { assert, InternalError, type Span, spanText } from "../../../base/source
 import type { Expr, PathStep } from "../../../language/ir/index.ts";
 import { fail, type ShownValue } from "../states/failure.ts";
 import { type CaseValue, MapOrBag, mapValue, type Value } from "../values/values.ts";
-import { contributingValues } from "./contributions.ts";
+import { contributingValues } from "./contributing-values.ts";
 import { evaluate, type Scope } from "./scope.ts";
 
 export function fieldOf(value: Value, name: string): Value {

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Outgoing } from "../../protocol/runtime/index.ts";
 import type { RequestProgress } from "../node/request-tracker.ts";
-import type { ClientTransport } from "./correspondence.ts";
+import type { ClientTransport } from "./client-transport.ts";
 import type { FailedRequest } from "./shell.ts";
 
 /** What the model says about a type of request. */

@@ -14,14 +14,14 @@ import {
 import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
-import { ClientTransport } from "./correspondence.ts";
-import { WorkerPool } from "./crew.ts";
+import { ClientTransport } from "./client-transport.ts";
 import { runLoad } from "./load.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { requestOf } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
+import { WorkerPool } from "./worker-pool.ts";
 
 export interface SystemShellSettings extends ShellSettings {
   /** Returns the trace of a client that acts as a model process, if it has one. */

@@ -9,7 +9,7 @@ import {
   type Outgoing,
   WorkloadClient,
 } from "../../protocol/runtime/index.ts";
-import type { ClientTransport } from "./correspondence.ts";
+import type { ClientTransport } from "./client-transport.ts";
 
 /**
  * The milliseconds between attempts to reach a node, and the number of attempts after which the answer timeout starts

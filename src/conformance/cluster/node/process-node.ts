@@ -18,14 +18,14 @@ import {
 } from "../../protocol/runtime/index.ts";
 import type { DurableLine, Identity, NodeLog, Start } from "../disk/node-log.ts";
 import type { Address } from "../network/addresses.ts";
-import { type Answer, NodeServer } from "../network/entrance.ts";
 import { Link } from "../network/link.ts";
+import { type Answer, NodeServer } from "../network/node-server.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
-import { ClientRegistry } from "./clientele.ts";
+import { ClientRegistry } from "./client-registry.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
-import { InputValidator, type ReceivedInput } from "./gate.ts";
+import { InputValidator, type ReceivedInput } from "./input-validator.ts";
 import { RequestTracker } from "./request-tracker.ts";
 import type { System, SystemNode } from "./system.ts";
 import { Timers } from "./timers.ts";

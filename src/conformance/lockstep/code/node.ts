@@ -19,11 +19,11 @@ import {
 import { SharedVariables, type Writes } from "../model/shared-variables.ts";
 import type { HiddenState } from "../purity/hidden-state.ts";
 import { type ComparedFields, comparedFields } from "./compared-fields.ts";
-import { Implementation, type ModelView } from "./core.ts";
+import { Implementation, type ModelView } from "./implementation.ts";
 import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
-import { RedundantTimers } from "./needless-timers.ts";
 import { isProgram } from "./program.ts";
+import { RedundantTimers } from "./redundant-timers.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
 import type { Values } from "./values.ts";
 

@@ -12,7 +12,7 @@ import {
   some,
 } from "../../../checker/interpreter/index.ts";
 import type { Explained } from "./adversary.ts";
-import type { InFlightMessages } from "./mail.ts";
+import type { InFlightMessages } from "./in-flight-messages.ts";
 
 export class Synchrony {
   readonly #machine: Machine;

@@ -5,9 +5,9 @@
  */
 import type { EventLine, FaultLine, HeaderLine, Json, MessageView } from "../../../base/log/index.ts";
 import { type ByteSource, type InputSummary, Ledger, skipReasons } from "../../input/index.ts";
-import type { LogErrors } from "./damage.ts";
-import { RangeSet } from "./numbers.ts";
+import type { LogErrors } from "./log-errors.ts";
 import { type LogEntry, type ParsedLine, readLog } from "./parse-line.ts";
+import { RangeSet } from "./range-set.ts";
 import { TimeCheck } from "./time-check.ts";
 
 interface NodeSurvey {

@@ -1,7 +1,7 @@
 /** Checks during the survey that the times of events can be compared and agree with the other orders of the log. */
 import type { EventLine, HeaderLine, Json } from "../../../base/log/index.ts";
 import { loggerTimeFields, timeInFields } from "../../input/index.ts";
-import type { LogErrors } from "./damage.ts";
+import type { LogErrors } from "./log-errors.ts";
 import type { ParsedLine } from "./parse-line.ts";
 import { intervalOf, notationOf } from "./times.ts";
 

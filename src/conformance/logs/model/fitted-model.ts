@@ -16,8 +16,8 @@ import {
   type TemporalProperty,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
+import { isAlwaysLogged } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
-import { isAlwaysLogged } from "../log/told.ts";
 import { boundingParameters } from "./bounds.ts";
 import { leanModel, withoutBounds } from "./lean-model.ts";
 import type { Mapping } from "./mapping.ts";

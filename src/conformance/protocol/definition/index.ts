@@ -2,8 +2,8 @@
 export type * from "./deprecated.ts";
 export { type Effects, effectsOf } from "./effects.ts";
 export { clientObjectOf } from "./object.ts";
-export { optionalProcessProperties, validateDefinition } from "./parts.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
 export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
+export { optionalProcessProperties, validateDefinition } from "./validate.ts";

@@ -13,7 +13,7 @@ import type { Action, Expr, Model, Property } from "../model/model.ts";
 import { type ModelNode, reachableFrom } from "../model/nodes.ts";
 import type { ProcessKind } from "../model/types.ts";
 import type { Loop } from "./independence.ts";
-import { type NamedOrder, namedOrderOf } from "./row-order.ts";
+import { type NamedOrder, namedOrderOf } from "./loop-order.ts";
 
 /** A set of members that may be permuted. */
 export interface Sort {

@@ -27,8 +27,8 @@ import { collidingName, redefinableBuiltins } from "../program/legacy.ts";
 import { reportDuplicate } from "../program/reporter.ts";
 import type { Settings } from "../program/settings.ts";
 import { declareMessages } from "./declare-messages.ts";
-import { reportShadowedNames } from "./hidden-names.ts";
 import { checkParameterTypes, declareParameters } from "./parameters.ts";
+import { reportShadowedNames } from "./shadowed-names.ts";
 
 export type MutableVariable = { -readonly [K in keyof Variable]: Variable[K] };
 

@@ -13,11 +13,11 @@ import type { HistoryEntry, Names } from "../names/names.ts";
 import { constantSize } from "../names/type-nodes.ts";
 import type { Program } from "../program/program.ts";
 import { reportDuplicate } from "../program/reporter.ts";
+import { ExprBuilder } from "./expr-builder.ts";
 import { objectOfHistory, objectsIn, settingsOfHistory } from "./instance.ts";
 import { candidateTypeOf, monitorOf } from "./monitor.ts";
 import { typeObject } from "./object.ts";
 import { performOf, signatureOf } from "./perform.ts";
-import { ExprBuilder } from "./terms.ts";
 
 /**
  * The limit on the number of object states, calls and results. A model that exceeds it has probably not bounded them.

@@ -10,8 +10,8 @@ import type { Expr, ModelHistory, Stmt, Variable } from "../model/model.ts";
 import { cardinality, sizeOf } from "../model/type-facts.ts";
 import type { Type } from "../model/types.ts";
 import type { Monitor } from "../names/names.ts";
+import type { ExprBuilder } from "./expr-builder.ts";
 import type { Signature } from "./perform.ts";
-import type { ExprBuilder } from "./terms.ts";
 
 /** Declares a ghost with the given initial value and its type. With `clients`, declares one for each client. */
 type AddGhost = (name: string, initial: Expr, clients?: Type) => Variable;

@@ -9,7 +9,7 @@ import { blocksOf } from "../model/parts.ts";
 import { includes } from "../model/relations.ts";
 import { sizeOf } from "../model/type-facts.ts";
 import type { Case, Type, VariantType } from "../model/types.ts";
-import type { ExprBuilder } from "./terms.ts";
+import type { ExprBuilder } from "./expr-builder.ts";
 
 /** The types of `ModelHistory.perform`. `holds` is the object's state. */
 export interface Signature {

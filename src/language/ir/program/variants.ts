@@ -6,7 +6,7 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { Cites, Declaration, Edit, OpenedProcess, OpenedTask, Unit } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
-import { type Found, findNamed, VariantErrors } from "./variant-mistakes.ts";
+import { type Found, findNamed, VariantErrors } from "./variant-errors.ts";
 import {
   type DeclarationSlot,
   type Derivation,

@@ -26,7 +26,7 @@ import type {
   TypeNode,
 } from "../tree/index.ts";
 import { StatementGrammar } from "./statements.ts";
-import { intendedStorage, multipleStorageKeywordsError } from "./storage-words.ts";
+import { intendedStorage, multipleStorageKeywordsError } from "./storage-keywords.ts";
 
 export class CodeGrammar extends StatementGrammar {
   protected readonly process = this.RULE("process", (): ProcessDeclaration => {

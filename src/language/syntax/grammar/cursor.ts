@@ -30,7 +30,7 @@ import {
   Word,
 } from "../lexer/tokens.ts";
 import type { Comment, Name, Text } from "../tree/index.ts";
-import { errorMessageProvider } from "./complaint.ts";
+import { errorMessageProvider } from "./syntax-error.ts";
 
 const noSource: Source = { path: "", text: "" };
 

@@ -7,10 +7,10 @@ import { compareColumns } from "../lexer/columns.ts";
 import { operatorForSpelling } from "../lexer/operators.ts";
 import { Bullet, InfixOperator, PrefixOperator, RangeOperator, RelationTest, tokenSpan } from "../lexer/tokens.ts";
 import type { Expression } from "../tree/index.ts";
-import { type InfixPart, PrecedenceParser } from "./arrange.ts";
 import type { OpenList } from "./cursor.ts";
 import { LegacyCursor } from "./legacy.ts";
-import { LegacyPrecedenceParser } from "./legacy-arrange.ts";
+import { LegacyPrecedenceParser } from "./legacy-precedence.ts";
+import { type InfixPart, PrecedenceParser } from "./precedence.ts";
 
 /** The maximum length of an operator chain. It limits the depth of the resulting tree. */
 export const maxChainLength = 500;

@@ -5,7 +5,7 @@
 import { spanAfter } from "../../../base/source/index.ts";
 import type { Block, Declaration, Expression, HistoryDeclaration, Statement, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, NodeBuilder, relocated } from "./nodes.ts";
+import { mapTree, NodeBuilder, relocated } from "./node-builder.ts";
 
 export function withHistoryLimit(unit: Unit, history: HistoryDeclaration, limit: Expression, counter: string): Unit {
   const isInvoke = (node: Statement) => node.kind === "invoke" && node.history.text === history.name.text;

@@ -10,7 +10,7 @@ import type { Declaration, Expression, MappingDeclaration, TypeNode, Unit } from
 import { nodesIn } from "../tree/walk.ts";
 import { withHistoryLimit } from "./history-limit.ts";
 import { withoutMutableLocals } from "./mutable-locals.ts";
-import { freshNames, mapTree, NodeBuilder } from "./nodes.ts";
+import { freshNames, mapTree, NodeBuilder } from "./node-builder.ts";
 
 interface Modernized {
   readonly units: readonly Unit[];

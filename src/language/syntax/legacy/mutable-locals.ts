@@ -18,8 +18,8 @@ import type {
   Unit,
 } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
-import { mapTree, NodeBuilder, relocated } from "./nodes.ts";
-import { DeclaredTypes, isDefinition, type LocalTypes } from "./written-types.ts";
+import { DeclaredTypes, isDefinition, type LocalTypes } from "./declared-types.ts";
+import { mapTree, NodeBuilder, relocated } from "./node-builder.ts";
 
 /** The bound of an integer scratch variable. Exceeding it is a model error. */
 const maxScratchInteger = 1_000_000_000;

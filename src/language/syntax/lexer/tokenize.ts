@@ -7,7 +7,7 @@ import type { IToken } from "chevrotain";
 import { codePoint, type Diagnostic, replace, type Source, spanText } from "../../../base/source/index.ts";
 import type { Comment } from "../tree/index.ts";
 import { type Balanced, balanceBrackets } from "./balance.ts";
-import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./mistakes.ts";
+import { fixForBlockComment, fixForSymbol, foreignSymbols } from "./foreign-symbols.ts";
 import {
   BlockComment,
   Comma,

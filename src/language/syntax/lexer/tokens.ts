@@ -6,7 +6,7 @@
  */
 import { createToken, type IToken, Lexer, type TokenType } from "chevrotain";
 import type { Source, Span } from "../../../base/source/index.ts";
-import { foreignSymbols } from "./mistakes.ts";
+import { foreignSymbols } from "./foreign-symbols.ts";
 import { level, type Operator, operators } from "./operators.ts";
 
 /**

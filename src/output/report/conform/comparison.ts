@@ -15,8 +15,8 @@ import { jsonDocument } from "../verdict/json.ts";
 import { boundsText } from "../verdict/verdict-line.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
+import { formatDivergence } from "./divergence.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
-import { formatDivergence } from "./parting.ts";
 import { firstUndecidedReason } from "./stopped-checks.ts";
 
 export interface ComparisonResult extends ComparisonReportInput {

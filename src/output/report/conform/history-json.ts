@@ -6,7 +6,7 @@
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { jsonOf, type Operation, type PartitionResult } from "../../../conformance/histories/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
-import { jsonText } from "../text/foreign.ts";
+import { jsonText } from "../text/escape.ts";
 import { jsonDiagnostic } from "../verdict/json.ts";
 import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
 import { skippedLinesJson } from "./skipped-lines.ts";

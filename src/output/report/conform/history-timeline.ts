@@ -5,7 +5,7 @@
  * backgrounds, and colour is never the only indication.
  */
 import { formatDatum, type Operation, type PartitionResult } from "../../../conformance/histories/index.ts";
-import { escapeXml } from "../text/foreign.ts";
+import { escapeXml } from "../text/escape.ts";
 import { linesText, objectTitle } from "./history.ts";
 import { type HistoryReport, historyVerdict } from "./history-outcome.ts";
 

@@ -8,12 +8,12 @@ export {
   comparisonResult,
   comparisonText,
 } from "./comparison.ts";
+export { divergenceExtent, repairSuggestions } from "./divergence.ts";
 export { anomalyContent, historyContent, historyText, objectTitle } from "./history.ts";
 export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
 export type { HistoryReport } from "./history-outcome.ts";
 export { historyTimeline, maxSections, sectionOf } from "./history-timeline.ts";
-export { divergenceExtent, repairSuggestions } from "./parting.ts";
 export { simulatedChecks } from "./simulated-checks.ts";
 export { failedRunContent, failureTitle } from "./simulated-failure.ts";
 export {

@@ -4,7 +4,7 @@ import { count } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
-import { formatDivergence } from "./parting.ts";
+import { formatDivergence } from "./divergence.ts";
 
 export function failureLines(
   { seed, explanation }: SimulatedFailure,

@@ -4,7 +4,7 @@
  * mathematical symbols.
  */
 import { commandLinePath, type Diagnostic, lineText, positionAt, type Span } from "../../../base/source/index.ts";
-import { printable } from "./foreign.ts";
+import { printable } from "./escape.ts";
 import type { Paint } from "./paint.ts";
 import { crop, displayWidth, wrap } from "./width.ts";
 

@@ -3,7 +3,7 @@
  * other report code reads the environment.
  */
 import { Chalk } from "chalk";
-import { printable, printableLines } from "./foreign.ts";
+import { printable, printableLines } from "./escape.ts";
 import type { Output } from "./output.ts";
 
 export interface Paint {

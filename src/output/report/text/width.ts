@@ -3,7 +3,7 @@
  * combining marks none, and ∀ and ∧ one. All terminal alignment must use these functions, never a string's length.
  */
 
-import { printable } from "./foreign.ts";
+import { printable } from "./escape.ts";
 
 /** Ranges of code points that take two columns (East Asian Wide and Fullwidth), ascending. */
 const wide: readonly (readonly [number, number])[] = [

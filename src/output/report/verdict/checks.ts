@@ -16,8 +16,8 @@ import {
 import { conclusionOf } from "../checks/conclusion.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { createPaint } from "../text/paint.ts";
-import { formatCounterexample } from "./card.ts";
-import type { CounterexampleOptions } from "./card-options.ts";
+import { formatCounterexample } from "./counterexample.ts";
+import type { CounterexampleOptions } from "./counterexample-options.ts";
 import { type ExpectationText, expectationText } from "./expectation.ts";
 import { limitTexts } from "./verdict-line.ts";
 

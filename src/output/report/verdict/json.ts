@@ -23,7 +23,7 @@ import {
 import type { Failure } from "../../../checker/interpreter/index.ts";
 import { type Model, namedOrders } from "../../../language/ir/index.ts";
 import { type Conclusion, checkItems } from "../checks/conclusion.ts";
-import { jsonText } from "../text/foreign.ts";
+import { jsonText } from "../text/escape.ts";
 import type { ExpectationText } from "./expectation.ts";
 import { boundsText } from "./verdict-line.ts";
 

@@ -13,7 +13,7 @@ import {
 } from "../../report/conform/index.ts";
 import { plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
-import { labelledLines } from "../run/cards.ts";
+import { labelledLines } from "../run/counterexamples.ts";
 import type { RemarkData, ResultData, RunData, StepData } from "../run/data.ts";
 
 export function historyData(report: HistoryReport): ResultData {

@@ -2,7 +2,8 @@
  * Converts the results for logs, histories and code to web UI data. This is a separate entry point because the
  * in-browser checker does not need it.
  */
+
+export { comparisonData } from "./divergence.ts";
 export { historyData } from "./history.ts";
 export { logData, maxMovesShown } from "./log.ts";
-export { comparisonData } from "./parting.ts";
 export { simulatedData } from "./simulated.ts";

@@ -23,13 +23,13 @@ import {
 } from "../../report/conform/index.ts";
 import { type Checked, count, plural, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyStep } from "../run/blank.ts";
-import { labelledLines } from "../run/cards.ts";
+import { labelledLines } from "../run/counterexamples.ts";
 import type { CheckData, RemarkData, ResultData, RunData, StateData, StepData } from "../run/data.ts";
 import { withFormula } from "../run/formula.ts";
-import { diagnosticData, lineRange } from "../run/places.ts";
+import { diagnosticData, lineRange } from "../run/line-ranges.ts";
 import { liveTrace } from "../run/trace-run.ts";
 import { markLate } from "../run/traffic.ts";
-import { affordableAlternatives, stepsWithAlternatives, withinBudget } from "./asking.ts";
+import { affordableAlternatives, stepsWithAlternatives, withinBudget } from "./work-budget.ts";
 
 export const maxMovesShown = 100;
 /** The maximum number of in-flight messages shown. A set network holds every message ever sent. */

@@ -21,10 +21,10 @@ import {
 } from "../../report/conform/index.ts";
 import { count } from "../../report/index.ts";
 import { emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
-import { labelledLines } from "../run/cards.ts";
+import { labelledLines } from "../run/counterexamples.ts";
 import type { MessageData, NamedValue, OperationData, ResultData, RunData, StepData } from "../run/data.ts";
 import { markLate } from "../run/traffic.ts";
-import { codeVerdict, divergenceRun } from "./parting.ts";
+import { codeVerdict, divergenceRun } from "./divergence.ts";
 
 const maxShown = 100;
 

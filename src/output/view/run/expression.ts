@@ -6,7 +6,7 @@ import { type Machine, readsPast, type State } from "../../../checker/interprete
 import type { Expr } from "../../../language/ir/index.ts";
 import { parse } from "../../../language/syntax/index.ts";
 import type { DiagnosticData } from "./data.ts";
-import { diagnosticData } from "./places.ts";
+import { diagnosticData } from "./line-ranges.ts";
 
 /** Formats the value in a state, or in the step from `old`. Returns `–` if it cannot be evaluated. */
 type ValueText = (state: State, old?: State) => string;

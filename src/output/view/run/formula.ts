@@ -17,9 +17,9 @@ import type { Machine } from "../../../checker/interpreter/index.ts";
 import { type Property, propertyUsesHistory, type TemporalProperty } from "../../../language/ir/index.ts";
 import type { RunData, StepData } from "./data.ts";
 import { showClosure } from "./expression.ts";
-import { lineRange } from "./places.ts";
+import { qualifiedValues } from "./labels.ts";
+import { lineRange } from "./line-ranges.ts";
 import { stateData } from "./state.ts";
-import { qualifiedValues } from "./words.ts";
 
 type FormulaAt = (step: number) => StepData["formula"];
 

@@ -5,7 +5,7 @@
  */
 
 import type { MessageData, ResultData, RunData } from "./data.ts";
-import { blockedLine, toneMarks } from "./words.ts";
+import { blockedLine, toneMarks } from "./labels.ts";
 
 /** Mermaid rejects diagrams of more than 50,000 characters, and does not wrap lines. */
 const limits = { characters: 45_000, line: 56, lines: 16 };

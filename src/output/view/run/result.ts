@@ -24,9 +24,9 @@ import {
   verdictTone,
 } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
-import { liveFinding, liveScenario } from "./cards.ts";
+import { liveFinding, liveScenario } from "./counterexamples.ts";
 import type { CheckData, LiveResult, LiveRun, PageData, ResultData, Tone } from "./data.ts";
-import { diagnosticData, filesIn, lineRange } from "./places.ts";
+import { diagnosticData, filesIn, lineRange } from "./line-ranges.ts";
 
 interface Options extends NoteOptions, CheckListOptions {
   /** The command that reproduces the result. */

@@ -5,7 +5,7 @@ import { runScenario } from "../../../checker/counterexample/index.ts";
 import { createMachine, type Machine } from "../../../checker/interpreter/index.ts";
 import { boundsText } from "../../report/index.ts";
 import { emptyResult } from "./blank.ts";
-import { liveScenario } from "./cards.ts";
+import { liveScenario } from "./counterexamples.ts";
 import type { LiveResult } from "./data.ts";
 import { withRuns } from "./result.ts";
 

@@ -13,7 +13,7 @@ import {
 import type { Label, Machine, State } from "../../../checker/interpreter/index.ts";
 import { count } from "../../report/index.ts";
 import type { Alternatives, BlockedData, StateData } from "./data.ts";
-import { lineRange } from "./places.ts";
+import { lineRange } from "./line-ranges.ts";
 
 export const stateData = (state: State, machine: Machine): StateData => ({
   groups: valuesByOwner(state, machine).map(({ owner, values }) => ({

@@ -5,7 +5,7 @@ import { executedOn, type Trace } from "../../../checker/counterexample/index.ts
 import type { Label } from "../../../checker/interpreter/index.ts";
 import type { Model, Stmt } from "../../../language/ir/index.ts";
 import type { LineRange } from "./data.ts";
-import { lineRange } from "./places.ts";
+import { lineRange } from "./line-ranges.ts";
 
 export const linesOfSteps = (trace: Trace, model: Model): readonly (readonly LineRange[])[] =>
   executedOn(trace, model, () => []).map((executed, index) =>

@@ -2,8 +2,8 @@
 import type { State } from "../../../checker/interpreter/index.ts";
 import { plural, printable, wrap } from "../../report/index.ts";
 import { stateData, stepText, valueLine } from "../run/index.ts";
-import type { ExploredGraph } from "./atlas.ts";
 import type { Flaw } from "./data.ts";
+import type { ExploredGraph } from "./explored-graph.ts";
 
 const lineWidth = 60;
 /**

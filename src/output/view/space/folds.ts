@@ -3,8 +3,8 @@
  * to its states.
  */
 import { plural, qualifiedName } from "../../report/index.ts";
-import { type ExploredGraph, maxNodes } from "./atlas.ts";
 import type { Band, Chart, Fold, Grouping } from "./data.ts";
+import { type ExploredGraph, maxNodes } from "./explored-graph.ts";
 import type { Valuation } from "./valuation.ts";
 
 const maxColumns = 64;

@@ -6,9 +6,9 @@ import { lastState, type Trace } from "../../../checker/counterexample/index.ts"
 import { type Machine, readsPast, type State } from "../../../checker/interpreter/index.ts";
 import { count } from "../../report/index.ts";
 import { liveTrace, readExpression } from "../run/index.ts";
-import { ExploredGraph, maxNodes } from "./atlas.ts";
 import type { Grouping, LiveSpace } from "./data.ts";
 import { dotOf } from "./dot.ts";
+import { ExploredGraph, maxNodes } from "./explored-graph.ts";
 import { type Banding, byAction, byLevel, byValue, Folds } from "./folds.ts";
 import { Stepper } from "./stepper.ts";
 import { Valuation } from "./valuation.ts";

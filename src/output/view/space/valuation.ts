@@ -7,7 +7,7 @@ import { valueFormatter } from "../../../checker/counterexample/index.ts";
 import { assembleProbe, canEvaluate, openProbe, type Probe } from "../../../checker/engine/index.ts";
 import { RowInterner } from "../../../checker/explore/index.ts";
 import type { Expr } from "../../../language/ir/index.ts";
-import type { ExploredGraph } from "./atlas.ts";
+import type { ExploredGraph } from "./explored-graph.ts";
 
 const noValue = "no value";
 /** The memory limit for the compiled values that are cached. */

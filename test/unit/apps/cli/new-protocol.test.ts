@@ -5,7 +5,7 @@ import path from "node:path";
 import ts from "typescript";
 import { afterAll, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
-import { protocolProperties } from "../../../../src/conformance/protocol/definition/parts.ts";
+import { protocolProperties } from "../../../../src/conformance/protocol/definition/validate.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { createFakeHost } from "./fake-host.ts";
 

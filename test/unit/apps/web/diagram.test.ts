@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { overlap } from "../../../../src/apps/web/result/diagram/captions.ts";
-import { routesOf } from "../../../../src/apps/web/result/diagram/courses.ts";
 import { marks } from "../../../../src/apps/web/result/diagram/marks.ts";
+import { routesOf } from "../../../../src/apps/web/result/diagram/routes.ts";
 import { measure } from "../../../../src/apps/web/result/diagram/sheet.ts";
 import { tablesByKind } from "../../../../src/apps/web/result/tabulate.ts";
 import type { MessageData, RunData } from "../../../../src/output/view/run/index.ts";

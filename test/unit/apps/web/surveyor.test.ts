@@ -1,7 +1,7 @@
 /** The search for a chart ends when it is told to, also where the worker does not answer. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { ChartBuilder } from "../../../../src/apps/web/space/chart-builder.ts";
 import { RemoteSpace } from "../../../../src/apps/web/space/remote.ts";
-import { ChartBuilder } from "../../../../src/apps/web/space/surveyor.ts";
 import { spaceOf } from "../../output/view/space-models.ts";
 
 beforeEach(() => vi.useFakeTimers());

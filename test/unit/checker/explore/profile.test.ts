@@ -8,7 +8,7 @@ import { measureCoverage } from "../../../../src/checker/checker/coverage.ts";
 import { profile } from "../../../../src/checker/checker/profile.ts";
 import { checkSafety } from "../../../../src/checker/checker/safety.ts";
 import { DistinctValues } from "../../../../src/checker/explore/profile/distinct-values.ts";
-import { RowInterner } from "../../../../src/checker/explore/search/numbered-rows.ts";
+import { RowInterner } from "../../../../src/checker/explore/search/row-interner.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { lcovText } from "../../../../src/output/report/index.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";

@@ -1,6 +1,6 @@
 /** Tests `WorkerPool` with fake workers that respond only when the test says so. */
 import { describe, expect, it } from "vitest";
-import { Cancelled } from "../../../../src/checker/explore/search/stretches.ts";
+import { Cancelled } from "../../../../src/checker/explore/search/time-slices.ts";
 import type { Worker } from "../../../../src/checker/explore/search/worker.ts";
 import { type PollResult, WorkerPool } from "../../../../src/checker/explore/search/worker-pool.ts";
 

@@ -6,14 +6,14 @@ import type { Json } from "../../../../src/base/log/index.ts";
 import { type Address, addressesOf, isFailure, parsePeers } from "../../../../src/conformance/cluster/index.ts";
 import { findFreeAddresses } from "../../../../src/conformance/cluster/network/addresses.ts";
 import { Channel } from "../../../../src/conformance/cluster/network/channel.ts";
+import { FrameReader, FrameWriter } from "../../../../src/conformance/cluster/network/frames.ts";
+import type { PeerHello } from "../../../../src/conformance/cluster/network/hello.ts";
+import { Link } from "../../../../src/conformance/cluster/network/link.ts";
 import {
   type ConnectionHandlers,
   NodeServer,
   type Quotas,
-} from "../../../../src/conformance/cluster/network/entrance.ts";
-import { FrameReader, FrameWriter } from "../../../../src/conformance/cluster/network/frames.ts";
-import type { PeerHello } from "../../../../src/conformance/cluster/network/hello.ts";
-import { Link } from "../../../../src/conformance/cluster/network/link.ts";
+} from "../../../../src/conformance/cluster/network/node-server.ts";
 
 const closing: (() => void)[] = [];
 afterEach(() => {

@@ -1,11 +1,11 @@
 /** The compact states of a queue behave like plain arrays: same contents, same equality and same pruning. */
 import { expect, it } from "vitest";
 import type { Datum } from "../../../../src/conformance/histories/index.ts";
+import { layOutOperations } from "../../../../src/conformance/histories/operation-table.ts";
 import { QueueStates } from "../../../../src/conformance/histories/queue-states.ts";
 import { LinearizationSearch } from "../../../../src/conformance/histories/search.ts";
 import type { DequeueInterval, QueueStep } from "../../../../src/conformance/histories/sequential-object.ts";
 import { noState } from "../../../../src/conformance/histories/state-table.ts";
-import { layOutOperations } from "../../../../src/conformance/histories/timetable.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { objectOf } from "./objects.ts";
 import { createHistory } from "./random-history.ts";

@@ -15,7 +15,7 @@ import { nodesOf } from "../../../../src/conformance/lockstep/code/membership.ts
 import { CodeNode } from "../../../../src/conformance/lockstep/code/node.ts";
 import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
 import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
-import type { ProductState } from "../../../../src/conformance/lockstep/pairs.ts";
+import type { ProductState } from "../../../../src/conformance/lockstep/product-state.ts";
 import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
 import { statesAlone, textOf } from "./alone.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";

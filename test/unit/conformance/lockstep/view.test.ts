@@ -8,7 +8,7 @@ import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { createMachine, type Machine, type State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedVariables } from "../../../../src/conformance/lockstep/code/compared-fields.ts";
-import { isCodeAction, NodeView } from "../../../../src/conformance/lockstep/memo/view.ts";
+import { isCodeAction, NodeView } from "../../../../src/conformance/lockstep/memo/node-view.ts";
 import { withoutGhosts } from "../../../../src/conformance/logs/index.ts";
 import { isFull } from "../../../sample.ts";
 

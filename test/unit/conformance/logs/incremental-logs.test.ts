@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createMachine, equal } from "../../../../src/checker/interpreter/index.ts";
-import { isSameEnvelope } from "../../../../src/conformance/logs/code-steps.ts";
+import { isSameEnvelope } from "../../../../src/conformance/logs/implementation-steps.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
 import { rolled } from "../../../fuzz/soundness/dice.ts";
 import { isFull } from "../../../sample.ts";

@@ -11,9 +11,9 @@ import {
   type TraceMapping,
   verdictOf as verdictOfLog,
 } from "../../../../src/conformance/logs/index.ts";
+import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
 import { runOnce } from "../../../../src/conformance/simulation/run.ts";
 import type { RunPlan } from "../../../../src/conformance/simulation/run-plan.ts";
-import { planForSeed } from "../../../../src/conformance/simulation/scene.ts";
 import { type Library, link } from "../../../../src/language/ir/index.ts";
 import { parse, type Setting } from "../../../../src/language/syntax/index.ts";
 import { sceneIn } from "../simulation/simulators.ts";

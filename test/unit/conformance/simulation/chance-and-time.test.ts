@@ -1,6 +1,6 @@
 /** What simulated runs stand on: numbers that stay the same for ever, and time that runs forwards. */
 import { describe, expect, it } from "vitest";
-import { EventQueue } from "../../../../src/conformance/simulation/agenda.ts";
+import { EventQueue } from "../../../../src/conformance/simulation/event-queue.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 
 describe("random numbers", () => {

@@ -1,6 +1,6 @@
 /** Runs of a protocol that assumes synchrony have faults, and keep to its assumption. */
 import { expect, it } from "vitest";
-import { planForSeed } from "../../../../src/conformance/simulation/scene.ts";
+import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
 import { register } from "./register.ts";
 import { sceneIn } from "./simulators.ts";
 

@@ -70,7 +70,7 @@ describe.runIf(isFull)("code", () => {
     const about = { code: name, file: name, from: 1, missing: [], isModelDriven: false, seconds: 0, again: "again" };
     const run = simulatedData({ ...about, model: prepared.model, result }).runs[0]!;
     expectDrawable(run);
-    const { account } = result.failure!;
+    const { explanation: account } = result.failure!;
     const { rows } = account.kind === "run" ? account.run : account.walk;
     const actions = run.steps.filter(({ process }) => process !== "network").map(({ action }) => action);
     expect(actions.slice(-rows.length)).toEqual(rows.map(({ what }) => what));

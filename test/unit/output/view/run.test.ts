@@ -128,7 +128,7 @@ test("a run answers what is asked about it", async () => {
   ];
   const answers = texts
     .map(watch)
-    .map((one) => ("values" in one ? one.values : [one.mistake.message, one.mistake.hint ?? []].flat()).join(" | "));
+    .map((one) => ("values" in one ? one.values : [one.error.message, one.error.hint ?? []].flat()).join(" | "));
   expect(answers).toMatchInlineSnapshot(`
     [
       "{} | {p1} | {p1, p2}",

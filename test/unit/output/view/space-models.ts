@@ -43,7 +43,7 @@ export function chartOf(space: LiveSpace, by: Grouping = "level"): Chart {
   while (!space.search().end) {}
   for (;;) {
     const answer = space.chart(by);
-    if ("mistake" in answer) throw new Error(answer.mistake.message);
+    if ("error" in answer) throw new Error(answer.error.message);
     if ("bands" in answer) return answer;
   }
 }

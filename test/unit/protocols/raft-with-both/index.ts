@@ -4,7 +4,7 @@
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../../../../src/protocols/raft/contract.ts";
-import { obligations as raftDues } from "../../../../src/protocols/raft/dues.ts";
+import { obligations as raftDues } from "../../../../src/protocols/raft/obligations.ts";
 import { baseServer, serverOf } from "../../../../src/protocols/raft/server.ts";
 import { timingOf } from "../../../../src/protocols/raft/timing.ts";
 import { properties, withSnapshotObligations } from "../../../../src/protocols/raft-compaction/contract.ts";

@@ -1,5 +1,5 @@
 /** How the Byzantine generals are tried. */
-import { plantedBugs } from "../../../../src/protocols/byzantine-generals/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/byzantine-generals/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 const four = { Generals: 4, "restart.total": 0 };

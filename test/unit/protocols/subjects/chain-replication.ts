@@ -1,5 +1,5 @@
 /** How chain replication is tried. */
-import { plantedBugs } from "../../../../src/protocols/chain-replication/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/chain-replication/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const chainReplication: Subject = {

@@ -1,5 +1,5 @@
 /** How conflict resolution is tried. */
-import { plantedBugs } from "../../../../src/protocols/conflict-resolution/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/conflict-resolution/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const conflictResolution: Subject = {

@@ -1,5 +1,5 @@
 /** How the failure detector is tried. */
-import { plantedBugs } from "../../../../src/protocols/failure-detector/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/failure-detector/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const failureDetector: Subject = {

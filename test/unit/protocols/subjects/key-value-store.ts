@@ -1,5 +1,5 @@
 /** How the key–value store is tried. */
-import { plantedBugs } from "../../../../src/protocols/key-value-store/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/key-value-store/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const unread = equivalent("`caller` is read only while there is a request, and is set with each");

@@ -1,5 +1,5 @@
 /** How the lock with leases is tried. */
-import { plantedBugs } from "../../../../src/protocols/lease-lock/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/lease-lock/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const once = { Clients: 1, MaxAsks: 1 };

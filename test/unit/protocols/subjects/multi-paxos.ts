@@ -1,5 +1,5 @@
 /** How Multi-Paxos is tried. */
-import { plantedBugs } from "../../../../src/protocols/multi-paxos/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/multi-paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const calm = { "restart.total": 0 };

@@ -1,5 +1,5 @@
 /** How multi-primary replication is tried. */
-import { plantedBugs } from "../../../../src/protocols/multi-primary/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/multi-primary/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const multiPrimary: Subject = {

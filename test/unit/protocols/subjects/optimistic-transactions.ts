@@ -1,5 +1,5 @@
 /** How optimistic transactions are tried. */
-import { plantedBugs } from "../../../../src/protocols/optimistic-transactions/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/optimistic-transactions/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${node}`).join("; ");

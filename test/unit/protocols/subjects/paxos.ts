@@ -1,5 +1,5 @@
 /** How Paxos is tried. */
-import { plantedBugs } from "../../../../src/protocols/paxos/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const calm = { "restart.total": 0 };

@@ -1,5 +1,5 @@
 import { everyOrder } from "../../../../src/protocols/pbft/bounds.ts";
-import { plantedBugs } from "../../../../src/protocols/pbft/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/pbft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const liar = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });

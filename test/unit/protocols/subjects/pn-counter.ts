@@ -1,5 +1,5 @@
 /** How the PN-counter is tried. */
-import { plantedBugs } from "../../../../src/protocols/pn-counter/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/pn-counter/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const pnCounter: Subject = {

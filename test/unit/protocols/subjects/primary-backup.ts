@@ -1,6 +1,6 @@
 /** How primary–backup replication is tried. */
 import type { Protocol } from "lockstep";
-import { plantedBugs } from "../../../../src/protocols/primary-backup/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/primary-backup/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 const onlyR2Suspects: Protocol["within"] = (states) => !states.get("r1").proposal && !states.get("r3").proposal;

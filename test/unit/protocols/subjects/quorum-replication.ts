@@ -1,5 +1,5 @@
 /** How quorum replication is tried. */
-import { plantedBugs } from "../../../../src/protocols/quorum-replication/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/quorum-replication/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {

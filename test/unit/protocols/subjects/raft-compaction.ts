@@ -1,7 +1,7 @@
 /** How Raft with snapshots is tried. */
 
 import type { ServerState } from "../../../../src/protocols/raft/types.ts";
-import { plantedBugs } from "../../../../src/protocols/raft-compaction/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft-compaction/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 import { inTurn, overwritten, parts } from "./raft-bounds.ts";
 

@@ -1,5 +1,5 @@
 /** How Raft with changes of membership is tried. */
-import { plantedBugs } from "../../../../src/protocols/raft-membership/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft-membership/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
 

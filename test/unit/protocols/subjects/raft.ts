@@ -1,5 +1,5 @@
 /** How Raft is tried. */
-import { plantedBugs } from "../../../../src/protocols/raft/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/raft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
 

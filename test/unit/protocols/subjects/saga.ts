@@ -1,5 +1,5 @@
 /** How sagas are tried. */
-import { plantedBugs } from "../../../../src/protocols/saga/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/saga/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const saga: Subject = {

@@ -1,5 +1,5 @@
 /** How three-phase commit is tried. */
-import { plantedBugs } from "../../../../src/protocols/three-phase-commit/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/three-phase-commit/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const threePhaseCommit: Subject = {

@@ -1,5 +1,5 @@
 /** How two-phase commit is tried. */
-import { plantedBugs } from "../../../../src/protocols/two-phase-commit/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/two-phase-commit/planted-bugs.ts";
 import type { Explained, Subject } from "../subject.ts";
 
 const ofInputs: Explained = { kind: "missed", why: "it says what may come from outside: no step of a node differs" };

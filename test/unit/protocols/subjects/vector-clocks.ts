@@ -1,5 +1,5 @@
 /** How vector clocks are tried. */
-import { plantedBugs } from "../../../../src/protocols/vector-clocks/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/vector-clocks/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const vectorClocks: Subject = {

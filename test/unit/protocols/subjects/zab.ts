@@ -1,5 +1,5 @@
 /** How Zab is tried. */
-import { plantedBugs } from "../../../../src/protocols/zab/mistakes.ts";
+import { plantedBugs } from "../../../../src/protocols/zab/planted-bugs.ts";
 import type { State } from "../../../../src/protocols/zab/types.ts";
 import { equivalent, type Subject } from "../subject.ts";
 

@@ -11,7 +11,7 @@ import {
 import type { Block, Expression, Statement } from "../../../../language/syntax/index.ts";
 import { breakBefore, exchange, operatorSpan, pastComment, removal } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
-import { type CodePart, expressionsIn, type ModelStructure, wordsIn } from "./anatomy.ts";
+import { type CodePart, expressionsIn, type ModelStructure, wordsIn } from "./model-structure.ts";
 import { blockingRole, failingRole } from "./suspects.ts";
 import { constantsOf, type Fragment, operandText, PartVocabulary } from "./vocabulary.ts";
 

@@ -15,7 +15,7 @@ import {
 } from "../../../../language/syntax/index.ts";
 import { exchange, operatorSpan, pastComment } from "../search/layout.ts";
 import { type CandidateFix, candidateFix } from "../search/search.ts";
-import type { ModelStructure } from "./anatomy.ts";
+import type { ModelStructure } from "./model-structure.ts";
 import { isUserAction } from "./suspects.ts";
 import { constantsOf } from "./vocabulary.ts";
 

@@ -2,14 +2,14 @@
 import type { JobResult } from "../../../../checker/checker/index.ts";
 import type { Unit } from "../../../../language/syntax/index.ts";
 import { searchFixes } from "../search/search.ts";
-import { ModelStructure } from "./anatomy.ts";
 import { editsOfCode } from "./code-edits.ts";
 import { editsOfDeclarations } from "./declaration-edits.ts";
+import { ModelStructure } from "./model-structure.ts";
 import { reachabilityProbesOf } from "./probes.ts";
-import { terminalCondition } from "./resting.ts";
 import { sampleOf } from "./sample.ts";
 import { suspectsOf } from "./suspects.ts";
-import { ModelValidator, type RepairContext } from "./trial.ts";
+import { terminalCondition } from "./terminal-condition.ts";
+import { ModelValidator, type RepairContext } from "./validator.ts";
 
 /** `unit` is the model's linked syntax tree. */
 export async function repairModel(failure: JobResult, unit: Unit, context: RepairContext): Promise<void> {

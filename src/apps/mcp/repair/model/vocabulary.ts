@@ -7,7 +7,7 @@
 import { encloses, spanText, wordsOfText } from "../../../../base/source/index.ts";
 import { compatible, type Type } from "../../../../language/ir/index.ts";
 import { type Expression, namesIn } from "../../../../language/syntax/index.ts";
-import { type CodePart, expressionsIn, type ModelStructure } from "./anatomy.ts";
+import { type CodePart, expressionsIn, type ModelStructure } from "./model-structure.ts";
 
 interface Term {
   readonly text: string;

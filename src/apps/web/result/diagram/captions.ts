@@ -3,7 +3,7 @@
  * one; if none is free, it is omitted.
  */
 import type { OperationData, RunData } from "../../../../output/view/run/index.ts";
-import { neverLeaves, type Pixel, type Route } from "./courses.ts";
+import { neverLeaves, type Pixel, type Route } from "./routes.ts";
 import { ellipsized, type Sheet } from "./sheet.ts";
 
 export interface Caption {

@@ -1,7 +1,7 @@
 /** Computes the sequence diagram of a run as SVG paths and labels. The result does not depend on the selected step. */
 import type { OperationData, RunData, StepData } from "../../../../output/view/run/index.ts";
 import { type Caption, captionsOf } from "./captions.ts";
-import { type Pixel, type Route, routesOf } from "./courses.ts";
+import { type Pixel, type Route, routesOf } from "./routes.ts";
 import { headHeight, type Sheet } from "./sheet.ts";
 
 export interface Stroke {

@@ -9,9 +9,9 @@
  */
 import type { NormalFormula } from "../formulas/formula.ts";
 import type { Pause } from "../graph/pause.ts";
-import { stronglyConnectedComponents } from "./groups.ts";
-import type { Alphabet, LetterGraph } from "./letters.ts";
+import type { Alphabet, LetterGraph } from "./alphabet.ts";
 import { Tableau, TooManyBranches } from "./tableau.ts";
+import { stronglyConnectedComponents } from "./tarjan.ts";
 
 export interface Transition {
   readonly target: number;

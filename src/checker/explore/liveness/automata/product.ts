@@ -9,8 +9,8 @@ import type { Disjunct, StreettPair } from "../formulas/cases.ts";
 import { isPropositional, type NormalFormula } from "../formulas/formula.ts";
 import type { StateGraph } from "../graph/graph.ts";
 import type { Pause } from "../graph/pause.ts";
+import { Alphabet } from "./alphabet.ts";
 import { type Automaton, automatonOf, type Transition } from "./automaton.ts";
-import { Alphabet } from "./letters.ts";
 
 /** The maximum number of nodes in a product with a large automaton. */
 const maxNodes = 2 ** 27;

@@ -4,7 +4,7 @@
  * propositional operands, the letter determines a single branch.
  */
 import { conjunction, disjunction, isEternal, isPropositional, type NormalFormula } from "../formulas/formula.ts";
-import type { Alphabet } from "./letters.ts";
+import type { Alphabet } from "./alphabet.ts";
 
 /**
  * One branch of the tableau: a way to satisfy the current obligations. Sets of formulas are bitmasks over formula

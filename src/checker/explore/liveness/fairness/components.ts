@@ -5,7 +5,7 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import type { BitSet } from "../graph/bits.ts";
+import type { BitSet } from "../graph/bit-set.ts";
 
 export interface Traversal {
   readonly product: Product;

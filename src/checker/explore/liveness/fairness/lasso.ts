@@ -5,9 +5,9 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import { BitSet } from "../graph/bits.ts";
+import { BitSet } from "../graph/bit-set.ts";
 import type { GraphStep } from "../graph/graph.ts";
-import type { FairnessChecker } from "./fair.ts";
+import type { FairnessChecker } from "./fairness-checker.ts";
 import type { Region } from "./region.ts";
 
 export interface Lasso {

@@ -5,10 +5,10 @@
  */
 
 import type { Product } from "../automata/product.ts";
-import { BitSet } from "../graph/bits.ts";
+import { BitSet } from "../graph/bit-set.ts";
 import type { Pause } from "../graph/pause.ts";
 import { ComponentFinder, type Traversal } from "./components.ts";
-import { type Acceptance, type FairCondition, FairnessChecker } from "./fair.ts";
+import { type Acceptance, type FairCondition, FairnessChecker } from "./fairness-checker.ts";
 
 export interface Region {
   readonly good: BitSet;

@@ -8,7 +8,7 @@
  * behaviour can make it hold for every condition of that thread.
  */
 import type { Product } from "../automata/product.ts";
-import type { BitSet } from "../graph/bits.ts";
+import type { BitSet } from "../graph/bit-set.ts";
 
 export class Threads {
   readonly #nodes: Uint32Array;

@@ -5,7 +5,7 @@
  */
 
 import { outside, StateGraph } from "../graph/graph.ts";
-import { isTrue } from "./ever.ts";
+import { isTrue } from "./ever-true.ts";
 import type { Formula } from "./formula.ts";
 
 /** A formula that may contain `canReach`. A goal itself must be a state formula. */

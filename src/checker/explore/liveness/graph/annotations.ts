@@ -7,7 +7,7 @@
  *     | permutation: one word per member | image of refinement 0 | image of refinement 1 | ...
  */
 import { assert } from "../../../../base/source/index.ts";
-import { RowInterner } from "../../search/numbered-rows.ts";
+import { RowInterner } from "../../search/row-interner.ts";
 
 /** Maps each member's number to the number of its image. */
 export type Permutation = Uint32Array;

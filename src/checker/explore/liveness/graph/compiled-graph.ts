@@ -7,9 +7,9 @@ import type { StartWorkerFor } from "../../search/worker.ts";
 import { WorkerPool } from "../../search/worker-pool.ts";
 import type { Annotations, Permutation } from "./annotations.ts";
 import type { BuiltGraph } from "./build.ts";
-import type { ExpandedChunk, GraphTask } from "./expander.ts";
 import { GraphDraft, type GraphSize, type StepLabel } from "./graph.ts";
 import { GraphInstance, type GraphPiece, TooManyStates } from "./graph-instance.ts";
+import type { ExpandedChunk, GraphTask } from "./graph-worker.ts";
 import type { Pause } from "./pause.ts";
 
 export interface GraphEngine<State> {

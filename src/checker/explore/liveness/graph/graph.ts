@@ -15,7 +15,7 @@
  * same label.
  */
 import { assert } from "../../../../base/source/index.ts";
-import { RowInterner } from "../../search/numbered-rows.ts";
+import { RowInterner } from "../../search/row-interner.ts";
 import type { Annotations } from "./annotations.ts";
 
 /** A step: the numbers of its target, its label and, with symmetry reduction, its annotation. */

@@ -3,7 +3,7 @@
  * is abandoned and the search continues without it.
  */
 import { type StateGraph, type StepLabel, stateGraphOf } from "./graph.ts";
-import { GrowableWords } from "./growing-words.ts";
+import { GrowableWords } from "./growable-words.ts";
 
 /** The format in which a search records its graph. */
 export interface RecordingShape {

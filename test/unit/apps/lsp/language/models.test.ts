@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { nameSpansIn } from "../../../../../src/apps/lsp/language/colours.ts";
 import { EditedFile } from "../../../../../src/apps/lsp/language/document.ts";
+import { nameSpansIn } from "../../../../../src/apps/lsp/language/highlighting.ts";
 import { asRenamable } from "../../../../../src/apps/lsp/language/rename.ts";
 import { distinctImplicitMappings, renamingEdits } from "../../../../../src/apps/lsp/language/rename-edits.ts";
 import { occurrenceKey } from "../../../../../src/apps/lsp/language/resolve-expressions.ts";

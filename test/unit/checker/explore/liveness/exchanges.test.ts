@@ -3,9 +3,9 @@
  * nothing changes where something does tell them apart.
  */
 import { describe, expect, it } from "vitest";
-import { representatives } from "../../../../../src/checker/explore/liveness/formulas/alike.ts";
 import { casesOf } from "../../../../../src/checker/explore/liveness/formulas/cases.ts";
 import { normalForm } from "../../../../../src/checker/explore/liveness/formulas/formula.ts";
+import { representatives } from "../../../../../src/checker/explore/liveness/formulas/symmetric-cases.ts";
 import { interchangeableMembers, symmetricSwaps } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { check, summary } from "./check.ts";

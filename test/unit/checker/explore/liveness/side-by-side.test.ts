@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
-import type { CheckerEnvironment } from "../../../../../src/checker/checker/world.ts";
+import type { CheckerEnvironment } from "../../../../../src/checker/checker/environment.ts";
 import { createTaskHandler, type StartWorker } from "../../../../../src/checker/explore/index.ts";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Json } from "../../../../../src/base/log/index.ts";
-import { explainLinearizability } from "../../../../../src/checker/counterexample/unexplained.ts";
+import { explainLinearizability } from "../../../../../src/checker/counterexample/linearizability.ts";
 import {
   createMachine,
   createObjectRunner,

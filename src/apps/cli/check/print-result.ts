@@ -1,0 +1,179 @@
+/** Formats the result of one configuration as text or JSON. */
+import { type Job, type JobResult, witnessesOf } from "../../../checker/checker/index.ts";
+import { asRun, explainFinding, type Finding } from "../../../checker/counterexample/index.ts";
+import { shellQuote } from "../../../node/shell-quote.ts";
+import {
+  allHold,
+  type Checked,
+  checksAfterSearch,
+  coverageJson,
+  coverageText,
+  diagnosticText,
+  expectationOf,
+  footnoteLines,
+  footnotesOf,
+  formatCounterexample,
+  imageJson,
+  type JsonResult,
+  jsonDiagnostic,
+  jsonResult,
+  profileJson,
+  profileText,
+  simulationJson,
+  statisticsText,
+  undecidedCheckLines,
+  verdictLine,
+  verdictMark,
+} from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { CheckRequest } from "./requests.ts";
+import { traceDocument } from "./trace-document.ts";
+
+export function jsonOfResult(result: JobResult, request: CheckRequest): JsonResult {
+  const { job, machine, verdict, runs } = result;
+  const [first] = verdict.findings;
+  const isRefinement = first !== undefined && "property" in first && first.property?.kind === "refinement";
+  // Omit expected traces of family members: hundreds of them would bury an unexpected one.
+  const isBrief = job.member.length > 0 && result.expectation?.met === true;
+  const documents = (findings: readonly Finding[]) =>
+    isBrief ? [] : findings.flatMap((finding) => traceDocument(finding, job, request));
+  const traces = documents(verdict.findings);
+  return jsonResult(job.model, verdict, {
+    file: job.path,
+    config: job.configuration.name,
+    member: job.member,
+    trace: traces[0],
+    again: traces.slice(1),
+    witnesses: documents(witnessesOf(result)),
+    warnings: result.warnings.map(jsonDiagnostic),
+    expected: expectationOf(result),
+    profile: result.profile && profileJson(job.model, result.profile),
+    coverage: result.coverage && coverageJson(result.coverage),
+    simulation: result.simulation && simulationJson(job.model, result.simulation),
+    image: isRefinement ? imageJson(explainFinding(first, machine)) : undefined,
+    runs: runs.map((item) => ({
+      name: item.run.name,
+      passed: item.failure === undefined,
+      ...(item.failure ? { message: item.failure.message } : {}),
+    })),
+  });
+}
+
+/** Prints a result as text. `saves` is true if `--trace-out` saves this result's first counterexample. */
+export function printResult(
+  result: JobResult,
+  checks: readonly Checked[],
+  request: CheckRequest,
+  context: CommandContext,
+  saves: boolean,
+): void {
+  const { job, machine, verdict, runs, expectation } = result;
+  const { paint, print, width } = context;
+  const asExpected = expectation?.met === true;
+  if (request.asRun) {
+    for (const finding of verdict.findings)
+      if ("trace" in finding && finding.trace)
+        print(asRun(finding.trace, machine, runName(finding, job), failingStep(finding)).trimEnd());
+    if (verdict.findings.length > 0) return;
+  } else if (!asExpected) {
+    const kept = saves ? verdict.findings.find((finding) => "trace" in finding && finding.trace) : undefined;
+    for (const finding of verdict.findings)
+      print(`${formatFinding(finding, result, request, context, finding === kept)}\n`);
+  }
+  if (!asExpected && !request.quiet)
+    for (const witness of witnessesOf(result)) print(`${formatFinding(witness, result, request, context, false)}\n`);
+  for (const { failure } of runs) if (failure) print(diagnosticText(failure, paint, width));
+  const comparison = expectationOf(result);
+  const missed = asExpected ? undefined : comparison;
+  const violated = verdict.findings.length > 0;
+  if (!request.quiet || !allHold(checks)) {
+    if (asExpected && violated)
+      print(
+        `${verdictMark(checks, paint)} ${job.name} ${comparison?.found}, as expected  ${paint.faint(statisticsText(verdict.statistics, verdict.symmetry))}`,
+      );
+    else print(verdictLine(job.name, job.model, verdict, checks, paint, width));
+    for (const line of footnoteLines(footnotesOf(result, request), paint, width)) print(line);
+    for (const line of undecidedCheckLines(checksAfterSearch(result, request), paint, width)) print(line);
+  }
+  if (!request.quiet || request.strict)
+    for (const warning of result.warnings) print(diagnosticText(warning, paint, width, "warning"));
+  if (missed) {
+    const word = missed.met === "unchecked" ? paint.warning("undecided") : paint.bad("mismatch");
+    print(`  ${word}  expected ${missed.expected}; found ${missed.found}    ${paint.faint(locationOf(job))}`);
+  }
+  if (result.profile) print(`\n${profileText(job.model, result.profile, paint, width)}`);
+  if (result.coverage) print(`\n${coverageText(result.coverage, paint, width)}`);
+}
+
+const locationOf = (job: Job) => {
+  const { source, start } = job.configuration.span;
+  return `${source.path}:${source.text.slice(0, start).split("\n").length}`;
+};
+
+function formatFinding(
+  finding: Finding,
+  { job, machine, simulation }: JobResult,
+  request: CheckRequest,
+  { host, paint, width }: CommandContext,
+  saved: boolean,
+): string {
+  return formatCounterexample(explainFinding(finding, machine), {
+    width,
+    paint,
+    trace: request.trace,
+    shortest: simulation?.found?.shortest ?? true,
+    path: job.path,
+    again: reproduceCommand(job, request, host.command, saved),
+  });
+}
+
+/** Returns the command that reproduces a result. It replays the trace file if this counterexample was saved. */
+export function reproduceCommand(job: Job, request: CheckRequest, command: string, saved: boolean): string {
+  if (saved && request.traceOut !== undefined) return `${command} --replay ${shellQuote(request.traceOut)}`;
+  const options = [
+    ...(request.model === undefined ? [] : ["--model", request.model]),
+    ...(job.configuration.name === "default" ? [] : ["--config", job.configuration.name]),
+    ...[...job.member, ...request.set].flatMap((text) => ["--set", shellQuote(text)]),
+    ...request.fault.flatMap((text) => ["--fault", shellQuote(text)]),
+    ...request.only.flatMap((name) => ["--only", name]),
+    ...simulationArguments(request),
+  ];
+  return [command, shellQuote(job.path), ...options].join(" ");
+}
+
+const simulationArguments = ({ simulate, walks, depth, seed }: CheckRequest): readonly string[] =>
+  simulate
+    ? [
+        "--simulate",
+        ...Object.entries({ walks, depth, seed }).flatMap(([name, value]) =>
+          value === undefined ? [] : [`--${name}`, String(value)],
+        ),
+      ]
+    : [];
+
+/**
+ * The step that caused a model error or a failed assertion. It has no successor state, so the trace ends just before
+ * it.
+ */
+export const failingStep = (finding: Finding) => (finding.kind === "error" ? finding.label : undefined);
+
+/** Returns an unused name, such as `violatesAgreement`, for the scenario generated from a trace. */
+function runName(finding: Finding, job: Job): string {
+  const base = (() => {
+    switch (finding.kind) {
+      case "violated":
+      case "unreached":
+      case "liveness":
+      case "impossible":
+        return `violates${finding.property.name.slice(finding.property.name.lastIndexOf(".") + 1)}`;
+      case "deadlock":
+        return "deadlocks";
+      case "error":
+        return finding.failure.kind === "assertion" ? "failsAssertion" : "beforeModelError";
+    }
+  })();
+  const taken = new Set(job.model.runs.map((run) => run.name));
+  let name = base;
+  for (let number = 2; taken.has(name); number++) name = `${base}${number}`;
+  return name;
+}

@@ -1,0 +1,66 @@
+/** `--watch`: reruns the check whenever a file changes that the last run read or tried to find. */
+import { once } from "node:events";
+import { resolve } from "node:path";
+import { watchSaves } from "../../../node/file-watcher.ts";
+import { expandPaths } from "../../../node/files.ts";
+import { runInSubprocess } from "../../../node/subprocess.ts";
+import { type ExitCode, eraseLine, exitCodes } from "../../../output/report/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+
+/**
+ * `args` is the command line without `--watch`. Status lines go to stderr, so stdout has only the output of the checks.
+ */
+export async function checkOnSave(
+  args: readonly string[],
+  paths: readonly string[],
+  context: CommandContext,
+): Promise<ExitCode> {
+  const mistyped = expandPaths(context.host, paths).diagnostics.filter(({ rule }) => rule === "missing-file");
+  context.printDiagnostics(mistyped);
+  let code: ExitCode | undefined = mistyped.length > 0 ? exitCodes.usage : undefined;
+  while (code === undefined) code = await checkUntilSaved(args, paths, context);
+  return code;
+}
+
+/** Runs one check and waits for a change. Returns an exit code to stop watching, or undefined to check again. */
+async function checkUntilSaved(
+  args: readonly string[],
+  paths: readonly string[],
+  { host }: CommandContext,
+): Promise<ExitCode | undefined> {
+  const note = (text: string) => host.errors.write(`${host.errors.isTerminal ? eraseLine : ""}${text}\n`);
+  const stop = new AbortController();
+  const stopped = once(stop.signal, "abort");
+  let saved: readonly string[] = [];
+  let isInterrupted = false;
+  let hasInputs = false;
+  const watcher = watchSaves((changed) => {
+    saved = changed;
+    stop.abort();
+  });
+  const forget = host.onInterrupt(() => {
+    isInterrupted = true;
+    stop.abort();
+  });
+  const onInput = (path: string, stamp: string) => {
+    hasInputs ||= paths.some((given) => resolve(given) === resolve(path));
+    watcher.add(path, stamp);
+  };
+  const { code, errors } = await runInSubprocess(args, host, { sharesOutput: true, signal: stop.signal, onInput });
+  if (stop.signal.aborted) note("Stopped.");
+  else if (code === undefined)
+    note(errors.trim() || "No verdict: the operating system killed the check. Try setting `--memory`.");
+  if (hasInputs && !stop.signal.aborted) {
+    note("\nWatching for changes. Press Ctrl-C to exit.");
+    await stopped;
+  }
+  watcher.close();
+  forget();
+  if (isInterrupted) return exitCodes.interrupted;
+  // The check failed before it read its input files, so editing them cannot fix it.
+  if (!hasInputs) return code === exitCodes.usage ? code : exitCodes.internal;
+  const others = saved.length > 1 ? ` and ${saved.length - 1} more` : "";
+  const title = `── ${new Date().toTimeString().slice(0, 8)}  ${saved.at(-1)}${others} changed `;
+  note(`\n${title.padEnd(host.errors.columns - 1, "─")}\n`);
+  return undefined;
+}

@@ -1,0 +1,167 @@
+/**
+ * Runs in the child process of a tool call: executes the command, builds the answer from its results, and then searches
+ * for edits to suggest.
+ */
+
+import type { CommandEvent, CommandListener } from "../../api/internal/listener.ts";
+import type { Fix } from "../../base/source/index.ts";
+import type { Host } from "../../node/host.ts";
+import {
+  createProgressLine,
+  type ExitCode,
+  exitCodeOf,
+  exitCodes,
+  guardedEraseLine,
+  guardOutput,
+  jsonFix,
+  worstExitCode,
+} from "../../output/report/index.ts";
+import { answerLocation, listFields, reportLines, type ToolAnswer } from "./answer.ts";
+import type { AnswerDraft, ToolCall } from "./call.ts";
+import { type AnswerPart, answerPartOf } from "./findings.ts";
+import { examineImplementation } from "./implementation-repair.ts";
+import { repairOfModel } from "./model-repair.ts";
+import type { RepairState, RepairWatch } from "./repair/index.ts";
+
+type Main = (args: readonly string[], host: Host, listener: CommandListener) => Promise<ExitCode>;
+
+export async function answerCall(
+  call: ToolCall,
+  main: Main,
+  host: Host,
+  send: (draft: AnswerDraft) => Promise<void>,
+): Promise<void> {
+  let { answer, wrong: failure } = await runCommand(call, main, host);
+  await send({ answer, isFinal: false });
+  const implementation = failure?.kind === "code" ? await examineImplementation(failure, host) : undefined;
+  if (implementation)
+    answer = { ...answer, places: [...(answer.places ?? []), ...implementation.places.map(answerLocation)] };
+  const repair = implementation?.repair ?? (failure && repairOfModel(failure, call.settings, host));
+  let latest = answer;
+  if (repair && call.suggestSeconds > 0) {
+    const began = host.now();
+    const line = createProgressLine(guardOutput(host.errors), "trying edits", host.now);
+    const watch: RepairWatch = {
+      secondsLeft: () => call.suggestSeconds - (host.now() - began) / 1000,
+      report(state) {
+        line.show(`${state.tried} of ${state.candidates}`);
+        latest = withSuggestions(answer, state);
+        return send({ answer: latest, isFinal: false });
+      },
+    };
+    await repair(watch).catch((error) => {
+      latest = { ...latest, next: `${latest.next} The search for edits failed because of a bug in Lockstep: ${error}` };
+    });
+  }
+  await send({ answer: latest, isFinal: true });
+}
+
+/** Runs the command. `failure` is the first event that reports a problem. */
+async function runCommand({ args, seconds }: ToolCall, main: Main, host: Host) {
+  const written = { output: "", errors: "" };
+  const parts: AnswerPart[] = [];
+  const codes: ExitCode[] = [exitCodes.inconclusive];
+  let failure: CommandEvent | undefined;
+  const deadline = host.now() + (seconds + 1) * 1000;
+  const listening: Host = {
+    ...host,
+    output: { write: (text) => (written.output += text), isTerminal: false, columns: 200 },
+    errors: {
+      ...host.errors,
+      write(text) {
+        if (text.startsWith(guardedEraseLine)) host.errors.write(text);
+        else written.errors += text;
+      },
+    },
+    // `--max-time` limits each configuration; `seconds` limits the whole call.
+    onInterrupt(handler) {
+      const timer = setTimeout(handler, Math.max(0, deadline - host.now()));
+      return () => clearTimeout(timer);
+    },
+  };
+  const exit = await main(args, listening, (event) => {
+    const part = answerPartOf(event);
+    if (event.kind === "conclusion")
+      codes.push(...event.conclusion.checks.map(exitCodeOf).filter((code) => code !== exitCodes.interrupted));
+    if (!failure && (part.next || part.places?.length || part.diagnostics?.length)) {
+      failure = event;
+      parts.unshift(part);
+    } else parts.push({ ...part, places: [] });
+  });
+  const code = exit === exitCodes.interrupted ? worstExitCode(codes) : exit;
+  const lists: AnswerPart = Object.fromEntries(
+    listFields.map((field) => [field, parts.flatMap<unknown>((part) => part[field] ?? [])]),
+  );
+  const verdict = parts[0]?.verdict ?? verdicts[code] ?? "violated";
+  const text = written.output + (verdict === "failed" ? written.errors : "");
+  // Remove underlines, which would be misaligned once the padding is collapsed.
+  const report = reportLines(text.replace(/^ *│ *\^+$/gm, "").replace(/ {3,}/g, "  "));
+  const answer: ToolAnswer = { verdict, next: parts[0]?.next ?? nextAfter(verdict, lists), ...lists, report };
+  return { answer, wrong: failure };
+}
+
+const verdicts: Readonly<Partial<Record<ExitCode, ToolAnswer["verdict"]>>> = {
+  [exitCodes.holds]: "holds",
+  [exitCodes.missed]: "unexpected",
+  [exitCodes.inconclusive]: "inconclusive",
+  [exitCodes.deadlock]: "deadlock",
+  [exitCodes.modelError]: "error",
+  [exitCodes.internal]: "failed",
+  [exitCodes.assumption]: "rejected",
+  [exitCodes.input]: "rejected",
+  [exitCodes.usage]: "rejected",
+};
+
+function nextAfter(verdict: ToolAnswer["verdict"], { warnings = [], diagnostics = [] }: AnswerPart): string {
+  switch (verdict) {
+    case "holds":
+      return warnings.length > 0
+        ? "The properties hold, but possibly vacuously. Review `warnings`."
+        : "Nothing to fix. The verdict is valid only for the bounds in `within` and the notes in `report`; include them when you report it.";
+    case "rejected":
+      return diagnostics.some((one) => "fix" in one)
+        ? "Apply the edits of each `fix` in `diagnostics`, last to first, fix the remaining diagnostics by hand, and call again."
+        : "Fix the errors in `diagnostics` and call again. Use `explain` for details on a rule.";
+    case "inconclusive":
+      return "A limit was reached, so nothing is proved. Use smaller parameters (`set`), raise the limit named in `report` (`seconds` for time), or use `simulate`.";
+    case "unexpected":
+      return "A scenario failed, or a `check` did not give its expected verdict (see `report`). Fix the model; change the expectation only if it is out of date.";
+    case "failed":
+      return "This is a bug in Lockstep, not a verdict. Tell the user.";
+    default:
+      return "Fix the problem shown in `report` and call again.";
+  }
+}
+
+function withSuggestions(answer: ToolAnswer, { suggestions, tried, candidates }: RepairState): ToolAnswer {
+  if (candidates === 0) return answer;
+  if (suggestions.length === 0) {
+    const rest = tried < candidates ? `; a higher \`suggestSeconds\` would try up to ${candidates}` : "";
+    return { ...answer, next: `${answer.next} None of the ${tried} small edits tried fixed it${rest}.` };
+  }
+  return {
+    ...answer,
+    next: `The \`suggestions\` pass the check, but may not match your intent. If one does, apply its edits and call again. Otherwise: ${answer.next}`,
+    suggestions: suggestions.map(({ checked, assumes, ...fix }) => ({
+      ...jsonFix(widenToLines(fix)),
+      checked,
+      assumes,
+    })),
+  };
+}
+
+/**
+ * Widens a single edit to whole lines. These are easier to review, and to apply for an agent that replaces text instead
+ * of counting columns.
+ */
+function widenToLines(fix: Fix): Fix {
+  const [edit, another] = fix.edits;
+  if (!edit || another) return fix;
+  const { source, start, end } = edit.span;
+  const left = source.text.slice(source.text.slice(0, start).lastIndexOf("\n") + 1, start);
+  const [right = ""] = /.*/.exec(source.text.slice(end)) ?? [];
+  return {
+    ...fix,
+    edits: [{ span: { source, start: start - left.length, end: end + right.length }, text: left + edit.text + right }],
+  };
+}

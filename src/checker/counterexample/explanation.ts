@@ -1,0 +1,232 @@
+/**
+ * Explains a finding as plain data: its formatted trace, why the property fails, what blocks each action in a deadlock,
+ * and the failing expression of a model error with its values. Reports only lay this data out.
+ */
+
+import { type Span, spanText, unreachable } from "../../base/source/index.ts";
+import { type Citation, endsFault, type Property, type TemporalProperty } from "../../language/ir/index.ts";
+import type { Machine } from "../interpreter/index.ts";
+import { explainFairnessViolation, type FairnessViolation } from "./abstract-fairness.ts";
+import { type FairnessOnLoop, fairnessOn, loopStart } from "./behaviours/behaviour.ts";
+import { lastState, stateBeforeLast, type Trace } from "./behaviours/trace.ts";
+import { type BlockedAction, blockedActions } from "./blocked.ts";
+import { explain, type Reason } from "./explain.ts";
+import { type FormattedTrace, failedRow, formatTrace, type Row } from "./formatted-trace.ts";
+import { type FullNetwork, fullNetworkOf } from "./full-network.ts";
+import { explainRefinementViolation, type RefinementExplanation } from "./image.ts";
+import { explainLinearizability, type LinearizabilityViolation, withoutMonitor } from "./linearizability.ts";
+import { type TimedReason, whyViolated } from "./temporal-reason.ts";
+import { oneLine } from "./text/expressions.ts";
+import { valueFormatter } from "./text/show.ts";
+import type { Finding } from "./verdict.ts";
+
+export interface Explanation {
+  /** For example, `invariant Agreement violated`. */
+  readonly title: string;
+  /** True for a witness of a `possible` property, rather than a counterexample. */
+  readonly isWitness?: boolean;
+  /** The property or statement at fault. */
+  readonly span?: Span;
+  readonly cites: readonly Citation[];
+  readonly doc?: string;
+  readonly steps?: number;
+  readonly formattedTrace?: FormattedTrace;
+  readonly reason?: Reason;
+  /** Why a temporal property is false on the trace. Empty if the trace alone does not show it. */
+  readonly timedReasons?: readonly TimedReason[];
+  /** Why the history that the property refers to is not linearizable. */
+  readonly unexplained?: LinearizabilityViolation;
+  /** The last step as the abstract model of a refinement sees it. */
+  readonly image?: RefinementExplanation;
+  /** The fairness condition of the abstract model that the trace violates. */
+  readonly owed?: FairnessViolation;
+  /** The loop of an infinite behaviour. */
+  readonly lasso?: LassoExplanation;
+  /** Whether the trace is a finite prefix that decides the property for every continuation. */
+  readonly isFinitePrefix?: boolean;
+  readonly blocked: readonly BlockedAction[];
+  readonly failure?: { readonly message: string; readonly span: Span; readonly values: readonly string[] };
+  readonly fullNetwork?: FullNetwork;
+  /** A hint for users who are new to this kind of violation. */
+  readonly advice?: string;
+  /** The text of the formula that is not satisfied: by any state, by any behaviour, or by the last state. */
+  readonly unreached?: string;
+}
+
+interface LassoExplanation {
+  /** The number of steps before the loop, and in it. A loop of length 0 means that the last state stutters forever. */
+  readonly prefix: number;
+  readonly length: number;
+  /** Each variable that changes in the loop, with the values that it takes. */
+  readonly changing: readonly string[];
+  readonly fairness: readonly FairnessOnLoop[];
+}
+
+export function explainFinding(finding: Finding, machine: Machine): Explanation {
+  switch (finding.kind) {
+    case "violated":
+      return {
+        ...headingFields(finding.property, "violated"),
+        ...traceFields(finding.trace, machine),
+        unexplained: explainLinearizability(finding.property, finding.trace, machine),
+        ...(finding.property.kind === "refinement"
+          ? { image: explainRefinementViolation(finding.property, finding.trace, machine) }
+          : {
+              reason: explain(
+                machine,
+                finding.property.formula,
+                lastState(finding.trace),
+                finding.property.kind === "step invariant" ? stateBeforeLast(finding.trace) : undefined,
+              ),
+            }),
+        blocked: [],
+      };
+    case "unreached":
+      return {
+        ...headingFields(finding.property, "not reached"),
+        blocked: [],
+        unreached: oneLine(
+          finding.property.formula.span.source.text.slice(
+            finding.property.formula.span.start,
+            finding.property.formula.span.end,
+          ),
+        ),
+      };
+    case "liveness":
+      return {
+        ...headingFields(
+          finding.property,
+          finding.property.kind === "possible" ? "is satisfied by this behaviour" : "violated",
+        ),
+        ...(finding.property.kind === "possible" ? { isWitness: true } : {}),
+        ...traceFields(finding.trace, machine),
+        unexplained: explainLinearizability(finding.property, finding.trace, machine),
+        ...(finding.trace.loop === undefined
+          ? { unreached: formulaText(finding.property), isFinitePrefix: finding.property.kind !== "invariant" }
+          : { lasso: explainLasso(finding.trace, machine) }),
+        ...(finding.unmetFairness
+          ? {
+              owed: explainFairnessViolation(
+                finding.trace,
+                finding.unmetFairness.refinement,
+                finding.unmetFairness.condition,
+                machine,
+              ),
+            }
+          : {}),
+        ...(finding.property.kind === "possible"
+          ? {}
+          : { timedReasons: whyViolated(finding.property, finding.trace, machine) }),
+        blocked: [],
+      };
+    case "impossible":
+      return {
+        ...headingFields(finding.property, "is not satisfied by any fair behaviour"),
+        unreached: formulaText(finding.property),
+        blocked: [],
+      };
+    case "deadlock":
+      return {
+        title: "deadlock",
+        cites: [],
+        ...traceFields(finding.trace, machine),
+        blocked: blockedActions(lastState(finding.trace), machine),
+        advice: deadlockAdvice(finding.trace, machine),
+      };
+    case "error": {
+      const { trace } = finding;
+      const failure = withoutMonitor(finding.failure, machine.model);
+      const formattedTrace = trace && formatTrace(trace, machine);
+      const extra: readonly Row[] =
+        trace && finding.label ? [failedRow(trace.steps.length + 1, finding.label, lastState(trace), machine)] : [];
+      return {
+        title: failure.kind === "assertion" ? "assertion failed" : `model error (${failure.rule})`,
+        span: failure.span,
+        cites: [],
+        steps: trace && trace.steps.length + extra.length,
+        formattedTrace: formattedTrace && {
+          ...formattedTrace,
+          rows: [...formattedTrace.rows, ...extra.map((row) => ({ ...row, changes: ["✗ fails here"] }))],
+        },
+        blocked: [],
+        failure: {
+          message: failure.message,
+          span: failure.span,
+          // Omit literals, whose text is already their value.
+          values: failure.values
+            .map((item) => ({
+              text: oneLine(item.text),
+              value: item.value,
+              shown: valueFormatter(machine)(item.value, item.type),
+            }))
+            .filter(({ text, shown }) => text !== shown)
+            .map(({ text, value, shown }) => `${text} ${typeof value === "boolean" ? "is" : "="} ${shown}`),
+        },
+        fullNetwork: fullNetworkOf(failure, machine.model),
+        ...(failure.kind === "error" &&
+          failure.rule === "order" && {
+            advice: "`pick` one member, collect the values and assign once, or declare the members `ordered`",
+          }),
+      };
+    }
+    default:
+      return unreachable(finding);
+  }
+}
+
+/** Returns the source text of a property's formula, without its name and citations. */
+export const formulaText = ({ span }: Property | TemporalProperty): string =>
+  oneLine(spanText(span).replace(/^(?:"[^"]*"|[^":])*:\s*/, ""));
+
+function explainLasso(trace: Trace, machine: Machine): LassoExplanation {
+  const start = loopStart(trace);
+  return {
+    prefix: start,
+    length: trace.steps.length - start,
+    changing: changing(trace, start, machine),
+    fairness: fairnessOn(trace, trace.model.behaviours, machine),
+  };
+}
+
+const maxValues = 6;
+
+/** Lists the variables that change in the loop, with their values in order of appearance: `p1.hungry: True, False`. */
+function changing(trace: Trace, start: number, machine: Machine): readonly string[] {
+  const show = valueFormatter(machine);
+  const states = trace.steps.slice(start).map(({ target }) => target);
+  return trace.model.variables
+    .filter(({ role }) => role !== "monitor")
+    .flatMap((variable) =>
+      (variable.process?.members ?? [undefined]).flatMap((owner) => {
+        const shown = [...new Set(states.map((state) => show(state.get(variable, owner), variable.type)))];
+        if (shown.length < 2) return [];
+        const name = owner === undefined ? variable.name : `${owner}.${variable.name}`;
+        const values = shown.slice(0, maxValues).join(", ");
+        return [`${name}: ${values}${shown.length > maxValues ? ", …" : ""}`];
+      }),
+    );
+}
+
+function headingFields(
+  property: Property | TemporalProperty,
+  what: string,
+): Pick<Explanation, "title" | "span" | "cites"> {
+  const theory = property.theory === undefined || property.name.includes(".") ? "" : ` of ${property.theory}`;
+  return { title: `${property.kind} ${property.name}${theory} ${what}`, span: property.span, cites: property.cites };
+}
+
+function traceFields(trace: Trace, machine: Machine): Pick<Explanation, "formattedTrace" | "steps"> {
+  return { formattedTrace: formatTrace(trace, machine), steps: trace.steps.length };
+}
+
+function deadlockAdvice(trace: Trace, machine: Machine): string | undefined {
+  const end = machine
+    .expand(lastState(trace))
+    .steps.map(({ label }) => label.action)
+    .find(endsFault);
+  const hints = [
+    end && !end.fair && `without \`fair weak ${end.kind}\`, the fault may last forever`,
+    machine.model.terminal.length === 0 && "if the model may stop here, declare `terminal when …`",
+  ];
+  return hints.filter(Boolean).join("; ") || undefined;
+}

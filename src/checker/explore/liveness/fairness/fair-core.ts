@@ -1,0 +1,63 @@
+/**
+ * The fair core: the states in which some fair behaviour can stay forever, regardless of any formula. In a model with
+ * bounded time, for example, most states are transient and need not be searched. One traversal computes the core for
+ * all cases of all formulas. A case with no accepting cycle in the core, reachable or not, has no behaviour. The core
+ * uses loose fairness (see `Strictness`), so that cycles excluded only by cut-off steps are kept.
+ */
+
+import { type Product, productOf } from "../automata/product.ts";
+import { trueFormula } from "../formulas/formula.ts";
+import type { BitSet } from "../graph/bit-set.ts";
+import type { StateGraph } from "../graph/graph.ts";
+import type { Pause } from "../graph/pause.ts";
+import { stepsFrom } from "../graph/steps-from.ts";
+import type { FairCondition } from "./fairness-checker.ts";
+import { findRegion, isEmptyWithin } from "./region.ts";
+
+/**
+ * The core is used only if it is at most this fraction of the graph. Otherwise traversing it twice may cost more than
+ * it saves.
+ */
+const maxCoreFraction = 1 / 4;
+
+export class FairCore {
+  readonly #graph: StateGraph;
+  readonly #conditions: readonly FairCondition[];
+  /** "large" if the core is too large to be useful. */
+  #states: BitSet | "large" | undefined;
+
+  constructor(graph: StateGraph, conditions: readonly FairCondition[]) {
+    this.#graph = graph;
+    this.#conditions = conditions;
+  }
+
+  /** Returns the states of the core, or undefined if it is too large or the search was stopped. */
+  async states(stop: Pause): Promise<BitSet | undefined> {
+    this.#states ??= await this.#find(stop);
+    return this.#states === "large" ? undefined : this.#states;
+  }
+
+  /** Returns `graph` restricted to the steps that start in the core. */
+  async stepsOf(graph: StateGraph, stop: Pause): Promise<StateGraph | undefined> {
+    const states = await this.states(stop);
+    return states && stepsFrom(states, graph);
+  }
+
+  /** Returns whether the core proves that the product has no fair accepting behaviour, or undefined if stopped. */
+  async excludes(product: Product, stop: Pause): Promise<boolean | undefined> {
+    const states = await this.states(stop);
+    return states !== undefined && isEmptyWithin(states, product, this.#conditions, stop);
+  }
+
+  async #find(stop: Pause): Promise<BitSet | "large" | undefined> {
+    const product = await productOf(this.#graph, { rest: trueFormula, recurring: [], pairs: [] }, stop);
+    if (!product || product === "large") return product;
+    const region = await findRegion(product, this.#conditions, stop, "loosely");
+    if (!region) return undefined;
+    let count = 0;
+    region.good.each(() => {
+      count += 1;
+    });
+    return count > this.#graph.size * maxCoreFraction ? "large" : region.good;
+  }
+}

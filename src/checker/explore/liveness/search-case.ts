@@ -1,0 +1,39 @@
+/** Searches one case (disjunct) of a formula for a fair behaviour. Cases are independent, so any thread can run one. */
+import { productOf } from "./automata/product.ts";
+import { type FairCondition, FairnessChecker } from "./fairness/fairness-checker.ts";
+import { type Lasso, lassoIn } from "./fairness/lasso.ts";
+import { findRegion, isEmptyWithin } from "./fairness/region.ts";
+import type { Disjunct } from "./formulas/cases.ts";
+import type { BitSet } from "./graph/bit-set.ts";
+import type { StateGraph } from "./graph/graph.ts";
+import type { Pause } from "./graph/pause.ts";
+
+export interface FairGraph {
+  readonly graph: StateGraph;
+  readonly conditions: readonly FairCondition[];
+  /** The fair core: every fair behaviour eventually stays within these states. */
+  readonly core?: BitSet;
+}
+
+export type CaseOutcome =
+  | { readonly kind: "violated"; readonly lasso: Lasso }
+  /** `heldUp` holds indices of fairness conditions (see `Decision`). */
+  | { readonly kind: "none"; readonly heldUp: readonly number[] }
+  | { readonly kind: "stopped" }
+  | { readonly kind: "large" };
+
+export async function searchCase(
+  { graph, conditions, core }: FairGraph,
+  disjunct: Disjunct,
+  stop: Pause,
+): Promise<CaseOutcome> {
+  const product = await productOf(graph, disjunct, stop);
+  if (!product || product === "large") return { kind: product ?? "stopped" };
+  const isExcluded = core ? await isEmptyWithin(core, product, conditions, stop) : false;
+  if (isExcluded === undefined) return { kind: "stopped" };
+  if (isExcluded) return { kind: "none", heldUp: [] };
+  const region = await findRegion(product, conditions, stop);
+  if (!region) return { kind: "stopped" };
+  if (region.isEmpty) return { kind: "none", heldUp: region.heldUp };
+  return { kind: "violated", lasso: lassoIn(product, region, new FairnessChecker(product, conditions)) };
+}

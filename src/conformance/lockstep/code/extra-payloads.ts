@@ -1,0 +1,88 @@
+/**
+ * Tracks the extra payload of in-flight messages: data that the implementation sends but the model's network does not
+ * carry. It is part of each product state.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import type { Envelope, State } from "../../../checker/interpreter/index.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { InFlightMessages } from "../model/in-flight-messages.ts";
+import { exactText } from "../purity/exact-text.ts";
+import type { CodeNode, Input } from "./node.ts";
+import type { Content, SentEnvelope } from "./sender.ts";
+
+/** The extra payloads, keyed by the text of the model's message. */
+export type ExtraPayloads = ReadonlyMap<string, Content> | undefined;
+
+/** Returns the extra payloads after `sent` has been sent and the model has reached `state`. */
+export function extraPayloadsAfter(
+  before: ExtraPayloads,
+  sent: readonly SentEnvelope[],
+  state: State,
+  mail: InFlightMessages,
+): ExtraPayloads {
+  if (!before && !sent.some(({ content }) => content)) return undefined;
+  let extraPayloads = before ?? new Map<string, Content>();
+  for (const envelope of sent) {
+    const { content, from, message } = envelope;
+    if (!content) continue;
+    const text = mail.textOf(envelope);
+    const other = extraPayloads.get(text) ?? content;
+    const shown = ({ text, fields }: Content) => (other.text === content.text ? exactText(fields) : text);
+    if (other.key !== content.key)
+      throw new ImplementationError(
+        `${from} has two different ${message.name} messages in flight that the model cannot distinguish`,
+        [
+          `one    ${shown(other)}`,
+          `other  ${shown(content)}`,
+          "why    the model chooses which message arrives, so it needs a field that distinguishes them",
+        ],
+      );
+    if (!extraPayloads.has(text) && !mail.byzantine(state).has(envelope.to))
+      extraPayloads = new Map(extraPayloads).set(text, content);
+  }
+  if (extraPayloads === before && mail.retainsAll) return before;
+  const inFlight = new Set(mail.inFlight(state));
+  const left = [...extraPayloads].filter(([text]) => inFlight.has(text));
+  return left.length > 0 ? new Map(left) : undefined;
+}
+
+/**
+ * Computes a key that is equal for equal extra payloads. Keys are cached, because the texts are long and most steps
+ * leave them unchanged.
+ */
+export class ExtraPayloadKeys {
+  readonly #keys = new WeakMap<object, string>();
+  readonly #numbers = new Map<Content | string, number>();
+
+  of(extraPayloads: ExtraPayloads): string {
+    if (!extraPayloads) return "";
+    return cached(this.#keys, extraPayloads, () =>
+      [...extraPayloads]
+        .map(([message, content]) => this.#numberOf(message, content))
+        .sort((one, other) => one - other)
+        .join(),
+    );
+  }
+
+  /** Each `Content` object belongs to a single message, so it can be cached by identity. */
+  #numberOf(message: string, content: Content): number {
+    const numbers = this.#numbers;
+    return cached(numbers, content, () => cached(numbers, `${message}\n${content.key}`, () => numbers.size));
+  }
+}
+
+/** Converts in-flight messages to the inputs that nodes receive, reusing one object per distinct message. */
+export class ArrivingInputs {
+  readonly #mail: InFlightMessages;
+  readonly #inputs = new WeakMap<Envelope | Content, Input>();
+
+  constructor(mail: InFlightMessages) {
+    this.#mail = mail;
+  }
+
+  at(node: CodeNode, envelope: Envelope, extraPayloads: ExtraPayloads): Input {
+    const content = extraPayloads?.get(this.#mail.textOf(envelope));
+    return cached(this.#inputs, content ?? envelope, () => node.inputOf(envelope, content?.fields));
+  }
+}

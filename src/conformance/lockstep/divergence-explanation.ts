@@ -1,0 +1,376 @@
+/**
+ * Explains a divergence between code and model: the steps that lead to it, what the code did, what the model could have
+ * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
+ */
+import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
+import { isDeclared } from "./activity.ts";
+import type { ContractViolation } from "./code/calls.ts";
+import type { CodeNode } from "./code/node.ts";
+import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
+import type { Disagreement, ModelSide } from "./model-side.ts";
+import type { Divergence, ProductState } from "./product-state.ts";
+import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
+import { nearestRound } from "./rounds.ts";
+import { oneWriteText, splitWriteIn } from "./split-write.ts";
+import {
+  actionTexts,
+  arrows,
+  type CodeEvent,
+  changesOfCode,
+  changesOfModel,
+  rowOf,
+  rowsTo,
+  type StepRow,
+  sentByModel,
+} from "./trace-rows.ts";
+
+/** A labelled line of the report. */
+export interface Note {
+  readonly label: string;
+  readonly text: string;
+}
+
+export interface DivergenceExplanation {
+  /**
+   * `model`: the model does not allow the step. `contract`: a postcondition fails. `goal`: the code does not reach its
+   * goal. `call`: a call into the code failed or was not pure.
+   */
+  readonly kind: "model" | "contract" | "goal" | "call";
+  readonly title: string;
+  /** The last row is the divergence, unless a fault-free phase follows. */
+  readonly rows: readonly StepRow[];
+  /** The steps that the code takes afterwards, in the fault-free phase. */
+  readonly calm?: FaultFreeTrace;
+  readonly notes: readonly Note[];
+  /** Lines about a call, to be printed verbatim. */
+  readonly details?: readonly string[] | undefined;
+  readonly differences: readonly Pick<Disagreement, "what" | "code" | "model">[];
+  readonly repairs?: Repairs;
+  /** The data behind the rows, for the web UI. It is a function so that it is omitted from JSON. */
+  readonly course?: () => {
+    readonly divergence: Divergence;
+    readonly machine: Machine;
+    readonly lastSteps: readonly Step[];
+  };
+}
+
+const maxRefusals = 4;
+
+export function explainDivergence(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const words = describeDivergence(divergence, nodes, model);
+  return {
+    ...words,
+    notes: [...words.notes, ...(words.kind === "call" ? [] : earlierSplitWrite(divergence.pair, nodes))],
+    course: () => ({ divergence, machine: model.machine, lastSteps: lastSteps(divergence, model) }),
+  };
+}
+
+/**
+ * Builds the explanation without searching for what the model could have done instead. Used when a limit leaves no time
+ * for that search.
+ */
+export function explainDivergenceBriefly(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const { pair, event, complaint, breach } = divergence;
+  const { machine } = model;
+  const course = () => ({ divergence, machine, lastSteps: [] });
+  if (!event) return { ...describeDivergence(divergence, nodes, model), course };
+  const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, event, [], [], machine)];
+  if (breach) return { ...explainContractViolation(breach), rows, course };
+  const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
+  const title = complaint?.message ?? "the code takes a step that the model does not allow";
+  return {
+    kind: complaint ? "call" : "model",
+    title,
+    rows,
+    notes,
+    details: complaint?.details,
+    differences: [],
+    course,
+  };
+}
+
+/**
+ * Notes an earlier crash between two writes. If the model cannot see one of the writes, the divergence appears only in
+ * a later step.
+ */
+function earlierSplitWrite(pair: ProductState, nodes: readonly CodeNode[]): readonly Note[] {
+  for (let at = pair; at.from; at = at.from.pair) {
+    const split = splitWriteIn(at.from.event, at.from.pair, nodes);
+    if (!split) continue;
+    const text = `the crash in step ${at.depth} falls between two writes; if that is the cause, ${oneWriteText(split)}`;
+    return [{ label: "note", text }];
+  }
+  return [];
+}
+
+function describeDivergence(
+  divergence: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): DivergenceExplanation {
+  const { pair, event, complaint, breach, livelock, lost, overdue } = divergence;
+  const rows = rowsTo(pair, model.machine);
+  if (livelock) {
+    const { missing, breach: broken, complaint: failed } = livelock;
+    const calm = formatFaultFreeRun(livelock, rows.length);
+    if (broken) return { ...explainContractViolation(broken), rows, calm };
+    const goalFailure = livelock.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
+    const title = failed?.message ?? `the code ${goalFailure}${missing === "" ? "" : `: ${missing}`}`;
+    return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
+  }
+  if (lost)
+    return {
+      kind: "call",
+      title: `the next step of the saved trace is no longer possible: ${lost.text}`,
+      rows,
+      notes: [
+        { label: "could", text: lost.possible.join(" · ") },
+        {
+          label: "do",
+          text: "this saved trace no longer applies because the code or the model changed; rerun the full check, and delete this test if it passes",
+        },
+      ],
+      differences: [],
+    };
+  if (overdue) return { ...explainMissedUrgentAction(overdue, model), rows };
+  const last = event ? [lastRow(divergence, nodes, model)] : [];
+  if (breach) return { ...explainContractViolation(breach), rows: [...rows, ...last] };
+  if (complaint)
+    return {
+      kind: "call",
+      title: complaint.message,
+      rows: [...rows, ...last],
+      notes: [],
+      details: complaint.details,
+      differences: [],
+    };
+  if (event?.kind === "code") return { ...explainCodeStep(event, pair, nodes, model), rows: [...rows, ...last] };
+  const round = event?.kind === "round" ? nearestRound(model, pair, event) : undefined;
+  const differences = round?.differences ?? [...differencesWithout(divergence, nodes, model)];
+  const [difference] = differences;
+  const { model: checked } = model.machine;
+  const kind = difference?.variable?.process?.name ?? "the code";
+  const action = round?.steps[0]?.label.action;
+  const split = splitWriteIn(event, pair, nodes);
+  return {
+    kind: "model",
+    title: round
+      ? "the code takes a step that the model does not allow"
+      : event
+        ? "the code recovers to a state that the model does not allow"
+        : "the code starts in a state that the model does not allow",
+    rows: [...rows, ...last],
+    notes: [],
+    differences: differences.map(told),
+    repairs: split
+      ? splitWriteRepairs(split, differences, action, checked)
+      : repairsOf({ event, kind, difference, action }, checked),
+  };
+}
+
+function explainMissedUrgentAction(
+  { node, action }: NonNullable<Divergence["overdue"]>,
+  { machine }: ModelSide,
+): Omit<DivergenceExplanation, "rows"> {
+  const where = lineOf(action.span, machine.model);
+  return {
+    kind: "model",
+    title: `${node.name} lets time pass, but the model requires it to act first`,
+    notes: [{ label: "urgent", text: `${action.name} is enabled here (${where})` }],
+    differences: [],
+    repairs: {
+      code: `make \`step\` of ${action.process?.name} perform ${action.name}, using a timer that fires immediately`,
+      model: `remove \`urgent\` from ${action.name} (${where})`,
+    },
+  };
+}
+
+const explainContractViolation = ({ rule, why }: ContractViolation): Omit<DivergenceExplanation, "rows"> => ({
+  kind: "contract",
+  title: `the code violates its contract: ${why}`,
+  notes: [{ label: "rule", text: rule }],
+  differences: [],
+});
+
+const told = ({ what, code, model }: Disagreement) => ({ what, code, model });
+
+/** Yields the differences in the initial state, or after a crash between two steps. */
+function* differencesWithout(
+  { pair, event }: Divergence,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): Generator<Disagreement> {
+  const first = { state: pair.states[0]!, steps: [] };
+  for (const [at, node] of nodes.entries()) {
+    if (!event) yield* model.differences(first, node, { after: pair.nodes[at]! });
+    else if (event.kind === "crash" && event.node === node)
+      for (const crashed of model.crash(first, node).slice(0, 1))
+        yield* model.differences(crashed, node, { after: node.crashed(pair.nodes[at]!) });
+  }
+}
+
+/** Returns the model's steps that come closest to the diverging step. */
+function lastSteps({ pair, event, complaint, breach }: Divergence, model: ModelSide): readonly Step[] {
+  if (event?.kind === "round") return nearestRound(model, pair, event).steps;
+  if (event?.kind === "crash") return model.crash({ state: pair.states[0]!, steps: [] }, event.node)[0]?.steps ?? [];
+  if (event?.kind !== "code" || complaint || !event.effects) return [];
+  const { node, effects: stepEffects, opening } = event;
+  const [followed] = breach ? model.follow(pair.states, node, opening, stepEffects) : nearestTo(event, pair, model);
+  return followed?.steps ?? [];
+}
+
+function lastRow(divergence: Divergence, nodes: readonly CodeNode[], model: ModelSide): StepRow {
+  const { pair, event } = divergence;
+  const { machine } = model;
+  const changes =
+    event?.kind === "code" && event.effects
+      ? changesOfCode(machine, event.node, pair.nodes[nodes.indexOf(event.node)]!, event.effects)
+      : [];
+  return rowOf(pair.depth + 1, event!, lastSteps(divergence, model), changes, machine);
+}
+
+// ------------------------------------------------------------------------------- steps that the model does not allow
+
+function explainCodeStep(
+  event: CodeEvent,
+  pair: ProductState,
+  nodes: readonly CodeNode[],
+  model: ModelSide,
+): Omit<DivergenceExplanation, "rows"> {
+  const { machine } = model;
+  const { node, input } = event;
+  const [nearest] = nearestTo(event, pair, model);
+  const { asked, refusals } = refusalsOf(event, pair, model);
+  const [difference] = nearest?.differences ?? [];
+  const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
+  const split = splitWriteIn(event, pair, nodes);
+  const ownAction = nearest?.steps.findLast(({ label }) => isDeclared(label.action))?.label.action;
+  const [refusal] = asked ? refusals : [];
+  const { received, effects: stepEffects } = event;
+  const isIgnored =
+    received !== undefined && stepEffects?.sent.length === 0 && stepEffects.after === pair.nodes[nodes.indexOf(node)];
+  return {
+    kind: "model",
+    title: "the code takes a step that the model does not allow",
+    notes: [
+      ...(nearest ? insteadOf(nearest, event, pair, nodes, model) : []),
+      ...refusals.slice(0, maxRefusals).map(({ label, reason, span, values }): Note => {
+        const told = values
+          .filter(({ value }) => typeof value !== "boolean")
+          .map(({ text, value }) => ({ text: text.replace(/\s+/g, " "), shown: machine.show(value) }))
+          .filter(({ text, shown }) => text !== shown)
+          .map(({ text, shown }) => `${text} = ${shown}`);
+        const where = told.length > 0 ? `, where ${told.join(", ")}` : "";
+        const what = `${label.action.name}: ${reason.replace(/\s+/g, " ")}${where}`;
+        return { label: "can't", text: `${what}   (${lineOf(span, machine.model)})` };
+      }),
+    ],
+    differences: nearest?.differences.map(told) ?? [],
+    repairs: split
+      ? splitWriteRepairs(split, nearest?.differences ?? [], ownAction, machine.model)
+      : repairsOf(
+          {
+            event,
+            kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
+            difference,
+            action,
+            isIgnored,
+            refusal: refusal && { action: refusal.label.action.name || input.type, span: refusal.span },
+          },
+          machine.model,
+        ),
+  };
+}
+
+interface Nearest {
+  readonly steps: readonly Step[];
+  readonly differences: readonly Disagreement[];
+  readonly changes: readonly string[];
+}
+
+/**
+ * Compares the code's state with each state that the model could have reached. The closest comes first, and ties go to
+ * the one with more steps.
+ */
+export function nearestTo(
+  { node, opening, effects: stepEffects }: CodeEvent,
+  { states }: ProductState,
+  model: ModelSide,
+): readonly Nearest[] {
+  if (!stepEffects) return [];
+  const expected = model.expected(states[0]!, opening, stepEffects);
+  const reached = model.reachable(states, node, opening);
+  const ends = stepEffects.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
+  // Keep only the shortest path to each state.
+  const shortest = new Map<string, (typeof ends)[number]>();
+  for (const one of ends) {
+    const key = model.machine.key(one.state);
+    if (one.steps.length < (shortest.get(key)?.steps.length ?? Number.POSITIVE_INFINITY)) shortest.set(key, one);
+  }
+  return [...shortest.values()]
+    .map((one) => {
+      // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
+      const own = stepEffects.interrupted ? [...model.differences(one, node, stepEffects)] : [];
+      return {
+        steps: one.steps,
+        changes: changesOfModel(model.machine, states[0]!, one.state),
+        differences: own.length > 0 ? own : [...model.differences(one, node, stepEffects, expected)],
+      };
+    })
+    .filter(({ differences }) => differences.length > 0)
+    .sort((a, b) => weight(a) - weight(b) || b.steps.length - a.steps.length);
+}
+
+/** A difference that exists only on disk weighs less than any other. */
+const weight = ({ differences }: Pick<Nearest, "differences">): number =>
+  differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
+
+/** Describes what the model could have done, if that differs from what the code did. */
+function insteadOf(
+  { steps, changes }: Nearest,
+  { node, effects: stepEffects }: CodeEvent,
+  pair: ProductState,
+  nodes: readonly CodeNode[],
+  { machine }: ModelSide,
+): readonly Note[] {
+  const sent = sentByModel(steps, machine);
+  const before = pair.nodes[nodes.indexOf(node)]!;
+  const own = stepEffects && [
+    ...changesOfCode(machine, node, before, stepEffects),
+    ...arrows(stepEffects.sent, machine),
+  ];
+  const done = [...changes, ...sent];
+  if (!stepEffects || stepEffects.interrupted || steps.length === 0 || own?.join() === done.join()) return [];
+  const effects = done.length > 0 ? done.join("; ") : "nothing changes";
+  return [{ label: "could", text: `${actionTexts(steps, machine).join(" · ")}: ${effects}` }];
+}
+
+/**
+ * Explains why the model cannot receive the message or, if there is no message, take any of the node's actions. `asked`
+ * is true if the input identifies the action.
+ */
+export function refusalsOf(
+  { node, opening, input }: CodeEvent,
+  { states }: ProductState,
+  model: ModelSide,
+): { readonly asked: boolean; readonly refusals: Attempt["refusals"] } {
+  const [state] = states;
+  const own = node.parts.flatMap(({ name: self, kind }) =>
+    model.actionsOf(kind, "action").map((action) => ({ action, self, explained: true })),
+  );
+  const named = own.filter(({ action }) => action.name === input.type);
+  const attempts = opening
+    ? model.openings(state!, node, opening, true)
+    : (named.length > 0 ? named : own).map((wanted) => model.machine.take(state!, wanted));
+  // If any handler can receive the message, the difference is in the outcome and not in a guard.
+  const refused = opening && attempts.some(({ steps }) => steps.length > 0) ? [] : attempts;
+  return { asked: opening !== undefined || named.length > 0, refusals: refused.flatMap(({ refusals }) => refusals) };
+}

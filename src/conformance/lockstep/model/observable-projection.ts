@@ -1,0 +1,110 @@
+/**
+ * Projects model states to what the implementation can observe. The implementation neither has nor sees the model's
+ * internal variables, so one implementation state may correspond to several model states. Fault state (up, paused,
+ * partitioned) always counts as observable.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../language/ir/index.ts";
+import type { Explained } from "./adversary.ts";
+import type { InFlightMessages } from "./in-flight-messages.ts";
+import type { SharedVariables } from "./shared-variables.ts";
+
+const observableRoles: ReadonlySet<Variable["role"]> = new Set([
+  "up",
+  "budget",
+  "paused",
+  "side",
+  "byzantine",
+  "round",
+  "over",
+]);
+
+export class ObservableProjection {
+  readonly #machine: Machine;
+  readonly #messages: InFlightMessages;
+  readonly #memory: SharedVariables;
+  readonly #kinds: ReadonlySet<string>;
+  readonly #ghosts: boolean;
+  /** The unobservable variables, excluding ghosts, which no action reads. */
+  readonly #hidden: ReadonlySet<Variable>;
+
+  /** `kinds` holds the implemented process types. */
+  constructor(machine: Machine, messages: InFlightMessages, memory: SharedVariables, kinds: ReadonlySet<string>) {
+    const { variables } = machine.model;
+    this.#machine = machine;
+    this.#messages = messages;
+    this.#memory = memory;
+    this.#kinds = kinds;
+    this.#ghosts = variables.some(({ storage }) => storage === "ghost");
+    this.#hidden = new Set(
+      variables.filter((variable) => {
+        const { process, role, storage } = variable;
+        if (storage === "ghost" || observableRoles.has(role) || memory.has(variable)) return false;
+        return process ? kinds.has(process.name) && role !== "field" : true;
+      }),
+    );
+  }
+
+  /** Whether each implementation state corresponds to exactly one model state. */
+  get isOneToOne(): boolean {
+    return this.#hidden.size === 0;
+  }
+
+  /** Groups states that the implementation cannot distinguish. */
+  grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
+    return groupsOf(list, ({ state }) => this.#observableKey(state)).map((group) => this.distinct(group));
+  }
+
+  /**
+   * Groups initial states by the state of the environment. The states in a group differ only in the implemented
+   * processes and in unobservable variables.
+   */
+  groupByEnvironment(initial: readonly State[]): readonly (readonly State[])[] {
+    const isEnvironment = (variable: Variable) =>
+      !this.#hidden.has(variable) &&
+      (this.#memory.has(variable) || !(variable.process && this.#kinds.has(variable.process.name)));
+    return groupsOf(initial, (state) => this.#textOf(state, isEnvironment));
+  }
+
+  /** Returns a key that is equal for states that the implementation cannot distinguish. */
+  #observableKey(state: State): string {
+    return this.#hidden.size === 0 ? this.key(state) : this.#textOf(state, (variable) => !this.#hidden.has(variable));
+  }
+
+  /** Returns a key that is equal for states that differ only in ghosts, which no action reads. */
+  key(state: State): string {
+    return this.#ghosts ? this.#textOf(state, ({ storage }) => storage !== "ghost") : this.#machine.key(state);
+  }
+
+  distinct(list: readonly Explained[]): readonly Explained[] {
+    if (list.length < 2) return list;
+    const known = new Map<string, Explained>();
+    for (const one of list) {
+      const key = this.key(one.state);
+      if (!known.has(key)) known.set(key, one);
+    }
+    return [...known.values()];
+  }
+
+  #textOf(state: State, isShown: (variable: Variable) => boolean): string {
+    const texts: string[] = [];
+    for (const variable of this.#machine.model.variables) {
+      if (variable.storage === "ghost" || !isShown(variable)) continue;
+      for (const member of variable.process?.members ?? [undefined])
+        texts.push(this.#machine.show(state.get(variable, member)));
+    }
+    return [...texts, ...this.#messages.inFlight(state)].join(";");
+  }
+}
+
+function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly (readonly Item[])[] {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = cached(groups, key, () => []);
+    group.push(item);
+  }
+  return [...groups.values()];
+}

@@ -1,0 +1,159 @@
+/** Sets up one search through a log. Any assumptions beyond the log's contents are passed in as parameters. */
+import type { Cancellable } from "../../checker/explore/index.ts";
+import { ImmutableMap, type List, type Machine } from "../../checker/interpreter/index.ts";
+import type { Program } from "../../language/ir/index.ts";
+import type { Setting, Unit } from "../../language/syntax/index.ts";
+import type { ByteSource } from "../input/index.ts";
+import { initialStatesWithByzantine } from "./byzantine.ts";
+import { limitedMachine } from "./limited-machine.ts";
+import { LogItems } from "./log/items.ts";
+import type { Survey } from "./log/survey.ts";
+import { Matcher } from "./matcher.ts";
+import { countEnvelopes, MessageTracker } from "./message-tracker.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
+import { whyNotLocal } from "./model/locality.ts";
+import type { Mapping } from "./model/mapping.ts";
+import { initialStatesInBounds } from "./model/out-of-bounds.ts";
+import { type Assumptions, Moves } from "./moves.ts";
+import { Search, type SearchResult } from "./search.ts";
+import type { SearchNode } from "./search-node.ts";
+import { SendLookahead } from "./send-lookahead.ts";
+import { silentSteps, validateLosses } from "./silent-steps.ts";
+import { ValueReader } from "./values.ts";
+
+export interface ConformanceRequest {
+  readonly program: Program;
+  readonly unit: Unit;
+  /** Command-line settings, for faults and for parameters that the header does not set. */
+  readonly settings: readonly Setting[];
+  readonly path: string;
+  readonly open: ByteSource;
+  readonly mapping: Mapping;
+  readonly limits: Limits;
+  readonly advise: boolean;
+  /** Whether to search for changes that would make a rejected log pass. */
+  readonly seekRemedies: boolean;
+  /** The number of recent moves to keep for a diagram. */
+  readonly movesToKeep?: number;
+  /** Called regularly in every phase. Throws when the time limit has been reached. */
+  readonly checkpoint?: (() => void) | undefined;
+  /** Runs the whole check and can cancel it at any point: on an interrupt, or if no checkpoint is reached in time. */
+  readonly cancellable?: Cancellable;
+}
+
+export interface Limits {
+  /** The maximum number of search nodes to visit. */
+  readonly places: number;
+  /**
+   * The maximum number of evaluations for invariants along the whole path. If undefined, invariants are evaluated in
+   * every state.
+   */
+  readonly work?: number | undefined;
+  /** Used if `work` is undefined: the number of evaluations after which one invariant is abandoned in one state. */
+  readonly workPerState: number;
+  /** The maximum number of parameter combinations to try for one action in one state. */
+  readonly instances: number;
+  /** The maximum number of missing events in an open-ended gap. */
+  readonly gap: number;
+}
+
+export const defaultLimits: Limits = { places: 1_000_000, workPerState: 200_000_000, instances: 3_000_000, gap: 8 };
+
+/** The result of one search, with the objects that it used. */
+export interface LogSearch {
+  readonly moves: Moves;
+  readonly machine: Machine;
+  readonly values: ValueReader;
+  readonly result: SearchResult;
+  /** The most recent committed search nodes. */
+  readonly committed: readonly SearchNode[];
+  readonly local: boolean;
+}
+
+/** A search that is ready to run. */
+export interface PreparedSearch {
+  /** The initial search node, or undefined if there are several. */
+  readonly onlyStart: SearchNode | undefined;
+  run(): LogSearch;
+  /** Returns the partial result after `run` was cancelled. */
+  partial(): LogSearch;
+}
+
+/**
+ * Prepares a search through the log. `onCommit` receives the search nodes of the path in order, once they can no longer
+ * be backtracked.
+ */
+export function prepareSearch(
+  request: Pick<ConformanceRequest, "open" | "mapping" | "limits" | "checkpoint">,
+  survey: Survey,
+  fitted: FittedModel,
+  genuineErrors: ReadonlySet<string>,
+  assumptions: Assumptions,
+  onCommit: (places: readonly SearchNode[], moves: Moves) => void = () => {},
+  from?: { readonly moves: Moves; readonly starts: readonly SearchNode[]; readonly values: ValueReader },
+): PreparedSearch {
+  const { header } = survey;
+  const { mapping, limits } = request;
+  const machine =
+    from?.moves.context.matcher.machine ?? limitedMachine(fitted.lean, request.checkpoint, limits.instances);
+  const members = new Map(header.nodes.map((node) => [node, mapping.nodes?.[node] ?? node]));
+  const values = from?.values ?? new ValueReader(members);
+  const matcher = from?.moves.context.matcher ?? new Matcher(machine, header, mapping, values);
+  const copies = countEnvelopes(matcher, survey.duplications);
+  const messages = new MessageTracker(machine, copies, countEnvelopes(matcher, survey.losses));
+  const items = from ? from.moves.context.items : new LogItems(request.open, survey);
+  const defaultSilent = silentSteps(fitted, survey, mapping);
+  const silent = { ...defaultSilent, faults: new Map([...defaultSilent.faults, ...(assumptions.silent ?? [])]) };
+  const actionsOf = (node: string, name: string | null) => matcher.actionsOf(node, name);
+  const outlook = new SendLookahead(header, survey, machine.model.actions, actionsOf);
+  const around = {
+    header,
+    items,
+    matcher,
+    messages,
+    outlook,
+    silent,
+    assumptions,
+    maxGapEvents: limits.gap,
+    genuineErrors,
+  };
+  const moves = new Moves(around);
+  const committed: SearchNode[] = [];
+  const local = whyNotLocal(fitted.lean) === undefined;
+  const engine = new Search(moves, {
+    maxSearchNodes: limits.places,
+    checkpoint: request.checkpoint,
+    local,
+    commit: (places) => {
+      onCommit(places, moves);
+      committed.push(...places);
+      committed.splice(0, committed.length - 8);
+      const last = places.at(-1);
+      if (!from && last) for (const [node, position] of last.positions.entries()) items.discard(node, position);
+    },
+    finish: (searchNode) => validateLosses(matcher, survey, searchNode),
+  });
+  const none = header.nodes.map(() => 0);
+  const byzantine = header.byzantine?.map((node) => matcher.member(node));
+  const starts =
+    from?.starts ??
+    initialStatesWithByzantine(machine.model, initialStatesInBounds(machine, genuineErrors), byzantine).map(
+      (state): SearchNode => ({
+        state,
+        positions: none,
+        reached: none,
+        within: none,
+        silent: 0,
+        faults: ImmutableMap<string, number>(),
+        sends: ImmutableMap<string, List<number>>(),
+        depth: 0,
+        explained: 0,
+      }),
+    );
+  const searchWith = (result: SearchResult): LogSearch => ({ moves, machine, values, result, committed, local });
+  return {
+    onlyStart: starts.length === 1 ? starts[0] : undefined,
+    run: () => searchWith(engine.run(starts)),
+    partial: () => searchWith(engine.partialResult()),
+  };
+}

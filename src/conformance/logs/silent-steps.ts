@@ -1,0 +1,78 @@
+/**
+ * Determines which steps may happen without a log line: clock ticks and drift, the silent actions that the mapping
+ * declares, and faults that the model declares but the log does not record. Also checks, at the end of the log, that
+ * the logged losses were possible.
+ */
+import { type Action, type Model, maxTicks } from "../../language/ir/index.ts";
+import { byzantineNodes } from "./byzantine.ts";
+import { isAlwaysLogged, isLoggedOutsideGaps } from "./log/logged.ts";
+import type { Survey } from "./log/survey.ts";
+import type { Matcher } from "./matcher.ts";
+import { countEnvelopes, envelopeKey, isUnordered } from "./message-tracker.ts";
+import type { FittedModel } from "./model/fitted-model.ts";
+import type { Mapping } from "./model/mapping.ts";
+import type { SilentSteps } from "./moves.ts";
+import type { SearchNode } from "./search-node.ts";
+
+const defaultMaxSilentSteps = 4;
+
+/** The longest timer in ticks. A node may log nothing until a timer expires. */
+const longestTimer = ({ variables }: Model): number =>
+  Math.max(0, ...variables.map(({ role, type }) => (role === "timer" ? maxTicks(type) : 0)));
+
+export function silentSteps({ lean: model, budgets }: FittedModel, survey: Survey, mapping: Mapping): SilentSteps {
+  const { losses } = survey;
+  const declared = new Set(Object.keys(mapping.silent ?? {}));
+  const actions = model.actions.filter(
+    ({ name, kind }) => kind === "tick" || kind === "drift" || (declared.has(name) && !isFault(kind)),
+  );
+  const faults = new Map<string, number | undefined>();
+  const inOrder = model.networks.some(({ discipline }) => discipline === "fifo");
+  if (inOrder && isAlwaysLogged("loss", survey) && losses.length > 0) faults.set("loss", losses.length);
+  for (const [kind, total] of budgets) {
+    if (kind === "partition" || kind === "pause" || kind === "byzantine" || kind === "drift") continue;
+    if (isAlwaysLogged(kind, survey) || (kind === "loss" && !inOrder)) continue;
+    faults.set(kind, total);
+    // Restarting a crashed node does not count as another fault.
+    if (kind === "crash" && !faults.has("restart")) faults.set("restart", undefined);
+  }
+  const inGaps = new Set([...faults.keys()].filter((kind) => isLoggedOutsideGaps(kind, survey)));
+  return {
+    actions,
+    atMost: mapping.silentAtMost ?? Math.max(defaultMaxSilentSteps, longestTimer(model)),
+    faults,
+    inGaps,
+  };
+}
+
+const isFault = (kind: Action["kind"]): boolean =>
+  kind === "crash" ||
+  kind === "restart" ||
+  kind === "loss" ||
+  kind === "duplication" ||
+  kind === "partition" ||
+  kind === "pause";
+
+/**
+ * Checks the logged losses against the final state: a lost message was sent and never received, so it must still be in
+ * flight. Returns an error message otherwise.
+ */
+export function validateLosses(matcher: Matcher, survey: Survey, { state }: SearchNode): string | undefined {
+  const { model } = matcher.machine;
+  const { msg } = survey.header.logged;
+  // Unless received messages are logged, which copy was received is a guess, and so is which one was lost.
+  if (!isAlwaysLogged("loss", survey) || !msg || survey.losses.length === 0) return undefined;
+  const copied = survey.duplications.length > 0 && !model.actions.some(({ kind }) => kind === "duplication");
+  if (copied) return undefined;
+  const isHonest = (node: string) => !byzantineNodes(model, state).has(matcher.member(node));
+  const losses = survey.losses.filter(({ from, to }) => isHonest(from) && isHonest(to));
+  for (const [text, count] of countEnvelopes(matcher, losses)) {
+    const inFlight = model.networks.flatMap(({ id }) => state.envelopes(id));
+    const found = inFlight.find(({ envelope }) => envelopeKey(matcher.machine, envelope) === text);
+    const message = model.messages.find(({ name }) => text.startsWith(`${name} `));
+    if (!message || !isUnordered(model, message)) continue;
+    if ((found?.count ?? 0) < count)
+      return `the log records ${count === 1 ? "a loss" : `${count} losses`} of ${text}, but only ${found?.count ?? 0} can have been lost`;
+  }
+  return undefined;
+}

@@ -1,0 +1,203 @@
+/** Derives the configuration that all simulated runs of a protocol share from its definition and its model. */
+
+import type { HeaderLine } from "../../base/log/index.ts";
+import { createMachine } from "../../checker/interpreter/index.ts";
+import type { Model, ProcessKind } from "../../language/ir/index.ts";
+import type { Specification } from "../histories/index.ts";
+import {
+  actionInputs,
+  byzantineSetsOf,
+  CodeNode,
+  clientTypesOf,
+  hasSilentProgram,
+  type Membership,
+  ModelSide,
+  modelNamesOf,
+  nodesOf,
+  parametersOf,
+  processesOf,
+  sendersOf,
+  traceHeaderOf,
+  Values,
+} from "../lockstep/index.ts";
+import { withoutBounds, withoutGhosts } from "../logs/index.ts";
+import type { Protocol } from "../protocol/definition/index.ts";
+import type { Code, TypedData } from "../protocol/runtime/index.ts";
+import { enabledFaultsOf } from "./enabled-faults.ts";
+import { createRandom } from "./random.ts";
+import { runOnce, type SimulationConfig } from "./run.ts";
+import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
+import { createWalkSetup, type WalkSetup } from "./walk.ts";
+
+/**
+ * The reference timer length (an election timeout) in milliseconds. A protocol with longer timers gets proportionally
+ * more time for everything.
+ */
+const referenceTimeout = 300;
+const maxScale = 30;
+const pilotSeed = 1;
+
+/** The model of a simulated protocol, and its resized variants. */
+export interface Models {
+  readonly model: Model;
+  /** The specification of the protocol's `object`. */
+  readonly specification?: Specification;
+  /** Returns the model with every bounding parameter raised to at least this value. */
+  larger(least: number): Model;
+  /** Returns the model with the given number of processes of each type, or undefined if that is not possible. */
+  sized(counts: ReadonlyMap<string, number>): Model | undefined;
+  /** The parameters that only bound exploration. */
+  readonly bounding: ReadonlySet<string>;
+  /** Whether traces of the runs were requested, so that they can be checked against the model afterwards. */
+  readonly isTraced?: boolean;
+}
+
+/** Bounds that usually suffice for a walk, and bounds that always do. */
+const [ampleBounds, hugeBounds] = [12, 1000];
+
+/** Whether the definition has any rules that runs must satisfy. */
+export const hasRules = ({ contract, goal, object, properties, timing }: Protocol): boolean =>
+  [contract, goal, object, properties, timing].some((rules) => rules !== undefined);
+
+/**
+ * Whether runs must be driven by the model. This is the case if the model has shared memory, or Byzantine processes
+ * without a Byzantine implementation. Without a workload, it is also the case if some process has no implementation, or
+ * if there are neither rules nor a trace, so that a run could reveal nothing.
+ */
+export function isModelDriven(protocol: Protocol, { model, isTraced }: Models): boolean {
+  const { workload, processes } = protocol;
+  const implemented = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  const isShared = model.variables.some(({ storage }) => storage === "shared");
+  return (
+    isShared ||
+    (model.byzantine !== undefined && !protocol.liars) ||
+    (!workload && model.processes.some(({ name }) => !implemented.has(name))) ||
+    (!workload && !isTraced && !hasRules(protocol))
+  );
+}
+
+/** Sets up runs in which the implementation executes alongside its model. */
+export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): WalkSetup {
+  const values = new Values(protocol.values, protocol.messages);
+  const nodes = nodesOf(model, protocol.processes).map(
+    (one) => new CodeNode(protocol.processes[one.code]!, one, model, values),
+  );
+  for (const node of nodes) node.keepExactStates();
+  let huge: ModelSide | undefined;
+  const sideOf = (least: number) => new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes);
+  const unbounded = () => {
+    huge ??= sideOf(hugeBounds);
+    return huge;
+  };
+  return createWalkSetup(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });
+}
+
+export function createSimulationConfig(
+  protocol: Protocol,
+  { model, bounding, specification }: Models,
+): SimulationConfig {
+  const nodes = nodesOf(model, protocol.processes).map(({ code, me }) => ({
+    me,
+    code: protocol.processes[code] as unknown as Code,
+    names: modelNamesOf(model, me, protocol.messages),
+    senders: sendersOf(model, me),
+  }));
+  const queues = model.messages.flatMap(({ name, network }) =>
+    model.networks[network]?.discipline === "fifo" ? [[name, `queue ${network}`] as const] : [],
+  );
+  const header = headerOf(protocol, model, bounding);
+  const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
+  const config: SimulationConfig = {
+    protocol,
+    specification,
+    nodes,
+    enabledFaults: enabledFaultsOf(model),
+    byzantineSets: model.byzantine && byzantineSetsOf(model, protocol),
+    scale: 1,
+    queues: new Map(queues),
+    inputs: inputsOf(protocol, model),
+    parameters: parametersOf(model),
+    header: { ...header, nodes: header.nodes.filter((node) => !clients.includes(node)) },
+    // Client messages are unordered and do not say which process of a node they are for.
+    tracesClients: clients.length > 0 && queues.length === 0 && nodes.every(({ names }) => names.parts.length === 1),
+  };
+  const run = runOnce(config, { seed: pilotSeed, plan: planForSeed(config, pilotSeed) });
+  if (run.violation && hasSilentProgram(codeOf(protocol))) return { ...config, silentPilot: { seed: pilotSeed, run } };
+  return { ...config, scale: Math.min(maxScale, Math.max(1, run.longestWait / referenceTimeout)) };
+}
+
+/** Returns all process implementations of a protocol, including the Byzantine ones. */
+export const codeOf = ({ processes, liars = {} }: Protocol): readonly (object | undefined)[] => [
+  ...Object.values(processes),
+  ...Object.values(liars),
+];
+
+/**
+ * Returns the process types that the workload's clients represent: they send requests to nodes and have no
+ * implementation.
+ */
+function clientsOf({ processes, workload }: Protocol, model: Model): readonly ProcessKind[] {
+  const implemented = new Set(nodesOf(model, processes).flatMap(({ me }) => Object.keys(me.names)));
+  return workload ? clientTypesOf(model, ({ name }) => implemented.has(name)) : [];
+}
+
+/** Returns the header for the trace of a run. The variables of clients are not logged. */
+export function headerOf(protocol: Protocol, model: Model, bounding: Models["bounding"]): HeaderLine {
+  const header = traceHeaderOf(model, bounding, {
+    order: ["vc", "ts", "lines"],
+    faults: true,
+    source: "a simulated run",
+  });
+  const clients = clientsOf(protocol, model).flatMap(({ members }) => members);
+  const variables = Object.entries(header.logged.variables).filter(([node]) => !clients.includes(node));
+  return { ...header, logged: { ...header.logged, variables: Object.fromEntries(variables) } };
+}
+
+/** Returns the run plan for a seed. */
+export function planForSeed(
+  { protocol, nodes, enabledFaults, scale, byzantineSets }: SimulationConfig,
+  seed: number,
+): RunPlan {
+  const random = createRandom(seed);
+  const names = nodes.map(({ me }) => me.name);
+  const { longestDelay, clockDrift = 0 } = protocol;
+  const drawn = drawPlan(random.fork(), names, enabledFaults, paceOf(scale, longestDelay));
+  const mayDrift = nodes.filter(
+    ({ me }) => clockDrift > 0 && processesOf(me).some((one) => enabledFaults.drift.includes(one)),
+  );
+  // Often use the maximum drift, which is what a safety margin must tolerate.
+  const slow = mayDrift
+    .filter(() => random.chance(0.5))
+    .map(({ me }) => [me.name, clockDrift * random.pick([1, random.fraction()])]);
+  const plan = slow.length > 0 ? { ...drawn, drift: Object.fromEntries(slow) } : drawn;
+  if (!byzantineSets) return plan;
+  const liars = random.pick(byzantineSets).map((name) => [name, random.between(0, 2 ** 31 - 1)]);
+  return { ...plan, liars: Object.fromEntries(liars) };
+}
+
+/**
+ * Returns the inputs that a node may receive at any time: those that its implementation declares, or else the model's
+ * actions.
+ */
+function inputsOf(protocol: Protocol, model: Model): SimulationConfig["inputs"] {
+  const values = new Values(protocol.values, protocol.messages);
+  const known = new Map<string, readonly TypedData[]>();
+  const find = ({ code, me }: Membership): readonly TypedData[] => {
+    const own = protocol.processes[code]?.inputs;
+    if (own) return own(me) as readonly TypedData[];
+    const machine = createMachine(model);
+    const [state] = machine.initialStates().states;
+    const actionsOf = ({ name: process }: { readonly name: string }, wanted: string) =>
+      model.actions.filter((action) => action.process?.name === process && action.kind === wanted);
+    const parts = Object.entries(me.names).map(([kind, name]) => ({
+      name: name as string,
+      kind: model.processes.find((process) => process.name === kind)!,
+    }));
+    return state ? actionInputs({ machine, actionsOf }, state, { parts }, values) : [];
+  };
+  return (name) => {
+    const inputs = known.get(name) ?? find(nodesOf(model, protocol.processes).find(({ me }) => me.name === name)!);
+    known.set(name, inputs);
+    return inputs;
+  };
+}

@@ -1,0 +1,82 @@
+/** Converts findings and scenarios to runs for the web UI, with the same content as their text reports. */
+
+import { spanText } from "../../../base/source/index.ts";
+import { explainFinding, type Finding, type RunResult } from "../../../checker/counterexample/index.ts";
+import type { Machine } from "../../../checker/interpreter/index.ts";
+import { extentText, type Remark, remarksOf } from "../../report/index.ts";
+import { emptyRun } from "./blank.ts";
+import type { LiveRun, RemarkData, RunData } from "./data.ts";
+import { withFormula } from "./formula.ts";
+import { lineRange } from "./line-ranges.ts";
+import { blockedData } from "./state.ts";
+import { liveTrace } from "./trace-run.ts";
+
+/** Converts a finding. `again` is the command that reproduces it. */
+export function liveFinding(finding: Finding, machine: Machine, shortest: boolean, again?: string): LiveRun {
+  const explanation = explainFinding(finding, machine);
+  const trace = "trace" in finding ? finding.trace : undefined;
+  const failing = finding.kind === "error" ? finding.label : undefined;
+  const run = trace
+    ? liveTrace(trace, machine, explanation.title, { ...explanation, failing })
+    : withoutSteps(explanation.title);
+  const property = finding.kind === "violated" || finding.kind === "liveness" ? finding.property : undefined;
+  const data: RunData = {
+    ...(trace && property ? withFormula(run.data, trace, property, machine) : run.data),
+    kind: explanation.isWitness ? "witness" : "finding",
+    tone: explanation.isWitness ? "good" : "bad",
+    extent: trace && extentText(explanation, shortest),
+    place: explanation.span && lineRange(explanation.span),
+    remarks: [
+      ...remarksData(remarksOf(explanation, machine.model.path)),
+      ...labelledLines({ cites: explanation.cites.map(({ texts }) => texts.join(" · ")), again }),
+    ],
+    blocked: explanation.blocked.map(blockedData),
+  };
+  return { ...run, data };
+}
+
+export function liveScenario({ run: { name, span }, failure, trace }: RunResult, machine: Machine): LiveRun {
+  const title = `run ${name} ${failure ? "failed" : "passed"}`;
+  const run = trace ? liveTrace(trace, machine, title) : withoutSteps(title);
+  const { message: why, expected, found, hint } = failure ?? {};
+  const data: RunData = {
+    ...run.data,
+    kind: "scenario",
+    tone: failure ? "bad" : "good",
+    place: lineRange(failure?.span ?? span),
+    remarks: labelledLines({ why, expected, found, hint }),
+  };
+  return { ...run, data };
+}
+
+const withoutSteps = (title: string): LiveRun => ({
+  data: { ...emptyRun, title },
+  watch: () => ({ values: [] }),
+  alternatives: () => ({ instead: [], blocked: [] }),
+});
+
+/** Builds one remark for each label that has any text. */
+export const labelledLines = (
+  texts: Readonly<Record<string, string | readonly string[] | undefined>>,
+): readonly RemarkData[] =>
+  Object.entries(texts)
+    .map(([label, lines = []]) => ({ label, lines: [lines].flat() }))
+    .filter(({ lines }) => lines.length > 0);
+
+function remarksData(remarks: readonly Remark[]): readonly RemarkData[] {
+  const all: (RemarkData & { lines: string[] })[] = [];
+  for (const { label, text, aside, quoted, span = quoted, values = [], states: [head, ...rows] = [] } of remarks) {
+    if (label !== "" || all.length === 0) all.push({ label, lines: [], place: span && lineRange(span) });
+    all
+      .at(-1)!
+      .lines.push(
+        aside ? `${text}   ${aside}` : text,
+        ...(quoted ? spanText(quoted).split("\n", 1) : []),
+        ...values,
+        ...rows.flatMap(([owner, ...cells]) =>
+          cells.map((cell, at) => `${owner} ${head?.[at + 1]}: ${cell.join(" · ")}`),
+        ),
+      );
+  }
+  return all;
+}
