@@ -1,41 +1,38 @@
-export interface ModelOptions {
-  /** Which model of the file, where it has several. */
-  readonly model?: string;
-  /** One of the model's `check`s; `default`, or the first. */
-  readonly config?: string;
-  /** Other values for parameters of the model, `Clients: 3`, and budgets of its faults, `"crash.total": 2`. */
-  readonly set?: {
-    readonly [parameter: string]: number | boolean | string;
-  };
-}
-/** As on the command line, where `--max-states` is `maxStates`. */
+/** Options of {@link check}. They mirror the command line: `maxStates` is `--max-states`. */
 export interface CheckOptions extends ModelOptions {
-  /** These properties only; `deadlock` is one. */
+  /** The names of the properties to check (default: all). `deadlock` names the deadlock check. */
   readonly only?: readonly string[];
+  /** Maximum number of states to explore (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxStates?: number;
-  /** The initial state has depth 1. */
+  /** Maximum search depth, where initial states have depth 1 (default: no limit). */
   readonly maxDepth?: number;
-  /** Seconds. */
+  /** Time limit in seconds (default: no limit). If it is reached, the result is inconclusive. */
   readonly maxTime?: number;
-  /** Threads that search; all cores when absent. */
+  /** The number of search threads (default: one per CPU core). */
   readonly workers?: number;
-  /** Whether states that differ only in the names of members are one; where it is sound and nothing is counted when absent. */
+  /**
+   * Whether to merge states that differ only in the names of interchangeable members. By default, symmetry reduction is
+   * used where it is sound and the configuration does not expect a state count.
+   */
   readonly symmetry?: "off" | "auto";
-  /** Stops the search: then the promise rejects with its reason. */
+  /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** What became of one configuration of a model. The names are those of `check --json`. */
+/** The result of checking one configuration of a model. Field names match those of `check --json`. */
 export interface CheckResult {
   readonly model: string;
   readonly config: string;
-  /** `violated`: a property; `error`: the model itself does what it must not; `inconclusive`: a limit came first. */
+  /**
+   * The overall outcome. `violated`: a property is false. `error`: the model failed at run time, for example with an
+   * index out of range. `inconclusive`: a limit was reached first.
+   */
   readonly verdict: "holds" | "violated" | "deadlock" | "error" | "assertion" | "inconclusive";
-  /** The one that is violated. */
+  /** The name of the violated property, if any. */
   readonly property?: string;
-  readonly error?: Mistake;
-  /** What ended the search before everything was explored: `states`, `depth`, `time`, `memory`, … */
+  readonly error?: Diagnostic;
+  /** The limit that ended the search early, such as `states`, `depth`, `time` or `memory`. */
   readonly limit?: string;
-  /** The bounds for which the verdict holds: `Clients=2, crash ≤ 1`. */
+  /** The bounds within which the verdict holds, such as `Clients=2, crash ≤ 1`. */
   readonly within: string;
   readonly states: number;
   readonly transitions: number;
@@ -46,75 +43,47 @@ export interface CheckResult {
     readonly kind: string;
     readonly verdict: "holds" | "violated" | "unreached" | "unknown" | "skipped";
   }[];
-  /** The scenarios of the model. */
+  /** The results of the model's scenarios (`run` declarations). */
   readonly runs: readonly {
     readonly name: string;
     readonly passed: boolean;
     readonly message?: string;
   }[];
-  /** What holds and says less than it seems to. */
-  readonly warnings: readonly Mistake[];
-  /** A shortest way to what is wrong. */
+  /** Warnings, such as those about properties that hold vacuously. */
+  readonly warnings: readonly Diagnostic[];
+  /** A shortest counterexample, if the verdict is a failure that has one. */
   readonly trace?: ModelTrace;
-  /** Everything that was to be decided, with its verdict. */
+  /** Every requested check, with its verdict. */
   readonly checks: readonly CheckItem[];
-  /** What is wrong, as the command line shows it. Empty exactly when the command line would exit with 0. */
+  /**
+   * The failure report as the command line prints it. It is empty if and only if the command line would exit with 0.
+   */
   readonly card: string;
 }
 /**
- * Visits every state of a model, and says whether its properties hold. A violation is a result like others; mistakes in the
- * model reject, with the message of the command line and `diagnostics` as data.
+ * Explores every reachable state of a model and checks its properties.
  *
- * The model's file is looked for beside the file that calls this, then in the working folder.
+ * `model` is a path, a file URL or the model's text. A relative path is resolved against the calling file's folder,
+ * then against the working directory.
  *
- *     const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
+ * A violation or an inconclusive search resolves normally, so inspect `verdict`. The promise rejects if the model or
+ * the options are invalid; the error has the command line's message and a `diagnostics` array.
+ *
+ * @example
+ * const { verdict, card } = await check("lock.spec", { set: { Clients: 3 } });
+ * if (verdict !== "holds") console.error(card);
  */
 export declare function check(model: string | URL | ModelText, options?: CheckOptions): Promise<CheckResult>;
+/** The `checks` property of the results and errors of `lockstep` and `simulate`. */
 export interface WithChecks {
-  /** What was asked, and the verdict of each item. It is not enumerable, so `toEqual` and `JSON.stringify` skip it. */
+  /**
+   * Every requested check, with its verdict. The property is not enumerable, so `toEqual` and `JSON.stringify` skip it.
+   */
   readonly checks: readonly CheckItem[];
 }
-/** A model that can be walked through. Its states are plain data: they may be stored, compared and sent elsewhere. */
-export interface LoadedModel {
-  readonly name: string;
-  readonly config: string;
-  /** The initial states. */
-  start(): readonly ModelState[];
-  /** Everything that can happen in a state. Steps that a bound of the model cuts are left out. */
-  steps(state: ModelState): readonly ModelStep[];
-  /**
-   * The states that an event can lead to. When there are none, `why` has the reasons, a line each: the guard that is false with
-   * its values, or in what the nearest step differs. What the event does not tell may be anything.
-   */
-  explain(state: ModelState, event: ModelEvent): {
-    readonly next: readonly ModelState[];
-    readonly why: readonly string[];
-  };
-}
-export interface LoadOptions extends ModelOptions {
-  /** Ends it: `load` rejects, and `start`, `steps` and `explain` throw, with its reason. */
-  readonly signal?: AbortSignal;
-}
-/**
- * Reads a model, so that a program can walk through its states. Rejects as `check` does when something is wrong with it.
- *
- *     const lock = await load("lock.spec");
- *     const [start] = lock.start();
- *     for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
- */
-export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
-/**
- * Holds code against a model, in every state that the two can be in together. The code plays its processes, the model everything
- * else: the network, faults, and each kind of process that has no code. Rejects with the shortest way to what the model can't do.
- *
- * The model's file is looked for beside the file that calls this, in the folders above it, then in the working folder. Of a whole
- * protocol, `processes` and `options` replace what it says itself. The error has the way as `replay`, to be given as an option.
- * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
- */
-export declare function lockstep<Kinds = Loose>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report & WithChecks>;
-/** Something wrong in a model, or a warning. Lines and columns count from 1. */
-export interface Mistake {
-  /** `npx lockstep explain RULE` says more. */
+/** An error or a warning about a model. Lines and columns start at 1. */
+export interface Diagnostic {
+  /** The rule id. `npx lockstep explain RULE` describes it. */
   readonly rule: string;
   readonly message: string;
   readonly file?: string;
@@ -125,64 +94,138 @@ export interface Mistake {
   readonly expected?: string;
   readonly found?: string;
   readonly hint?: string;
-  /** Where the replacement is known. */
+  /** An automatic fix, if one is known. */
   readonly fix?: {
     readonly title: string;
     readonly edits: readonly Readonly<Record<"file" | "oldText" | "newText", string> & Record<"line" | "column" | "endLine" | "endColumn", number>>[];
   };
 }
-/** A model that lies in no file. `use` in it is relative to `file`, which messages call it by. */
+/** @deprecated Use {@link Diagnostic}. */
+export type Mistake = Diagnostic;
+/** Selects a model in a file, and its configuration. */
+export interface ModelOptions {
+  /** The name of the model, if the file contains several. */
+  readonly model?: string;
+  /** The name of a `check` declaration of the model (default: `default`, or else the first). */
+  readonly config?: string;
+  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
+  readonly set?: {
+    readonly [parameter: string]: number | boolean | string;
+  };
+}
+/**
+ * A model that can be executed step by step. Its states are plain data, which can be stored, compared and serialized.
+ */
+export interface LoadedModel {
+  readonly name: string;
+  readonly config: string;
+  /** Returns the initial states. */
+  start(): readonly ModelState[];
+  /** Returns every step that is enabled in `state`, except those that would exceed a bound of the model. */
+  steps(state: ModelState): readonly ModelStep[];
+  /**
+   * Matches an event against the model. `next` lists the states that the event can lead to from `state`; fields that
+   * the event omits match anything. If `next` is empty, `why` has one line per reason: a guard that is false, with its
+   * values, or how the closest step differs.
+   */
+  explain(state: ModelState, event: ModelEvent): {
+    readonly next: readonly ModelState[];
+    readonly why: readonly string[];
+  };
+}
+/** Options of {@link load}. */
+export interface LoadOptions extends ModelOptions {
+  /** Once aborted, `load` rejects and `start`, `steps` and `explain` throw, all with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+/**
+ * Loads a model so that a program can step through its states. Paths are resolved, and an invalid model rejects, as for
+ * {@link check}.
+ *
+ * @example
+ * const lock = await load("lock.spec");
+ * const [start] = lock.start();
+ * for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
+ */
+export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
+/**
+ * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
+ * implements its processes. The model supplies the network, the faults, and every process type that has no code.
+ *
+ * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
+ * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option. Both the
+ * result and the error list the verdict of each check in `checks`.
+ *
+ * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
+ * folders above it, then the working directory.
+ * @param processes The implementation of each process type. These override the protocol's own.
+ * @param options These override the protocol's own.
+ * @example
+ * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
+ */
+export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report & WithChecks>;
+/** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
   readonly file: string;
   readonly text: string;
 }
 /**
- * A process whose code is a program in any language, which answers each line of JSON with one: `program("python3 server.py")`.
+ * Creates a process that is implemented by an external program, in any language. The program reads one line of JSON per
+ * call and answers with one line of JSON.
  *
- * It runs in the folder of the file that calls this. No shell sees the command: spaces separate its words, and quotes, of either
- * kind, keep a word together.
+ * It runs in the calling file's folder. The command is not passed to a shell: spaces separate arguments, and single or
+ * double quotes group them. Throws if the command cannot be split into a program and its arguments.
+ *
+ * @example
+ * await lockstep("lock.spec", { Server: program("python3 server.py") });
  */
 export declare function program(command: string): Process;
+/** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
-  /** How many runs: 100. */
+  /** The number of runs, one per seed (default 100). */
   readonly seeds?: number;
-  /** That of the first run: 1. */
+  /** The seed of the first run (default 1). Later runs use the following integers. */
   readonly seed?: number;
 }
-/** What was run, when every run has kept all rules. */
+/** Statistics of a simulation in which every run passed. */
 export interface SimulateResult {
   readonly runs: number;
-  /** Calls of the code. */
+  /** The total number of calls into the implementation. */
   readonly steps: number;
-  /** Of clients. */
+  /** The total number of client operations. */
   readonly operations: number;
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
-  /** Calls of clocks, random sources and timers. Absent if there were none. */
+  /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 /**
- * Runs all nodes and clients of a protocol in virtual time, with the faults that its model has, a seed for each run. Rejects with
- * the first run that breaks a rule, as short as it can be. `set` replaces parameters that the protocol has for its `runs`.
- * It also rejects if anything is undecided. The result and the error have the verdict of each item as `checks`.
+ * Simulates a protocol: runs all its nodes and clients in virtual time, with the faults that its model declares, once
+ * per seed. `options.set` overrides the parameters in the protocol's `runs`.
+ *
+ * The promise rejects with the first failing run, shrunk as far as possible, or if anything remains undecided. Both the
+ * result and the error list the verdict of each check in `checks`.
+ *
+ * @example
+ * test("the lock survives faults", () => simulate(protocol, { seeds: 1000 }));
  */
 export declare function simulate(protocol: Protocol, options?: SimulateOptions): Promise<SimulateResult & WithChecks>;
-/** A state as plain data: numbers, names, lists and objects, as in a log. */
+/** A state of a model as plain data: numbers, strings, arrays and objects, encoded as in logs. */
 export interface ModelState {
-  /** Variables of the model itself, with what its faults have used up. */
+  /** The model's global variables, including the counters of its fault budgets. */
   readonly variables: Variables;
-  /** Variables of each process. */
+  /** The variables of each process, by process name. */
   readonly nodes: {
     readonly [name: string]: Variables;
   };
-  /** Messages in flight, each as often as it is there; those of a queue in their order. */
+  /** The messages in flight, with one entry per copy. Messages in a queue appear in order. */
   readonly messages: readonly MessageView[];
 }
-/** One thing that can happen in a state, in the words of a log. */
+/** One step of a model, with the field names of a log event. */
 export interface ModelStep {
-  /** Whose step it is; nobody's when the network or time takes it. */
+  /** The process that takes the step. Absent for steps of the network or the clock. */
   readonly node?: string;
-  /** `timeout`, `on Vote`, `crash`, `loss`, `tick`. */
+  /** The name of the action, such as `timeout`, `on Vote`, `crash`, `loss` or `tick`. */
   readonly action: string;
   readonly args: Variables;
   readonly msg: {
@@ -191,95 +234,129 @@ export interface ModelStep {
     readonly duplicated?: MessageView;
     readonly sent: readonly MessageView[];
   };
-  /** The state that it leads to. */
+  /** The state after the step. */
   readonly next: ModelState;
 }
-/** How a model behaves, from an initial state on. */
+/** An execution of a model: an initial state and a sequence of steps. */
 export interface ModelTrace {
   readonly start: ModelState;
   readonly steps: readonly ModelStep[];
-  /** After the last step it is where it was after so many, and goes round for ever. */
+  /** For a lasso: the last step returns to the state reached after this many steps, and the loop repeats forever. */
   readonly loop?: number;
 }
-/** What a line of a log tells of an event, without its number and clocks. What is left out may be anything. */
+/** A logged event without its sequence number and clocks. An omitted field matches anything. */
 export interface ModelEvent {
   readonly node: string;
-  /** `timeout`, `on Vote`, `crash`; any step of the node without. */
+  /** The step label, such as `timeout`, `on Vote` or `crash`. If omitted, any step of the node matches. */
   readonly action?: string;
   readonly args?: Variables;
-  /** Variables afterwards. */
+  /** The values of variables after the event. */
   readonly set?: Variables;
   readonly msg?: {
     readonly received?: MessageView;
     readonly sent?: readonly MessageView[];
   };
 }
-/** Without a request it only waits, or goes on listening. */
+/** What a {@link Workload} yields: a request and a timeout. Without `request`, the client only waits for a message. */
 export interface Ask {
   readonly to?: string;
   readonly request?: {
     readonly type: string;
   };
-  /** Milliseconds. */
+  /** How long to wait for a response, in milliseconds. */
   readonly within: number;
 }
-/** One call of `step`, or of `recover`, which has no input, with what came of it. */
+/**
+ * One call of `step` or `recover`, with its result, as passed to the rules of a `contract`. A call of `recover` has no
+ * `input`.
+ */
 export interface Call {
-  readonly me: Me;
-  readonly before?: Anything;
-  readonly input?: Anything;
+  readonly me: NodeContext;
+  readonly before?: any;
+  readonly input?: any;
   readonly steps: readonly Step[];
-  readonly after: Anything;
+  readonly after: any;
 }
+/** The client that runs a {@link Workload}. */
 export interface Client {
-  /** Another one after an operation whose result is unknown. */
+  /** The client's name. It changes after an operation whose outcome is unknown. */
   readonly name: string;
-  /** Counts its operations under this name, from 1. */
+  /** The sequence number of the current operation under this name, starting at 1. */
   readonly operation: number;
-  /** By kind. */
+  /** The names of all nodes, by process type. */
   readonly nodes: {
     readonly [kind: string]: readonly string[];
   };
-  /** From 0 to 1. */
+  /** Returns a random number in [0, 1), determined by the seed of a simulated run. */
   readonly random: () => number;
 }
+/** The side effects of one call of `step`, as flat lists. */
 export interface Effects {
-  /** Messages and answers: one for each receiver, in their order. */
+  /** The messages and client responses in order, with one entry per recipient. */
   readonly sent: readonly {
     readonly type: string;
     readonly to: string;
-    readonly [field: string]: Anything;
+    readonly [field: string]: any;
   }[];
-  /** For each write, what it replaces on the disk, and what it adds to lists there. */
+  /** One entry per disk write: the fields that it replaces, and the items that it appends to lists. */
   readonly written: readonly {
-    readonly [field: string]: Anything;
+    readonly [field: string]: any;
   }[];
-  /** `after` is null for one that is stopped. */
+  /** The timers that are set. `after` is `null` for a timer that is cancelled. */
   readonly timers: readonly {
     readonly type: string;
     readonly after: number | string | readonly [from: number, to: number] | null;
-    readonly [field: string]: Anything;
+    readonly [field: string]: any;
   }[];
 }
+/** What an implementation adds to its model's types (`inputs`, `sends`) or uses instead of them (`state`, `disk`). */
+export interface Extensions {
+  readonly state?: unknown;
+  readonly disk?: object;
+  readonly inputs?: Typed;
+  readonly sends?: Typed & {
+    readonly to: OneOrMany<string>;
+  };
+}
+/**
+ * Returns the messages, disk writes and timers of a call, for use in the rules of a `contract`.
+ *
+ * @example
+ * const contract = {
+ *   "answers every request": (call) =>
+ *     call.input?.type === "Request" && effectsOf(call).sent.length === 0 ? "no answer was sent" : undefined,
+ * };
+ */
 export declare function effectsOf({ steps }: Pick<Call, "steps">): Effects;
+/** A progress requirement: what the nodes must achieve during a fault-free phase. */
 export interface Goal {
   /**
-   * What clients ask for meanwhile, one after the other, each again and again until it is answered; of everybody in turn, unless it
-   * says whom: a node or a kind of process, `to`. With `once`, each of them is asked once, and nobody need answer.
+   * The requests that clients send during the fault-free phase, in order. Each is retried until it is answered, at
+   * every node in turn, or only at `to` (a node or a process type). With `once`, each recipient gets the request once
+   * and no answer is required.
    */
   readonly requests?: readonly {
     readonly type: string;
     readonly to?: string;
     readonly once?: boolean;
   }[];
-  /** Whether a message is what the client waits for: `notLeader` may not be. Without this, all that is sent to no process is. */
-  isAnswer?(message: Anything, request: Anything): boolean;
+  /**
+   * Whether `message` answers `request`; a redirect such as `notLeader` might not. By default, any message to a client
+   * does.
+   */
+  isAnswer?(message: any, request: any): boolean;
   /** Maximum number of steps in one fault-free run of the lock-step goal check (default 3,000). If it is reached, the goal is undecided. */
   readonly maxSteps?: number;
-  /** What the nodes still lack. `shared`: the memory that they share, if there is any. */
-  missing(states: ReadonlyMap<string, Anything>, shared?: Anything): string | undefined;
+  /**
+   * Describes what the nodes have not achieved yet, or returns `undefined` if the goal is reached. `shared` is the
+   * shared memory, if any.
+   */
+  missing(states: ReadonlyMap<string, any>, shared?: any): string | undefined;
 }
-/** The names of a kind of process in its model. */
+/**
+ * The types of one process type of a model: its node names, state, disk, messages and actions. `check types` generates
+ * these.
+ */
 export interface Kind {
   readonly name: string;
   readonly state: object;
@@ -288,221 +365,332 @@ export interface Kind {
     readonly from: string;
   };
   readonly sends: Typed & {
-    readonly to: Some<string>;
+    readonly to: OneOrMany<string>;
   };
   readonly actions: string;
   readonly nodes: object;
 }
-/** Who it is; the others of its kind; everybody, by kind; and with `also` its name in each kind. */
-export interface Me<K extends Kind = Untyped> {
-  readonly name: K["name"];
-  readonly peers: readonly K["name"][];
-  readonly nodes: K["nodes"];
-  readonly names: NamesOf<K["nodes"]>;
-  /** The model's, as they are set: numbers, truth values, and all others as they are written, `"Merge"`. */
-  readonly parameters: {
-    readonly [name: string]: Anything;
-  };
-}
-export interface Model<Kinds = Loose> {
+/** @deprecated Use {@link NodeContext}. */
+export type Me<K extends Kind = Untyped> = NodeContext<K>;
+/**
+ * A typed reference to a model, as generated by `check types`. With it, code for a process type that the model lacks
+ * does not compile.
+ */
+export interface Model<Kinds = UntypedKinds> {
   readonly file: string | URL;
-  /** Of the compiler alone: there is nothing here. */
+  /** Used for type inference only; undefined at run time. */
   readonly kinds?: Kinds;
 }
+/** The identity of a node and the membership of its cluster, passed to `recover` and `step`. */
+export interface NodeContext<K extends Kind = Untyped> {
+  /** This node's name. */
+  readonly name: K["name"];
+  /** The other nodes of the same process type. */
+  readonly peers: readonly K["name"][];
+  /** The names of all nodes, by process type. */
+  readonly nodes: K["nodes"];
+  /** This node's name in each of its roles (see `also`). */
+  readonly names: NamesOf<K["nodes"]>;
+  /**
+   * The values of the model's parameters. Numbers and booleans are passed as such, and other values as text, such as
+   * `"Merge"`.
+   */
+  readonly parameters: {
+    readonly [name: string]: any;
+  };
+}
+/** A single value, or an ordered list of values. */
+export type OneOrMany<T> = T | readonly T[];
+/** Options of {@link lockstep}. */
 export interface Options {
-  /** One of the model's `check`s; `default`, or the first. */
+  /** The name of a `check` declaration of the model (default: `default`, or else the first). */
   readonly config?: string;
-  /** Other values for parameters of the model, `Clients: 3`, and budgets of its faults, `"crash.total": 2`. */
+  /** Overrides for the model's parameters and fault budgets, such as `{ Clients: 3, "crash.total": 2 }`. */
   readonly set?: {
     readonly [parameter: string]: number | boolean | string;
   };
-  /** What the n-th of the model's interchangeable values is in the code, from 1: `{ Value: (n) => command(n) }`. */
+  /**
+   * Maps the n-th value of an interchangeable type, counting from 1, to its value in the code:
+   * `{ Value: (n) => command(n) }`. By default, the code sees the model's names.
+   */
   readonly values?: {
     readonly [type: string]: (n: number) => unknown;
   };
-  /** Pairs of a state of the code and those of the model: 100,000. To reach them is inconclusive and rejects, too. */
+  /**
+   * Maximum number of product states to explore (default 100,000). If the limit is reached, the result is inconclusive
+   * and the promise rejects, unless `partial` is set.
+   */
   readonly pairs?: number;
-  /** So many pairs are enough. */
+  /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
-  /** This one way only, a text for each thing that happens: what `check lockstep --test-out` has written. */
+  /**
+   * Replay this one trace instead of searching, with one string per event, as written by `check compare --test-out`.
+   */
   readonly replay?: readonly string[];
-  /** The format of `replay`, as `--test-out` writes it. */
+  /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
-  /** Seconds. If the limit is reached, the result is inconclusive and the promise rejects. */
+  /**
+   * Time limit in seconds (default: no limit). If it is reached, the result is inconclusive and the promise rejects.
+   */
   readonly maxTime?: number;
-  /** Ends the search: then the promise rejects with its reason. */
+  /** Cancels the search. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
-/** What code has beside the model, or in its place. */
-export interface Own {
-  readonly state?: unknown;
-  readonly disk?: object;
-  readonly inputs?: Typed;
-  readonly sends?: Typed & {
-    readonly to: Some<string>;
-  };
-}
-/** The code of a kind of process. `K`: its names in the model; `O`: what the code has beside that (inputs, sends) or in its place (state, disk). */
-export type Process<K extends Kind = Untyped, O extends Own = object> = Shown<K, O> & {
-  /** The memory that a node begins with, from what is on its disk: `{}` at first. */
-  recover(disk: Partial<DiskOf<K, O>>, me: Me<K>): StateOf<K, O>;
-  /** What an input does: a message, a timer, a request, `start`, `restart`. Nothing: `undefined`. A list is carried out in its order. */
-  step(state: StateOf<K, O>, input: InputOf<K, O>, me: Me<K>): Some<Step<K, O>> | undefined;
-  /** Kinds of which the n-th node is the n-th process, too: proposer, acceptor and learner in one. */
+/** @deprecated Use {@link Extensions}. */
+export type Own = Extensions;
+/**
+ * The implementation of a process type, as a deterministic state machine. Its functions must be pure and synchronous:
+ * they return their effects as data and do not mutate their arguments.
+ *
+ * If the state lacks a variable of the model, `shows` must have a function that computes it from the state.
+ *
+ * @typeParam K The process type's names in the model, as generated by `check types`.
+ * @typeParam O What the code adds to the model (inputs, sends) or replaces (state, disk).
+ * @example
+ * const counter: Process = {
+ *   recover: (disk) => ({ count: disk.count ?? 0 }),
+ *   step(state, input) {
+ *     if (input.type !== "Increment") return undefined;
+ *     const next = { count: state.count + 1 };
+ *     return { state: next, store: next, send: { type: "Done", to: input.from } };
+ *   },
+ * };
+ */
+export type Process<K extends Kind = Untyped, O extends Extensions = object> = WithAbstraction<K, O> & {
+  /** Returns the node's in-memory state at startup or after a crash. `disk` is `{}` on the first start. */
+  recover(disk: Partial<DiskOf<K, O>>, me: NodeContext<K>): StateOf<K, O>;
+  /**
+   * Handles one input: a message, a timer, a client request, `start` or `restart`. Returns the effects, or `undefined`
+   * to ignore the input. An array of steps is applied in order.
+   */
+  step(state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
+  /**
+   * Additional roles of this node: the n-th node is also the n-th process of each listed type, as when a proposer is
+   * also an acceptor and a learner.
+   */
   readonly also?: readonly string[];
-  /** What may come at any moment, in place of all actions of the model. */
-  readonly inputs?: (me: Me<K>) => readonly InputOf<K, O>[];
-  /** A failure detector: the input that tells it that another node has failed. The model's action of that name says when it may. */
-  readonly detector?: (failed: Anything) => Typed;
-  /** Variables of the whole model that all nodes have in common. The others are the model's own. */
+  /** The inputs that may arrive at any time. By default, these are all of the process's actions in the model. */
+  readonly inputs?: (me: NodeContext<K>) => readonly InputOf<K, O>[];
+  /**
+   * Returns the input with which a failure detector reports that the node `failed` is down. The model's action of the
+   * same name determines when it may arrive.
+   */
+  readonly detector?: (failed: any) => Typed;
+  /**
+   * The model's global variables that the nodes use as shared memory (default: none). Other globals are not compared.
+   */
   readonly uses?: readonly string[];
 };
-/** The code, by the name that the model has for the kind of process: `{ Server: server }`. */
+/** The implementation of each process type, keyed by its name in the model: `{ Server: server }`. */
 export interface Processes {
-  readonly [kind: string]: Playing;
+  readonly [kind: string]: AnyProcess;
 }
-/** One definition of a protocol: the default export of its folder, which every use takes. */
-export interface Protocol<Kinds = Loose> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
-  /** The file of the model, beside the definition or in a folder above it; or what `check types` has written of it. */
+/**
+ * The definition of a protocol, which is the default export of its folder. The same definition drives lock-step
+ * checking, simulation and real clusters. Only `model` and `processes` are required; most other properties enable
+ * additional checks.
+ *
+ * @example
+ * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
+ */
+export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
+  /**
+   * The model file, resolved against the definition's folder and the folders above it, or the typed model that
+   * `check types` generates.
+   */
   readonly model: string | URL | Model<Kinds>;
+  /** The implementation of each process type. */
   readonly processes: ProcessesOf<NoInfer<Kinds>>;
-  /** What byzantine nodes run in simulated runs and clusters. Their `start` and `restart` have a `seed`, to choose lies by. */
+  /**
+   * The implementations that Byzantine nodes run in simulations and clusters. Their `start` and `restart` inputs carry
+   * a `seed` for choosing how to misbehave.
+   */
   readonly liars?: ProcessesOf<NoInfer<Kinds>>;
-  /** Of messages between nodes that hold more than the model's, by type: the fields that the model sees. They arrive whole. */
+  /**
+   * For each message type that carries more data than in the model: a function that returns the fields that the model
+   * sees. The recipient still gets the whole message.
+   */
   readonly messages?: {
-    readonly [type: string]: (fields: Anything) => object;
+    readonly [type: string]: (fields: any) => object;
   };
-  /** The fields of such a message when the model forges it in lock-step, with the help of those of a type that are in flight. */
-  readonly forgery?: (message: Anything, overheard: (type: string) => readonly Anything[], liar: Me) => object;
-  /** Bounds lock-step by the states of the honest nodes that are up. A step to the `"edge"` is the last that the model follows. */
-  readonly within?: (states: ReadonlyMap<string, Anything>, parameters: Me["parameters"]) => boolean | "edge";
-  /** Parameters of the model as simulated runs and clusters have them, which need not be small: `{ Servers: 3 }`. */
+  /**
+   * Completes a message listed in `messages` when the model forges it in lock-step, and returns its fields. `overheard`
+   * returns the in-flight messages of a type.
+   */
+  readonly forgery?: (message: any, overheard: (type: string) => readonly any[], liar: NodeContext) => object;
+  /**
+   * Bounds the lock-step search by the states of the running, non-Byzantine nodes. Return `true` to continue, `false`
+   * to cut the step, or `"edge"` to check the step but not its successors.
+   */
+  readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
+  /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**
-   * What every step owes, by rule: why this one does not keep it. Finds what no model misses: an answer that nobody gets, a
-   * timer that nobody starts, a needless write.
+   * Named postconditions, checked after every step. Each returns an error message, or `undefined` if it holds. They
+   * catch bugs that a model permits, such as a missing response, a timer that is never set, or a needless write.
    */
   readonly contract?: {
     readonly [rule: string]: (call: Call) => string | undefined;
   };
-  /** What it comes to when nothing fails any more. Finds code that waits for ever. */
+  /** The progress that the protocol must make once faults stop. It catches code that waits forever. */
   readonly goal?: Goal;
-  /** What clients do in simulated runs and clusters. Finds what only long runs show. */
+  /** The behaviour of clients in simulations and clusters. It catches bugs that appear only in long runs. */
   readonly workload?: Workload;
-  /** What clients see of it, as `check history --object` has it: `kv`, `stack.spec`. Finds histories that are not linearizable. */
+  /**
+   * The sequential specification against which client histories are checked for linearizability, as for
+   * `check history --object`: a name such as `kv`, or a file such as `stack.spec`.
+   */
   readonly object?: string | URL;
-  /** Whether that is promised with these parameters of the model. If not, clients do the same, and simulated runs do not judge it. */
-  readonly linearizable?: (parameters: Me["parameters"]) => boolean;
-  /** Milliseconds, for timers whose `after` is a name. */
+  /**
+   * Whether the protocol promises linearizability for these model parameters (default: always). If not, clients still
+   * run, but simulation does not check their history.
+   */
+  readonly linearizable?: (parameters: NodeContext["parameters"]) => boolean;
+  /** Named timer delays, as ranges in milliseconds. A timer refers to one by name in `after`. */
   readonly waits?: {
     readonly [name: string]: readonly [from: number, to: number];
   };
-  /** Of a protocol that assumes synchrony: after so many milliseconds, no fault of a simulated run holds anything up. */
+  /**
+   * For a protocol that assumes synchrony: the longest time, in milliseconds, for which a simulated fault may delay
+   * anything.
+   */
   readonly longestDelay?: number;
-  /** Where the model has `fault drift`: in simulated runs, timers of a slow clock take longer by at most this part, as 0.1. */
+  /**
+   * For a model with `fault drift`: the largest fraction by which a slow clock lengthens timers in simulation, such as
+   * 0.1.
+   */
   readonly clockDrift?: number;
-  /** What steps owe in time. Finds elections that begin too early, retries that come too often. One for each run: it may remember. */
+  /**
+   * Like `contract`, but with access to the simulated time. It catches bugs such as elections that start too early or
+   * retries that are too frequent. Called once per run, so the rules may keep state.
+   */
   readonly timing?: (now: () => number) => {
     readonly [rule: string]: (call: Call) => string | undefined;
   };
-  /** What holds of all nodes together, and why not, in runs that are longer than the model's bounds. One for each run: it may remember. */
-  readonly properties?: (parameters: Me["parameters"]) => {
-    readonly [name: string]: (states: ReadonlyMap<string, Anything>) => string | undefined;
+  /**
+   * Named invariants over the states of all nodes, for simulations that exceed the model's bounds. Each returns an
+   * error message, or `undefined` if it holds. Called once per run, so the invariants may keep state.
+   */
+  readonly properties?: (parameters: NodeContext["parameters"]) => {
+    readonly [name: string]: (states: ReadonlyMap<string, any>) => string | undefined;
   };
-  /** On the wire and on the disk; JSON without. */
+  /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: {
     encode(value: unknown): Uint8Array;
     decode(bytes: Uint8Array): unknown;
   };
 }
-/** What was compared, when everything agreed. */
+/** Statistics of a lock-step search in which the code conformed to the model. */
 export interface Report {
-  /** States of the code, each with those that the model can be in at the same time. */
+  /** The number of product states: states of the code, each combined with the model states that match it. */
   readonly pairs: number;
-  /** Steps of the code that the model followed. */
+  /** The number of steps of the code that the model matched. */
   readonly steps: number;
-  /** Steps that lead beyond the bounds of the model: what comes after them was not looked at. */
+  /** The number of steps that exceeded the model's bounds. Their successors were not explored. */
   readonly cut: number;
-  /** Crashes between a write and a message that the model can't follow, because it has no `fault loss`. */
+  /** The number of crashes between a write and a send that were not explored because the model has no `fault loss`. */
   readonly unsent: number;
-  /** Actions of the model that the code never takes. */
+  /** The actions of the model that the code never took. */
   readonly never: readonly string[];
   /** Calls of clocks, random sources and timers that did not affect any result. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
-/** By the type of its input, what the node does. An input without a rule changes nothing. */
-export type Rules<K extends Kind = Untyped, O extends Own = object> = {
+/** A handler for each input type. An input that has no handler is ignored. */
+export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
   readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<InputOf<K, O>, T>) => void;
 };
 /**
- * For long protocols: a `step` of one function for each rule of the paper, by the type of its input. Each is given a `Turn`, with a
- * function for each thing that a step does.
+ * Builds a `step` function from one handler per input type. Each handler receives a {@link Turn}, on which it records
+ * its effects. Handlers must be synchronous: the step throws if one is `async` or a generator.
+ *
+ * @example
+ * const step = rules({
+ *   Increment({ state, keep, send }, { from }) {
+ *     keep({ count: state.count + 1 });
+ *     send({ type: "Done", to: from });
+ *   },
+ * });
  */
-export declare function rules<K extends Kind = Untyped, O extends Own = object>(table: Rules<K, O>): StepOf<K, O>;
-/** One, or several in order. */
-export type Some<T> = T | readonly T[];
-/** What a step does, in this order. A crash may come between any two of these lines, and between two messages. */
-export interface Step<K extends Kind = Untyped, O extends Own = object> {
-  /** The memory afterwards, all of it. */
+export declare function rules<K extends Kind = Untyped, O extends Extensions = object>(table: Rules<K, O>): StepOf<K, O>;
+/** @deprecated Use {@link OneOrMany}. */
+export type Some<T> = OneOrMany<T>;
+/**
+ * The effects of handling an input, applied in the order of these fields. A crash may occur between any two of them,
+ * and between any two messages.
+ */
+export interface Step<K extends Kind = Untyped, O extends Extensions = object> {
+  /** The complete new in-memory state. If absent, the state is unchanged. */
   readonly state?: StateOf<K, O>;
-  /** Fields of the disk that are replaced; the others stay. Synced, and whole or not at all, together with `append`. */
+  /** Disk fields to replace; the others are kept. The write is durable, and atomic together with `append`. */
   readonly store?: Partial<DiskOf<K, O>>;
-  /** What is added to lists on the disk. */
+  /** Items to append to lists on the disk. */
   readonly append?: {
     readonly [F in keyof DiskOf<K, O>]?: DiskOf<K, O>[F] extends readonly unknown[] ? DiskOf<K, O>[F] : never;
   };
-  /** What is written to memory that others read: `{ r1: { vote: "Prepared" } }`, as the input has it under `shared`. */
+  /** Writes to shared memory, in the shape of the input's `shared` field: `{ r1: { vote: "Prepared" } }`. */
   readonly share?: object;
-  /** Messages, and answers: whoever is no process of the model is a client. */
-  readonly send?: Some<SendOf<K, O>>;
-  /** Timers: inputs that come to itself `after` milliseconds, a range of them, or a name in the protocol's `waits`; `null` stops one. */
-  readonly later?: Some<LaterOf<InputOf<K, O>>>;
-  /** Which actions of the model this was, for logs. Lock-step finds them without, and holds this against them. */
-  readonly action?: Some<K["actions"]>;
+  /** Messages to send. A recipient that is not a process of the model is a client. */
+  readonly send?: OneOrMany<SendOf<K, O>>;
+  /**
+   * Timers to set: inputs that the node receives after a delay. `after` is a number of milliseconds, a range, or a name
+   * from the protocol's `waits`; `null` cancels the timer.
+   */
+  readonly later?: OneOrMany<TimerOf<InputOf<K, O>>>;
+  /**
+   * The model actions that this step corresponds to, for logs. Optional: lock-step infers the actions, and verifies
+   * these if they are given.
+   */
+  readonly action?: OneOrMany<K["actions"]>;
 }
-/** What a step does, gathered in the order of the code. Its functions may be taken apart: `({ state, send }) => …`. */
-export interface Turn<K extends Kind = Untyped, O extends Own = object> {
-  /** The memory, with the changes so far. */
+/**
+ * Records the effects of one handler, in program order. Its functions may be destructured, as in
+ * `({ state, send }) => …`, and throw if they are called after the handler has returned.
+ */
+export interface Turn<K extends Kind = Untyped, O extends Extensions = object> {
+  /** The in-memory state, including the updates made so far. */
   readonly state: StateOf<K, O>;
-  readonly me: Me<K>;
-  /** Replaces these fields of the memory. */
+  readonly me: NodeContext<K>;
+  /** Replaces fields of the in-memory state. */
   readonly update: (changes: Partial<StateOf<K, O>>) => void;
-  /** Replaces these fields on the disk. What is written with no message in between is one write, whole or not at all. */
+  /** Replaces fields on the disk. Consecutive writes with no `send` between them form one atomic write. */
   readonly store: (fields: Partial<DiskOf<K, O>>) => void;
-  /** Both: in the memory and on the disk. */
+  /** Replaces fields both in memory and on the disk, like `update` followed by `store`. */
   readonly keep: (changes: Partial<DiskOf<K, O>>) => void;
-  /** Adds to lists on the disk. */
+  /** Appends items to lists on the disk. */
   readonly append: (items: NonNullable<Step<K, O>["append"]>) => void;
+  /** Sends messages to nodes or clients. */
   readonly send: (...messages: readonly SendOf<K, O>[]) => void;
-  /** Timers: inputs that come to the node itself. */
-  readonly later: (...timers: readonly LaterOf<InputOf<K, O>>[]) => void;
-  /** Which action of the model this was, for logs. */
+  /** Sets or cancels timers. */
+  readonly later: (...timers: readonly TimerOf<InputOf<K, O>>[]) => void;
+  /** Names the model action that this step corresponds to, for logs. */
   readonly action: (name: K["actions"]) => void;
 }
 /**
- * How a client has one operation of the `object` done: it yields what it asks, and is given the answer, or nothing when none has
- * come in time. What it returns is the result; nothing: whether it has happened is unknown. Without an `object` there is one
- * operation, which is all that a client does. Who returns before it has asked anything passes the operation over.
+ * A generator that performs one client operation on the protocol's `object`. It yields requests, and each `yield`
+ * evaluates to the response, or to `undefined` after a timeout.
+ *
+ * The return value is the operation's result; `undefined` means that the outcome is unknown. Returning before the first
+ * request skips the operation. If the protocol has no `object`, each client runs the generator once.
+ *
+ * @example
+ * function* workload(operation, client) {
+ *   const response = yield { to: client.nodes.Server[0], request: { type: "Call", operation }, within: 500 };
+ *   return response?.result;
+ * }
  */
-export type Workload = (operation: Anything, client: Client) => Generator<Ask, unknown, Anything>;
-/** One thing that a run was asked to decide, and its verdict. */
-export interface CheckItem {
-  /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
-  readonly suite: string;
-  /** The claim: `invariant Agreement`, `no deadlock`, `conforms to Raft`. */
-  readonly name: string;
-  /** A run passes only if each item is `holds` or `not requested`. */
-  readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
-  /** Why the verdict is not `holds`. */
-  readonly reason?: string;
-  /** The id of the rule, for `violated` and `error`. */
-  readonly rule?: string;
-  readonly file?: string;
-  readonly line?: number;
-}
-/** Whether two pieces of data are equal. The order of fields does not count, nor does a field that is undefined. */
+export type Workload = (operation: any, client: Client) => Generator<Ask, unknown, any>;
+/**
+ * Whether two values are deeply equal. Field order is ignored, and so are fields that are `undefined`. Sets and maps
+ * are compared by contents. Throws on a class instance that has no `toJSON`.
+ *
+ * @example
+ * isSame({ term: 1, vote: undefined }, { term: 1 }); // true
+ */
 export declare function isSame(one: unknown, other: unknown): boolean;
-/** A map that never changes. `set` and `delete` return another one, in logarithmic time. Keys are texts or numbers, in no order. */
+/**
+ * An immutable map. `set` and `delete` return a new map in logarithmic time. Keys are strings or numbers, and the
+ * iteration order is unspecified.
+ */
 export interface PersistentMap<Key, Item> extends Iterable<[Key, Item]> {
   readonly size: number;
   get(key: Key): Item | undefined;
@@ -518,17 +706,39 @@ export interface PersistentMap<Key, Item> extends Iterable<[Key, Item]> {
   every(holds: (item: Item, key: Key) => boolean): boolean;
   findKey(holds: (item: Item, key: Key) => boolean): Key | undefined;
 }
-/** For the memory of a node. Its disk and its messages take the entries: `[...map]`. */
+/**
+ * Creates a {@link PersistentMap} (default: empty) for a node's in-memory state. To store or send one, convert it to
+ * entries with `[...map]`.
+ *
+ * @example
+ * const store = persistentMap<string, number>().set("x", 1);
+ * store.get("y", 0); // 0
+ */
 export declare const persistentMap: <Key, Item>(entries?: Iterable<readonly [Key, Item]>) => PersistentMap<Key, Item>;
-/** Kinds of processes that nobody has written down. */
-interface Loose {
+/** One thing that a run was asked to decide, and its verdict. */
+export interface CheckItem {
+  /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
+  readonly suite: string;
+  /** The claim: `invariant Agreement`, `no deadlock`, `conforms to Raft`. */
+  readonly name: string;
+  /** A run passes only if each item is `holds` or `not requested`. */
+  readonly verdict: "holds" | "violated" | "undecided" | "not requested" | "error";
+  /** Why the verdict is not `holds`. */
+  readonly reason?: string;
+  /** The id of the rule, for `violated` and `error`. */
+  readonly rule?: string;
+  readonly file?: string;
+  readonly line?: number;
+}
+/** The default process types, for a model without generated types. */
+interface UntypedKinds {
   readonly [kind: string]: Kind;
 }
-/** The code, by the name that the model has for the kind of process. */
+/** The implementation of each process type, keyed by its name in the model. */
 type ProcessesOf<Kinds> = string extends keyof Kinds ? Processes : {
-  readonly [N in keyof Kinds]?: Kinds[N] extends Kind ? Plays<Kinds[N]> : never;
+  readonly [N in keyof Kinds]?: Kinds[N] extends Kind ? ProcessFor<Kinds[N]> : never;
 };
-/** Something that the code under test does and a pure function would not. */
+/** A side effect of the code under test that a pure function would not have. */
 interface CodeWarning {
   /** A whole sentence, which includes the location. */
   readonly message: string;
@@ -540,7 +750,7 @@ interface CodeWarning {
 type Variables = {
   readonly [variable: string]: Json;
 };
-/** A message as a trace shows it. */
+/** A message as it is encoded in a trace. */
 interface MessageView {
   readonly message: string;
   readonly from: string;
@@ -549,98 +759,99 @@ interface MessageView {
     readonly [name: string]: Json;
   };
 }
-/** Data whose type nobody has written down. */
-type Anything = ReturnType<typeof JSON.parse>;
 interface Typed {
   readonly type: string;
 }
-/** A kind of process whose names nobody has written down. */
+/** The default `Kind`, for code that does not use generated types. */
 interface Untyped extends Kind {
-  readonly name: Anything;
-  readonly state: Anything;
-  readonly disk: Anything;
-  readonly inputs: Anything;
-  readonly sends: Anything;
-  readonly nodes: Anything;
+  readonly name: any;
+  readonly state: any;
+  readonly disk: any;
+  readonly inputs: any;
+  readonly sends: any;
+  readonly nodes: any;
 }
 type NamesOf<N> = {
-  readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : Anything;
+  readonly [kind in keyof N]?: N[kind] extends readonly (infer M)[] ? M : any;
 };
-type Shown<K extends Kind, O extends Own> = [Missing<K, O>] extends [never] ? {
-  readonly shows?: Shows<K, O>;
+type WithAbstraction<K extends Kind, O extends Extensions> = [MissingVariables<K, O>] extends [never] ? {
+  readonly shows?: Abstraction<K, O>;
 } : {
-  readonly shows: Shows<K, O> & Required<Pick<Shows<K, O>, Missing<K, O>>>;
+  readonly shows: Abstraction<K, O> & Required<Pick<Abstraction<K, O>, MissingVariables<K, O>>>;
 };
-type DiskOf<K extends Kind, O extends Own> = O extends {
+type DiskOf<K extends Kind, O extends Extensions> = O extends {
   readonly disk: infer D;
-} ? D : All<K["disk"]>;
-type StateOf<K extends Kind, O extends Own> = O extends {
+} ? D : Intersection<K["disk"]>;
+type StateOf<K extends Kind, O extends Extensions> = O extends {
   readonly state: infer S;
-} ? S : All<K["state"]>;
-type InputOf<K extends Kind, O extends Own> = Circumstances & (K["inputs"] | {
+} ? S : Intersection<K["state"]>;
+type InputOf<K extends Kind, O extends Extensions> = InputContext & (K["inputs"] | {
   readonly type: "start" | "restart";
   readonly from: string;
 } | (O extends {
   readonly inputs: infer I extends Typed;
 } ? From<I> : never));
-/** Any `Process`, whatever its types. */
-interface Playing {
-  recover(disk: Anything, me: Anything): unknown;
-  step(state: Anything, input: Anything, me: Anything): Some<object> | undefined;
+/** A `Process` with any type arguments. */
+interface AnyProcess {
+  recover(disk: any, me: any): unknown;
+  step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
-  readonly inputs?: (me: Anything) => readonly object[];
-  readonly detector?: (failed: Anything) => Typed;
+  readonly inputs?: (me: any) => readonly object[];
+  readonly detector?: (failed: any) => Typed;
   readonly uses?: readonly string[];
   readonly shows?: {
-    readonly [variable: string]: ((state: Anything) => unknown) | undefined;
+    readonly [variable: string]: ((state: any) => unknown) | undefined;
   };
 }
-/** Those of the inputs that have this type, which one of several may share. */
+/** The members of the input union `I` whose `type` includes `T`. */
 type OfType<I, T> = I extends {
   readonly type: infer N;
 } ? (T extends N ? I & {
   readonly type: T;
 } : never) : never;
-/** What rules come to: the `step` of a `Process`. */
-type StepOf<K extends Kind, O extends Own> = (state: StateOf<K, O>, input: InputOf<K, O>, me: Me<K>) => Some<Step<K, O>> | undefined;
-type SendOf<K extends Kind, O extends Own> = K["sends"] | (O extends {
+/** The type of a `Process`'s `step` function. */
+type StepOf<K extends Kind, O extends Extensions> = (state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>) => OneOrMany<Step<K, O>> | undefined;
+type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
   readonly sends: infer S;
 } ? S : never);
-type LaterOf<I> = I extends Typed ? Omit<I, "from"> & {
+type TimerOf<I> = I extends Typed ? Omit<I, "from"> & {
   readonly after: number | string | readonly [from: number, to: number] | null;
 } : never;
-/** Code for a kind, which may have more inputs and another state. */
-interface Plays<K extends Kind> {
-  recover(disk: Anything, me: Anything): unknown;
-  step(state: Anything, input: K["inputs"], me: Anything): Some<object> | undefined;
+/** An implementation of a process type, which may accept more inputs and have a different state. */
+interface ProcessFor<K extends Kind> {
+  recover(disk: any, me: any): unknown;
+  step(state: any, input: K["inputs"], me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
-  readonly inputs?: (me: Anything) => readonly object[];
+  readonly inputs?: (me: any) => readonly object[];
   readonly uses?: readonly string[];
   readonly shows?: {
-    readonly [variable: string]: ((state: Anything) => unknown) | undefined;
+    readonly [variable: string]: ((state: any) => unknown) | undefined;
   };
 }
 /**
- * The lines of a trace, as `docs/traces.md` describes them. A core makes events without `node`, `i` and clocks, because it
- * does not know what happened before; a runtime adds them. Each kind of line is known by one field that only it has:
- * `trace`, `action`, `fault`, `gap`, `operation`, `end`.
+ * The types of the lines of a trace (see `docs/traces.md`). An implementation produces events without `node`, `i` and
+ * clocks, and its runtime adds them. Each kind of line is identified by a field that only it has: `trace`, `action`,
+ * `fault`, `gap`, `operation` or `end`.
  */
 type Json = null | boolean | number | string | readonly Json[] | {
   readonly [name: string]: Json;
 };
-/** A variable of the model that the code's state lacks has to be shown. */
-type Missing<K extends Kind, O extends Own> = Exclude<keyof All<K["state"]>, keyof StateOf<K, O>>;
-/** Where two kinds of one node have a variable of the same name, `"Acceptor.round"` says which is meant. */
-type Shows<K extends Kind, O extends Own> = {
-  readonly [V in keyof All<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
+/** The model's variables that the code's state lacks, and that `shows` must therefore provide. */
+type MissingVariables<K extends Kind, O extends Extensions> = Exclude<keyof Intersection<K["state"]>, keyof StateOf<K, O>>;
+/**
+ * The abstraction function: computes each model variable from the code's state. If two roles of a node have a variable
+ * of the same name, qualify it, as in `"Acceptor.round"`.
+ */
+type Abstraction<K extends Kind, O extends Extensions> = {
+  readonly [V in keyof Intersection<K["state"]> | `${string}.${string}`]?: (state: StateOf<K, O>) => unknown;
 };
-/** A node of several kinds has all of their variables. */
-type All<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
-interface Circumstances {
-  /** With `also`: to which of the node's processes a message goes. */
+/** Turns a union into an intersection: a node with several roles has the variables of all of them. */
+type Intersection<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
+interface InputContext {
+  /** For a node with several roles (`also`): the process that the message is addressed to. */
   readonly to?: string;
-  /** Memory that others may read and change, where the model has any: `{ r1: { vote: "Working" } }`. */
-  readonly shared?: Anything;
+  /** The shared memory, if the model has any: `{ r1: { vote: "Working" } }`. */
+  readonly shared?: any;
 }
 type From<I> = I extends unknown ? I & {
   readonly from: string;
