@@ -1,4 +1,4 @@
-/** Runs `history` in-process on a text, and writes small histories in each format. */
+/** Helpers that run the `history` command in-process on a text, and that write small histories in each format. */
 
 import { main } from "../../../../src/apps/cli/main.ts";
 import type { Host } from "../../../../src/node/host.ts";
@@ -6,7 +6,7 @@ import { createFakeHost, type FakeHost, type FakeSettings } from "../../apps/cli
 
 export interface HistoryRun {
   readonly exit: number;
-  /** Both streams, with each run of white space as one space. */
+  /** Standard output and standard error, with each run of whitespace collapsed to one space. */
   readonly text: string;
   readonly output: string;
   readonly files: FakeHost["files"];
@@ -32,7 +32,9 @@ export const op = (f: string, value: string, result = value, process: string | n
 export const event = (type: string, f: string, value: string, process: string | number = 0, more = ""): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}\n`;
 
-/** Operations in the format of traces, one after the other: each is the JSON text of a call, and of its result if it has one. */
+/**
+ * Sequential operations in the trace format. Each is given as the JSON text of its call and, optionally, of its result.
+ */
 export const calls = (...operations: readonly (readonly [call: string, result?: string])[]): string =>
   operations
     .map(([call, result], id) => {

@@ -1,4 +1,7 @@
-/** The EDN reader: every form that Clojure prints, malformed forms, limits, and seeded fuzzing of it and of the text reader. */
+/**
+ * Tests the EDN reader on every form that Clojure prints, on malformed forms and at its limits, and fuzzes the EDN and
+ * text readers with fixed seeds.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EdnError, EdnReader } from "../../../../src/conformance/histories/edn.ts";
@@ -75,7 +78,7 @@ describe("EDN", () => {
     expect(() => new EdnReader([long]).read()).toThrow(/longer than the limit/);
   });
 
-  it("reads back any value, however it is spaced", () => {
+  it("round-trips any value, with any whitespace", () => {
     const space = fc.constantFrom(" ", ", ", "\n", "\r\n", " ; ] comment\n", " #_[1 {2 3}] ");
     const integer = fc.bigInt().chain((value) => {
       const digits = (radix: number) => (value < 0n ? -value : value).toString(radix);
@@ -146,7 +149,7 @@ describe.each([
     );
   });
 
-  it("is refused wherever it is cut within a line", () => {
+  it("is rejected when truncated anywhere inside a line", () => {
     for (let length = 1; length < whole.length - 1; length++) {
       const text = whole.slice(0, length);
       if (/\n$|nemesis\t:info\t.*$|nemesis\t:info$/.test(text) && !whole.startsWith("[")) continue;

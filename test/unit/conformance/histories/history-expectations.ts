@@ -1,7 +1,7 @@
 /**
- * Which verdicts are expected of which logs: from lines of a name and a verdict, or from porcupine's own tests
- * (https://github.com/anishathalye/porcupine, `porcupine_test.go`), which call a function with the log and whether it is
- * linearizable.
+ * Parses the expected verdict of each log, either from lines of a name and a verdict or from Porcupine's own tests
+ * (https://github.com/anishathalye/porcupine, `porcupine_test.go`), which call a function with the log and whether it
+ * is linearizable.
  */
 export function expectations(text: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** `history` on files as Jepsen, Maelstrom and loggers write them. No part of a file is dropped silently. */
+/** Tests `history` on files as Jepsen, Maelstrom and loggers write them. No part of a file may be dropped silently. */
 import { describe, expect, it } from "vitest";
 import { readXml } from "../../output/report/xml.ts";
 import { calls, event, op, runHistory } from "./history-command.ts";
@@ -26,19 +26,19 @@ const halves = (all: readonly Row[], write: (some: readonly Row[]) => string) =>
 
 const formats: Record<string, (read: string) => string | Uint8Array> = {
   "two EDN vectors": (read) => halves(rows(read), (some) => `[${some.map(asEdn).join("")}]`),
-  "an EDN list and loose maps": (read) =>
+  "an EDN list followed by top-level maps": (read) =>
     `(${rows(read).slice(0, 2).map(asEdn).join("")})${rows(read).slice(2).map(asEdn).join("")}`,
-  "EDN behind a banner": (read) => `[INFO] starting (pid 7)\n\n${rows(read).map(asEdn).join("")}done\n`,
+  "EDN after a banner": (read) => `[INFO] starting (pid 7)\n\n${rows(read).map(asEdn).join("")}done\n`,
   "EDN from docker compose": (read) =>
     rows(read)
       .map((row) => `jepsen-1  | ${asEdn(row)}`)
       .join(""),
-  "EDN behind a logger's prefix": (read) =>
+  "EDN after a logger's prefix": (read) =>
     rows(read)
       .map((row) => `12:00:01 INFO op ${asEdn(row)}`)
       .join(""),
-  "EDN with a keyword for a process": (read) => rows(read, ":reader").map(asEdn).join(""),
-  "EDN with a large process": (read) => rows(read, "18446744073709551617").map(asEdn).join(""),
+  "EDN with a keyword as the process": (read) => rows(read, ":reader").map(asEdn).join(""),
+  "EDN with a very large process number": (read) => rows(read, "18446744073709551617").map(asEdn).join(""),
   "EDN in UTF-16": (read) => Buffer.from(`\ufeff${rows(read).map(asEdn).join("")}`, "utf16le"),
   "two JSON arrays": (read) => halves(rows(read), (some) => `[${some.map(asJson)}]`),
   "JSON with a named process": (read) => rows(read, '"r"').map(asJson).join("\r\n"),
@@ -47,7 +47,7 @@ const formats: Record<string, (read: string) => string | Uint8Array> = {
   "history.txt with a named process": (read) => rows(read, "c7").map(asText("")).join(""),
   "a log with spaces": (read) => rows(read).map(asText("INFO  jepsen.util - ", "  ")).join(""),
   "a log with a named process and spaces": (read) => rows(read, ":r").map(asText("INFO  jepsen.util - ", " ")).join(""),
-  "a log with mixed line ends": (read) =>
+  "a log with mixed line endings": (read) =>
     rows(read)
       .map(asText("[INFO] worker 0 - jepsen.util "))
       .map((line, at) => line.replace("\n", ["\r\n", "\n", "\r"][at % 3]!))
@@ -63,7 +63,7 @@ const formats: Record<string, (read: string) => string | Uint8Array> = {
 };
 
 describe.each(Object.entries(formats))("%s", (_, write) => {
-  it("is read to its end", async () => {
+  it("is read completely", async () => {
     expect(await runHistory(write("45"))).toMatchObject({ exit: 0, text: expect.stringContaining("6 events") });
     expect((await runHistory(write("4"))).exit).toBe(12);
   });
@@ -94,19 +94,19 @@ describe("a damaged file", () => {
   it.each([
     ["the end of an EDN map", `${edn}ype :invoke, :f :read, :value nil}\n`],
     ["the last characters of an EDN map", `${edn}il}\n`],
-    ["an EDN vector that is not closed", `[${edn}`],
+    ["an unclosed EDN vector", `[${edn}`],
     ["JSON after EDN", edn + json],
     ["EDN after JSON", json + edn],
     ["EDN after a log", log + edn],
     ["a log after JSON", json + log],
     ["a misspelt type", `${json}{"process":1,"type":"invok","f":"read"}\n`],
-    ["a field that occurs twice", `${json}{"process":1,"type":"invoke","f":"write","value":1,"value":2}\n`],
+    ["a duplicate field", `${json}{"process":1,"type":"invoke","f":"write","value":1,"value":2}\n`],
     ["operations inside a field", `${json}{"history":[${asJson(good[0]!)}]}\n`],
     ["a misspelt type in a log", `${log}jepsen.util - 1\t:okk\t:read\t4\n`],
     ["a log line without a value", `${log}jepsen.util - 1\t:invoke\t:read\n`],
-    ["two log lines in one", `${log}jepsen.util - :nemesis\t:info\t:sjepsen.util - 1\t:invoke\t:read\tnil\n`],
-    ["a number that may be cut off", `${log}1\t:invoke\t:read\tnil\n1\t:ok\t:read\t45`],
-    ["a prefix that is cut off", `${log}jepsen.ut`],
+    ["two log lines run together", `${log}jepsen.util - :nemesis\t:info\t:sjepsen.util - 1\t:invoke\t:read\tnil\n`],
+    ["a possibly truncated number", `${log}1\t:invoke\t:read\tnil\n1\t:ok\t:read\t45`],
+    ["a truncated prefix", `${log}jepsen.ut`],
   ])("with %s is undecided in every output", async (_, text) => {
     const run = await runHistory(text, ["--svg", "h.svg", "--junit", "h.xml"]);
     expect(run.exit).toBe(151);
@@ -121,7 +121,7 @@ describe("a damaged file", () => {
     ["JSON", `${json}{"value":${"[".repeat(200_000)}`],
     ["EDN", `${edn}{:value ${"[".repeat(200_000)}`],
     ["a log", `${log}1\t:invoke\t:write\t${"[".repeat(200_000)}\n`],
-  ])("nested too deeply is refused in %s", async (_, text) => {
+  ])("is rejected when nested too deeply in %s", async (_, text) => {
     expect(await runHistory(text)).toMatchObject({
       exit: 151,
       text: expect.stringContaining("nested deeper than the limit"),
@@ -154,11 +154,16 @@ describe("integers beyond 2^53", () => {
     ["a counter adds exactly", counter("9007199254740993"), 0],
     ["a counter is off by one", counter("9007199254740992"), 12],
     ["a counter returns its sum", op("add", "1", b), 0, ["--initial", a]],
-    ["a set has them", op("add", a) + op("read", "nil", `#{${b}}`), 12],
-    ["an interpreted object is given one", op("times", a), 151, ["--object", "t.spec"]],
-    ["an interpreted object returns one", op("times", "2") + op("read", "nil", a), 151, ["--object", "t.spec"]],
+    ["a set contains them", op("add", a) + op("read", "nil", `#{${b}}`), 12],
+    ["an interpreted object is given such an integer", op("times", a), 151, ["--object", "t.spec"]],
     [
-      "an interpreted object computes one",
+      "an interpreted object returns such an integer",
+      op("times", "2") + op("read", "nil", a),
+      151,
+      ["--object", "t.spec"],
+    ],
+    [
+      "an interpreted object computes such an integer",
       op("times", "4000000000") + op("times", "4000000000"),
       151,
       ["--object", "t.spec"],
@@ -174,7 +179,7 @@ describe("integers beyond 2^53", () => {
   });
 });
 
-it("draws well-formed XML whatever characters a value has", async () => {
+it("writes well-formed SVG for values with any characters", async () => {
   const { files } = await runHistory(op("write", '"a\\uffff\\ufffe\\u0001\\ud800<b"'), ["--svg", "h.svg"]);
   expect(files.get("h.svg")).toContain("&lt;b");
   expect(String(files.get("h.svg"))).not.toMatch(/[\ufffe\uffff\p{Cs}]|[^\P{Cc}\n]/u);

@@ -1,4 +1,6 @@
-/** A time limit and an interrupt end `history` in each of its phases, and the result is never a pass. */
+/**
+ * Tests that a time limit or an interrupt stops `history` in each of its phases, and that the result is never a pass.
+ */
 import { describe, expect, it } from "vitest";
 import { ReadingStopped } from "../../../../src/conformance/input/index.ts";
 import type { Host } from "../../../../src/node/host.ts";
@@ -9,7 +11,10 @@ const [good, stale] = ["2", "1"].map((read) => op("write", "1") + op("write", "2
   string,
 ];
 
-/** Ends the `nth` piece of work from outside. `after`: only when it has had all its effects. */
+/**
+ * Cancels the `nth` unit of cancellable work. With `after`, the work runs to completion before it is reported as
+ * cancelled.
+ */
 function ending(nth: number, ended: "time" | "interrupted", after = false): Partial<Host> {
   let pieces = 0;
   return {
@@ -33,7 +38,7 @@ describe.each([
     [2, `${reason} while preparing`],
     [3, `${reason} while preparing`],
     [4, `undecided as a register: ${reason}`],
-  ])("in piece %i of the work leaves the history undecided", async (nth, said) => {
+  ])("in work unit %i leaves the history undecided", async (nth, said) => {
     const run = await runHistory(good, limit, { host: ending(nth, ended) });
     expect(run).toMatchObject({ exit, text: expect.stringContaining(said) });
     expect(run.output).toMatch(/^\? /);
@@ -41,23 +46,23 @@ describe.each([
     expect(checks).toMatchObject([{ verdict: "undecided" }]);
   });
 
-  it("in the search of a second reading leaves the history undecided", async () => {
+  it("while an alternative interpretation is searched leaves the history undecided", async () => {
     const pairs = op("write", "[1 2]") + op("read", "nil", "[1 2]");
     expect((await runHistory(pairs, limit, { host: ending(6, ended) })).exit).toBe(exit);
   });
 
-  it("while a violation is explained keeps the violation", async () => {
+  it("while a violation is being explained keeps the violation", async () => {
     const run = await runHistory(stale, [...limit, "--svg", "h.svg"], { host: ending(5, ended, true) });
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining(`the violation was not located: ${reason}`) });
   });
 
-  it.each([6, 7])("in piece %i, while the explanation is refined, keeps the explanation", async (nth) => {
+  it.each([6, 7])("in work unit %i, while the explanation is being refined, keeps the explanation", async (nth) => {
     const run = await runHistory(stale, limit, { host: ending(nth, ended) });
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("no order explains it") });
   });
 });
 
-it("ends while a pipe is silent", async () => {
+it("times out while waiting for input from a pipe", async () => {
   const snapshot: Host["snapshot"] = async (_, stop) => {
     for (;;) {
       const reason = stop?.();
@@ -68,6 +73,6 @@ it("ends while a pipe is silent", async () => {
   expect(run).toMatchObject({ exit: 3, text: expect.stringContaining("while reading") });
 });
 
-it.each([1, 2, 3, 4])("hears an interrupt before piece %i of the work", async (interruptAfter) => {
+it.each([1, 2, 3, 4])("responds to an interrupt before work unit %i", async (interruptAfter) => {
   expect((await runHistory(good, [], { interruptAfter })).exit).toBe(130);
 });

@@ -1,8 +1,11 @@
-/** What `history` takes operations to mean. An unclear argument, result, order or object gives the right verdict or a refusal. */
+/**
+ * Tests how `history` interprets operations. An ambiguous argument, result, order or object must give the correct
+ * verdict or an error.
+ */
 import { describe, expect, it } from "vitest";
 import { calls, event, op, runHistory } from "./history-command.ts";
 
-/** A verdict is an exit code. A refusal is a text that its message must contain. */
+/** `expected` is either the exit code of a verdict or a substring of the expected error message. */
 type Case = readonly [title: string, history: string, expected: number | string, options?: string];
 
 async function check(...[, history, expected, options]: Case): Promise<void> {
@@ -22,7 +25,7 @@ const write = (value: string, result?: string, more = "") =>
 const read = (result: string, more = "") => [`{"kind":"read"${more}}`, result] as const;
 
 describe("results", () => {
-  /** The compare-and-set must fail, or must succeed. */
+  /** Histories in which the compare-and-set must fail or must succeed, respectively. */
   const failing = (result: string) => calls(write("1"), ['{"kind":"cas","expected":2,"value":3}', result]);
   const succeeding = (result: string) => calls(write("2"), ['{"kind":"cas","from":2,"to":3}', result]);
 
@@ -32,12 +35,12 @@ describe("results", () => {
     '{"kind":"conflict"}',
     '"mismatch"',
     '{"status":"ok","result":false}',
-  ])("%s is a refusal", async (result) => {
+  ])("%s is a failure", async (result) => {
     await check("", failing(result), 0);
     await check("", succeeding(result), 12);
   });
 
-  it("null is a success only where no other result reports one", async () => {
+  it("null is a success only if no other result reports success explicitly", async () => {
     await check("", succeeding("null"), 0);
     const swap = (result: string) => ['{"kind":"cas","expected":1,"value":2}', result] as const;
     await check("", calls(write("1"), swap('"OK"'), swap("null")), "does not say whether it succeeded");
@@ -58,10 +61,10 @@ describe("results", () => {
     '{"ok":true,"matched":0}',
     '{"kind":"error","retry":true}',
     "[false]",
-  ])("%s is neither", (result) => check("", succeeding(result), "does not say whether it succeeded"));
+  ])("%s is ambiguous", (result) => check("", succeeding(result), "does not say whether it succeeded"));
 
   checkAll([
-    ["a field that is named", failing('{"ok":true,"swapped":false}'), 0, "--result-field swapped"],
+    ["an explicit result field", failing('{"ok":true,"swapped":false}'), 0, "--result-field swapped"],
     ["a write that reports a failure", calls(write("1", '{"ok":false}')), "returns nothing"],
     ["a write that reports a timeout", calls(write("1", '"timed out"')), "returns nothing"],
     ["a write that returns a number", calls(write("1", "17")), "--ignore-result write"],
@@ -72,18 +75,18 @@ describe("results", () => {
     ["a value with an unknown field", calls(write("1"), read('{"value":1,"stale":true}')), "--ignore-field"],
     ["the same, ignored", calls(write("1"), read('{"value":1,"stale":true}')), 0, "--ignore-field stale"],
     ["a value that was not found", calls(read('{"found":false,"value":0}')), 0],
-    ["an error in place of a value", calls(write('"a"'), read('{"kind":"error","message":"x"}')), "unlike the values"],
-    ["a keyword in place of a number", op("write", "1") + op("read", "nil", ":timeout"), "unlike the values"],
-    ["a status in place of a string", op("enqueue", '"a"') + op("dequeue", "nil", '"empty"'), "unlike the values"],
-    ["a value that sounds like a status", op("enqueue", '"empty"') + op("dequeue", "nil", '"empty"'), 0],
+    ["an error instead of a value", calls(write('"a"'), read('{"kind":"error","message":"x"}')), "unlike the values"],
+    ["a keyword instead of a number", op("write", "1") + op("read", "nil", ":timeout"), "unlike the values"],
+    ["a status instead of a string", op("enqueue", '"a"') + op("dequeue", "nil", '"empty"'), "unlike the values"],
+    ["a value that looks like a status", op("enqueue", '"empty"') + op("dequeue", "nil", '"empty"'), 0],
     ["a number as a string", calls(write("1"), read('"1"')), "unlike the values"],
-    ["a list in place of a number", calls(write("1"), read("[1]")), "unlike the values"],
+    ["a list instead of a number", calls(write("1"), read("[1]")), "unlike the values"],
     ["records as values", calls(write('{"kind":"a","value":1}'), read('{"kind":"a","value":1}')), 0],
     ["stale records", calls(write('{"value":1}'), write('{"value":2}'), read('{"value":1}')), 12],
     ["a value that was never written", calls(write("1"), read("2")), 12],
     ["a sum that equals the argument", op("add", "1") + op("add", "1") + op("add", "1", "3"), 12],
     ["a read of nil", op("write", "1") + op("read", "nil"), 12],
-    ["the same, as Knossos reads it", op("write", "1") + op("read", "nil"), 0, "--ignore-nil-reads"],
+    ["the same, as Knossos interprets it", op("write", "1") + op("read", "nil"), 0, "--ignore-nil-reads"],
     ["a counter that reads nil", op("add", "1") + op("read", "nil"), "--ignore-nil-reads"],
   ]);
 });
@@ -96,20 +99,24 @@ describe("arguments", () => {
     ["an amount", calls(['{"kind":"increment","delta":3}'], read("3")), 0],
     ["an unknown amount", calls(['{"kind":"increment","n":3}'], read("1")), "no use for the argument `n`"],
     ["an unused argument", files, "--key-field file"],
-    ["the same as the key", files, 12, "--key-field file"],
+    ["the same, used as the key", files, 12, "--key-field file"],
     ["the same, ignored", files, 0, "--ignore-field file"],
     ["an unused null", calls(write("1"), read("1", ',"value":null,"expected":null,"ttl":null')), 0],
     ["a write with an expected value", calls(write("1", undefined, ',"expected":0')), "argument `expected`"],
     [
-      "an argument beside Jepsen's value",
+      "an argument in addition to Jepsen's value",
       event("invoke", "read", "nil", 0, ", :register 2") + event("ok", "read", "nil"),
       "`register`",
     ],
-    ["an annotation beside it", event("invoke", "read", "nil", 0, ", :final? true") + event("ok", "read", "nil"), 0],
+    [
+      "an annotation in addition to Jepsen's value",
+      event("invoke", "read", "nil", 0, ", :final? true") + event("ok", "read", "nil"),
+      0,
+    ],
     ["a key on some operations only", calls(write("1", undefined, ',"key":"x"'), read("1")), "has no key"],
     ["a value that may name the lock", first + second, "--key-field value"],
-    ["the same as the lock", first + second, 0, "--key-field value"],
-    ["the same as the holder", first + second, 12, "--no-keyed"],
+    ["the same, used as the lock name", first + second, 0, "--key-field value"],
+    ["the same, used as the holder", first + second, 12, "--no-keyed"],
     ["one named lock", first + op("acquire", '"a"', '"a"', 2), 12],
   ]);
 });
@@ -118,19 +125,19 @@ describe("independent keys", () => {
   const writes = op("write", "[:a 1]") + op("write", "[:b 2]");
 
   checkAll([
-    ["shown by a read", writes + op("read", "[:a nil]", "[:a 1]"), 0],
+    ["inferred from a read", writes + op("read", "[:a nil]", "[:a 1]"), 0],
     ["with a stale read", writes + op("cas", "[:a [1 3]]") + op("read", "[:a nil]", "[:a 1]"), 12],
-    ["shown by a compare-and-set", writes + op("cas", "[:a [1 3]]"), 0],
+    ["inferred from a compare-and-set", writes + op("cas", "[:a [1 3]]"), 0],
     ["with triples", writes + op("cas", "[:a 1 3]") + op("read", "[:a nil]", "[:a 3]"), 0, "--object store"],
     ["of queues", op("enqueue", "[1 7]") + op("enqueue", "[2 8]") + op("dequeue", "[2 nil]", "[2 8]"), 0],
     ["of sets", op("add", "[1 7]") + op("add", "[2 8]") + op("read", "[2 nil]", "[2 #{8}]"), 0],
     ["of transactions", op("txn", "[1 [[:w :x 1]]]") + op("txn", "[2 [[:r :x nil]]]"), 0],
     ["that may be values", writes + op("read", "nil", "[:a 1]"), "--keyed"],
-    ["the same as keys", writes + op("read", "nil", "[:a 1]"), 0, "--keyed"],
-    ["the same as values", writes + op("read", "nil", "[:a 1]"), 12, "--no-keyed"],
-    ["wrong in both readings", writes + op("read", "nil", "[:a 2]"), 12],
+    ["the same, read as keys", writes + op("read", "nil", "[:a 1]"), 0, "--keyed"],
+    ["the same, read as values", writes + op("read", "nil", "[:a 1]"), 12, "--no-keyed"],
+    ["with a violation under both interpretations", writes + op("read", "nil", "[:a 2]"), 12],
     ["turned off", writes + op("read", "[:a nil]", "[:a 1]"), "--keyed", "--no-keyed"],
-    ["that change", writes + op("read", "[:a nil]", "[:b 2]"), "another key"],
+    ["that differ between invocation and completion", writes + op("read", "[:a nil]", "[:b 2]"), "another key"],
   ]);
 });
 
@@ -157,11 +164,15 @@ describe("timestamps", () => {
 
   checkAll([
     ["that change the verdict", byClient(), "--order time"],
-    ["in their order", byClient(), 12, "--order time"],
+    ["used for ordering", byClient(), 12, "--order time"],
     ["ignored", byClient(), 0, "--order lines"],
     ["in the prefix of a log", log, "--order time"],
-    ["that leave a pass", timed("read", "nil", "nil", 1, "1", "4") + timed("write", "1", "1", 0, "2", "3"), 0],
-    ["that leave a violation", timed("read", "nil", "2", 1, "1", "4") + timed("write", "1", "1", 0, "2", "3"), 12],
+    ["that do not affect a pass", timed("read", "nil", "nil", 1, "1", "4") + timed("write", "1", "1", 0, "2", "3"), 0],
+    [
+      "that do not affect a violation",
+      timed("read", "nil", "2", 1, "1", "4") + timed("write", "1", "1", 0, "2", "3"),
+      12,
+    ],
     ["that are equal", timed("write", "1", "1", 0, "5", "5") + timed("read", "nil", "nil", 1, "5", "5"), 12],
     [
       "that are equal within a client",
@@ -197,7 +208,11 @@ describe("workloads", () => {
       op("write", "[[:w 0 1]]") + op("read", "[[:r 0 nil] [:r 1 nil]]", "[[:r 0 1] [:r 1 nil]]"),
       0,
     ],
-    ["a transaction that changes", txn("[[:w :x 1]]", "[[:w :x 2]]"), "other micro-operations"],
+    [
+      "a transaction that differs between invocation and completion",
+      txn("[[:w :x 1]]", "[[:w :x 2]]"),
+      "other micro-operations",
+    ],
     ["list-append", appends + txn("[[:r 2 nil] [:r 3 nil] [:r 4 nil]]", "[[:r 2 [9]] [:r 3 nil] [:r 4 []]]"), 0],
     ["list-append out of order", appends + txn("[[:r 1 nil]]", "[[:r 1 [6 5]]]"), 12],
     ["list-append with a lost item", appends + txn("[[:r 2 nil]]"), 12],

@@ -1,6 +1,6 @@
 /**
- * The comparison with the slow way is worth something: each variant of the search has one mistake planted in it, and some
- * random history shows it, by another verdict, another prefix, or an order that does not hold what it claims.
+ * Mutation tests for the comparison with the brute-force oracle. Each variant of the search has one planted bug, which
+ * some random history must expose through a different verdict, a different prefix, or an order that fails validation.
  */
 
 import { describe, expect, it } from "vitest";
@@ -16,10 +16,10 @@ type Variant = typeof Histories & typeof Objects;
 const variantWith = (bug: Omit<PlantedBug, "what">) =>
   plantIn<Variant>("conformance/histories", bug, ["index.ts", "objects/index.ts"]);
 
-/** Tried first. */
+/** Histories that are too rare to be generated at random. They are tried first. */
 const rare: Readonly<Record<string, readonly Histories.Operation[]>> = { queue: lateEnqueue, register: firstAgain };
 
-/** The first seed whose history the variant judges wrongly. */
+/** Describes the first seed for which the variant gives a wrong result, if there is one. */
 function firstError(variant: Variant, seeds = 3000): string | undefined {
   const specified = new Map(objectNames.map((name) => [name, variant.specificationOf(name, declaredIn(name)).value!]));
   for (let seed = 0; seed <= seeds; seed++) {
@@ -45,103 +45,103 @@ function firstError(variant: Variant, seeds = 3000): string | undefined {
 
 const mistakes: readonly PlantedBug[] = [
   {
-    what: "an operation is placed before one that was over when it began",
+    what: "an operation is linearized before another that completed before it began",
     file: "search.ts",
     replace: "while (at !== ended && (begin[at] ?? 0) < limit) {\n        if (at !== due",
     by: "while (at !== ended) {\n        if (at !== due",
   },
   {
-    what: "an observation is placed whether it fits or not",
+    what: "a read-only operation is linearized even if it is invalid",
     file: "search.ts",
     replace: " && this.states.next(this.state, effect[at] ?? 0) !== unfit)",
     by: ")",
   },
   {
-    what: "configurations are told apart without the operations that are open",
+    what: "the visited set ignores the open operations",
     file: "search.ts",
     replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
     by: "this.known = new KnownConfigurations(2, 2);",
   },
   {
-    what: "configurations are told apart without the pending operations that were used",
+    what: "the visited set ignores which pending operations were used",
     file: "search.ts",
     replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
     by: "this.known = new KnownConfigurations(2 + this.slotWords, 2 + this.slotWords);",
   },
   {
-    what: "who has used more pending operations is taken to be better",
+    what: "a configuration that used more pending operations subsumes one that used fewer",
     file: "known-configurations.ts",
     replace: "if (this.within(chunk, start, row)) return false;",
     by: "if (this.within(row, 0, chunk, start)) return false;",
   },
   {
-    what: "of two operations with one meaning, neither may go first",
+    what: "neither of two equivalent operations may go first",
     file: "search.ts",
     replace: "effect[at] === effect[operation] && (rank[at] ?? 0) < (rank[operation] ?? 0)",
     by: "effect[at] === effect[operation] && at !== operation",
   },
   {
-    what: "pending operations never happened",
+    what: "pending operations never take effect",
     file: "search.ts",
     replace: "!this.isOpen(this.table.effect[pending] ?? 0, limit)) return pending;",
     by: "false) return pending;",
   },
   {
-    what: "a pending operation happens before it begins",
+    what: "a pending operation takes effect before its invocation",
     file: "search.ts",
     replace: "pending < operations.length && (begin[pending] ?? 0) < limit;",
     by: "pending < operations.length;",
   },
   {
-    what: "an operation that was taken back stays placed",
+    what: "an operation stays linearized after backtracking",
     file: "search.ts",
     replace: "    this.placed[operation] = 0;\n",
     by: "",
   },
   {
-    what: "a slot is given away while its operation is open",
+    what: "a slot is reused while its operation is open",
     file: "timetable.ts",
     replace: "(endOf[ends] ?? 0) < (begin[operation] ?? 0)) {",
     by: "(endOf[ends] ?? 0) < (begin[operation] ?? 0) + 1.5) {",
   },
   {
-    what: "failed operations happen",
+    what: "failed operations take effect",
     file: "timetable.ts",
     replace: '    if (operation.outcome === "fail") continue;\n',
     by: "",
   },
   {
-    what: "looking ahead forgets what takes away",
+    what: "lookahead ignores operations that shrink the state",
     file: "timetable.ts",
     replace: "return !observes && !grows;",
     by: "return false;",
   },
   {
-    what: "looking ahead sees too much in what is exactly right",
+    what: "lookahead prunes a state that equals the future read",
     file: "objects/primitive.ts",
     replace: " : 0) <= whole",
     by: " : 0) < whole",
   },
   {
-    what: "a queue is given up when its items leave in their order",
+    what: "a queue is pruned although its items can be dequeued in order",
     file: "queue-states.ts",
     replace: "stay.to < this.latestIn(",
     by: "stay.from < this.latestIn(",
   },
   {
-    what: "a pending enqueue whose item was seen is left out",
+    what: "a pending enqueue whose item was dequeued is omitted",
     file: "objects/fifo-order.ts",
     replace: "const unneeded = times.get(canonical(value)) === 1 && isLost(value);",
     by: "const unneeded = times.get(canonical(value)) === 1;",
   },
   {
-    what: "a pending enqueue has to happen before items that leave earlier",
+    what: "a pending enqueue must precede items that are dequeued earlier",
     file: "objects/fifo-order.ts",
     replace: "if ((later[middle]?.from ?? 0) > stay.to) low",
     by: "if ((later[middle]?.to ?? 0) < stay.to) low",
   },
   {
-    what: "a value that was there at first counts as written once",
+    what: "a write of the initial value counts as the only source of that value",
     file: "objects/unique-values.ts",
     replace: 'if (writers.has(first)) writers.set(first, "several");',
     by: "",
@@ -153,57 +153,57 @@ const mistakes: readonly PlantedBug[] = [
     by: "operation",
   },
   {
-    what: "a value that somebody read is taken for one that nobody read",
+    what: "a value that was read is treated as unread",
     file: "objects/unique-values.ts",
     replace: "written === undefined || readers.has(written) ||",
     by: "written === undefined ||",
   },
   {
-    what: "a value that a compare-and-set did not find is taken for one that nobody looks for",
+    what: "a value that a failed compare-and-set expected is treated as unobserved",
     file: "objects/unique-values.ts",
     replace: "missed.has(written) ||",
     by: "",
   },
   {
-    what: "a write that only a mismatch shows is left out",
+    what: "a write that only a failed compare-and-set observes is omitted",
     file: "objects/unique-values.ts",
     replace: " && missed.size === 0) return undefined;",
     by: ") return undefined;",
   },
   {
-    what: "what fits one state only is given up before that state was there",
+    what: "an operation that needs a unique state is pruned before that state occurs",
     file: "search.ts",
     replace: "const happened = from === fromStart ||",
     by: "const happened = true ||",
   },
   {
-    what: "an operation is specialized without its answer",
+    what: "an operation is specialized without its result",
     file: "objects/specialize.ts",
     replace: 'if (fits.kind === "test") path.needs.push(fits.need);',
     by: "",
   },
   {
-    what: "both branches are taken on one condition",
+    what: "both branches of an `if` assume the same condition",
     file: "objects/specialize.ts",
     replace: "this.given(opposite(test), ",
     by: "this.given(test, ",
   },
   {
-    what: "two different states have one number",
+    what: "two different states get the same number",
     file: "state-table.ts",
     replace: ": canonical(state);",
     by: ': "";',
   },
   {
-    what: "the head of a queue is looked for at the wrong distance from its end",
+    what: "the position of the head of a queue is off by one",
     file: "queue-states.ts",
     replace: "this.ancestor(last, length)",
     by: "this.ancestor(last, Math.max(0, length - 1))",
   },
 ];
 
-describe("a random history shows, when", () => {
-  it("nothing is changed, nothing", async () => {
+describe("random histories", () => {
+  it("find no bug in the unmodified search", async () => {
     const same = await variantWith({
       file: "search.ts",
       replace: "none = -1;",

@@ -1,6 +1,6 @@
 /**
- * Linearizability by trying every order: slow, short, and sharing nothing with the search that it judges, not even what an
- * object is. Only for histories of a few operations.
+ * A brute-force linearizability checker that tries every order. It is short, and shares no code with the search under
+ * test, not even the definitions of the objects. It is only practical for histories of a few operations.
  */
 
 import type { Datum, Operation } from "../../../../src/conformance/histories/index.ts";
@@ -59,8 +59,8 @@ const objects: Readonly<Record<ObjectName, { readonly step: Step; readonly initi
 };
 
 /**
- * How many answers, in the order in which they came, one order can explain at most; the operations whose answers came later
- * may be in the order or not. All of them: the history is linearizable.
+ * Returns the length of the longest prefix of the completions that some order explains. The order may include or omit
+ * operations that complete later. The history is linearizable if the prefix covers all completions.
  */
 export function explainable(operations: readonly Operation[], name: ObjectName): number {
   const { step, initial } = objects[name];

@@ -1,4 +1,4 @@
-/** The compact states of a queue behave like plain arrays: same contents, same equality and same pruning. */
+/** Tests that the compact queue states behave like plain arrays: same contents, same equality and same pruning. */
 import { expect, it } from "vitest";
 import type { Datum } from "../../../../src/conformance/histories/index.ts";
 import { layOutOperations } from "../../../../src/conformance/histories/operation-table.ts";
@@ -43,7 +43,7 @@ it("gives two queues the same number exactly when their contents are equal", () 
   }
 });
 
-it("prunes a queue exactly when its new item must leave before an item that is still in it", () => {
+it("prunes a queue exactly when its new item must be dequeued before an item ahead of it", () => {
   const random = createRandom(1);
   const stays = Array.from({ length: 3000 }, (_, at): DequeueInterval => {
     const from = at + random.between(-60, 60);
@@ -65,7 +65,7 @@ it("prunes a queue exactly when its new item must leave before an item that is s
   expect(pruned).toBeGreaterThan(50);
 });
 
-it("searches as it does with arrays for states", () => {
+it("gives the same search results as states stored in arrays", () => {
   const shape = { object: "queue", clients: 4, operations: 60, values: 3, pending: 0.05, failing: 0 } as const;
   for (let seed = 1; seed <= 40; seed++) {
     const operations = createHistory(seed, { ...shape, lies: seed % 2, unique: seed % 4 < 2 });

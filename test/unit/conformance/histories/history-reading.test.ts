@@ -1,4 +1,7 @@
-/** Histories in every format that is read, whole and damaged. Stories show the same through the command line. */
+/**
+ * Tests the parsing of intact and damaged histories in every supported format. The golden transcripts cover the same
+ * cases through the command line.
+ */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -19,7 +22,7 @@ const specify = (operations: History["operations"]) => ({
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const read = (text: string, keyed = false) => prepareHistory("a.log", bytes(text), { keyed, specify });
 
-/** Without lines, which differ between formats. */
+/** The operations without their line numbers, which differ between formats. */
 const gist = (history: History) =>
   history.operations.map(({ client, call, result, outcome, begin, end }) => ({
     client,
@@ -88,7 +91,7 @@ describe("a history", () => {
     expect(gist(input.history)).toEqual(want);
   });
 
-  it("of our own is the same after it was written as the lines of a trace", () => {
+  it("round-trips through the trace format", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const operations = createHistory(seed, { ...smallShape("kv", seed), keys: ["x", "y"] });
       const written = operations.flatMap(({ client, call, result, outcome, begin, end }, at) => {
@@ -112,7 +115,7 @@ describe("a history", () => {
     }
   });
 
-  it("of keys is told apart by the pairs that are its values", () => {
+  it("with keys is partitioned by its [key, value] pairs", () => {
     const text = [
       "{:process 0, :type :invoke, :f :write, :value [:x 1]}",
       "{:process 0, :type :ok, :f :write, :value [:x 1]}",
@@ -129,7 +132,7 @@ describe("a history", () => {
 describe("a damaged history", () => {
   const whole = events.map((event) => JSON.stringify(event)).join("\n");
 
-  it("is read up to the first mistake, wherever it is cut", () => {
+  it("is read up to the first error, wherever it is truncated", () => {
     const total = read(whole).history.events;
     fc.assert(
       fc.property(fc.integer({ min: 1, max: whole.length - 1 }), (length) => {
@@ -145,7 +148,7 @@ describe("a damaged history", () => {
     );
   });
 
-  it("never throws, whatever bytes it has", () => {
+  it("never throws on corrupted bytes", () => {
     const samples = [whole, events.map(ednMap).join("\n"), `[${whole.replaceAll("\n", ",")}]`, "0 :invoke :read nil"];
     fc.assert(
       fc.property(
@@ -167,7 +170,7 @@ describe("a damaged history", () => {
     );
   });
 
-  it("has its mistakes at their lines", () => {
+  it("has its errors reported at the right lines", () => {
     const notText = new Uint8Array([...bytes(`${whole}\n{"value": "`), 0xff, ...bytes('"}\n')]);
     const place = ({ diagnostics, cutAt }: ReturnType<typeof read>) => {
       const span = diagnostics[0]?.span;
@@ -194,7 +197,7 @@ describe("a damaged history", () => {
     expect(read('[{"type": "invoke", "process": 1, "f": "read"},').diagnostics[0]?.message).toMatch(/not closed/);
   });
 
-  it("is pending where its end was not read", () => {
+  it("has pending operations where the completion was not read", () => {
     const { history } = read(whole);
     const cut = prefixOf(history, 4);
     expect(cut.operations.map((operation) => operation.outcome)).toEqual(["pending", "ok", "pending"]);
@@ -202,8 +205,8 @@ describe("a damaged history", () => {
   });
 });
 
-describe("what a search is made of", () => {
-  it("numbers states in as many maps as it needs", () => {
+describe("supporting code", () => {
+  it("the state table numbers states across several maps", () => {
     const table = new StateTable([], [0, { a: 0, b: null }], undefined, 3);
     const states: Json[] = Array.from({ length: 20 }, (_, at) => [at, { a: at, b: null }]);
     expect(states.map((state) => table.number(state))).toEqual([...states.keys()]);
@@ -213,7 +216,7 @@ describe("what a search is made of", () => {
     expect(isFields(table.state(3))).toBe(false);
   });
 
-  it("reads what others expect", () => {
+  it("expected verdicts are parsed in both formats", () => {
     expect(expectations('checkJepsen(t, 7, false)\n checkKv(t, "c01-ok", true, true)')).toEqual(
       new Map([
         ["etcd_007.log", "violated"],

@@ -1,4 +1,7 @@
-/** The timeline is a picture that browsers read, with every operation in it and nothing outside; texts keep their width. */
+/**
+ * Tests the reports of `history`: the timeline is valid SVG that shows every operation within its bounds, and the text
+ * fits the terminal.
+ */
 
 import { describe, expect, it } from "vitest";
 import { checkHistory, inferInitialValue, type Operation } from "../../../../src/conformance/histories/index.ts";
@@ -29,7 +32,7 @@ const histories = objectNames.flatMap((object) =>
 );
 
 describe("a timeline", () => {
-  it("has a bar for each operation that is placed or open, inside the picture, and points in their order", () => {
+  it("has a bar within bounds for each linearized or open operation, and linearization points in order", () => {
     for (const { object, operations } of histories) {
       const account = accountOf(operations, object);
       const { result } = account;
@@ -51,7 +54,7 @@ describe("a timeline", () => {
       expect(places).toHaveLength(placed.length);
       for (const [at, place] of places.entries()) {
         expect(place).toBeGreaterThan(places[at - 1] ?? 0);
-        // Each point lies between the begin and the end of its operation.
+        // Each linearization point lies between the invocation and the completion of its operation.
         const bar = all(bars[at] as Element, "rect")[0]?.attributes;
         expect(place).toBeGreaterThan(Number(bar?.x));
         expect(place).toBeLessThan(Number(bar?.x) + Number(bar?.width));
@@ -59,12 +62,12 @@ describe("a timeline", () => {
     }
   });
 
-  it("marks what can't be placed by more than a colour", () => {
+  it("marks an operation that cannot be linearized with a symbol as well as a colour", () => {
     const { operations, object } = histories.find(
       (item) => accountOf(item.operations, item.object).result.verdict === "violated",
     ) as (typeof histories)[number];
     const picture = readXml(historyTimeline(accountOf(operations, object)));
-    expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // And the legend.
+    expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // The second mark is in the legend.
   });
 
   it("stays small for long histories", () => {
@@ -75,8 +78,8 @@ describe("a timeline", () => {
   });
 });
 
-describe("the text", () => {
-  it("keeps the width of the terminal", () => {
+describe("the text report", () => {
+  it("fits the width of the terminal", () => {
     for (const { object, operations } of histories) {
       for (const width of [60, 80, 120]) {
         const lines = historyText(accountOf(operations, object), createPaint(false), width).split("\n");
@@ -86,9 +89,9 @@ describe("the text", () => {
   });
 });
 
-describe("what every first read sees, and nobody wrote", () => {
+describe("the initial value", () => {
   type Called = readonly [name: string, key: string, value?: string];
-  /** One after the other; a read's value is its result. */
+  /** Builds a sequential history. The value of a read is its result. */
   const history = (...calls: readonly Called[]): readonly Operation[] =>
     calls.map(([name, key, value], at) => ({
       client: "c1",
@@ -101,7 +104,7 @@ describe("what every first read sees, and nobody wrote", () => {
     }));
   const hint = (...calls: readonly Called[]) => inferInitialValue(history(...calls), specified("kv"));
 
-  it("is probably there from the beginning", () => {
+  it("is inferred when all first reads return the same unwritten value", () => {
     expect(hint(["get", "x", ""], ["get", "y", ""], ["put", "x", "a"], ["get", "x", "a"])).toEqual({
       value: "",
       explains: true,
@@ -109,32 +112,32 @@ describe("what every first read sees, and nobody wrote", () => {
     expect(hint(["put", "z", "a"], ["get", "z", "a"], ["get", "x", "0"])).toEqual({ value: "0", explains: true });
   });
 
-  it("and may not be all that is wrong", () => {
+  it("is inferred even if it does not explain the whole violation", () => {
     expect(hint(["get", "x", ""], ["put", "x", "a"], ["get", "x", ""])).toEqual({ value: "", explains: false });
   });
 
   it.each<readonly [string, readonly Called[]]>([
     [
-      "they see different values",
+      "the first reads return different values",
       [
         ["get", "x", ""],
         ["get", "y", "b"],
       ],
     ],
     [
-      "they see nothing",
+      "a first read returns no value",
       [
         ["get", "x"],
         ["get", "y", "b"],
       ],
     ],
     [
-      "it was written",
+      "the value was written",
       [
         ["put", "x", "b"],
         ["put", "x", "c"],
         ["get", "x", "b"],
       ],
     ],
-  ])("is no hint when %s", (_what, calls) => expect(hint(...calls)).toBeUndefined());
+  ])("is not inferred when %s", (_what, calls) => expect(hint(...calls)).toBeUndefined());
 });

@@ -1,11 +1,14 @@
 /**
- * `npm run histories -- --dir DIR`: checks every log in a folder and prints for each its verdict, the seconds for reading and
- * for searching, and the configurations. `--object` and `--initial` are as for `check history`; `--match TEXT` takes only
- * names that contain it; `--max-time SECONDS` is for each log.
+ * `npm run histories -- --dir DIR` checks every log in a folder. For each, it prints the verdict, the time spent
+ * reading and searching, and the number of configurations.
  *
- * `--expect FILE` compares: lines of a name and a verdict (`etcd_000.log violated`), or the tests of porcupine as they are
- * published (`checkJepsen(t, 0, false)`, `checkKv(t, "c01-ok", true, …)`). The exit code is 1 when a verdict differs, when an
- * expected log is not there, or when nothing was checked.
+ * - `--object` and `--initial` are as for `check history`.
+ * - `--match TEXT` selects the file names that contain the text.
+ * - `--max-time SECONDS` applies to each log.
+ * - `--expect FILE` gives the expected verdicts, either as lines of a name and a verdict (`etcd_000.log violated`) or
+ *   as Porcupine's published tests (`checkJepsen(t, 0, false)`, `checkKv(t, "c01-ok", true, …)`).
+ *
+ * The exit code is 1 if a verdict differs, an expected log is missing, or nothing was checked.
  */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -30,7 +33,7 @@ if (values.dir === undefined) {
 }
 for (const given of [values.dir, values.expect])
   if (given !== undefined && !existsSync(given)) {
-    console.error(`there is no ${given}`);
+    console.error(`${given} does not exist`);
     process.exit(1);
   }
 const folder = values.dir;

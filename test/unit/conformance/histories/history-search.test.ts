@@ -1,4 +1,7 @@
-/** The search for linearizations agrees with trying every order, on random histories of every object. */
+/**
+ * Tests the linearizability search, mainly by comparing it with the brute-force oracle on random histories of every
+ * object.
+ */
 
 import { describe, expect, it } from "vitest";
 import {
@@ -16,7 +19,7 @@ const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
 
 describe("a random history", () => {
   for (const object of objectNames) {
-    it(`of a ${object} gets the verdict and the longest prefix of the slow way`, () => {
+    it(`of a ${object} gets the same verdict and longest prefix as from the oracle`, () => {
       let wrong = 0;
       for (let seed = 1; seed <= runs; seed++) {
         const operations = createHistory(seed, smallShape(object, seed));
@@ -31,7 +34,7 @@ describe("a random history", () => {
         });
         if (best < answered) wrong++;
       }
-      // Neither nearly all right nor nearly all wrong, or the comparison says little.
+      // The comparison is only meaningful with a good mix of linearizable and non-linearizable histories.
       expect(wrong).toBeGreaterThan(runs / 8);
       expect(wrong).toBeLessThan((7 * runs) / 8);
     });
@@ -39,7 +42,7 @@ describe("a random history", () => {
 });
 
 describe("operations in a chain", () => {
-  it.each(objectNames)("of a %s take effect in their order, as in the slow way", (object) => {
+  it.each(objectNames)("of a %s take effect in order, as in the oracle", (object) => {
     let changed = 0;
     for (let seed = 1; seed <= runs; seed++) {
       // On a coarse clock, a client's operations overlap, and only the chain orders them.
@@ -63,7 +66,7 @@ describe("operations in a chain", () => {
 
 describe("the explanation of a violation", () => {
   it.each(objectNames)(
-    "of a %s that bisection finds is the first completion that the slow way cannot explain",
+    "of a %s, located by bisection, is the first completion that the oracle cannot explain",
     (object) => {
       let located = 0;
       for (let seed = 1; seed <= runs / 4; seed++) {
@@ -124,16 +127,16 @@ const long = (object: ObjectName, changes: Partial<Shape> = {}): Shape => ({
 });
 
 describe("a long history", () => {
-  it.each(objectNames.map((name) => [name]))("of a %s that really happened is linearizable", (object) => {
+  it.each(objectNames.map((name) => [name]))("of a correct %s is linearizable", (object) => {
     const shape = long(object, { unique: object === "queue" });
     const operations = createHistory(7, shape);
-    // The interpreter would come to the same verdict, without shortcuts and much later.
+    // The interpreter would reach the same verdict, but much more slowly, because it has no shortcuts.
     expect(objectOf(object, operations).narrow).toBeDefined();
     const result = checkHistory(operations, { object: objectOf(object, operations), maxConfigurations: 1_000_000 });
     expect(result.verdict).toBe("linearizable");
   });
 
-  it("with an answer that nobody can have had fails there", () => {
+  it("with an impossible result fails at that operation", () => {
     const operations = createHistory(3, long("register", { pending: 0.002 }));
     const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
     const lie: Operation = { ...(operations[at] as Operation), result: 99 };
@@ -145,7 +148,7 @@ describe("a long history", () => {
     expect(partitions[0]?.violation?.unplaced[0]?.reasons).not.toEqual([]);
   });
 
-  it("that fails far behind many pending operations is given up at once, and says how sure its prefix is", () => {
+  it("with an impossible result after many pending operations fails immediately, with a prefix marked as inexact", () => {
     const operations = createHistory(3, long("register", { pending: 0.02 }));
     const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
     operations[at] = { ...(operations[at] as Operation), result: 99 };
@@ -158,7 +161,7 @@ describe("a long history", () => {
     expect(partitions[0]?.violation?.order.length).toBeGreaterThan(1000);
   });
 
-  it("of many keys is checked key by key, and an easy violation shows in spite of a hard key", () => {
+  it("with many keys is checked per key, so a hard key does not hide an easy violation", () => {
     const hard = createHistory(1, {
       ...long("queue"),
       clients: 40,
@@ -182,7 +185,7 @@ describe("a long history", () => {
     expect(found?.key).toBe("easy");
   });
 
-  it("of several keys gives each of them its order", () => {
+  it("with several keys gets a linearization for each key", () => {
     const operations = createHistory(5, long("kv", { keys: ["x", "y", "z"], operations: 900 }));
     const { verdict, partitions } = checkHistory(operations, { object: objectOf("kv", operations) });
     expect(verdict).toBe("linearizable");
@@ -194,20 +197,20 @@ describe("a long history", () => {
 describe("limits", () => {
   const operations = createHistory(2, long("queue", { clients: 20, values: 2, pending: 0, lies: 3 }));
 
-  it("on configurations are kept exactly and give no verdict", () => {
+  it("on configurations are exact and give no verdict", () => {
     const result = checkHistory(operations, { object: objectOf("queue", operations), maxConfigurations: 50 });
     expect(result.verdict).toBe("unknown");
     expect(result.configurations).toBe(50);
   });
 
-  it("on time are the caller's", () => {
+  it("on time are enforced by the caller", () => {
     let looks = 0;
     const result = checkHistory(operations, { object: objectOf("queue", operations) }, () => looks++ < 1);
     expect(looks).toBeLessThanOrEqual(2);
     expect(result.configurations).toBeGreaterThan(0);
   });
 
-  it("an interrupted check goes on where it was", () => {
+  it("an interrupted check resumes where it stopped", () => {
     const right = createHistory(9, long("register", { operations: 300 }));
     const check = new HistoryCheck(right, { object: objectOf("register", right) });
     while (!check.finished) check.advance(7);

@@ -1,4 +1,7 @@
-/** Sets as bit masks, and growing sets as sizes, get the verdict that the interpreter gives for the same object. */
+/**
+ * Tests that the fast representations of sets (bit masks, and sizes for grow-only sets) give the same verdicts as the
+ * interpreter.
+ */
 import { expect, it } from "vitest";
 import { loadObject } from "../../../../src/api/internal/objects.ts";
 import {
@@ -12,7 +15,7 @@ import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 import { objectOf, specified } from "./objects.ts";
 
-/** The package's set with a second field, which only the interpreter runs. */
+/** The bundled set object with a second field, which forces it to run in the interpreter. */
 const interpreted = loadObject(
   "set.spec",
   createFakeHost(
@@ -34,7 +37,7 @@ object S {
   ),
 ).value!;
 
-/** Operations on a real set at times 0, 1, 2…, each stretched into an interval around its time. */
+/** Runs operations on a real set at times 0, 1, 2, …, and widens each time into an interval. */
 function history(seed: number, length: number, isGrowing: boolean, initial: readonly number[] = []): Operation[] {
   const random = createRandom(seed);
   const set = new Set(initial);
@@ -62,7 +65,7 @@ function history(seed: number, length: number, isGrowing: boolean, initial: read
   });
 }
 
-/** Adds an element to the result of one read, or takes it away. */
+/** Adds an element to the result of one read, or removes one. */
 function falsify(operations: Operation[], seed: number): void {
   const random = createRandom(seed);
   const reads = [...operations.keys()].filter((at) => Array.isArray(operations[at]!.result));
@@ -73,7 +76,7 @@ function falsify(operations: Operation[], seed: number): void {
   operations[at] = { ...operations[at]!, result: changed };
 }
 
-it.each([true, false])("agrees with the interpreter (only growing: %s)", (isGrowing) => {
+it.each([true, false])("agrees with the interpreter (grow-only: %s)", (isGrowing) => {
   const runs = isFull ? 5000 : 250;
   let violated = 0;
   for (let seed = 1; seed <= runs; seed++) {
@@ -103,7 +106,7 @@ it("decides a long history with hundreds of pending insertions in a few configur
   expect(checkHistory(operations, question(operations)).verdict).toBe("linearizable");
 });
 
-it("finds the first read that lacks an element, behind many pending insertions", () => {
+it("finds the first read that lacks an element, after many pending insertions", () => {
   const whole = history(1, 300, true);
   const lost = whole.findLast(({ call, outcome }, at) => at < 250 && call.name === "add" && outcome === "ok")!;
   const operations = whole.map((one) =>
@@ -117,7 +120,7 @@ it("finds the first read that lacks an element, behind many pending insertions",
   expect(violation?.unplaced[0]?.reasons[0]).toMatch(new RegExp(`also holds .*\\b${lost.call.value}\\b`));
 });
 
-it("names the element that a read has lost", () => {
+it("names the element that is missing from a read", () => {
   const operations = [1, 2, undefined].map(
     (value, at): Operation => ({
       client: "c",

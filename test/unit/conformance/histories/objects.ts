@@ -1,4 +1,4 @@
-/** The package's objects, as the tests of histories need them. */
+/** Loads the bundled objects for the history tests. */
 
 import { loadObject } from "../../../../src/api/internal/objects.ts";
 import type { Operation, SequentialObject, Specification } from "../../../../src/conformance/histories/index.ts";
@@ -6,7 +6,7 @@ import { type DeclaredObject, objectsIn } from "../../../../src/language/ir/inde
 import { createLibrary } from "../../../../src/node/files.ts";
 import { disk } from "../../../../src/node/host.ts";
 
-/** Those that the slow way knows. */
+/** The objects that the brute-force oracle supports. */
 export const objectNames = ["register", "kv", "queue", "lock", "counter"] as const;
 export type ObjectName = (typeof objectNames)[number];
 

@@ -1,7 +1,7 @@
 /**
- * Histories of a real object that is used by several clients at once: each operation takes effect at some moment between its
- * begin and its end, unless it fails or is never answered. Then the answers of some are changed, so that about half of the
- * histories are wrong. The same seed gives the same history.
+ * Generates histories of a correct object with concurrent clients. Each operation takes effect at some point between
+ * its invocation and its completion, unless it fails or stays pending. Some results are then corrupted, so that about
+ * half of the histories are not linearizable. The same seed gives the same history.
  */
 
 import type { Call, Datum, Operation } from "../../../../src/conformance/histories/index.ts";
@@ -13,13 +13,13 @@ export interface Shape {
   readonly clients: number;
   readonly operations: number;
   readonly values: number;
-  /** Chances that an operation stays unanswered, or fails. */
+  /** The probabilities that an operation stays pending and that it fails. */
   readonly pending: number;
   readonly failing: number;
-  /** Answers that are changed afterwards. */
+  /** The number of results to corrupt. */
   readonly lies: number;
   readonly keys?: readonly string[];
-  /** Every value is another one. */
+  /** Whether all values are distinct. */
   readonly unique?: boolean;
 }
 
@@ -82,7 +82,7 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
       };
       open.delete(place);
     }
-    /** Nobody hears of it again; the client goes on under another name. */
+    /** Leaves the operation pending forever. The client continues under a new name. */
     function lose(): void {
       open.delete(place);
       names[place] = lives++;
@@ -102,7 +102,7 @@ function drawCall(random: Random, { object, values, keys, unique }: Shape, numbe
     case "register":
       return random.pick([
         { name: "read", ...where },
-        // What was there at first can be written again.
+        // The initial value can be written again.
         { name: "write", value: !unique && random.chance(0.2) ? null : value, ...where },
         { name: "cas", expected, value, ...where },
       ]);
@@ -151,7 +151,7 @@ function effect(state: Datum, client: string, call: Call): { state: Datum; resul
   }
 }
 
-/** Changes one answer to another that such an operation may have. */
+/** Replaces one result with another that is plausible for the operation. */
 function tell(random: Random, operations: Operation[], { object, values }: Shape): void {
   const told = operations.flatMap((operation, at) => (operation.result === undefined ? [] : [at]));
   if (told.length === 0) return;
@@ -164,7 +164,7 @@ function tell(random: Random, operations: Operation[], { object, values }: Shape
   operations[at] = { ...operation, result };
 }
 
-/** Histories that a person, or the slow way, can judge. */
+/** The shape of histories that are small enough to check by hand or with the brute-force oracle. */
 export function smallShape(object: ObjectName, seed: number): Shape {
   return {
     object,
@@ -188,7 +188,7 @@ const during = (begin: number, end: number, name: string, value: Datum): Operati
   firstLine: begin + 1,
 });
 
-/** A long read sees what was there at first, and not the write of the same that nobody answers. */
+/** A long read returns the initial value, rather than the value of a pending write that restores it. */
 export const firstAgain: readonly Operation[] = [
   during(0, 5, "read", null),
   during(1, 2, "write", 1),
@@ -196,7 +196,7 @@ export const firstAgain: readonly Operation[] = [
   during(6, 7, "read", 1),
 ];
 
-/** Nobody answers the enqueue of y, which happens after z has been enqueued: too rare for random histories. */
+/** The enqueue of y stays pending and takes effect after z is enqueued. Random histories rarely contain this case. */
 export const lateEnqueue: readonly Operation[] = [
   during(0, 4, "enqueue", "x"),
   during(1, 3, "dequeue", "x"),
