@@ -1,0 +1,22 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian packages, so it runs as root in a Debian image, on the oldest supported Node.
+    container:
+      image: node:20.19-bookworm
+      # The cluster tests kill processes, and need an init process to reap them.
+      options: --init
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - run: .ci/run
