@@ -47,32 +47,32 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "an operation is linearized before another that completed before it began",
     file: "search.ts",
-    replace: "while (at !== ended && (begin[at] ?? 0) < limit) {\n        if (at !== due",
-    by: "while (at !== ended) {\n        if (at !== due",
+    replace: "while (at !== ended && (begin[at] ?? 0) < limit) {\n        if (\n          at !== due",
+    by: "while (at !== ended) {\n        if (\n          at !== due",
   },
   {
     what: "a read-only operation is linearized even if it is invalid",
     file: "search.ts",
-    replace: " && this.states.next(this.state, effect[at] ?? 0) !== unfit)",
+    replace: " && this.states.next(this.#state, effect[at] ?? 0) !== noState)",
     by: ")",
   },
   {
     what: "the visited set ignores the open operations",
     file: "search.ts",
-    replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
-    by: "this.known = new KnownConfigurations(2, 2);",
+    replace: "new VisitedConfigurations(this.#width, 2 + this.#slotWords);",
+    by: "new VisitedConfigurations(2, 2);",
   },
   {
     what: "the visited set ignores which pending operations were used",
     file: "search.ts",
-    replace: "this.known = new KnownConfigurations(this.width, 2 + this.slotWords);",
-    by: "this.known = new KnownConfigurations(2 + this.slotWords, 2 + this.slotWords);",
+    replace: "new VisitedConfigurations(this.#width, 2 + this.#slotWords);",
+    by: "new VisitedConfigurations(2 + this.#slotWords, 2 + this.#slotWords);",
   },
   {
     what: "a configuration that used more pending operations subsumes one that used fewer",
-    file: "known-configurations.ts",
-    replace: "if (this.within(chunk, start, row)) return false;",
-    by: "if (this.within(row, 0, chunk, start)) return false;",
+    file: "visited-configurations.ts",
+    replace: "if (this.#isSubset(chunk, start, row)) return false;",
+    by: "if (this.#isSubset(row, 0, chunk, start)) return false;",
   },
   {
     what: "neither of two equivalent operations may go first",
@@ -83,8 +83,8 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "pending operations never take effect",
     file: "search.ts",
-    replace: "!this.isOpen(this.table.effect[pending] ?? 0, limit)) return pending;",
-    by: "false) return pending;",
+    replace: "!this.#isOpen(this.#table.effect[pending] ?? 0, limit))",
+    by: "false)",
   },
   {
     what: "a pending operation takes effect before its invocation",
@@ -95,25 +95,25 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "an operation stays linearized after backtracking",
     file: "search.ts",
-    replace: "    this.placed[operation] = 0;\n",
+    replace: "    this.#linearized[operation] = 0;\n",
     by: "",
   },
   {
     what: "a slot is reused while its operation is open",
-    file: "timetable.ts",
+    file: "operation-table.ts",
     replace: "(endOf[ends] ?? 0) < (begin[operation] ?? 0)) {",
     by: "(endOf[ends] ?? 0) < (begin[operation] ?? 0) + 1.5) {",
   },
   {
     what: "failed operations take effect",
-    file: "timetable.ts",
+    file: "operation-table.ts",
     replace: '    if (operation.outcome === "fail") continue;\n',
     by: "",
   },
   {
     what: "lookahead ignores operations that shrink the state",
-    file: "timetable.ts",
-    replace: "return !observes && !grows;",
+    file: "operation-table.ts",
+    replace: "return !isReadOnly && !grows;",
     by: "return false;",
   },
   {
@@ -125,8 +125,8 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "a queue is pruned although its items can be dequeued in order",
     file: "queue-states.ts",
-    replace: "stay.to < this.latestIn(",
-    by: "stay.from < this.latestIn(",
+    replace: "stay.to < this.#latestIn(",
+    by: "stay.from < this.#latestIn(",
   },
   {
     what: "a pending enqueue whose item was dequeued is omitted",
@@ -137,8 +137,8 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "a pending enqueue must precede items that are dequeued earlier",
     file: "objects/fifo-order.ts",
-    replace: "if ((later[middle]?.from ?? 0) > stay.to) low",
-    by: "if ((later[middle]?.to ?? 0) < stay.to) low",
+    replace: "if ((later[middle]?.from ?? 0) > interval.to) low",
+    by: "if ((later[middle]?.to ?? 0) < interval.to) low",
   },
   {
     what: "a write of the initial value counts as the only source of that value",
@@ -185,8 +185,8 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "both branches of an `if` assume the same condition",
     file: "objects/specialize.ts",
-    replace: "this.given(opposite(test), ",
-    by: "this.given(test, ",
+    replace: "this.#given(opposite(test), ",
+    by: "this.#given(test, ",
   },
   {
     what: "two different states get the same number",
@@ -197,8 +197,8 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "the position of the head of a queue is off by one",
     file: "queue-states.ts",
-    replace: "this.ancestor(last, length)",
-    by: "this.ancestor(last, Math.max(0, length - 1))",
+    replace: "this.#ancestor(last, length)",
+    by: "this.#ancestor(last, Math.max(0, length - 1))",
   },
 ];
 
@@ -213,7 +213,7 @@ describe("random histories", () => {
   });
 
   it.each(mistakes.filter((_, at) => isSampled(at, 9)).map((mistake) => [mistake.what, mistake] as const))(
-    "%s",
+    "expose the bug that %s",
     async (_, mistake) => {
       const variant = await variantWith(mistake);
       expect(firstError(variant)).toBeDefined();

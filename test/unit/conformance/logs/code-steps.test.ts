@@ -1,6 +1,6 @@
 /**
- * Logs whose events are steps of code, without names: one may be several actions of the model, a message that the model can't take
- * has not happened, and nothing else is excused by that.
+ * Tests logs whose events are unnamed implementation steps. One event may be several actions of the model, and a
+ * message that the model cannot receive may be ignored, but neither excuses any other difference.
  */
 import { describe, expect, it } from "vitest";
 import { hold, verdictOf } from "./logs.ts";
@@ -68,28 +68,28 @@ function verdict(events: readonly object[], text = unordered): string {
   return verdictOf(hold(text, [header, ...lines, { end: counts }].map((line) => `${JSON.stringify(line)}\n`).join("")));
 }
 
-describe("steps of code", () => {
+describe("implementation steps", () => {
   it("may be several actions of the model", () => {
     expect(verdict([votes("v1"), votes("v2"), one, last])).toBe("accepted");
     expect(verdict([votes("v1"), votes("v2"), one, { ...last, action: ["on Yes", "close"] }])).toBe("accepted");
     expect(verdict([votes("v1"), votes("v2"), one, { ...last, action: "on Yes" }])).toBe("rejected");
   });
 
-  it("are rejected when no actions come to that", () => {
+  it("are rejected when no sequence of actions has the logged effects", () => {
     expect(verdict([votes("v1"), votes("v2"), counts("v1", { yes: ["v1"], closed: true }, closed)])).toBe("rejected");
     expect(verdict([votes("v1"), votes("v2"), one, counts("v2", { yes: ["v1", "v2"], closed: true })])).toBe(
       "rejected",
     );
   });
 
-  it("may ignore a message that the model can't take, and no other", () => {
+  it("may ignore a message only if the model cannot receive it", () => {
     const ignores = { node: "chair", msg: { received: yes("v1") } };
     expect(verdict([votes("v1"), votes("v2"), ignores])).toBe("rejected");
     const again = { node: "chair", msg: { received: yes("v2") } };
     expect(verdict([votes("v1"), votes("v2"), one, last, again])).toBe("accepted");
   });
 
-  it("may come after a crash that the model does not have, if it changes nothing", () => {
+  it("may follow a crash that the model does not declare, if the crash changes nothing", () => {
     const steadfast = unordered.replace(/fault crash.*/, "");
     const crashed = { fault: "crash", node: "chair" };
     const back = (yes: readonly string[]) => ({ fault: "restart", node: "chair", set: { yes, closed: false } });
@@ -98,7 +98,7 @@ describe("steps of code", () => {
     expect(verdict([votes("v1"), crashed, { fault: "restart", node: "chair" }], steadfast)).toBe("rejected");
   });
 
-  it("take no message for their own that is another one's, or that nobody has sent", () => {
+  it("may not receive a message that is addressed to another node or was never sent", () => {
     const ignores = (msg: object) => ({ node: "chair", msg: { received: { ...yes("v1"), ...msg } } });
     for (const text of [unordered, kept])
       expect(verdict([votes("v1"), votes("v2"), one, last, ignores({ to: "v2" })], text)).toBe("rejected");
@@ -106,7 +106,7 @@ describe("steps of code", () => {
     expect(verdict([votes("v1"), ignores({ from: "v2" })], kept)).toBe("rejected");
   });
 
-  it("may take copies that no line tells of, which excuse nothing else", () => {
+  it("may receive unlogged duplicates, which excuse nothing else", () => {
     const knock = { message: "Knock", from: "v1", to: "chair", fields: {} };
     const heard = (knocks: number) => ({ node: "chair", msg: { received: knock }, set: { knocks } });
     const knocked = { node: "v1", msg: { sent: [knock] } };
@@ -120,20 +120,20 @@ describe("steps of code", () => {
     expect(verdicts("")).toEqual(["accepted", "accepted", "rejected"]);
   });
 
-  it("do what they are asked for, by the model's names for it", () => {
+  it("must match their input if it has the name of a model action", () => {
     const writes = (input: string, next: number) => [{ node: "v1", input, args: { next }, set: { mark: 2 } }];
     expect(verdict(writes("write", 2))).toBe("accepted");
     expect(verdict(writes("write", 3))).toBe("rejected");
     expect(verdict(writes("put", 3))).toBe("accepted");
   });
 
-  it("may send again what the network keeps", () => {
+  it("may resend a message that the network keeps", () => {
     const repeats = { node: "v1", msg: { sent: [yes("v1")] } };
     expect(verdict([votes("v1"), repeats, one], kept)).toBe("accepted");
     expect(verdict([votes("v1"), repeats, one], unordered)).toBe("rejected");
   });
 
-  it("may be several events, which a crash may end in between", () => {
+  it("may span several events, with a crash between them", () => {
     const [toOne, toOther] = closed;
     const begun = counts("v2", { yes: ["v1", "v2"] }, [toOne!]);
     const rest = { node: "chair", set: { closed: true }, msg: { sent: [toOther] } };
@@ -146,11 +146,11 @@ describe("steps of code", () => {
       { fault: "restart", node: "chair", set: { yes: ["v1", "v2"], closed } },
     ];
     expect(verdict([...before, ...dies(true)])).toBe("accepted");
-    // It has said that it is closed, and does not know it any more.
+    // The chair has announced that it is closed, but lost that state in the crash.
     expect(verdict([...before, ...dies(false)])).toBe("rejected");
   });
 
-  it("go on after a restart with what was sent at once", () => {
+  it("may continue after a restart with the messages sent during recovery", () => {
     const back = (closed: boolean, sent: readonly object[]) => [
       { fault: "crash", node: "chair" },
       { fault: "restart", node: "chair", set: { yes: ["v1", "v2"], closed }, msg: { sent } },

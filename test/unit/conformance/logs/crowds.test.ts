@@ -1,6 +1,7 @@
 /**
- * Logs of correct runs in which many send to one, with names and arguments only: nothing says whose message it was. They are
- * accepted after few places, whatever orders them, and whatever else is left out.
+ * Tests logs of correct runs in which many nodes send to one. With only action names and arguments logged, the sender
+ * of a received message is unknown. Such logs must be accepted after few search nodes, however they are ordered and
+ * whatever else is omitted.
  */
 import { describe, expect, it } from "vitest";
 import type { HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
@@ -12,7 +13,7 @@ import { randomRun } from "./random-run.ts";
 
 const seeds = Array.from({ length: isFull ? 4 : 1 }, (_none, at) => at + 1);
 const orders: readonly HeaderLine["order"][] = [["vc"], ["ts"], ["lines"], ["vc", "ts"], []];
-/** What was sent stays there, so that the same message can be received again. */
+/** Switches to a `set` network, which keeps every sent message, so that it can be received again. */
 const asSet = (model: string) => model.replace("network unordered capacity 200 overflow block", "network set");
 
 const protocols: readonly (readonly [string, string, string])[] = [
@@ -22,7 +23,10 @@ const protocols: readonly (readonly [string, string, string])[] = [
   ["an election over a set", asSet(election), "Servers"],
 ];
 
-/** Decisions come soon once they are possible, and messages that change nothing are rare, but there. */
+/**
+ * Action weights: decisions follow soon after they become possible, and messages that change nothing are rare but do
+ * occur.
+ */
 const rates: Readonly<Record<string, number>> = { commit: 30, win: 30, again: 0.4, "on Vote": 0.3 };
 const run = (model: string, parameter: string, members: number, seed: number): readonly TraceLine[] =>
   randomRun({
@@ -47,7 +51,7 @@ describe.each(protocols.filter((_, at) => isSampled(at, 4)))("%s with 16 members
   });
 });
 
-describe("a run is accepted, whatever is left out", () => {
+describe("a run is accepted whichever fields are omitted", () => {
   const parts = ["action", "args", "set", "msg"] as const;
 
   it.each(
@@ -77,18 +81,18 @@ describe("a run is accepted, whatever is left out", () => {
       });
       const verdict = verdictOf(hold(model, textOf(less), { limits: { places: 2000 } }));
       const words = `without ${gone.join()}, ordered by ${order.join()}: ${verdict}`;
-      // Who says neither what happened nor what was received may have to wait for an answer.
+      // If neither the action nor the received message is logged, the search may reach its limit.
       const isVague = gone.includes("action") && gone.includes("msg");
       expect(words).toMatch(isVague ? /: (accepted|unknown)$/ : /: accepted$/);
     }
   });
 });
 
-describe("following one node where no more can come for it", () => {
-  /** An action that is nobody's, and never possible: so that all orders are searched. */
+describe("the reduction that follows one node when no more messages can arrive for it", () => {
+  /** Adds a global action that is never enabled. This disables the reduction, so all orders are searched. */
   const inAllOrders = (model: string) => `${model}state never: 0..1 = 0\naction spy when never = 1 { never := 0 }\n`;
 
-  it("decides as searching all orders does, of right logs and of wrong ones", () => {
+  it("gives the same verdicts as searching all orders, on conforming and nonconforming logs", () => {
     const verdicts: Record<string, number> = {};
     for (let seed = 1; seed <= (isFull ? 300 : 15); seed++) {
       const random = createRandom(seed);
@@ -97,7 +101,7 @@ describe("following one node where no more can come for it", () => {
       const lines = [...tell(run(model, "Managers", 2, seed), { namesOnly: true, order })].slice(0, -1);
       const cut = lines.slice(0, random.between(4, 12));
       const events = cut.filter(isEvent);
-      // Another action of the same node, or the same one twice.
+      // Replace one event's action, usually with another action of the same node.
       const changed = random.pick(events);
       const others = events.filter(({ node, action }) => node === changed.node && action !== changed.action);
       const names = [null, ...others.map(({ action }) => action), "abort", "again", "commit"];

@@ -1,6 +1,9 @@
-/** Protocols in which many send to one: logs with names and arguments only do not say whose message it was. */
+/**
+ * Protocols in which many nodes send to one, so that a log of only action names and arguments does not identify the
+ * sender of a message.
+ */
 
-/** Two-phase commit in which managers say more than once that they are ready, as over a network that loses messages. */
+/** Two-phase commit in which managers may resend Ready, as they would over a lossy network. */
 export const twoPhase = `model Crowd
 param Managers = 3
 message Ready from Manager to Coordinator
@@ -25,7 +28,7 @@ process Manager as r[1..Managers] {
 terminal when True
 `;
 
-/** A leader counts votes, some of which are for others. */
+/** A leader counts votes, some of which are refusals. */
 export const election = `model Election
 param Servers = 3
 message Vote { granted: Bool } from Voter to Leader

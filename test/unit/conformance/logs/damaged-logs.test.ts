@@ -1,6 +1,6 @@
 /**
- * Logs that are not whole: each mistake is told with its line, and what is there is checked all the same. None of them is
- * accepted, and none ends in anything but a diagnostic.
+ * Tests damaged logs: each error is reported with its line, and the readable part is still checked. A damaged log never
+ * passes, and always produces a diagnostic rather than an exception.
  */
 import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
@@ -19,7 +19,7 @@ const event = (node: string, i: number, more = "") =>
   `{"node":"${node}","i":${i},"action":"add","set":{"value":${i}},"vc":{"${node}":${i}${more}}}`;
 const whole = [header, event("c1", 1), event("c2", 1), event("c1", 2, ',"c2":1'), '{"end":{"c1":2,"c2":1}}'];
 
-/** Verdict, and each mistake as `line: message`. */
+/** Returns the verdict, followed by each diagnostic as `line: message`. */
 function judge(lines: readonly string[] | Uint8Array, text = model): readonly string[] {
   const outcome = hold(text, lines instanceof Uint8Array ? lines : `${lines.join("\n")}\n`);
   const diagnostics = outcome.kind === "held" ? outcome.conformance.damage : outcome.diagnostics;
@@ -29,7 +29,7 @@ function judge(lines: readonly string[] | Uint8Array, text = model): readonly st
   return [outcome.kind === "held" ? outcome.conformance.result.verdict : "refused", ...told];
 }
 
-it("says nothing of a whole log", () => {
+it("reports no diagnostics for an intact log", () => {
   expect(judge(whole)).toEqual(["accepted"]);
 });
 
@@ -37,7 +37,7 @@ describe("the header", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["an empty file", [], "the log is empty: it has no header"],
     ["no header", whole.slice(1), "the first line must be the header"],
-    ["text that is no log", ["hello", "world"], "the log has no header and no events: all 2 lines are other output"],
+    ["text that is not a log", ["hello", "world"], "the log has no header and no events: all 2 lines are other output"],
     ["another model", whole.with(0, header.replace('"Counter"', '"Raft"')), "the log is about a model `Raft`"],
     [
       "a constant that the model does not have",
@@ -46,7 +46,7 @@ describe("the header", () => {
     ],
     ["other nodes", whole.with(0, header.replace('"c2"]', '"c3"]')), "the header knows no node `c2`"],
     [
-      "a field that is missing",
+      "a missing field",
       whole.with(0, header.replace('"nodes":["c1","c2"],', "")),
       "this line (`trace`) has no field `nodes`",
     ],
@@ -58,53 +58,53 @@ describe("the header", () => {
     expect(told.join("\n")).toContain(message);
   });
 
-  it("other constants contradict the events", () => {
+  it("constants that contradict the events cause a rejection", () => {
     expect(judge(whole.with(0, header.replace('"Step":1', '"Step":2')))[0]).toBe("rejected");
   });
 });
 
 describe("the lines", () => {
   const cases: readonly [string, readonly string[], string][] = [
-    ["a line that is no JSON", whole.with(2, "{"), "3: this line is not JSON"],
-    ["other output in place of an event", whole.with(2, '{"hello":1}'), "5: c2 has logged 1 events, and there are 0"],
+    ["a line that is not JSON", whole.with(2, "{"), "3: this line is not JSON"],
+    ["other output instead of an event", whole.with(2, '{"hello":1}'), "5: c2 has logged 1 events, and there are 0"],
     [
       "an event without a number",
       whole.with(2, whole[2]?.replace('"i":1,', "") ?? ""),
       "3: this line (`action`) has no field `i`",
     ],
     [
-      "a number that is none",
+      "an event number that is a string",
       whole.with(2, whole[2]?.replace('"i":1,', '"i":"1",') ?? ""),
       "3: `i` must be a number from 1",
     ],
     ["an unknown node", whole.with(2, event("c7", 1)), "3: the header knows no node `c7`"],
-    ["an event that is missing", whole.toSpliced(1, 1), "–: event 1 of c1 is missing"],
+    ["a missing event", whole.toSpliced(1, 1), "–: event 1 of c1 is missing"],
     [
-      "a number out of all proportion",
+      "a huge event number",
       whole.with(3, event("c1", 2_000_000_000, ',"c2":1')),
       "–: events 2 to 1999999999 of c1 are missing",
     ],
     [
-      "an event that is there twice",
+      "a duplicate event",
       whole.toSpliced(2, 0, whole[1] ?? ""),
       "3: event 1 of c1 is there twice; this line is left out",
     ],
     [
-      "events that changed places",
+      "events out of order",
       [whole[0], whole[3], whole[2], whole[1], whole[4]].map(String),
       "4: event 1 of c1 comes after event 2: put in its place",
     ],
     ["a second header", whole.toSpliced(2, 0, header), "3: a second header"],
-    ["a line after the end", [...whole, event("c2", 2)], "6: there is a line after `end`, which is line 5"],
-    ["no end", whole.slice(0, -1), "–: line 4 is the last, and it is no `end`: the log was cut off"],
-    ["other counts at the end", whole.with(4, '{"end":{"c1":3,"c2":1}}'), "5: c1 has logged 3 events, and there are 2"],
+    ["a line after `end`", [...whole, event("c2", 2)], "6: there is a line after `end`, which is line 5"],
+    ["no `end` line", whole.slice(0, -1), "–: line 4 is the last, and it is no `end`: the log was cut off"],
+    ["wrong counts in `end`", whole.with(4, '{"end":{"c1":3,"c2":1}}'), "5: c1 has logged 3 events, and there are 2"],
     [
-      "a clock that is not its own",
+      "a clock whose own entry is wrong",
       whole.with(1, whole[1]?.replace('"vc":{"c1":1', '"vc":{"c1":2') ?? ""),
       "2: the clock's own entry is 2, and must be i, which is 1",
     ],
     [
-      "a clock that goes back",
+      "a clock that goes backwards",
       whole
         .with(2, event("c2", 1, ',"c1":1'))
         .toSpliced(4, 0, event("c2", 2))
@@ -112,7 +112,7 @@ describe("the lines", () => {
       "5: the clock goes back: c1 was 1, and is 0",
     ],
     [
-      "a clock that knows the future",
+      "a clock that refers to a nonexistent event",
       whole.with(3, event("c1", 2, ',"c2":9')),
       "4: this clock knows of event 9 of c2, which has only 1",
     ],
@@ -123,27 +123,27 @@ describe("the lines", () => {
     expect(["accepted", "rejected", "unknown"]).toContain(verdict);
   });
 
-  it("can be read and contradict each other: rejected; can't be read: nobody knows", () => {
+  it("cause a rejection if they contradict each other, but not if they are merely unreadable", () => {
     const outcomes = cases.map(([name, lines]) => [name, hold(model, `${lines.join("\n")}\n`)] as const);
     const [contradictory, others] = [true, false].map((wanted) =>
       outcomes.filter(([, one]) => one.kind === "held" && one.conformance.isContradictory === wanted),
     );
     expect(others?.map(([name]) => name)).toEqual([
-      "a line that is no JSON",
-      "other output in place of an event",
+      "a line that is not JSON",
+      "other output instead of an event",
       "an event without a number",
-      "a number that is none",
+      "an event number that is a string",
       "an unknown node",
       "a second header",
-      "a line after the end",
-      "no end",
+      "a line after `end`",
+      "no `end` line",
     ]);
     expect(contradictory?.map(([, one]) => verdictOf(one))).toEqual(
       Array.from({ length: cases.length - 8 }, () => "rejected"),
     );
   });
 
-  it("cut off in the middle of a line", () => {
+  it("truncated in the middle of a line", () => {
     const bytes = new TextEncoder().encode(whole.slice(0, 4).join("\n").slice(0, -12));
     expect(judge(bytes)).toEqual([
       "accepted",
@@ -158,7 +158,7 @@ describe("the lines", () => {
     expect(judge(bytes.with(at, 0xff))).toContain("2: this line is not UTF-8");
   });
 
-  it("tells of the first mistakes only, when there are too many", () => {
+  it("are reported only up to a limit when many have errors", () => {
     const outcome = hold(model, `${header}\n${'{"node":nonsense}\n'.repeat(5000)}`);
     expect(outcome.kind === "held" && [outcome.conformance.damage.length, outcome.conformance.damageCount]).toEqual([
       20, 5001,
@@ -166,8 +166,8 @@ describe("the lines", () => {
   });
 });
 
-describe("a log of any length is read in pieces", () => {
-  it("in which lines may begin and end anywhere", () => {
+describe("reading in chunks", () => {
+  it("handles chunk boundaries anywhere in a line", () => {
     const bytes = new TextEncoder().encode(`${whole.join("\n")}\n`);
     for (const size of [1, 7, 64]) {
       const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_none, at) =>
@@ -178,7 +178,7 @@ describe("a log of any length is read in pieces", () => {
     }
   });
 
-  it("and a line without an end is not kept in memory", () => {
+  it("does not keep an unterminated line in memory", () => {
     const piece = new Uint8Array(1024 * 1024).fill(0x61);
     function* pieces(): Iterable<Uint8Array> {
       yield new TextEncoder().encode(`${header}\n`);
@@ -187,7 +187,7 @@ describe("a log of any length is read in pieces", () => {
     expect(() => [...readLines(pieces)]).toThrow("line 2 is longer than the limit of 256 MB");
   });
 
-  it.runIf(process.env.LOCKSTEP_FULL)("of a gigabyte", () => {
+  it.runIf(process.env.LOCKSTEP_FULL)("handles a log of one gigabyte", () => {
     const filler = " ".repeat(2000);
     const events = 500_000;
     const encoder = new TextEncoder();

@@ -1,4 +1,7 @@
-/** Along the paths of real logs, and of damaged copies of those paths, incremental evaluation agrees with the interpreter. */
+/**
+ * Tests that incremental evaluation agrees with the interpreter along the paths of real logs and along corrupted copies
+ * of those paths.
+ */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { createMachine, equal } from "../../../../src/checker/interpreter/index.ts";
@@ -9,7 +12,7 @@ import { isFull } from "../../../sample.ts";
 import { compareAlong, mixed } from "../../checker/interpreter/incremental-comparison.ts";
 import { requestOf, simulated, textOf } from "./logs.ts";
 
-/** The states of the whole model, with its ghosts, that explain a log. */
+/** Returns the path that explains a log, as states of the full model including its ghost variables. */
 function pathOf(model: string, log: string) {
   const outcome = conform({ ...requestOf(`models/${model}.spec`, log), movesToKeep: Infinity });
   if (outcome.kind !== "held") throw new Error(`the log was ${outcome.kind}`);

@@ -1,4 +1,7 @@
-/** `check conform` passes only if it has decided every invariant in every state, or was told to leave states out. */
+/**
+ * Tests that `check conform` passes only if it has decided every invariant in every state, unless the user asked it to
+ * skip states.
+ */
 import { describe, expect, it } from "vitest";
 import { logOf, runConform } from "./command-run.ts";
 import { hold } from "./logs.ts";
@@ -33,7 +36,7 @@ describe("invariants", () => {
     expect(text).toContain("invariant Small does not hold after line 181");
   });
 
-  it("are not requested in the states that --work leaves out", async () => {
+  it("are not requested in the states that --work skips", async () => {
     const { code, checks, text } = await runConform(counter(brief), ups(200), ["--work", "0"]);
     expect([code, checks["invariant Brief"]]).toEqual([0, "not requested"]);
     expect(text).toContain("not requested: the states that --work left out, of 201: Brief (200)");
@@ -45,7 +48,7 @@ describe("invariants", () => {
     expect(checks).toMatchObject({ "invariant Brief": "violated", "step invariant Slow": "violated" });
   });
 
-  it("are undecided when one state costs too much", async () => {
+  it("are undecided when evaluating one state is too expensive", async () => {
     // Each of the 4,000 searches of the sequence is charged its 4,000 items.
     const huge = "invariant Huge: ∀ a ∈ 1..4000: a mod 2 ∈ [i mod 2 for i in 1..4000]";
     const model = counter(`${huge}\ninvariant Sane: node.count ≥ 0`);
@@ -59,13 +62,13 @@ describe("invariants", () => {
     expect(endings).toEqual(["given up", undefined]);
   });
 
-  it("of steps apply to a step that changes only other variables", async () => {
+  it("on steps also apply to a step that changes only other variables", async () => {
     const log = logOf("Counter", ["node"], [up, { node: "node", action: "flip" }, up]);
     const { code, text } = await runConform(counter("step invariant Grows: node.count > old(node.count)"), log);
     expect([code, text]).toEqual([12, expect.stringContaining("Grows does not hold after line 3")]);
   });
 
-  it("are undecided behind a failed assertion", async () => {
+  it("are undecided after a failed assertion", async () => {
     const model = counter("invariant Sane: node.count ≥ 0", 'assert count < 2, "too many"');
     const { code, checks, result } = await runConform(model, ups(3));
     expect([code, result.verdict]).toEqual([14, "violated"]);
@@ -73,8 +76,8 @@ describe("invariants", () => {
   });
 });
 
-describe("what a log cannot decide", () => {
-  it("is listed as not requested", async () => {
+describe("the checks that a log cannot decide", () => {
+  it("are listed as not requested", async () => {
     const model = counter("reachable Full: node.count = 500\nproperty Ends: ◇ node.flag");
     const { code, checks, text } = await runConform(model, ups(2));
     expect(code).toBe(0);
@@ -82,7 +85,7 @@ describe("what a log cannot decide", () => {
     expect(text).toContain("not requested, as one finite run cannot decide them: Full, Ends");
   });
 
-  it("includes whether it conforms, if the event that would explain the rest is damaged", async () => {
+  it("include conformance, if the event that would explain the rest is damaged", async () => {
     const model = counter("").replace("action flip {", "action flip when count > 0 {");
     const log = logOf("Counter", ["node"], [{ node: "node", action: "flip" }]);
     expect((await runConform(model, log)).code).toBe(12);
@@ -90,7 +93,7 @@ describe("what a log cannot decide", () => {
     expect([code, result.verdict, checks["conforms to Counter"]]).toEqual([151, "damaged", "undecided"]);
   });
 
-  it("includes the events in a gap", async () => {
+  it("include the events in a gap", async () => {
     const log = logOf("Counter", ["node"], [up, { gap: "node", from: 2, to: 3 }, up]);
     const { code, checks } = await runConform(counter(""), log);
     expect([code, checks["the events in 1 gap"]]).toEqual([0, "not requested"]);
@@ -99,13 +102,13 @@ describe("what a log cannot decide", () => {
   it.each([
     ["no events", []],
     ["only a gap", [{ gap: "node", from: 1, to: 2 }]],
-  ])("is everything, if it has %s", async (_name, lines) => {
+  ])("include everything, if the log has %s", async (_name, lines) => {
     const { code, checks } = await runConform(counter(""), logOf("Counter", ["node"], lines));
     expect([code, checks["conforms to Counter"]]).toEqual([3, "undecided"]);
   });
 });
 
-describe("an invariant that reads the state of faults", () => {
+describe("an invariant that reads the fault state", () => {
   const model = (fault: string, invariant: string) => `model Pair
 message Alarm from Node to Node
 network set
@@ -129,7 +132,7 @@ invariant P: ${invariant}
     expect((await runConform(model("atOnce: 1, total: 1", "∀ p ∈ Node: up(p)"), crashes("n2"))).code).toBe(12);
   });
 
-  it("is no assumption if it also reads messages", async () => {
+  it("is not treated as an assumption if it also reads messages", async () => {
     const quiet = "∀ p ∈ Node: ¬up(p) → ¬sent(Alarm from p)";
     expect((await runConform(model("total: 0", quiet), crashes("n1"))).code).toBe(12);
   });
@@ -154,14 +157,14 @@ process Listener as listener { on Ping { } }
   const first = event("ping", { hop: 0 }, 0);
 
   it.each([
-    [0, "set", "only the model sends again", [first, event("ping", { hop: 0 })]],
-    [0, "set", "only the log sends again", [first, event("rest", {}, 0)]],
-    [0, "set", "the log sends again beside a new one", [first, event("ping", { hop: 1 }, 0, 1)]],
+    [0, "set", "only the model resends", [first, event("ping", { hop: 0 })]],
+    [0, "set", "only the log resends", [first, event("rest", {}, 0)]],
+    [0, "set", "the log resends along with a new message", [first, event("ping", { hop: 1 }, 0, 1)]],
     [12, "set", "the first send is missing", [event("ping", { hop: 0 })]],
     [12, "set", "the first send with other fields is missing", [first, event("ping", { hop: 1 }, 0)]],
-    [12, "set", "the log sends one that the model never did", [first, event("rest", {}, 1)]],
-    [12, "unordered capacity 2", "only the model sends again", [first, event("ping", { hop: 0 })]],
-    [12, "unordered capacity 2", "only the log sends again", [first, event("rest", {}, 0)]],
+    [12, "set", "the log sends a message that the model never sent", [first, event("rest", {}, 1)]],
+    [12, "unordered capacity 2", "only the model resends", [first, event("ping", { hop: 0 })]],
+    [12, "unordered capacity 2", "only the log resends", [first, event("rest", {}, 0)]],
   ])("exits %i on network %s when %s", async (code, network, _name, events) => {
     const log = logOf("Beacon", ["sender", "listener"], events, { msg: true });
     expect((await runConform(model(network), log)).code).toBe(code);

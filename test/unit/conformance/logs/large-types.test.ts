@@ -1,4 +1,7 @@
-/** Steps of code in a model whose parameters and quantifiers have far too many values to go through. */
+/**
+ * Tests logs of implementation steps against a model whose parameters and quantifiers have far too many values to
+ * enumerate.
+ */
 import { expect, it } from "vitest";
 import { isFull } from "../../../sample.ts";
 import { hold, verdictOf } from "./logs.ts";
@@ -18,7 +21,7 @@ it.each([
   [{ 7: true }, "accepted"],
   [{ 7: false }, "rejected"],
   [{ 1: true, 7: true }, "rejected"],
-])("takes them from the messages: %j is %s", (plan, verdict) => {
+])("takes the values from the messages: %j is %s", (plan, verdict) => {
   const node = "planner";
   const logged = { variables: ["seen"], args: false, msg: true, pre: false, faults: true, steps: true };
   const lines = [
@@ -30,7 +33,7 @@ it.each([
   expect(verdictOf(hold(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
 });
 
-it.runIf(isFull)("gives up a property that is too expensive for one state, and looks at the others", () => {
+it.runIf(isFull)("abandons a property that is too expensive for one state, and still checks the others", () => {
   const claims =
     "invariant Endless: ∀ a, b, c ∈ 1..2000: a + b + c > 2 ∨ planner.seen\ninvariant Cheap: ¬planner.seen\n";
   const logged = { variables: [], args: false, msg: false, pre: false, faults: true };

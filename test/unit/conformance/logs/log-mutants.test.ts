@@ -1,7 +1,8 @@
 /**
- * Of accepted logs, written by separate processes, one value is altered, one event left out, or two exchanged. In the
- * file as it is that shows nearly always. Where numbers, clocks and the last line are put right as well, so that only the
- * meaning is wrong, some mistakes leave a log that could have been: which ones is said, and checked, here.
+ * Mutation tests for log validation. Each mutant is an accepted log, written by separate processes, with one value
+ * altered, one event dropped or two events swapped. A raw edit of the file is nearly always detected. If event numbers,
+ * clocks and the `end` line are repaired too, some mutants are valid behaviours; `couldHaveBeen` defines which, and the
+ * tests check it.
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { EventLine, TraceLine, VectorClock } from "../../../../src/base/log/index.ts";
@@ -22,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => remove());
 
-/** Where bounds begin: growing them again for each log takes more time than anything else. */
+/** Initial bounds. Growing them again for each log would dominate the running time. */
 const bounds = { MaxTerm: 8, MaxElections: 8, MaxLog: 16, Values: 16, InFlight: 16 };
 
 function judge({ model }: ProcessLog, lines: readonly TraceLine[]): string {
@@ -32,22 +33,23 @@ function judge({ model }: ProcessLog, lines: readonly TraceLine[]): string {
 const nameOf = ({ model, seed, script }: ProcessLog): string => `${model} ${seed} (${script})`;
 
 /**
- * Steps have no names in these logs, and one of them may be several actions of the model. So now and then a log could have been where
- * nobody here sees why: one entry fewer was applied, an answer went to somebody else, the next step did what another one had done.
+ * The number of unexplained survivors to tolerate. Steps in these logs have no names, and one step may be several
+ * actions of the model, so a mutant is occasionally valid for a reason that `couldHaveBeen` does not recognize: one
+ * entry fewer was applied, a reply went to another node, or the next step did the work of the dropped one.
  */
 const few = { inFile: 2 + count / 10, repaired: 2 + count / 3 };
 
-it("accepts them", () => {
+it("accepts the original logs", () => {
   expect(logs).toHaveLength(count);
   for (const log of logs) expect(`${nameOf(log)} ${judge(log, log.lines)}`).toBe(`${nameOf(log)} accepted`);
 });
 
-it("rejects nearly all mistakes in a file", () => {
+it("rejects nearly all raw edits of a file", () => {
   const tally: Record<string, { made: number; rejected: number }> = {};
   const others: string[] = [];
   for (const [at, log] of logs.entries()) {
     const mutant = inFile(log.lines, at, createRandom(log.seed));
-    if (!mutant) throw new Error(`${nameOf(log)} is too short for a mistake`);
+    if (!mutant) throw new Error(`${nameOf(log)} is too short to mutate`);
     const verdict = judge(log, mutant.lines);
     const entry = tally[mutant.kind] ?? { made: 0, rejected: 0 };
     tally[mutant.kind] = entry;
@@ -59,7 +61,10 @@ it("rejects nearly all mistakes in a file", () => {
   expect(others.length, others.join("\n")).toBeLessThanOrEqual(few.inFile);
 });
 
-/** The mistake as an editor would make it: a value changed, a line deleted, two lines of a node exchanged. */
+/**
+ * Mutates the log as a text editor would, without repairs: changes a value, deletes a line or swaps two lines of a
+ * node.
+ */
 function inFile(
   lines: readonly TraceLine[],
   at: number,
@@ -71,7 +76,7 @@ function inFile(
     const next = places.find((other) => other > place && nodeOf(other) === nodeOf(place));
     return next === undefined ? [] : [[place, next] as const];
   });
-  // Half of the logs are of one protocol: kinds change with every pair of logs.
+  // The logs alternate between two protocols, so the kind of mutant changes every two logs.
   const wanted = mutantKinds[Math.floor(at / 2) % mutantKinds.length] ?? "altered value";
   const kind = wanted === "swapped pair" && pairs.length === 0 ? "dropped event" : wanted;
   if (kind === "altered value") return mutate(lines, kind, random);
@@ -84,7 +89,7 @@ function inFile(
   return { kind, what: `lines ${one + 1} and ${other + 1}`, lines: lines.with(one, second).with(other, first) };
 }
 
-it("explains an abort that is left out by the restart that aborts again", () => {
+it("explains a dropped abort by the restart that aborts again", () => {
   const toManagers = ["r1", "r2"].map((to) => ({ message: "Abort", from: "coordinator", to, fields: {} }));
   const aborted = { decision: "Aborted" };
   const hears = (node: string, vc: VectorClock): TraceLine => ({
@@ -103,7 +108,7 @@ it("explains an abort that is left out by the restart that aborts again", () => 
   expect(couldHaveBeen(dropped, lines.with(2, { fault: "heal" }))).toBe(false);
 });
 
-it("accepts a repaired mistake only where the log could have been", () => {
+it("accepts a repaired mutant only if it is a valid behaviour", () => {
   const tally: Record<string, { made: number; rejected: number }> = {};
   const unexplained: string[] = [];
   for (const log of logs)

@@ -1,6 +1,6 @@
 /**
- * Logs with one mistake in them: a value that is another one, an event that is not there, two events that changed places.
- * Each is made so that only the meaning is wrong: numbers, clocks and the last line are put right afterwards.
+ * Creates mutants of a log, each with one change: an altered value, a dropped event or two swapped events. Event
+ * numbers, clocks and the `end` line are repaired afterwards, so only the meaning is wrong.
  */
 import type { EventLine, Json, TraceLine } from "../../../../src/base/log/index.ts";
 import type { Random } from "../../../../src/conformance/simulation/random.ts";
@@ -11,10 +11,10 @@ export const mutantKinds: readonly MutantKind[] = ["altered value", "dropped eve
 
 export interface Mutant {
   readonly kind: MutantKind;
-  /** For people: what was done, to which event. */
+  /** A readable description of the change and of the event that it affects. */
   readonly what: string;
   readonly lines: readonly TraceLine[];
-  /** Events that the mistake is about, as they were. */
+  /** The affected events, before the change. */
   readonly events: readonly EventLine[];
 }
 
@@ -31,7 +31,7 @@ export function mutate(lines: readonly TraceLine[], kind: MutantKind, random: Ra
 
 type Path = readonly (string | number)[];
 
-/** Numbers, truth values and names inside of what an event tells. */
+/** Returns the paths to all numbers, booleans and strings inside a value. */
 function leaves(value: Json | undefined, path: Path = []): readonly Path[] {
   if (Array.isArray(value)) return value.flatMap((item: Json, at) => leaves(item, [...path, at]));
   if (typeof value === "object" && value !== null)
@@ -92,12 +92,12 @@ function drop(lines: readonly TraceLine[], random: Random): Mutant | undefined {
   return { kind: "dropped event", what: `event ${i} of ${node}, ${event.action}`, lines: rest, events: [event] };
 }
 
-/** What one event tells, at the place of the other. */
+/** Swaps the contents of two consecutive events of one node. */
 function swap(lines: readonly TraceLine[], random: Random): Mutant | undefined {
   const following = new Map<number, number>();
   const last = new Map<string, number>();
   for (const [at, line] of lines.entries()) {
-    // Not over a fault of the node: what is lost there is another matter.
+    // Do not swap across a fault of the node, because the state lost in the fault would confound the test.
     if ("fault" in line && "node" in line) last.delete(line.node);
     if (!isEvent(line)) continue;
     const before = last.get(line.node);
@@ -126,8 +126,9 @@ const placed = (event: EventLine, { i, vc, ts }: EventLine): EventLine => ({
 });
 
 /**
- * Why a repaired log is a behaviour too. Left out: what the event received stays on its way, nothing that it sent was
- * received, and nothing later builds on what it changed. Exchanged: two steps of which neither shows in the other.
+ * Whether a repaired mutant is still a valid behaviour. A dropped event is harmless if the message that it received
+ * stays in flight, nothing that it sent was received, and no later event depends on its changes. A swap is harmless if
+ * the two steps are independent.
  */
 export function couldHaveBeen({ kind, events }: Mutant, lines: readonly TraceLine[]): boolean {
   const [first, second] = events;
@@ -145,14 +146,17 @@ function wasReceived(event: EventLine, lines: readonly TraceLine[]): boolean {
   });
 }
 
-/** What is sent again in another step, or in a restart that the receiver can have heard of, is received all the same. */
+/** Whether the line sends the message: in an event, or in a restart that may have happened before the receive. */
 function sends(line: TraceLine, message: string, heard = Number.POSITIVE_INFINITY): boolean {
   const isRestart = "fault" in line && line.fault === "restart";
   if (!isEvent(line) && !(isRestart && line.i <= heard)) return false;
   return line.msg?.sent?.some((one) => JSON.stringify(one) === message) ?? false;
 }
 
-/** A later event of the node, before it loses what is volatile, keeps something that was changed; overwriting does not. */
+/**
+ * Whether a later event of the node, before its next crash, retains part of this event's change instead of overwriting
+ * it.
+ */
 function showsLater(event: EventLine, lines: readonly TraceLine[]): boolean {
   const crash = lines.find(
     (line) => "fault" in line && line.fault === "crash" && line.node === event.node && line.i >= event.i,
@@ -171,7 +175,7 @@ function showsLater(event: EventLine, lines: readonly TraceLine[]): boolean {
 const isDelta = (value: Json): boolean =>
   typeof value === "object" && value !== null && Object.keys(value).some((key) => key.startsWith("#"));
 
-/** What the log told last about a variable of the node; nothing, if that was never. */
+/** Returns the last logged value of a variable of the node before the event, if there is one. */
 function valueBefore({ node, i }: EventLine, name: string, lines: readonly TraceLine[]): Json | undefined {
   const telling = lines.filter(
     (line) =>
@@ -188,7 +192,7 @@ const at = (value: Json | undefined, path: Path): Json | undefined =>
     value,
   );
 
-/** They receive different messages, and no variable is changed by both; or one of them changes and sends nothing. */
+/** Whether two events commute: no variable is changed by both, or one of them neither changes nor sends anything. */
 function independent(first: EventLine, second: EventLine): boolean {
   const changes = (event: EventLine) => new Set(Object.keys(event.set ?? {}));
   const idle = (event: EventLine) => changes(event).size === 0 && (event.msg?.sent ?? []).length === 0;

@@ -1,4 +1,4 @@
-/** What `check types --mapping` writes: a mapping that names what the model has compiles, and one that does not does not. */
+/** Tests the output of `check types --mapping`: a mapping compiles exactly if every name in it exists in the model. */
 import { readFileSync } from "node:fs";
 import { Project, ts } from "ts-morph";
 import { expect, it } from "vitest";
@@ -23,18 +23,18 @@ const wrong: readonly (readonly [what: string, mapping: string, complaint: strin
   ["an action", `{ events: { electionTimeout: "tiemout" } }`, '"tiemout"'],
   ["one of several actions", `{ events: { vote: ["timeout", "become leader"] } }`, '"become leader"'],
   ["a variable", `{ variables: { term: "currentTrem" } }`, '"currentTrem"'],
-  ["a ghost, which nobody can log", `{ variables: { leaders: "leaders" } }`, '"leaders"'],
+  ["a ghost variable, which cannot be logged", `{ variables: { leaders: "leaders" } }`, '"leaders"'],
   ["a message", `{ messages: { Vote: "Vote" } }`, '"Vote"'],
   ["a process", `{ nodes: { a: "server" } }`, '"server"'],
   ["a silent action", `{ silent: { aply: "…" } }`, "aply"],
   ["a parameter", `{ bounds: { MaxTrem: 3 } }`, "MaxTrem"],
-  ["a part of a mapping", `{ event: {} }`, "event"],
-  ["nothing, without a reason", `{ events: { heartbeat: { ignore: true } } }`, "boolean"],
+  ["a key of the mapping", `{ event: {} }`, "event"],
+  ["an ignored event without a reason", `{ events: { heartbeat: { ignore: true } } }`, "boolean"],
 ];
 
-/** The compiler's complaints about mappings against Raft's types, in one compilation. */
+/** Compiles all the mappings together against Raft's types, and returns the compiler's errors for each. */
 function complaints(mappings: readonly string[]): readonly string[] {
-  if (!model) throw new Error("the model can't be lowered");
+  if (!model) throw new Error("the model cannot be lowered");
   const project = new Project({
     useInMemoryFileSystem: true,
     compilerOptions: {
@@ -60,13 +60,13 @@ function complaints(mappings: readonly string[]): readonly string[] {
   );
 }
 
-it("lets the compiler find what the model does not have", () => {
+it("lets the compiler find names that are not in the model", () => {
   const [accepted, ...told] = complaints([fine, ...wrong.map(([, mapping]) => mapping)]);
   expect(accepted).toBe("");
   for (const [at, [what, , complaint]] of wrong.entries()) expect(told[at], what).toContain(complaint);
 });
 
-it("gets the same types from the command line, into a file", async () => {
+it("writes the same types to a file from the command line", async () => {
   const files = new Map<string, string | Uint8Array>([["vote.spec", readFileSync("examples/vote/vote.spec", "utf8")]]);
   const host = createFakeHost(files);
   expect(await main(["types", "vote.spec", "--mapping", "--out", "vote.types.ts"], host)).toBe(0);

@@ -1,6 +1,7 @@
 /**
- * What is said of a log besides its verdict: the reason that helps, also where a message has other fields, where a silent
- * step leads away from the truth, where a handler has several versions, and where the log begins beyond the model's bounds.
+ * Tests the explanation that accompanies a verdict. It must give the useful reason even when a message has different
+ * fields, a silent step leads the search astray, a handler has several variants, or the log starts outside the model's
+ * bounds.
  */
 import { describe, expect, it } from "vitest";
 import { conformanceText } from "../../../../src/output/report/conform/index.ts";
@@ -18,7 +19,7 @@ const header = (model: string, nodes: readonly string[], more: object = {}) =>
     ...more,
   });
 
-/** Events without numbers get them; the end is counted. */
+/** Builds a log: numbers the events that have no number, and appends the `end` line with the counts. */
 function log(first: string, events: readonly object[]): string {
   const counts: Record<string, number> = Object.fromEntries(
     (JSON.parse(first) as { nodes: string[] }).nodes.map((node) => [node, 0]),
@@ -64,7 +65,7 @@ const granted = (fields: object) => ({
   received: { message: "Granted", from: "server", to: "c1", fields },
 });
 
-describe("a message that is not there", () => {
+describe("a received message that is not in flight", () => {
   const until = [
     { node: "c1", action: "ask" },
     { node: "server", action: "on Ask" },
@@ -72,7 +73,7 @@ describe("a message that is not there", () => {
   const grant = (fields: object) =>
     log(header("Lease", nodes), [...until, { node: "c1", action: "on Granted", msg: granted(fields) }]);
 
-  it("is held against the one that comes nearest", () => {
+  it("is compared with the closest message in flight", () => {
     const text = told(lease, grant({ request: 1, lease: 7 }));
     expect(text).toContain("The model can take this step, with differences:");
     expect(text).toContain("log    Granted {request: 1, lease: 7} from server to c1");
@@ -80,7 +81,7 @@ describe("a message that is not there", () => {
     expect(text).not.toContain("no Granted to c1");
   });
 
-  it("and what stands against that one is said, too", () => {
+  it("is reported with the reason why the closest message cannot be received either", () => {
     const behind = log(header("Lease", nodes), [
       ...until,
       { node: "c1", action: "ask" },
@@ -92,12 +93,12 @@ describe("a message that is not there", () => {
     expect(text).toContain("c1: on Granted is refused: msg.request = request is false");
   });
 
-  it("is just not there when nothing of its name is", () => {
+  it("is reported as missing when no message of that type is in flight", () => {
     const none = log(header("Lease", nodes), [{ node: "c1", action: "on Granted", msg: granted({ request: 1 }) }]);
     expect(told(lease, none)).toContain("c1: on Granted is refused: no Granted to c1");
   });
 
-  it("is there, and the clock knows of nobody who sent it", () => {
+  it("is reported as such when the vector clock includes no event that sent it", () => {
     const clocks = log(header("Lease", nodes, { order: ["vc"] }), [
       { node: "c1", action: "ask", vc: { c1: 1 } },
       { node: "server", action: "on Ask", vc: { server: 1, c1: 1 } },
@@ -107,7 +108,7 @@ describe("a message that is not there", () => {
   });
 });
 
-it("tells the difference, and not what a silent step made of the place", () => {
+it("reports the differing message, not a guard that a silent step made false", () => {
   const model = `model Pass
 message Token { q: 0..99 } from Node to Node
 network unordered capacity 4 overflow block
@@ -128,7 +129,7 @@ terminal when True
         msg: { sent: [{ message: "Token", from: "n1", to: "n2", fields: { q } }] },
       },
     ]);
-  const mapping = { silent: { putBack: "nobody logs it" } };
+  const mapping = { silent: { putBack: "not logged" } };
   expect(verdictOf(hold(model, pass(9), { mapping }))).toBe("accepted");
   const text = told(model, pass(10), { mapping });
   expect(text).toContain("log    Token {q: 10} from n1 to n2");
@@ -136,7 +137,7 @@ terminal when True
   expect(text).not.toContain("hold ≠ None is false");
 });
 
-describe("a handler is exercised", () => {
+describe("handler coverage", () => {
   const run = (late: boolean) =>
     log(header("Lease", nodes), [
       { node: "c1", action: "ask" },
@@ -152,19 +153,19 @@ describe("a handler is exercised", () => {
       { node: "server", action: "on Release" },
     ]);
 
-  it("when each of its versions was", () => {
+  it("lists each variant of a handler that was not exercised", () => {
     expect(told(lease, run(false))).toContain("never exercised: Server.on Release when msg.lease ≠ lease");
     expect(told(lease, run(true))).toContain("never exercised: Server.on Release when msg.lease = lease");
   });
 
-  it("or not at all", () => {
+  it("lists a handler once if none of its variants was exercised", () => {
     expect(told(lease, log(header("Lease", nodes), [{ node: "c1", action: "ask" }]))).toContain(
       "never exercised: Server.on Ask, Server.on Release, Client.on Granted, Client.release",
     );
   });
 });
 
-describe("a log that begins beyond the model's bounds", () => {
+describe("a log that starts outside the model's bounds", () => {
   const model = (fields: string) => `model Tiny
 param Most = 3
 param Start = 1
@@ -185,14 +186,14 @@ terminal when True
     expect(verdictOf(hold(model(fields), lines(5)))).toBe("accepted");
   });
 
-  it("or has no beginning at all", () => {
+  it("is an error if the model has no initial state", () => {
     expect(told(model("durable y: 0..Most = Start"), lines(-5))).toBe(
       "Tiny has no initial state with the log's constants, Start = -5: y becomes -5, outside 0..3",
     );
   });
 });
 
-it("names those who wait once for each that they wait for", () => {
+it("groups the waiting nodes by the node that they wait for", () => {
   const model = `model Wait
 process P as p[1..5] { durable x: 0..9 = 0  action up when x < 1 { x += 1 } }
 terminal when True
@@ -202,7 +203,7 @@ terminal when True
   expect(told(model, log(header("Wait", names), events))).toContain("p2, p3, p4 and p5 wait for p1");
 });
 
-describe("events without a name", () => {
+describe("events without an action name", () => {
   const known = header("Lease", nodes, {
     logged: { variables: ["lease", "request"], args: true, msg: false, pre: false, faults: true },
   });
@@ -214,7 +215,7 @@ describe("events without a name", () => {
       { node: "c1", ...last },
     ]);
 
-  it("are whatever step of their node changes what they say", () => {
+  it("match any step of their node that makes the logged changes", () => {
     expect(verdictOf(hold(lease, run({ set: { lease: 0 } })))).toBe("accepted");
     expect(verdictOf(hold(lease, run({ set: { request: 2 } })))).toBe("accepted");
     expect(verdictOf(hold(lease, run({ set: { lease: 5 } })))).toBe("rejected");
@@ -222,7 +223,7 @@ describe("events without a name", () => {
     expect(verdictOf(hold(lease, run({})))).toBe("rejected");
   });
 
-  it("are the steps with such arguments and messages", () => {
+  it("match the steps that have the logged arguments", () => {
     const steps = `model Steps
 process P as p { durable x: 0..9 = 0
   action up(more in 1..3) { x += more }
@@ -239,13 +240,13 @@ terminal when True
     expect(told(steps, event({ often: true }, 4))).toContain("`often` is no parameter of any action of P");
   });
 
-  it("are no events when they have a field that events don't", () => {
+  it("are not read as events when they have an unknown field", () => {
     const wrong = run({ actoin: "release" });
     expect(told(lease, wrong)).toContain("as far as it can be read");
   });
 });
 
-describe("a gap without an end", () => {
+describe("an open-ended gap", () => {
   const model = `model Down
 process P as p[1..2] {
   durable x: 0..99 = 0
@@ -266,7 +267,7 @@ terminal when True
     expect(verdictOf(hold(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe("accepted");
   });
 
-  it("and none of another node, or later: the header says that those have lines", () => {
+  it("may not hide a crash of another node, because the header says that crashes are logged", () => {
     const other = run(up("p1", 1), gap, up("p1", 3), up("p2", 1), up("p2", 2, 1));
     expect(verdictOf(hold(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
     expect(told(model, other, { limits: { gap: 2 } })).not.toContain("without a line in the log");

@@ -1,4 +1,7 @@
-/** A time limit or an interrupt ends `check conform` in every phase, never with a pass, and without losing what was found. */
+/**
+ * Tests that a time limit or an interrupt stops `check conform` in every phase, never with a pass, and without losing
+ * earlier findings.
+ */
 import { describe, expect, it } from "vitest";
 import { createFakeHost, type FakeHost } from "../../apps/cli/fake-host.ts";
 import { logOf, runConform } from "./command-run.ts";
@@ -21,10 +24,10 @@ const logWith = (...actions: readonly string[]) =>
     actions.map((action) => ({ node: "node", action })),
   );
 
-/** Each look at the clock takes a second. */
+/** A host whose clock advances by one second each time it is read. */
 const ticking = (files: Map<string, string>) => createFakeHost(files, { tick: 1000 });
 
-/** Like Ctrl-C, which ends cancellable work wherever it is: here, at the given look at the clock. */
+/** Simulates Ctrl-C, which stops cancellable work at any point, by interrupting at the given read of the clock. */
 const interruptedAt =
   (look: number) =>
   (files: Map<string, string>): FakeHost => {
@@ -50,7 +53,7 @@ const interruptedAt =
     };
   };
 
-/** The runs with a limit of 1, 2, … until one is not stopped. */
+/** Runs with limits of 1, 2, … until a run completes, and returns all the runs. */
 async function sweep(run: (limit: number) => ReturnType<typeof runConform>) {
   const runs = [await run(1)];
   while (runs.at(-1)!.result.stopped) runs.push(await run(runs.length + 1));
@@ -66,7 +69,7 @@ describe("a time limit", () => {
   const timed = (text: string, log: string) => (limit: number) =>
     runConform(text, log, ["--max-time", String(limit)], ticking);
 
-  it("leaves a wrong log undecided until it is rejected, and rejected from then on", async () => {
+  it("leaves a nonconforming log undecided until it is rejected, and rejected from then on", async () => {
     const runs = await sweep(timed(model(""), logWith("up", "up", "down", "up")));
     expect(phasesOf(runs)).toEqual(["loading", "reading", "fitting", "search", "explanation", "remedies", undefined]);
     expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([3, 12]);
@@ -77,20 +80,20 @@ describe("a time limit", () => {
     }
   });
 
-  it("keeps a violation, also while the log is searched again with larger bounds", async () => {
+  it("keeps a violation, even while the log is searched again with larger bounds", async () => {
     const runs = await sweep(timed(model("invariant NotOne: node.count ≠ 1"), logWith(...Array(6).fill("up"))));
     expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([3, 12]);
     expect(runs.some(({ code, result }) => code === 12 && result.stopped?.phase === "fitting")).toBe(true);
   });
 
-  it("ends a step with a huge parameter space", async () => {
+  it("stops a step with a huge parameter space", async () => {
     const guess = "action guess { pick a in 1..1000, b in 1..1000, c in 1..1000 where a + b + c = 0 { count := 0 } }";
     const { code, result, text } = await timed(model("", guess), logWith("up", "guess"))(40);
     expect([code, result.stopped?.phase]).toEqual([3, "search"]);
     expect(text).toContain("explained 1 of 2 events, up to node 1");
   });
 
-  it("ends an invariant, which is undecided although the log conforms", async () => {
+  it("stops an invariant, which is undecided although the log conforms", async () => {
     const slow = "invariant Slow: node.count = 1 → ∀ a, b, c ∈ 1..1000: a + b + c > 0";
     const { code, result, checks, text } = await timed(model(slow), logWith("up"))(40);
     expect([code, result.stopped?.phase]).toEqual([3, "invariants"]);
@@ -99,7 +102,7 @@ describe("a time limit", () => {
   });
 });
 
-it("an event with too many unlogged arguments is undecided without any time limit, and decided with them", () => {
+it("an event with too many unlogged arguments is undecided even without a time limit, and decided once they are logged", () => {
   const text = model("", "action guess(a in 1..1000, b in 1..1000, c in 1..1000) when a + b + c = 3 { }");
   const verdictWith = (args: object) =>
     verdictOf(
@@ -115,7 +118,7 @@ it("an event with too many unlogged arguments is undecided without any time limi
   ]);
 });
 
-it("an interrupt exits 130 in every phase, and keeps what was found", async () => {
+it("an interrupt exits with 130 in every phase, and keeps earlier findings", async () => {
   const text = model("invariant NotOne: node.count ≠ 1\ninvariant Slow: ∀ a ∈ 1..5000: a + node.count > 0");
   const log = logWith("up", "up", "down", "up");
   const runs = await sweep((look) => runConform(text, log, ["--max-time", "9"], interruptedAt(look)));

@@ -1,6 +1,6 @@
 /**
- * Trace validation on logs of the simulated runtime: what a run did is accepted with much or little of it told, and what
- * it did not do is rejected, with the reason.
+ * Tests trace validation on logs of the simulated runtime. A real run is accepted however much or little is logged, and
+ * an impossible run is rejected with a reason.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -29,11 +29,11 @@ import { randomRun } from "./random-run.ts";
 
 const raft = "models/raft.spec";
 const twoPhase = "models/two-phase-commit.spec";
-/** A transaction as the model has it. */
+/** A random run of the two-phase commit model. */
 const transaction = (seed: number): readonly TraceLine[] =>
   randomRun({ model: twoPhase, constants: { Managers: 3 }, seed, steps: 60 });
 const folder = "test/fixtures/logs";
-/** What a system has logged that names its steps, and their arguments. */
+/** Reads a recorded log whose events have action names and arguments. */
 const logged = (name: string): readonly TraceLine[] => linesOf(readFileSync(join(folder, name), "utf8"));
 const seeds = isFull ? [1, 2, 3, 4, 5, 6] : [8];
 
@@ -45,8 +45,8 @@ function held(model: string, lines: readonly TraceLine[], asked: Asked = {}): Co
 
 describe("a run of Raft is accepted", () => {
   const ways: readonly [string, Telling][] = [
-    ["with everything, ordered by clocks", {}],
-    ["with everything, and no order between nodes", { order: [] }],
+    ["fully logged, ordered by vector clocks", {}],
+    ["fully logged, with no order between nodes", { order: [] }],
   ];
   it.each(ways.filter((_, at) => isSampled(at, 2)))("%s", (_name, telling) => {
     for (const seed of seeds) {
@@ -60,21 +60,21 @@ describe("a run of Raft is accepted", () => {
     expect(verdictOf(hold(raft, textOf(lines), { limits: { places: 20_000 } }))).toBe("accepted");
   });
 
-  it("written by separate processes, one file after the other", () => {
+  it("written by separate processes, with the files concatenated", () => {
     expect(verdictOf(hold(raft, textOf(byNode(logged("raft-calm.jsonl")))))).toBe("accepted");
   });
 
-  it.runIf(isFull)("without its faults, where they are declared", () => {
+  it.runIf(isFull)("with its faults unlogged, if the model allows them", () => {
     const lines = tell(logged("raft-restarts.jsonl"), { faults: false });
     expect(verdictOf(hold(raft, textOf(lines), { settings: "restart.total = 9" }))).toBe("accepted");
     expect(verdictOf(hold(raft, textOf(lines), { settings: "restart.total = 0" }))).toBe("rejected");
-    // The budget is used up before the search is over: nobody knows.
+    // The search limit is reached first, so the result is undecided.
     const few = held(raft, lines, { settings: "restart.total = 1", limits: { places: 3000 } });
     expect(few.result.verdict).toBe("unknown");
     expect(few.result.limits.join()).toContain("restart may happen once without a line in the log");
   });
 
-  it("and no fault is imagined of a kind that the log always tells of", () => {
+  it("but unlogged faults are not assumed for a type of fault that is always logged", () => {
     const lines = logged("raft.jsonl");
     const [applied] = events(lines).filter(({ action }) => action === "apply");
     const wrong = (faults: HeaderLine["logged"]["faults"]) =>
@@ -87,7 +87,7 @@ describe("a run of Raft is accepted", () => {
     expect(verdictOf(hold(raft, textOf(wrong(["crash", "restart", "duplication"])), asked))).toBe("rejected");
   });
 
-  it("and when nobody knows, it says what the log should tell", () => {
+  it("or is undecided, with advice on what else to log", () => {
     const lines = tell(logged("raft-calm.jsonl"), { order: [], namesOnly: true });
     const conformance = held(raft, lines, { limits: { places: 100 } });
     const text = conformanceText({ path: "run.jsonl", conformance, mapping: {} }, createPaint(false), 200);
@@ -107,7 +107,7 @@ describe("a run of Raft is accepted", () => {
 
 describe("a run of two-phase commit is accepted", () => {
   it.each([
-    ["with everything", {}],
+    ["fully logged", {}],
     ["without any order", { order: [] as const }],
     ["with names only, and no order", { order: [] as const, namesOnly: true }],
   ])("%s", (_name, telling) => {
@@ -130,8 +130,8 @@ describe("gaps", () => {
   const lines = tell(transaction(2), {});
   const [first] = events(lines).filter(({ action }) => action === "prepare");
 
-  it("stand for any steps of the node", () => {
-    if (!first) throw new Error("nobody prepares");
+  it("match any steps of the node", () => {
+    if (!first) throw new Error("the run has no `prepare` event");
     const { node, i } = first;
     const gap: TraceLine = { gap: node, from: i, to: i };
     const holed = lines.map((line): TraceLine => {
@@ -144,8 +144,8 @@ describe("gaps", () => {
     expect(verdictOf(hold(twoPhase, textOf(open), { limits: { gap: 0 } }))).toBe("unknown");
   });
 
-  it("are no excuse for what no steps explain", () => {
-    if (!first) throw new Error("nobody prepares");
+  it("do not excuse an event that no steps explain", () => {
+    if (!first) throw new Error("the run has no `prepare` event");
     const wrong = lines.map((line): TraceLine => (line === first ? { ...first, set: { vote: "Committed" } } : line));
     expect(verdictOf(hold(twoPhase, textOf(wrong)))).toBe("rejected");
   });
@@ -157,7 +157,7 @@ describe("a rejection", () => {
   const [, request] = requests;
 
   it("names the event, the variable that differs, and what would help", () => {
-    if (!request) throw new Error("nobody asks");
+    if (!request) throw new Error("the log has no client request");
     const entry = { "#keep": 1, "#append": [{ term: 7, value: { client: "c9", sequence: 1, operation: {} } }] };
     const wrong = lines.map((line): TraceLine => (line === request ? { ...request, set: { log: entry } } : line));
     const conformance = held(raft, wrong, { seekRemedies: true });
@@ -173,12 +173,12 @@ describe("a rejection", () => {
     });
   });
 
-  it("names the guard that refuses, with its values", () => {
+  it("names the guard that is false, with its values", () => {
     const [leader] = requests;
-    if (!leader) throw new Error("nobody asks");
+    if (!leader) throw new Error("the log has no client request");
     const other = ["s1", "s2", "s3"].find((node) => node !== leader.node) ?? "";
     const impostor = events(lines).find(({ node, action }) => node === other && action === "on AppendEntries");
-    if (!impostor) throw new Error("nobody follows");
+    if (!impostor) throw new Error("the log has no follower event");
     const { set, msg, ...rest } = impostor;
     const wrong = lines.map(
       (line): TraceLine =>
@@ -201,7 +201,7 @@ describe("a rejection", () => {
     });
   });
 
-  it("tells of events that the model does not know", () => {
+  it("reports events whose action is not in the model", () => {
     const renamed = lines.map(
       (line): TraceLine => (isEvent(line) && line.action === "timeout" ? { ...line, action: "tiemout" } : line),
     );
@@ -223,13 +223,13 @@ describe("mappings", () => {
     };
   });
 
-  it("say which name is which", () => {
+  it("translate the log's names to the model's", () => {
     expect(verdictOf(hold(twoPhase, textOf(renamed)))).toBe("rejected");
     const mapping = { events: { "ready!": "prepare" }, variables: { ballot: "vote" } };
     expect(verdictOf(hold(twoPhase, textOf(renamed), { mapping }))).toBe("accepted");
   });
 
-  it("compose several actions into one event, and let events be nothing", () => {
+  it("can map an event to several actions, ignore events and declare silent actions", () => {
     const model = `model Counter
 param Most = 4
 process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
@@ -260,10 +260,10 @@ process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
       '"action":"add","pre":{"even":true},"set":{"value":3,"even":false}',
     );
     expect(verdictOf(hold(model, skipped))).toBe("rejected");
-    expect(verdictOf(hold(model, skipped, { mapping: { silent: { settle: "nobody logs it" } } }))).toBe("accepted");
+    expect(verdictOf(hold(model, skipped, { mapping: { silent: { settle: "not logged" } } }))).toBe("accepted");
   });
 
-  it("can be wrong about the bounds: they grow with the log", () => {
+  it("need not give the bounds, which grow to fit the log", () => {
     const header = `{"trace":"lockstep/1","model":"Counter","constants":{},"nodes":["c"],"logged":{"variables":[],"args":true,"msg":true,"pre":false,"faults":true},"order":[]}\n`;
     const model =
       "model Counter\nparam Most = 2\nprocess Counter as c { durable value: 0..Most = 0\n  action add bound value < Most { value += 1 } }\n";
@@ -274,7 +274,7 @@ process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
   });
 });
 
-it("holds the invariants of the model along the path", () => {
+it("checks the model's invariants along the path", () => {
   const model = `model Two
 process Node as n[1..2] { durable on: Bool = False
   action turn { on := ¬on } }
@@ -291,7 +291,7 @@ invariant OneOn: ∀ p, q ∈ Node: p.on ∧ q.on → p = q
 });
 
 describe("the advisor", () => {
-  it("has nothing to say where all is told, and names a variable where it is not", () => {
+  it("gives no advice for a complete log, and suggests a variable for an incomplete one", () => {
     const lines = logged("raft-calm.jsonl");
     expect(held(raft, tell(lines, {}), { advise: true }).advice).toMatchObject({ ambiguous: 0 });
     const { advice } = held(raft, tell(lines, { namesOnly: true }), { advise: true });
