@@ -1,4 +1,6 @@
-/** The writer of traces: numbers, clocks, gaps; and the example in `docs/traces.md`, which is what it writes. */
+/**
+ * Tests the trace writer: event numbers, clocks and gaps, and that its output matches the example in `docs/traces.md`.
+ */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
@@ -20,7 +22,7 @@ function write(to: HeaderLine, script: (log: ReturnType<typeof createTraceLog>) 
   return lines;
 }
 
-it("writes the example of the documentation", () => {
+it("writes the example in the documentation", () => {
   const ready = { message: "Ready", from: "r1", to: "coordinator", fields: {} };
   const commit = { message: "Commit", from: "coordinator", to: "r1", fields: {} };
   const lines = write(header, (log) => {
@@ -47,7 +49,7 @@ it("writes the example of the documentation", () => {
   expect(example).toBe(`${lines.join("\n")}\n`);
 });
 
-it("numbers on after a gap, and counts what it wrote", () => {
+it("continues numbering after a gap, and counts the events that it wrote", () => {
   const lines = write({ ...header, order: [] }, (log) => {
     log.events("r1", [{ action: "prepare" }]);
     log.gap("r1", 3);
@@ -64,7 +66,7 @@ it("numbers on after a gap, and counts what it wrote", () => {
   ]);
 });
 
-it("carries clocks over messages that changed nothing", () => {
+it("propagates clocks through messages that changed nothing", () => {
   const lines = write(header, (log) => {
     log.events("r1", [{ action: "prepare" }]);
     log.events("coordinator", [], log.clockOf("r1"));

@@ -1,4 +1,4 @@
-/** Seeded random inputs for the input layer: what is written is read back, and no damage makes a record vanish unreported. */
+/** Fuzzes the input layer with a fixed seed: records round-trip, and no damage makes a record disappear unreported. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { InputError, parseJson, readLines, showJson } from "../../../../src/conformance/input/index.ts";
@@ -20,7 +20,7 @@ const records = fc
   .array(value, { minLength: 1, maxLength: 5 })
   .map((values) => values.map((data, op) => showJson({ op, data })));
 
-/** Line breaks after brackets and commas outside strings. */
+/** Inserts line breaks after brackets and commas outside strings. */
 const indent = (text: string): string =>
   text.replace(/"(?:[^"\\]|\\.)*"|[{[,]/g, (token) => (token.length === 1 ? `${token}\n  ` : token));
 const layout = fc.constantFrom<(texts: readonly string[]) => string>(
@@ -34,7 +34,7 @@ const layout = fc.constantFrom<(texts: readonly string[]) => string>(
 
 const lineCount = (bytes: Uint8Array): number => [...readLines(sourceOf(bytes))].length;
 
-it("reads back any records in any layout, encoding and chunk size", () => {
+it("round-trips any records in any layout, encoding and chunk size", () => {
   const encoding = fc.constantFrom(...Object.values(encodings));
   const lineEnd = fc.constantFrom("\n", "\r\n", "\r");
   fc.assert(
@@ -55,7 +55,7 @@ it("reads back any records in any layout, encoding and chunk size", () => {
   );
 });
 
-it("accounts for every line of a damaged file, and loses no record without a problem", () => {
+it("accounts for every line of a damaged file, and loses no record without reporting it", () => {
   const inserted = fc.constantFrom("", "\n", "{", "}", "[", "]", '"', ",", "x", "\0", "\xff");
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(3), inserted), { minLength: 1, maxLength: 3 });
   fc.assert(
@@ -80,7 +80,7 @@ it("accounts for every line of a damaged file, and loses no record without a pro
   );
 });
 
-it("refuses random bytes only with an input error", () => {
+it("throws only input errors on random bytes", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 600, size: "max" }), (bytes) => {
       try {
@@ -93,7 +93,7 @@ it("refuses random bytes only with an input error", () => {
   );
 });
 
-it("agrees with JSON.parse wherever that loses nothing", () => {
+it("agrees with JSON.parse wherever JSON.parse is lossless", () => {
   const small = fc.json({ maxDepth: 3 }).filter((text) => !/\d{16}|e\+/.test(text));
   fc.assert(
     fc.property(small, (text) => {

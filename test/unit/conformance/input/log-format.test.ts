@@ -1,4 +1,7 @@
-/** Logs as loggers write them: a right run is accepted, a wrong one rejected, and a doubtful line is an error. */
+/**
+ * Tests logs as real loggers write them: a correct run is accepted, an incorrect run is rejected, and an ambiguous line
+ * is an error.
+ */
 import { describe, expect, it } from "vitest";
 import { verdictOf } from "../../../../src/conformance/logs/index.ts";
 import { hold } from "../logs/logs.ts";
@@ -27,7 +30,7 @@ const nameless = (run: readonly object[]) => run.map((line) => ({ ...line, actio
 
 const json = (line: object | string): string => (typeof line === "string" ? line : JSON.stringify(line));
 const textOf = (lines: readonly (object | string)[]): string => `${lines.map(json).join("\n")}\n`;
-/** The fields of `line` after those of a logger, which keeps both where keys collide. */
+/** Prepends a logger's fields to those of `line`. Colliding keys appear twice. */
 const withLogger = (fields: string) => (line: object) => `{${fields},${json(line).slice(1)}`;
 
 /** The verdict, or the first error. */
@@ -56,7 +59,7 @@ describe("a logger's own fields", () => {
     ["slog", withLogger('"time":"2025-03-01T08:00:00Z","level":"INFO","source":{"file":"a.go","line":1},"msg":"t"')],
     ["structlog", (line) => json({ ...line, event: "t", level: "info", timestamp: 1740816000.5, request: "r1" })],
     ["a logger that is bound to a node", (line) => json({ level: "info", node: "a", ...line })],
-    ["a struct with null for what is absent", (line) => json({ ...nulls, ...JSON.parse(json(line)) })],
+    ["a struct with null for absent fields", (line) => json({ ...nulls, ...JSON.parse(json(line)) })],
   ])("%s", (_name, write) => {
     const runs = [
       right,
@@ -74,7 +77,7 @@ describe("a logger's own fields", () => {
     ]);
   });
 
-  it("do not make a fault of the network one of a node", () => {
+  it("do not turn a network fault into a node fault", () => {
     const lost = { level: "warn", node: "b", fault: "loss", msg: baton };
     const lossy = model.replace("process First", "fault loss\nprocess First");
     expect(judge([header, passed, lost, { end: { a: 1, b: 0 } }], lossy)).toBe("accepted");
@@ -132,12 +135,12 @@ describe("a damaged event is an error", () => {
     expect(judge([header, passed, line, end])).toBe(`error: ${message}`);
   });
 
-  it("also where its vector clock has another name", () => {
+  it("including when its vector clock is under another name", () => {
     const lines = [{ ...header, order: ["vc"] }, { ...passed, clock: { a: 1 } }, { end: { a: 1 } }];
     expect(judge(lines)).toBe("error: there is no field `clock`: did you mean `vc`?");
   });
 
-  it("and other unknown fields are named in the result", () => {
+  it("but other unknown fields are only noted in the result", () => {
     const { notes } = surveyOf([header, { ...passed, seq: 4, level: "info" }, got, end]);
     expect(notes).toEqual(["ignored fields that the log format does not have: `seq`"]);
   });
@@ -161,7 +164,7 @@ describe("order", () => {
     ["9007199254740991", "9007199254740993"],
     ["-0.5", "1e-3"],
     ['"2025-03-01T09:00:00.000000001+01:00"', '"2025-03-01T08:00:00.000000002Z"'],
-  ])("of times is exact: %s before %s", (early, late) => {
+  ])("of timestamps is exact: %s before %s", (early, late) => {
     for (const write of [(time: string) => time, (time: string) => `[${time}, ${time}]`])
       expect([timed(write(early), write(late)), timed(write(late), write(early))].map((run) => judge(run))).toEqual([
         "accepted",
@@ -169,23 +172,23 @@ describe("order", () => {
       ]);
   });
 
-  it("of times uses the event's own `ts` beside the logger's", () => {
+  it("of timestamps uses the event's own `ts` rather than the logger's", () => {
     expect(judge(timed('1.5,"ts":[3,4]', '2.5,"ts":[1,2]'))).toBe("rejected");
   });
 
-  it("of times is an error where they go backwards within a node", () => {
+  it("of timestamps is an error if they go backwards within a node", () => {
     const again = json({ ...passed, i: 2, ts: [1, 2] });
     expect(judge(timed("[3,4]", "[5,6]").toSpliced(2, 0, again))).toContain("event 2 of a happened before event 1");
   });
 
-  it("of times is an error where they cannot be compared", () => {
+  it("of timestamps is an error if they cannot be compared", () => {
     expect(judge(timed("[1,2]", "1740816000.5"))).toContain("they cannot be compared");
     expect(judge(timed("[2,1]", "[3,4]"))).toBe("error: `ts` ends before it begins");
     expect(judge(timed('"noon"', '"later"'))).toContain("error: `ts` must be");
     expect(judge(timed("2", "1", "time"))).toBe("error: the header orders events by `ts`, but no event has one");
   });
 
-  it("of lines that a logger's or a prefix's times contradict is noted", () => {
+  it("of lines gets a note if the timestamps of a logger or a prefix contradict it", () => {
     const notesOf = (write: (line: object, second: number) => object | string, seconds: readonly number[]) =>
       surveyOf(right.map((line, at) => write(line, seconds[at]!))).notes.join();
     for (const write of [
@@ -197,7 +200,7 @@ describe("order", () => {
     }
   });
 
-  it("of lines that the times contradict is noted", () => {
+  it("of lines gets a note if the events' timestamps contradict it", () => {
     expect(surveyOf(timed("[3,4]", "[1,2]").with(0, header)).notes[0]).toContain("contradicts the order of lines");
   });
 });

@@ -1,4 +1,7 @@
-/** Histories that went through a logger or a container tool: its times count, and no operation in it is skipped. */
+/**
+ * Tests histories that passed through a logger or a container tool: its timestamps are used, and no operation is
+ * skipped.
+ */
 import { describe, expect, it } from "vitest";
 import { op, runHistory } from "../histories/history-command.ts";
 
@@ -7,7 +10,7 @@ type Fields = Record<string, unknown>;
 const json = (value: unknown): string => JSON.stringify(value);
 const run = (lines: readonly string[], ...options: string[]) => runHistory(`${lines.join("\n")}\n`, options);
 
-/** Writes 1, writes 2, and reads. */
+/** A history in Lockstep's own format that writes 1, writes 2, and reads. */
 const own = (read: number): Fields[] =>
   [{ kind: "write", value: 1 }, { kind: "write", value: 2 }, { kind: "read" }].flatMap((call, id) => [
     { operation: "invoke", client: `c${id}`, id, call },
@@ -19,7 +22,7 @@ const jepsen = (read: number): Fields[] =>
     { process, type: "ok", f, value: f === "read" ? read : process + 1 },
   ]);
 
-describe("times outside the operation", () => {
+describe("timestamps outside the operation", () => {
   const iso = (second: number) => `2025-03-01T08:00:0${second}.5Z`;
   const columns = ({ process, type, f, value }: Fields) => `${process}\t:${type}\t:${f}\t${value ?? "nil"}`;
   it.each<[string, (record: Fields, second: number) => string]>([
@@ -48,7 +51,7 @@ describe("an operation that cannot be read is not skipped", () => {
   it.each<[string, (record: Fields) => string]>([
     ["in a message", (record) => json({ level: 30, msg: `done ${json(record)}` })],
     ["in another field", (record) => json({ level: 30, data: { text: json(record) } })],
-    ["in a list of an envelope", (record) => json({ level: 30, payload: [record] })],
+    ["in a list inside an envelope", (record) => json({ level: 30, payload: [record] })],
     ["encoded twice", (record) => json(json(record))],
     ["Python", (record) => json(record).replaceAll('"', "'").replaceAll(":", ": ")],
     [
@@ -66,7 +69,7 @@ describe("an operation that cannot be read is not skipped", () => {
     }
   });
 
-  it("while lines with some of its words are", async () => {
+  it("but lines that merely share words with an operation are", async () => {
     const others = ["type=info process=api started", "operation: ok", json({ msg: "operation=insert client=a id=3" })];
     expect((await run([...others, ...own(2).map(json)])).exit).toBe(0);
   });
@@ -75,7 +78,7 @@ describe("an operation that cannot be read is not skipped", () => {
 it.each([
   (second: number) => `[pod/p/c] 2025-03-01T08:00:0${second}Z `,
   (second: number) => `08:00:0${second} INFO operation `,
-])("refuses a last line that is cut off anywhere, also in its prefix (%#)", async (prefix) => {
+])("rejects a last line that is truncated anywhere, including in its prefix (%#)", async (prefix) => {
   const lines = own(1).map((record, second) => prefix(second) + json(record));
   const last = lines.pop()!;
   for (let length = 1; length < last.length; length += 4)
@@ -83,12 +86,12 @@ it.each([
   expect((await runHistory([...lines, last, "exited with code 0"].join("\n"))).exit).toBe(12);
 });
 
-it("names the mutex when a client releases a lock that it does not hold", async () => {
+it("suggests the mutex object when a client releases a lock that it does not hold", async () => {
   const { exit, text } = await runHistory(op("acquire", "nil") + op("release", "nil", "nil", 1));
   expect([exit, text]).toEqual([12, expect.stringContaining("--object mutex")]);
 });
 
-it("takes a `name` for bunyan's only while it stays the same", async () => {
+it("treats `name` as bunyan's field only if it is constant", async () => {
   const logged = (read: number, name: (record: Fields) => string) =>
     run(jepsen(read).map((record) => json({ name: name(record), hostname: "h", v: 0, ...record })));
   expect((await logged(2, () => "app")).exit).toBe(0);
@@ -96,7 +99,7 @@ it("takes a `name` for bunyan's only while it stays the same", async () => {
   expect((await logged(2, ({ process }) => `register ${process}`)).text).toContain("--key-field name");
 });
 
-it("does not try the orders of items that stay in a queue", async () => {
+it("does not enumerate the orders of items that stay in a queue", async () => {
   const enqueue = (type: string, value: number) =>
     `{:process ${value % 2}, :type :${type}, :f :enqueue, :value ${value}}\n`;
   const pair = (a: number) => enqueue("invoke", a) + enqueue("invoke", a + 1) + enqueue("ok", a) + enqueue("ok", a + 1);

@@ -1,4 +1,7 @@
-/** `check merge` reads through the input layer, and the `end` that it writes hides nothing. */
+/**
+ * Tests that `check merge` reads through the input layer, and that the `end` line it writes does not hide damage in its
+ * inputs.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,14 +27,14 @@ async function merge(a: string | Uint8Array) {
   return { exit, said, lines: exit === 0 ? readFileSync(out, "utf8").trimEnd().split("\n").slice(1) : [] };
 }
 
-it("joins decorated and indented files by exact times, and says what it skipped", async () => {
+it("merges prefixed and indented files by exact timestamps, and reports skipped lines", async () => {
   const text = ["starting", header, late, '{"end":{"a":1}}'].map((line) => `a-1  | ${line}\r\n`).join("");
   const { lines, said } = await merge(Buffer.from(text, "utf16le"));
   expect(lines).toEqual([early, late, '{"end":{"a":1,"b":1}}']);
   expect(said).toContain("a: skipped 1 of 4 lines: 1 plain text (line 1)");
 });
 
-it("says that it leaves out a torn last line", async () => {
+it("reports that it omits a truncated last line", async () => {
   expect(await merge(`${header}\n${late}\n{"node":"a","i":2,"ac`)).toMatchObject({
     exit: 0,
     said: expect.stringContaining("a: line 3 was cut off, and is left out"),
@@ -44,6 +47,6 @@ it.each([
   [[header, late, header], "a second header"],
   [[header, late.replace('"i":1', '"i":"1"')], "`i` must be a number from 1"],
   [[header, `{"a":${"[".repeat(1000)}`], "nested deeper than the limit"],
-])("refuses a file that is not whole %#", async (lines, message) => {
+])("rejects a damaged file %#", async (lines, message) => {
   expect(await merge(`${lines.join("\n")}\n`)).toMatchObject({ exit: 151, said: expect.stringContaining(message) });
 });

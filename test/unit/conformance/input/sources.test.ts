@@ -1,4 +1,4 @@
-/** Files, pipes and gzip on the real disk: each is read once, and every pass sees the same bytes. */
+/** Tests files, pipes and gzip on the real file system: each input is read once, and every pass sees the same bytes. */
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -23,7 +23,7 @@ function fileOf(content: string | Uint8Array): string {
 
 const pass = ({ open }: Snapshot): string => Buffer.concat([...open()]).toString();
 
-/** The content, after checking that two passes agree; or the message. */
+/** Returns the content after checking that two passes agree, or else the error message. */
 function outcome(opened: OpenedInput): string {
   if ("diagnostic" in opened) return opened.diagnostic.message.replace(/`.*?`/, "FILE");
   if ("stopped" in opened) return `stopped: ${opened.stopped}`;
@@ -42,7 +42,7 @@ describe("a file", () => {
     expect(outcome(opened).length).toBe(size);
   });
 
-  it("that is read in place is refused once it changes", async () => {
+  it("that is read in place is rejected once it changes", async () => {
     const path = fileOf("a".repeat(maxBytesInMemory + 10));
     const opened = (await openInput(disk, path)) as Snapshot;
     pass(opened);
@@ -71,14 +71,14 @@ describe("gzip", () => {
     expect((await contentOf(gzipSync(Buffer.alloc(maxBytesInMemory + 10, "ab")))).length).toBe(maxBytesInMemory + 10);
   });
 
-  it("is refused when it is cut off, damaged or followed by other data", async () => {
+  it("is rejected when it is truncated, damaged or followed by other data", async () => {
     expect(await contentOf(packed.subarray(0, -3))).toBe("cannot read FILE: its gzip data is cut off");
     expect(await contentOf(packed.with(packed.length - 6, 0))).toContain("is damaged");
     expect(await contentOf(Buffer.concat([packed, Buffer.from("two\n")]))).toContain("is damaged");
     expect(await contentOf(Buffer.concat([packed, Buffer.from("\0two\n")]))).toContain("is followed by other bytes");
   });
 
-  it("is refused when it is a bomb", async () => {
+  it("is rejected when it is a decompression bomb", async () => {
     const member = gzipSync(Buffer.alloc(8 << 20, "\n"));
     expect(await contentOf(Buffer.concat(Array(1000).fill(member)))).toContain("expands to more than 200 times");
   });
@@ -97,7 +97,7 @@ describe.skipIf(process.platform === "win32")("a pipe", () => {
     expect(outcome(opened)).toBe("one\n");
   });
 
-  it("that stays silent can be given up", async () => {
+  it("that never produces data can be abandoned", async () => {
     expect(outcome(await openInput(disk, pipe(), () => "time is up"))).toBe("stopped: time is up");
   });
 });

@@ -1,4 +1,7 @@
-/** What a log may make larger: parameters that only bound what is explored, and none that a process goes by. */
+/**
+ * Tests which parameters may be raised to fit a log: those that only bound the search, but none that affects a
+ * process's behaviour.
+ */
 import { expect, it } from "vitest";
 import { boundingParameters } from "../../../../src/conformance/logs/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";

@@ -1,4 +1,6 @@
-/** Runs `check conform` in memory, and checks that its exit code, headline, JSON, JUnit and SARIF agree with each other. */
+/**
+ * Runs `check conform` in memory, and checks that its exit code, headline, JSON, JUnit and SARIF agree with each other.
+ */
 import { expect } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import type { CheckItem } from "../../../../src/output/report/index.ts";
@@ -8,7 +10,7 @@ import { readXml } from "../../output/report/xml.ts";
 
 type Line = Readonly<Record<string, unknown>>;
 
-/** A complete log. Events get their numbers here. */
+/** Builds a complete log, and numbers its events. */
 export function logOf(model: string, nodes: readonly string[], lines: readonly Line[], logged: Line = {}): string {
   const end = Object.fromEntries(nodes.map((node) => [node, 0]));
   const last = { ...end };

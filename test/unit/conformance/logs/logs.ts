@@ -1,4 +1,7 @@
-/** Logs for the tests of trace validation: simulated runs, with as much or as little told of them as a test wants. */
+/**
+ * Helpers for the trace validation tests: they produce logs of simulated runs at a chosen level of detail, and check
+ * logs against models.
+ */
 import { readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, normalize } from "node:path";
 import type { Protocol } from "lockstep";
@@ -20,7 +23,7 @@ import { sceneIn } from "../simulation/simulators.ts";
 
 export const calm: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reordering: true };
 
-/** The lines of a simulated run; what `changes` says is not as its seed has it. */
+/** Returns the log of a simulated run. `changes` overrides parts of the plan that is derived from the seed. */
 export function simulated(protocol: Protocol, seed: number, changes: Partial<RunPlan> = {}): readonly TraceLine[] {
   const lines: TraceLine[] = [];
   const scene = sceneIn(protocol);
@@ -31,16 +34,16 @@ export function simulated(protocol: Protocol, seed: number, changes: Partial<Run
 
 export interface Telling {
   readonly order?: HeaderLine["order"];
-  /** Of events, only their names and arguments. */
+  /** Whether events keep only their names and arguments. */
   readonly namesOnly?: boolean;
-  /** Whether lines tell of faults. */
+  /** Whether faults are logged. */
   readonly faults?: boolean;
 }
 
 export const isEvent = (line: TraceLine): line is EventLine => "action" in line;
 export const isHeader = (line: TraceLine): line is HeaderLine => "trace" in line;
 
-/** The same run, of which less is told. */
+/** Returns the same run, logged in less detail. */
 export function tell(
   lines: readonly TraceLine[],
   { order = ["vc"], namesOnly = false, faults = true }: Telling,
@@ -68,7 +71,7 @@ export function tell(
   });
 }
 
-/** As separate processes write it: the lines of one node after those of another. */
+/** Reorders a log as if separate processes had written it: all lines of one node, then all lines of the next. */
 export function byNode(lines: readonly TraceLine[]): readonly TraceLine[] {
   const nodeOf = (line: TraceLine) => ("node" in line ? line.node : "gap" in line ? line.gap : "");
   const [header] = lines;
@@ -104,7 +107,7 @@ const settingsOf = (text: string): readonly Setting[] => {
 
 export interface Asked {
   readonly mapping?: TraceMapping;
-  /** `restart.total = 2`. */
+  /** Model settings, such as `restart.total = 2`. */
   readonly settings?: string;
   readonly limits?: Partial<ConformanceRequest["limits"]>;
   readonly advise?: boolean;
@@ -113,7 +116,7 @@ export interface Asked {
 
 const programs = new Map<string, Pick<ConformanceRequest, "program" | "unit">>();
 
-/** A model of `models/`, or the text of one. */
+/** Loads a model, given either its path or its source text. */
 function programOf(model: string): Pick<ConformanceRequest, "program" | "unit"> {
   const known = programs.get(model);
   if (known) return known;
@@ -151,7 +154,7 @@ export function hold(model: string, log: string | Uint8Array, asked: Asked = {})
   return outcome;
 }
 
-/** The verdict in one word: `rejected` also where a log contradicts itself. */
+/** The verdict as a short string. A log that contradicts itself is also `rejected`. */
 export function verdictOf(outcome: ConformanceOutcome): string {
   if (outcome.kind === "stopped") return "stopped";
   if (outcome.kind === "refused") return `refused: ${outcome.diagnostics.map(({ message }) => message).join("; ")}`;

@@ -1,6 +1,6 @@
 /**
- * Logs of systems that ran as processes of the operating system: `check cluster` starts one, does what a script says, and
- * leaves the joined trace. Scripts are drawn from a seed; what the system makes of them depends on the machine.
+ * Collects logs from systems that run as real processes: `check cluster` starts a system, runs a script and writes the
+ * merged trace. The scripts are generated from a seed, but the resulting runs depend on the machine's timing.
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -10,7 +10,7 @@ import type { TraceLine } from "../../../../src/base/log/index.ts";
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
 
 export interface ProcessLog {
-  /** `models/raft.spec`. */
+  /** The path of the model, such as `models/raft.spec`. */
   readonly model: string;
   readonly seed: number;
   readonly script: string;
@@ -19,7 +19,9 @@ export interface ProcessLog {
 
 type Run = Pick<ProcessLog, "model" | "seed" | "script"> & { readonly options: readonly string[] };
 
-/** Half of them of Raft, half of two-phase commit; some at the same time. */
+/**
+ * Collects `count` logs, alternating between Raft and two-phase commit, with up to `atOnce` clusters running at a time.
+ */
 export async function collectLogs(program: string, count: number, atOnce = 4): Promise<readonly ProcessLog[]> {
   const runs = Array.from({ length: count }, (_none, at) => (at % 2 === 0 ? raftRun(at + 1) : transactionRun(at + 1)));
   const logs = new Map<number, ProcessLog>();
@@ -62,7 +64,7 @@ function transactionRun(seed: number): Run {
   return { model: "models/two-phase-commit.spec", seed, script, options };
 }
 
-/** On a busy machine a node may be too late when it starts: then the run has not begun, and begins again. */
+/** Runs a script on a cluster. On a busy machine, a node may time out while starting; the run is then retried. */
 async function execute(
   program: string,
   script: string,
@@ -79,7 +81,7 @@ async function execute(
     rmSync(folder, { recursive: true, force: true });
     return execute(program, script, options, attempts - 1);
   }
-  if (code !== 0) throw new Error(`${script} ended with ${code}:\n${said}`);
+  if (code !== 0) throw new Error(`${script} exited with code ${code}:\n${said}`);
   const text = readFileSync(path.join(folder, "trace.jsonl"), "utf8");
   rmSync(folder, { recursive: true, force: true });
   return text.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as TraceLine]));

@@ -1,4 +1,7 @@
-/** Queues that lose messages: a log that tells what is received leaves nothing to guess, and order still counts. */
+/**
+ * Tests lossy FIFO networks. If received messages are logged, the search need not guess the losses, and order is still
+ * enforced.
+ */
 import { expect, it } from "vitest";
 import { hold, verdictOf } from "./logs.ts";
 
@@ -24,15 +27,15 @@ function verdict(sent: readonly number[], received: readonly number[], text = mo
 
 const forty = Array.from({ length: 40 }, (_, at) => at % 10);
 
-it("accepts what arrives in order, however much is lost", () => {
+it("accepts messages that arrive in order, however many are lost", () => {
   expect(verdict(forty, [7, 5, 3, 1])).toBe("accepted");
 });
 
-it("rejects what has overtaken, without trying every set of losses", () => {
+it("rejects a reordered message without trying every set of losses", () => {
   expect(verdict(forty, [7, 5, 3, 1, 0])).toMatch(/^rejected/);
 });
 
-it("keeps to the model's budget", () => {
+it("respects the model's loss budget", () => {
   const once = model.replace("fault loss", "fault loss { total: 1 }");
   expect(verdict([1, 2, 1, 3], [2, 1, 3], once)).toBe("accepted");
   expect(verdict([1, 2, 3], [3], once)).not.toBe("accepted");

@@ -1,6 +1,6 @@
 /**
- * Logs of correct runs: a random walk through a model's steps, told as a system would tell it, with clocks, times and
- * messages. `tell` of `logs.ts` leaves out what a test does not want.
+ * Generates logs of correct runs: a random walk through a model's steps, logged as a real system would log it, with
+ * vector clocks, timestamps and messages. Use `withDetail` in `logs.ts` to omit fields.
  */
 
 import { type Json, mergeClocks, type TraceLine, type VectorClock } from "../../../../src/base/log/index.ts";
@@ -17,11 +17,11 @@ import { requestOf } from "./logs.ts";
 
 export interface Walk {
   readonly model: string;
-  /** `Managers = 16`. */
+  /** The model's parameters, such as `{ Managers: 16 }`. */
   readonly constants: Readonly<Record<string, number>>;
   readonly seed: number;
   readonly steps: number;
-  /** How likely a step is to be taken, beside others that are possible. */
+  /** The relative probability of taking a step, compared with the other enabled steps. */
   readonly weight?: (label: Label) => number;
 }
 
@@ -29,7 +29,7 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
   const settings = Object.entries(constants).map(([name, value]) => `${name} = ${value}`);
   const { program, unit, settings: read } = requestOf(model, "", { settings: settings.join(", ") });
   const lowered = lower(program, unit, read).value;
-  if (!lowered) throw new Error("the model has mistakes");
+  if (!lowered) throw new Error("the model has errors");
   const machine = createMachine(lowered);
   const random = createRandom(seed);
   const nodes = lowered.processes.flatMap(({ members }) => members);
@@ -37,7 +37,7 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
     ({ process, role, storage }) => process && role === "field" && storage !== "ghost",
   );
   const clocks = new Map<string, VectorClock>(nodes.map((node) => [node, {}]));
-  /** For each message in flight, the clocks of those who sent it. */
+  /** For each message in flight, the clocks of the events that sent it. */
   const sent = new Map<string, VectorClock[]>();
   const nameOf = ({ message, from, to, fields: values }: NonNullable<Label["envelope"]>) =>
     `${message.name} ${from} ${to} ${machine.show(values)}`;
@@ -52,7 +52,7 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
   const counts: Record<string, number> = Object.fromEntries(nodes.map((node) => [node, 0]));
   const write = ({ label, target, sent: messages }: Step, before: State) => {
     const { self: node, envelope } = label;
-    if (node === undefined) throw new Error(`${label.action.name} is no step of a process`);
+    if (node === undefined) throw new Error(`${label.action.name} is not a step of a process`);
     const i = (counts[node] ?? 0) + 1;
     counts[node] = i;
     const seen = envelope ? sent.get(nameOf(envelope))?.shift() : undefined;
@@ -109,11 +109,11 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
   ];
 }
 
-/** A value as `docs/traces.md` writes it. */
+/** Encodes a value as described in `docs/traces.md`. */
 function jsonOf(value: Value, type: Type): Json {
   if (typeof value !== "object") return value;
   if (type.kind === "set" || type.kind === "seq")
     return [...(value as Iterable<Value>)].map((item) => jsonOf(item, type.item));
   if ("tag" in value && value.arguments.size === 0) return value.tag;
-  throw new Error(`this test has no values of ${type.kind}`);
+  throw new Error(`this helper cannot encode values of kind ${type.kind}`);
 }

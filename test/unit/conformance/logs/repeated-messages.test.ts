@@ -1,4 +1,4 @@
-/** How often one step sends a message matters, unless the network is a set. */
+/** Tests that the number of times a step sends a message matters, unless the network is a set. */
 import { expect, it } from "vitest";
 import { hold, verdictOf } from "./logs.ts";
 
@@ -8,7 +8,7 @@ it.each([
   ["set", 3, "accepted"],
   ["unordered", 1, "rejected"],
   ["unordered", 3, "rejected"],
-])("the model sends twice to a network %s, the code %i times: %s", (network, times, verdict) => {
+])("on network %s, the model sends twice and the code %i times: %s", (network, times, verdict) => {
   const model = `model Bell
 message Ring from Node to Node
 network ${network}
