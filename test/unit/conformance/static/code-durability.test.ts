@@ -1,17 +1,14 @@
 /**
- * Durable before sent, construct by construct: small pieces of code that keep the order or break it, each with the place at
- * which it is told. A piece is the body of a method of a class whose `x` and `z` are durable and whose `y` is not.
+ * Tests the persist-before-send analysis, one language construct at a time, on snippets that respect or violate the
+ * order. Most snippets are the body of a method of a class in which `x` and `z` are durable and `y` is not.
  */
 import { describe, expect, it, vi } from "vitest";
 import { causes, judge, judgePoints } from "./code-snippets.ts";
 
-// Whoever comes first loads a compiler.
-vi.setConfig({ testTimeout: 60_000 });
-
 const before = ["sent-before-durable"];
 const left = ["left-not-durable"];
 
-/** The rules that are broken; `body` runs in a method, `more` are other methods. */
+/** Returns the violated rules. `body` is the body of a method, and `more` holds further methods. */
 function rules(body: string, more = ""): readonly string[] {
   const text = `class P {
   x = 0; y = 0; z = 0; peers: string[] = []; ready = false;
@@ -41,25 +38,25 @@ describe("order", () => {
     ["changed again after it was persisted", `this.x = 1; ${persist} this.x = 2; ${send} ${persist}`, before],
     ["only the other variable is persisted", `this.x = 1; this.persist({ z: this.z }); ${send}`, before],
     ["a whole record is persisted", `this.x = 1; this.persist(record); ${send}`, []],
-    ["a record with more in it", `this.x = 1; this.persist({ kind: "vote", data: this }); ${send}`, []],
+    ["a record with other fields", `this.x = 1; this.persist({ kind: "vote", data: this }); ${send}`, []],
   ])("%s", (_what, body, expected) => expect(rules(body)).toEqual(expected));
 });
 
-describe("ways to change a variable", () => {
+describe("changes to a variable", () => {
   it.each([
     ["assignment", "this.x = 1;"],
     ["compound assignment", "this.x += 1;"],
     ["increment", "this.x++;"],
-    ["decrement in front", "--this.x;"],
-    ["by a string", `this["x"] = 1;`],
-    ["of an item", "this.x[3] = 1;"],
-    ["a method that changes it", "this.x.push(1);"],
+    ["prefix decrement", "--this.x;"],
+    ["assignment through a string key", `this["x"] = 1;`],
+    ["assignment to an element", "this.x[3] = 1;"],
+    ["a mutating method", "this.x.push(1);"],
     ["deletion", "delete this.x;"],
     ["destructuring", "[this.x, this.y] = [1, 2];"],
     ["logical assignment", "this.x ||= 1;"],
     ["an update with a literal", "this.update({ x: 1 });"],
     ["an update with a variable", "const change = { x: 1 }; this.update(change);"],
-    ["an update with a result", "this.update(made()); function made() { return { x: 1, y: 2 }; }"],
+    ["an update with the result of a call", "this.update(made()); function made() { return { x: 1, y: 2 }; }"],
     ["a copy with a change", "this.state = { ...this.state, x: 1 };"],
     ["in an argument", "compute(this.x = 1);"],
     ["in a condition", "if ((this.x = 1)) other();"],
@@ -69,21 +66,21 @@ describe("ways to change a variable", () => {
   });
 
   it.each([
-    ["a local variable of that name", "let x = 0; x = 1;"],
-    ["a parameter of that name in a closure", "const f = (x: number) => { x = 2; };"],
+    ["a local variable with the same name", "let x = 0; x = 1;"],
+    ["a closure parameter with the same name", "const f = (x: number) => { x = 2; };"],
     ["reading", "const copy = this.x + 1;"],
-    ["an object without a copied state", "const record = { x: 1, y: 2 };"],
+    ["an object literal that does not copy the state", "const record = { x: 1, y: 2 };"],
     ["a method whose result is used", "const log = this.x.push(1);"],
-    ["an update of something else", "this.update({ y: 1 });"],
+    ["an update of another variable", "this.update({ y: 1 });"],
   ])("not: %s", (_what, body) => expect(rules(`${body} ${send}`)).toEqual([]));
 
-  it("a variable of the module is state", () => {
+  it("a module-level variable is state", () => {
     const code =
       "let x = 0;\nexport function handle() {\n  x = 1;\n  send();\n  persist();\n}\ndeclare function send(): void;";
     expect(judge(code)).toEqual(["sent-before-durable 4"]);
   });
 
-  it("a constructor changes nothing: there was no state before", () => {
+  it("an assignment in a constructor is not a change, because there was no earlier state", () => {
     expect(judge("class P {\n  x = 0;\n  constructor() {\n    this.x = 1;\n    send();\n  }\n}")).toEqual([]);
   });
 });
@@ -92,56 +89,68 @@ describe("paths", () => {
   it.each<readonly [string, string, readonly string[]]>([
     ["one branch does not persist", `this.x = 1; if (other) { ${persist} } ${send}`, before],
     ["both branches persist", `this.x = 1; if (other) { ${persist} } else { ${persist} } ${send}`, []],
-    ["the branch that does not persist ends", `this.x = 1; if (other) { ${persist} } else { return; } ${send}`, left],
+    [
+      "the branch that does not persist returns",
+      `this.x = 1; if (other) { ${persist} } else { return; } ${send}`,
+      left,
+    ],
     [
       "the branch that does not persist throws",
       `this.x = 1; if (other) { ${persist} } else { throw Error(); } ${send}`,
       [],
     ],
-    ["a loop may run never", `this.x = 1; for (const p of this.peers) { ${persist} } ${send}`, before],
-    ["the second round of a loop sends", `for (const p of this.peers) { ${send} this.x = 1; } ${persist}`, before],
-    ["each round persists", `for (const p of this.peers) { this.x = 1; ${persist} ${send} }`, []],
-    ["do runs at least once", `this.x = 1; do { ${persist} } while (other); ${send}`, []],
-    ["continue leaves out the rest", `while (other) { this.x = 1; if (this.y) continue; ${persist} } ${send}`, before],
-    ["break leaves out the rest", `for (;;) { this.x = 1; if (this.y) break; ${persist} } ${send} ${persist}`, before],
+    ["a loop may run zero times", `this.x = 1; for (const p of this.peers) { ${persist} } ${send}`, before],
+    ["the second iteration of a loop sends", `for (const p of this.peers) { ${send} this.x = 1; } ${persist}`, before],
+    ["each iteration persists", `for (const p of this.peers) { this.x = 1; ${persist} ${send} }`, []],
+    ["a do loop runs at least once", `this.x = 1; do { ${persist} } while (other); ${send}`, []],
+    ["continue skips the rest", `while (other) { this.x = 1; if (this.y) continue; ${persist} } ${send}`, before],
+    ["break skips the rest", `for (;;) { this.x = 1; if (this.y) break; ${persist} } ${send} ${persist}`, before],
     ["a case falls through", `switch (message) { case 1: this.x = 1; case 2: ${send} } ${persist}`, before],
-    ["a case ends", `switch (message) { case 1: this.x = 1; ${persist} break; case 2: ${send} }`, []],
+    ["a case ends with break", `switch (message) { case 1: this.x = 1; ${persist} break; case 2: ${send} }`, []],
     [
-      "a try may fail before it persists",
+      "a try block may throw before it persists",
       `this.x = 1; try { other(); ${persist} } catch { } ${send} ${persist}`,
       before,
     ],
     ["finally persists", `this.x = 1; try { other(); } finally { ${persist} } ${send}`, []],
-    ["&& may leave it out", `this.x = 1; other && ${persist} ${send} ${persist}`, before],
+    ["&& may skip persisting", `this.x = 1; other && ${persist} ${send} ${persist}`, before],
     ["a conditional expression", `this.x = 1; other ? ${persist.slice(0, -1)} : 0; ${send} ${persist}`, before],
-    ["unchanged after all", `const old = this; this.x = 1; if (this.x === old.x) return; ${persist} ${send}`, []],
     [
-      "the wrong one is unchanged",
+      "an early return if the variable is unchanged",
+      `const old = this; this.x = 1; if (this.x === old.x) return; ${persist} ${send}`,
+      [],
+    ],
+    [
+      "an early return if another variable is unchanged",
       `const old = this; this.x = 1; if (this.z === old.z) return; ${persist} ${send}`,
       left,
     ],
     [
-      "all are unchanged",
+      "an early return if all variables are unchanged",
       `this.x = 1; this.z = 1; if (this.x === old.x && this.z === old.z) return; ${persist} ${send}`,
       [],
     ],
     [
-      "one of two is unchanged",
+      "an early return if either variable is unchanged",
       `this.x = 1; this.z = 1; if (this.x === old.x || this.z === old.z) return; ${persist}`,
       left,
     ],
-    ["changed, or else", `this.x = 1; if (this.x !== old.x) { ${persist} } ${send}`, []],
+    ["persisting only if the variable changed", `this.x = 1; if (this.x !== old.x) { ${persist} } ${send}`, []],
     [
-      "a local switch",
+      "a local dirty flag",
       `let dirty = false; if (other) { this.x = 1; dirty = true; } if (dirty) { ${persist} } ${send}`,
       [],
     ],
     [
-      "a switch that is not set",
+      "a dirty flag that is not set",
       `let dirty = false; if (other) { this.x = 1; } if (dirty) { ${persist} } ${send} ${persist}`,
       before,
     ],
-    ["a switch that is reset", `let dirty = true; this.x = 1; dirty = other; if (!dirty) { return; } ${persist}`, left],
+    [
+      "a dirty flag that is overwritten",
+      `let dirty = true; this.x = 1; dirty = other; if (!dirty) { return; } ${persist}`,
+      left,
+    ],
   ])("%s", (_what, body, expected) => expect(rules(body)).toEqual(expected));
 });
 
@@ -150,7 +159,7 @@ describe("calls", () => {
     ["the change is in a method", `this.change(); ${send} ${persist}`, "change() { this.x = 1; }", before],
     ["persisting is in a method", `this.x = 1; this.keep(); ${send}`, `keep() { ${persist} }`, []],
     [
-      "the method persists sometimes",
+      "the method persists conditionally",
       `this.x = 1; this.keep(); ${send} ${persist}`,
       `keep() { if (this.y) ${persist} }`,
       before,
@@ -163,7 +172,7 @@ describe("calls", () => {
       before,
     ],
     [
-      "a method of the same name passes on",
+      "a function delegates to a method of the same name",
       `this.x = 1; persist(this); ${send}`,
       `} function persist(p: P) { if (p.x === p.z) return; p.persist({ x: p.x, z: p.z }); } class Q {`,
       before,
@@ -175,9 +184,19 @@ describe("calls", () => {
       `} function tell(peer: string) { new P().send(peer, 1); } class Q {`,
       before,
     ],
-    ["a closure that changes", `this.peers.forEach(() => { this.x = 1; }); ${send} ${persist}`, "", before],
-    ["a callback of what persists", `this.x = 1; this.persist({ x: 1 }, () => { ${send} });`, "", []],
-    ["beside what persists with a callback", `this.x = 1; later(() => { ${persist} }); ${send} ${persist}`, "", before],
+    [
+      "a closure that changes the variable",
+      `this.peers.forEach(() => { this.x = 1; }); ${send} ${persist}`,
+      "",
+      before,
+    ],
+    ["sending in the callback of persist", `this.x = 1; this.persist({ x: 1 }, () => { ${send} });`, "", []],
+    [
+      "sending while persisting is deferred to a callback",
+      `this.x = 1; later(() => { ${persist} }); ${send} ${persist}`,
+      "",
+      before,
+    ],
   ])("%s", (_what, body, more, expected) => expect(rules(body, more)).toEqual(expected));
 });
 
@@ -188,14 +207,18 @@ describe("promises", () => {
     ["not awaited", `this.x = 1; this.keep(); ${send}`, ["unawaited-persist", ...before]],
     ["void", `this.x = 1; void this.keep(); ${send}`, ["unawaited-persist", ...before]],
     ["then", `this.x = 1; this.keep().then(() => { ${send} });`, []],
-    ["beside then", `this.x = 1; const done = this.keep(); ${send} await done;`, ["unawaited-persist", ...before]],
+    [
+      "awaited only after sending",
+      `this.x = 1; const done = this.keep(); ${send} await done;`,
+      ["unawaited-persist", ...before],
+    ],
     ["all", `this.x = 1; await Promise.all([this.keep(), other()]); ${send}`, []],
-    ["not awaited, with nothing to lose", `this.keep(); ${send}`, []],
+    ["not awaited, but nothing changed", `this.keep(); ${send}`, []],
   ])("%s", (_what, body, expected) => expect(rules(body, keep)).toEqual(expected));
 });
 
-describe("what is said", () => {
-  it("an excuse in the code counts where it stands", () => {
+describe("annotations and options", () => {
+  it("a `not durable:` comment with a reason suppresses the finding", () => {
     const excused = (comment: string) => rules(`${comment}\n    this.x = 1;\n    ${send}\n    ${persist}`);
     expect(excused("// not durable: nobody asks for it after a crash")).toEqual([]);
     expect(excused("/* not durable: nobody asks for it after a crash */")).toEqual([]);
@@ -203,7 +226,7 @@ describe("what is said", () => {
     expect(excused("// it is durable: see below")).toEqual(before);
   });
 
-  it("other names are other functions", () => {
+  it("the configured names select the functions and variables", () => {
     const code = "class P {\n  go() {\n    this.x = 1;\n    this.log.append(1);\n    this.net.post(2);\n  }\n}";
     expect(judge(code)).toEqual(["left-not-durable 3"]);
     expect(judge(code, { persist: ["log.append"], send: ["post"] })).toEqual([]);
@@ -213,45 +236,49 @@ describe("what is said", () => {
     ]);
   });
 
-  it("code that does not parse is not judged", () => {
+  it("code that does not parse is a syntax error", () => {
     expect(judge("class P {\n  go( {\n}")).toEqual(expect.arrayContaining([expect.stringContaining("code-syntax")]));
   });
 });
 
-describe("a false alarm hides nothing", () => {
-  /** Places of changes that are told of, by line. */
+describe("every unpersisted change is reported, even after one", () => {
+  /** Returns the line numbers of the reported changes. */
   const told = (text: string) =>
     causes(`class P {\n  go(other: boolean) {\n${text}\n  }\n}\ndeclare function send(): void;`);
 
   it.each<readonly [string, string, readonly number[]]>([
-    ["of another variable", "this.x = 1;\nthis.z = 1;\nsend();", [3, 4]],
-    ["of the same variable", "this.x = 1;\nthis.x = 2;\nsend();", [3, 4]],
+    ["to another variable", "this.x = 1;\nthis.z = 1;\nsend();", [3, 4]],
+    ["to the same variable", "this.x = 1;\nthis.x = 2;\nsend();", [3, 4]],
     ["on another path", "if (other) { this.x = 1;\n} else { this.z = 1;\n}\nsend();", [3, 4]],
-    ["on another path, of the same variable", "if (other) { this.x = 1;\n} else { this.x = 2;\n}\nsend();", [3, 4]],
+    ["on another path, to the same variable", "if (other) { this.x = 1;\n} else { this.x = 2;\n}\nsend();", [3, 4]],
     ["on a longer path", "if (other) { this.x = 1;\nthis.z = 1; } else\nthis.x = 2;\nsend();", [3, 4, 5]],
-    ["that is excused", "this.x = 1; // not durable: why\nthis.z = 1;\nsend();", [4]],
-    ["that is excused, of the same variable", "this.x = 1;\n// not durable: why\nthis.x = 2;\nsend();", [3]],
+    ["that is suppressed", "this.x = 1; // not durable: why\nthis.z = 1;\nsend();", [4]],
+    ["that is suppressed, to the same variable", "this.x = 1;\n// not durable: why\nthis.x = 2;\nsend();", [3]],
   ])("%s", (_what, text, expected) => expect(told(text)).toEqual(expected));
 });
 
-describe("what was durable before is no change", () => {
+describe("restoring durable state is not a change", () => {
   it.each<readonly [string, string, readonly string[]]>([
     ["a new object", "const p = new P(); p.x = 1; send(); return p;", []],
-    ["an object that somebody knows", "const p = new P(); add(p); p.x = 1; send(); persist();", before],
-    ["an object that has begun", "const p = new P(); p.begin(); p.x = 1; send(); persist();", before],
-    ["an object that is given", "const p = given; p.x = 1; send(); persist();", before],
+    ["but an object that has escaped is changed", "const p = new P(); add(p); p.x = 1; send(); persist();", before],
+    [
+      "but an object on which a method was called is changed",
+      "const p = new P(); p.begin(); p.x = 1; send(); persist();",
+      before,
+    ],
+    ["but an object passed as an argument is changed", "const p = given; p.x = 1; send(); persist();", before],
   ])("%s", (_what, body, expected) => {
     const text = `class P { x = 0; begin() {} }\nexport function start(given: P) { ${body} }\ndeclare function send(): void;`;
     expect(judge(text).map((item) => item.replace(/ \d+$/, ""))).toEqual(expected);
   });
 
-  it("what a function puts back that is named for it", () => {
+  it("assignments in a function that is configured as a restore function", () => {
     const text = "class P {\n  recover() {\n    this.x = read();\n    this.send();\n  }\n}";
     expect(judge(text)).toEqual(["sent-before-durable 4"]);
     expect(judge(text, { restore: ["recover"] })).toEqual([]);
   });
 
-  it("a variable of that name in a class of another process, where it is not durable", () => {
+  it("a variable with the same name in the class of a process for which it is not durable", () => {
     const text = (name: string) => `class ${name} {\n  go() {\n    this.x = 1;\n    this.send();\n  }\n}`;
     expect(judge(text("Client"))).toEqual([]);
     expect(judge(text("P"))).toEqual(["sent-before-durable 4"]);

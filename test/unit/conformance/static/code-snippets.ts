@@ -1,4 +1,4 @@
-/** Holds snippets of code against a model with one durable variable, for tests: `x` is durable, `y` is not. */
+/** Helpers that check code snippets against a small model in which `x` and `z` are durable and `y` is not. */
 
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { checkCode } from "../../../../src/conformance/static/check-code.ts";
@@ -19,7 +19,7 @@ process P as p[1..2] {
 
 const model = modelOf(spec);
 
-/** What is found about trace points, as `rule line: message`. */
+/** Returns the findings located in the snippet, including those about trace points, as `rule line: message`. */
 export function judgePoints(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
   const { findings } = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
@@ -28,7 +28,7 @@ export function judgePoints(code: string, names: Partial<CodeNames> = {}): reado
   );
 }
 
-/** Each finding as `rule line: message`; what is found about trace points is left out. */
+/** Returns the errors and the durability findings as `rule line`. Findings about trace points are omitted. */
 export function judge(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
   const report = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
@@ -37,7 +37,7 @@ export function judge(code: string, names: Partial<CodeNames> = {}): readonly st
   );
 }
 
-/** Lines of the changes that the findings tell of, in order. */
+/** Returns the sorted line numbers of the changes that the findings refer to. */
 export function causes(code: string): readonly number[] {
   const source = { path: "snippet.ts", text: code };
   const { durability } = checkCode([{ source, isChecked: true }], model, defaultNames);

@@ -1,6 +1,6 @@
 /**
- * `check code` on a small project that is not ours, as it is and with mistakes planted in it; on the protocols of this
- * project, which must be as their models say; and on what is no code.
+ * Tests `check code` on a small project that does not use Lockstep's API, both unmodified and with planted bugs, and on
+ * invalid input.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -10,12 +10,9 @@ import { createFakeHost } from "../../apps/cli/fake-host.ts";
 import { readSarif } from "../../output/report/sarif-essentials.ts";
 import { readXml } from "../../output/report/xml.ts";
 
-// Whoever comes first loads a compiler.
-vi.setConfig({ testTimeout: 60_000 });
-
 const root = path.resolve(import.meta.dirname, "../../../..");
 
-/** The files below `folder` of the project, by their paths in it. */
+/** Reads the files under `folder`, keyed by their paths relative to the repository root. */
 function filesIn(folder: string): Map<string, string> {
   const names = readdirSync(path.join(root, folder), { recursive: true, withFileTypes: true });
   return new Map(
@@ -61,7 +58,7 @@ async function findings(files: ReadonlyMap<string, string>, ...args: readonly st
   );
 }
 
-/** The project with `replace`, which occurs once in a file of it, replaced. */
+/** Returns the project with one edit. `replace` must occur exactly once in `file`. */
 function planted(file: string, replace: string, by: string): Map<string, string> {
   const files = filesIn(project);
   const text = files.get(`${project}/${file}`) ?? "";
@@ -72,8 +69,8 @@ function planted(file: string, replace: string, by: string): Map<string, string>
   );
 }
 
-describe("somebody's project", () => {
-  it("conforms, and says what was looked at", async () => {
+describe("a user's project", () => {
+  it("conforms, and the report says what was checked", async () => {
     const { code, output } = await check(filesIn(project), ...theirs);
     expect(output).toBe(
       [
@@ -88,13 +85,13 @@ describe("somebody's project", () => {
 
   it.each<readonly [string, string, string, readonly string[]]>([
     [
-      "granted before it is saved",
+      "the vote is granted before it is saved",
       `    if (changed) await this.keep();\n    if (grants) this.around.network.post(from, { type: "Granted", term });\n`,
       `    if (grants) this.around.network.post(from, { type: "Granted", term });\n    if (changed) await this.keep();\n`,
       ["sent-before-durable voter.ts:69"],
     ],
     [
-      "saved without waiting",
+      "the save is not awaited",
       "if (changed) await this.keep();",
       "if (changed) this.keep();",
       ["unawaited-persist voter.ts:69", "sent-before-durable voter.ts:70"],
@@ -106,19 +103,19 @@ describe("somebody's project", () => {
       ["sent-before-durable voter.ts:70", "left-not-durable voter.ts:28"],
     ],
     [
-      "one change is not noted",
+      "one change does not set the dirty flag",
       "      this.vote = from;\n      changed = true;\n",
       "      this.vote = from;\n",
       ["sent-before-durable voter.ts:69"],
     ],
     [
-      "nothing is saved by who stands",
+      "a candidate does not save its state",
       '    await this.keep();\n    this.around.journal.step("stand");',
       `    this.around.journal.step("stand");`,
       ["left-not-durable voter.ts:28"],
     ],
     [
-      "it goes on when it could not be saved",
+      "execution continues after the save fails",
       "if (changed) await this.keep();",
       "try { if (changed) await this.keep(); } catch {}",
       ["sent-before-durable voter.ts:70"],
@@ -130,45 +127,49 @@ describe("somebody's project", () => {
       ["missing-trace-point vote.spec:30"],
     ],
     [
-      "a step is traced by a wrong name",
+      "a step is traced under the wrong name",
       `step("on Granted")`,
       `step("on Grant")`,
       ["missing-trace-point vote.spec:30", "unknown-trace-point voter.ts:52"],
     ],
     [
-      "a name is made while it runs",
+      "a name is computed at run time",
       `step("on Granted")`,
       `step("on " + message.type)`,
       ["unreadable-trace-point voter.ts:52", "missing-trace-point vote.spec:30"],
     ],
     [
-      "an argument has another name",
+      "an argument has the wrong name",
       `step("ask", { peer })`,
       `step("ask", { to: peer })`,
       ["trace-arguments voter.ts:40"],
     ],
-    ["an argument is left out", `step("ask", { peer })`, `step("ask")`, ["trace-arguments voter.ts:40"]],
-    ["an argument is too many", `step("stand")`, `step("stand", { why: "slow" })`, ["trace-arguments voter.ts:32"]],
+    ["an argument is missing", `step("ask", { peer })`, `step("ask")`, ["trace-arguments voter.ts:40"]],
+    ["there is an extra argument", `step("stand")`, `step("stand", { why: "slow" })`, ["trace-arguments voter.ts:32"]],
   ])("%s", async (_what, replace, by, expected) => {
     expect(await findings(planted("voter.ts", replace, by), ...theirs)).toEqual(expected);
   });
 
   it.each([
     ["the name is a constant", `step("on Granted")`, `step(granted);\nconst granted = "on Granted"`],
-    ["the name is a choice", `step("on Granted")`, `step(message.term > 1 ? "on Granted" : "stand")`],
-    ["the process is named, too", `step("on Granted")`, `step("Voter.on Granted")`],
+    ["the name is a conditional expression", `step("on Granted")`, `step(message.term > 1 ? "on Granted" : "stand")`],
+    ["the name is qualified with the process", `step("on Granted")`, `step("Voter.on Granted")`],
     [
-      "sent when it is saved",
+      "the message is sent once the save completes",
       "if (changed) await this.keep();\n",
       'if (changed) return this.keep().then(() => this.around.network.post(from, { type: "Granted", term }));\n',
     ],
-    ["saved twice", "if (changed) await this.keep();\n", "if (changed) { await this.keep(); await this.keep(); }\n"],
-    ["saved in any case", "if (changed) await this.keep();\n", "await this.keep();\n"],
+    [
+      "the state is saved twice",
+      "if (changed) await this.keep();\n",
+      "if (changed) { await this.keep(); await this.keep(); }\n",
+    ],
+    ["the state is saved unconditionally", "if (changed) await this.keep();\n", "await this.keep();\n"],
   ])("still conforms when %s", async (_what, replace, by) => {
     expect(await findings(planted("voter.ts", replace, by), ...theirs)).toEqual([]);
   });
 
-  it("shows the path of what it finds", async () => {
+  it("shows the path that leads to a finding", async () => {
     const files = planted("voter.ts", "    if (changed) await this.keep();\n", "");
     const { code, output } = await check(files, ...theirs);
     expect(code).toBe(12);
@@ -181,7 +182,7 @@ describe("somebody's project", () => {
     expect(output).toContain("✗ examples/vote does not conform to OneVote: 1 finding");
   });
 
-  it("says what it did not find under the names that it was given", async () => {
+  it("is undecided when the given names match no code", async () => {
     const without = theirs.filter((word) => word !== "--variable" && word !== "votedFor=vote");
     const { code, output } = await check(filesIn(project), ...without);
     expect(code).toBe(3);
@@ -192,7 +193,7 @@ describe("somebody's project", () => {
     expect(silent.output).toContain("undecided: durable before sent: no code sends anything");
   });
 
-  it("lets an action go untraced, and a change that gives its reason", async () => {
+  it("allows an untraced action, and a change whose comment gives a reason", async () => {
     const silent = planted("voter.ts", `        this.around.journal.step("on Granted");\n`, "");
     expect(await findings(silent, ...theirs, "--untraced", "on Granted")).toEqual([]);
     const excused = planted(
@@ -204,7 +205,7 @@ describe("somebody's project", () => {
     expect(output).toContain("not durable, as the code says at examples/vote/voter.ts:30: only a test");
   });
 
-  it("reports to CI", async () => {
+  it("writes JUnit and SARIF reports", async () => {
     const files = planted("voter.ts", `step("on Granted")`, `step("on Grant")`);
     const { code, files: after } = await check(files, ...theirs, "--junit", "code.xml", "--sarif", "code.sarif");
     expect(code).toBe(12);
@@ -231,18 +232,18 @@ describe("somebody's project", () => {
   });
 });
 
-describe("what can't be checked", () => {
+describe("invalid input", () => {
   const model = `${project}/vote.spec`;
   const args = (...words: readonly string[]) => [...words, "--model", model];
   it.each<readonly [string, readonly string[], number, string]>([
     ["no model", [project], 151, "required option"],
-    ["a model that is not there", [project, "--model", "no.spec"], 151, "there is no file `no.spec`"],
-    ["a model with mistakes", [project, "--model", "broken.spec"], 150, "broken.spec:2:"],
+    ["a missing model file", [project, "--model", "no.spec"], 151, "there is no file `no.spec`"],
+    ["a model with errors", [project, "--model", "broken.spec"], 150, "broken.spec:2:"],
     ["a theory", [project, "--model", "theory.spec"], 151, "no model"],
     ["no such folder", args("nowhere"), 151, "there is no file or folder `nowhere`"],
     ["a folder without code", args("empty"), 151, "no TypeScript or JavaScript"],
-    ["code with mistakes", args("broken.ts"), 150, "broken.ts:1:"],
-    ["code that is no text", args("binary.ts"), 151, "not text"],
+    ["code with syntax errors", args("broken.ts"), 150, "broken.ts:1:"],
+    ["a binary file", args("binary.ts"), 151, "not text"],
     [
       "a variable that the model lacks",
       args(project, "--variable", "vote=votedFor"),
@@ -264,7 +265,7 @@ describe("what can't be checked", () => {
     expect(found.errors).toContain(message);
   });
 
-  it("an untraced action that the model lacks is told", async () => {
+  it("an --untraced action that the model lacks", async () => {
     expect(await findings(filesIn(project), ...theirs, "--untraced", "asks")).toEqual([
       expect.stringContaining("unknown-action"),
     ]);

@@ -1,4 +1,7 @@
-/** JUnit and SARIF: whole, valid, and saying what the exit code says, for every way in which a check can end. */
+/**
+ * Tests that JUnit and SARIF reports are complete, valid and consistent with the exit code, for every outcome of a
+ * check.
+ */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { type Checked, conclusionOf, junitText, sarifText } from "../../../../src/output/report/index.ts";
@@ -57,7 +60,7 @@ const firstProblem = (xml: ReturnType<typeof readXml>) =>
     .find(({ name }) => name !== "skipped");
 
 describe("a check's reports", () => {
-  it("list what holds, and no results", async () => {
+  it("list the checks that hold, with no SARIF results", async () => {
     const { code, cases, results, run: told } = await run("lamp.spec");
     expect(code).toBe(0);
     expect(cases).toEqual([
@@ -73,7 +76,7 @@ describe("a check's reports", () => {
     expect(told?.automationDetails.id).toBe("lockstep-check/");
   });
 
-  it("show a violated invariant with its card and place, and pass nothing that was not decided", async () => {
+  it("show a violated invariant with its counterexample and location, and pass no undecided check", async () => {
     const { code, cases, xml, results } = await run("lamp.spec", "--config", "many", "--set", "Most=5");
     expect(code).toBe(12);
     expect(cases).toContain("Lamp (many): invariant Few: failure");
@@ -92,7 +95,7 @@ describe("a check's reports", () => {
     });
   });
 
-  it("compare with what the file expects when that is asked for", async () => {
+  it("compare the results with the file's expectations under --all", async () => {
     const { code, cases, results } = await run("lamp.spec", "--all");
     expect(code).toBe(1);
     expect(cases).toEqual([
@@ -107,7 +110,7 @@ describe("a check's reports", () => {
     expect(results[0]?.message.text).toContain("Lamp (wrong): expected holds; found violates Few");
   });
 
-  it("blame the line of a model error, an assertion, a scenario", async () => {
+  it("point to the line of a model error, a failed assertion or a failed scenario", async () => {
     for (const [file, code, rule, kind, line] of [
       ["leaves.spec", 75, "model-error", "failure", 3],
       ["asserts.spec", 14, "assertion", "failure", 3],
@@ -132,7 +135,7 @@ describe("a check's reports", () => {
     });
   });
 
-  it("never show as passed what a limit left open", async () => {
+  it("never show a check as passed if a limit left it undecided", async () => {
     const { code, cases, results } = await run("lamp.spec", "--max-states", "2");
     expect(code).toBe(3);
     expect(cases.filter((item) => item.endsWith("passed"))).toEqual([
@@ -143,7 +146,7 @@ describe("a check's reports", () => {
     expect(new Set(results.map((item) => `${item.ruleId} ${item.level}`))).toEqual(new Set(["inconclusive warning"]));
   });
 
-  it("tell mistakes in a file as errors with their lines", async () => {
+  it("show errors in a file with their lines", async () => {
     const { code, cases, results, run: told } = await run("broken.spec");
     expect(code).toBe(150);
     expect(cases.length).toBeGreaterThan(0);
@@ -152,7 +155,7 @@ describe("a check's reports", () => {
     expect(told?.invocations[0]?.executionSuccessful).toBe(false);
   });
 
-  it("tell mistakes without a place as notifications", async () => {
+  it("show errors without a source location as notifications", async () => {
     const { code, results, run: told } = await run("nowhere.spec");
     expect(code).toBe(151);
     expect(results).toEqual([]);
@@ -168,7 +171,7 @@ describe("a check's reports", () => {
     expect(decodeURIComponent(uri)).toBe("odd name/läuft ≤ 3 & <so>.spec");
   });
 
-  it("say that a file can't be written", async () => {
+  it("cause an error if they cannot be written", async () => {
     const host = { ...createFakeHost(new Map(models)), write: () => ({ failure: "the disk is full" }) };
     expect(await main(["lamp.spec", "-q", "--junit", "a.xml", "--sarif", "b.sarif"], host)).toBe(151);
     const told = host.written.map(({ text }) => text).join("");
@@ -176,7 +179,7 @@ describe("a check's reports", () => {
     expect(told).toContain("cannot write `b.sarif`: the disk is full");
   });
 
-  it("exist for a replayed counterexample, fresh and stale", async () => {
+  it("are written for a replayed counterexample, whether current or stale", async () => {
     const host = createFakeHost(new Map(models));
     const options = ["--junit", "junit.xml", "--sarif", "check.sarif", "-q"];
     expect(await main(["lamp.spec", "-q", "--config", "many", "--trace-out", "bad.itf.json"], host)).toBe(12);
@@ -206,7 +209,7 @@ describe("SARIF", () => {
   });
 });
 
-describe("reports of any text", () => {
+describe("reports with arbitrary text", () => {
   const nasty = `a & b < c > "d" 'e' ]]> \u0000\u001b[31m\ufffe \ud800 tab\tnew\nline\r\n €😀`;
   const check: Checked = {
     suite: nasty,
@@ -219,7 +222,7 @@ describe("reports of any text", () => {
     place: { file: "/abs/dir with space/a#b?.spec", line: 3, column: 4 },
   };
 
-  it("are XML that says it back, with what XML can't hold replaced", () => {
+  it("round-trip through XML, with characters that XML forbids replaced", () => {
     const xml = readXml(junitText([check, { ...check, verdict: "not requested" }, { ...check, verdict: "holds" }]));
     const kept = `a & b < c > "d" 'e' ]]> \ufffd\ufffd[31m\ufffd \ufffd tab\tnew\nline\r\n €😀`;
     const item = xml.children[0]?.children[0];
@@ -229,7 +232,7 @@ describe("reports of any text", () => {
     expect(xml.attributes).toMatchObject({ tests: "3", failures: "1", errors: "0", skipped: "1" });
   });
 
-  it("are SARIF with absolute paths as file URIs", () => {
+  it("have absolute paths as file URIs in SARIF", () => {
     const { document, mistakes } = readSarif(sarifText(conclusionOf([check]), { version: "1", category: "run" }));
     expect(mistakes).toEqual([]);
     expect(document.runs[0]?.results[0]?.locations[0]?.physicalLocation.artifactLocation.uri).toBe(

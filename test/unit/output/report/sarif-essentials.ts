@@ -1,13 +1,13 @@
 /**
- * What a SARIF 2.1.0 document must be, as far as ours go: the required properties of the standard's schema (OASIS, 2020),
- * its ranges of values, no properties that it does not know, and rules that results name by an index that fits. GitHub also requires
- * a region for each result, and the descriptions and help of each rule.
+ * Validates the subset of SARIF 2.1.0 that Lockstep writes against the standard's schema (OASIS, 2020): required
+ * properties, value ranges, no unknown properties, and rule indexes that match the rule ids. It also checks GitHub's
+ * requirements: a region for each result, and descriptions and help for each rule.
  */
 type Shape = { readonly [property: string]: (value: unknown, at: string) => readonly string[] };
 
 const wrong = (at: string, what: string): readonly string[] => [`${at}: ${what}`];
 const text = (value: unknown, at: string) =>
-  typeof value === "string" && value !== "" ? [] : wrong(at, `no text: ${JSON.stringify(value)}`);
+  typeof value === "string" && value !== "" ? [] : wrong(at, `not a non-empty string: ${JSON.stringify(value)}`);
 const integer = (least: number) => (value: unknown, at: string) =>
   Number.isInteger(value) && (value as number) >= least
     ? []
@@ -16,31 +16,31 @@ const truth = (value: unknown, at: string) => (typeof value === "boolean" ? [] :
 const one =
   (...values: readonly string[]) =>
   (value: unknown, at: string) =>
-    values.includes(value as string) ? [] : wrong(at, `none of ${values}: ${value}`);
-/** RFC 3986: a reference with a scheme or without, and no character that needs to be escaped. */
+    values.includes(value as string) ? [] : wrong(at, `not one of ${values}: ${value}`);
+/** RFC 3986: a URI reference, with or without a scheme, and with no unescaped special characters. */
 const uri = (value: unknown, at: string) =>
   typeof value === "string" &&
   /^(file:\/\/\/|https:\/\/|[\w.%~-][^:]*$)/.test(value) &&
   !/[\s"<>\\^`{|}]|[^\x20-\x7e]/.test(value)
     ? []
-    : wrong(at, `no URI reference: ${value}`);
+    : wrong(at, `not a URI reference: ${value}`);
 const list =
   (each: (value: unknown, at: string) => readonly string[], least = 0) =>
   (value: unknown, at: string) =>
     Array.isArray(value) && value.length >= least
       ? value.flatMap((item, index) => each(item, `${at}[${index}]`))
-      : wrong(at, `no list of at least ${least}`);
+      : wrong(at, `not a list of at least ${least} items`);
 const texts = (value: unknown, at: string) =>
   Object.entries(value as object).flatMap(([name, item]) => text(item, `${at}.${name}`));
 
 function object(required: Shape, optional: Shape = {}) {
   return (value: unknown, at: string): readonly string[] => {
-    if (typeof value !== "object" || value === null || Array.isArray(value)) return wrong(at, "no object");
+    if (typeof value !== "object" || value === null || Array.isArray(value)) return wrong(at, "not an object");
     const known: Shape = { ...required, ...optional };
     return [
       ...Object.keys(required).flatMap((name) => (name in value ? [] : wrong(at, `lacks ${name}`))),
       ...Object.entries(value).flatMap(
-        ([name, item]) => known[name]?.(item, `${at}.${name}`) ?? wrong(at, `has ${name}`),
+        ([name, item]) => known[name]?.(item, `${at}.${name}`) ?? wrong(at, `has the unknown property ${name}`),
       ),
     ];
   };
@@ -49,7 +49,7 @@ function object(required: Shape, optional: Shape = {}) {
 /** §3.11.5: literal braces are doubled. */
 const message = object({
   text: (value, at) =>
-    /[{}]/.test(String(value).replace(/\{\{|\}\}/g, "")) ? wrong(at, "a single brace") : text(value, at),
+    /[{}]/.test(String(value).replace(/\{\{|\}\}/g, "")) ? wrong(at, "contains an unescaped brace") : text(value, at),
 });
 const region = object(
   { startLine: integer(1) },
@@ -124,7 +124,7 @@ export interface SarifDocument {
   }[];
 }
 
-/** The document, and everything that is wrong with it. */
+/** Parses a SARIF document, and returns it with all its validation errors. */
 export function readSarif(source: string): { readonly document: SarifDocument; readonly mistakes: readonly string[] } {
   const document = JSON.parse(source) as SarifDocument;
   const mistakes = [...log(document, "log")];

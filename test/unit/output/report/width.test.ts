@@ -1,4 +1,4 @@
-/** Widths on a terminal, and tables and diagnostics that line up because of them. */
+/** Tests the display width of text in a terminal, and the alignment of tables and diagnostics that depends on it. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Source } from "../../../../src/base/source/index.ts";
@@ -58,7 +58,7 @@ describe("tables", () => {
   test.each([30, 40, 80, 200])("fit into %i columns", (width) => {
     for (const line of table(lines, width, "  ")) expect(displayWidth(line)).toBeLessThanOrEqual(width);
   });
-  test("line up behind wide characters", () => {
+  test("stay aligned after wide characters", () => {
     const widths = columnWidths(lines, 200);
     expect(rowLines([{ pieces: ["a"] }, { pieces: ["中文"] }, { pieces: ["x"] }], widths)[0]?.indexOf("x")).toBe(
       2 + 2 + 6 + 2 - 2,
@@ -78,7 +78,7 @@ describe("diagnostics", () => {
     const span = { source, start, end: start + word.length };
     return diagnosticText({ rule: "syntax", message: "wrong", span }, plain, width);
   };
-  /** The columns of the terminal that the mark covers in the line above it. */
+  /** Returns the source text that the carets underline. */
   const marked = (text: string): string => {
     const [, line = "", marks = ""] = text.split("\n");
     let column = 0;
@@ -96,14 +96,14 @@ describe("diagnostics", () => {
     ["不变 ∧ 👍 ∧ z", "z"],
     [`${"x ∧ ".repeat(200)}wrong ∧ ${"y ∧ ".repeat(100)}z`, "wrong"],
     [`${"变量 ∧ ".repeat(200)}错误`, "错误"],
-  ])("mark the place in %s", (text, word) => {
+  ])("underline the span in %s", (text, word) => {
     for (const width of [50, 80, 200]) {
       const shown = mark(text, word, width);
       expect(marked(shown)).toBe(word);
       for (const line of shown.split("\n")) expect(displayWidth(line)).toBeLessThanOrEqual(width);
     }
   });
-  test("a place at the end of the file, and one over several lines", () => {
+  test("show a span at the end of the file, and a span over several lines", () => {
     const source: Source = { path: "x.spec", text: "model M\nstate x" };
     expect(diagnosticText({ rule: "syntax", message: "wrong", span: { source, start: 15, end: 15 } }, plain, 80)).toBe(
       "x.spec:2:8 error[syntax] wrong\n  2 │ state x\n    │        ^",
@@ -114,7 +114,7 @@ describe("diagnostics", () => {
   });
 });
 
-test("who wants colours", () => {
+test("colour follows the terminal, NO_COLOR, FORCE_COLOR and TERM", () => {
   expect(wantsColor({}, true)).toBe(true);
   expect(wantsColor({}, false)).toBe(false);
   expect(wantsColor({ NO_COLOR: "1" }, true)).toBe(false);
