@@ -4,6 +4,7 @@
  * found, or nothing.
  */
 import { lockstep, type Protocol } from "lockstep";
+import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { type Asked, hold, verdictOf } from "../../unit/conformance/logs/logs.ts";
 import { modelPathOf, simulatorIn } from "../../unit/conformance/simulation/simulators.ts";
 import type { Settings, Subject } from "../../unit/protocols/subject.ts";
@@ -61,17 +62,17 @@ const histories: Catcher = {
 };
 
 /** What `check conform` says of the traces of these seeds. */
-export function* verdictsOfTraces(
+export function* validateTraces(
   protocol: Protocol,
   seeds: readonly number[],
   limits: Asked["limits"],
   bounds: Subject["bounds"] = {},
-): Generator<string> {
+): Generator<ConformanceOutcome> {
   const simulator = simulatorIn(protocol);
   for (const seed of seeds) {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
-    yield verdictOf(hold(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } }));
+    yield hold(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } });
   }
 }
 
@@ -79,8 +80,10 @@ const traces: Catcher = {
   name: "traces",
   async examine(protocol, _name, effort) {
     const seeds = Array.from({ length: effort.traces }, (_, at) => at + 1);
-    for (const verdict of verdictsOfTraces({ ...protocol, ...nobody }, seeds, { places: effort.places }))
+    for (const outcome of validateTraces({ ...protocol, ...nobody }, seeds, { places: effort.places })) {
+      const verdict = verdictOf(outcome);
       if (verdict !== "accepted" && verdict !== "unknown") return verdict;
+    }
     return undefined;
   },
 };

@@ -30,6 +30,8 @@ describe.each(strict)("each effect of a step of %s", (name) => {
     expect(mistakes).toBeGreaterThan(500);
     for (const [at, slip] of slips.entries())
       if (isSampled(at + 1, 8))
-        expect(await findingOf(protocol, name, slip), slip.name).toContain("the code does what the model can't");
+        expect(await findingOf(protocol, name, slip), slip.name).toContain(
+          "the code takes a step that the model does not allow",
+        );
   });
 });

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { transformSync } from "esbuild";
 import { Project } from "ts-morph";
-import { afterAll, describe, expect, it, vi } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { isSampled } from "../../sample.ts";
 import { broken } from "../../unit/conformance/simulation/simulators.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
@@ -17,9 +17,6 @@ import { load } from "./load.ts";
 import { mutantsOf, mutated, protocolsFolder, sampleOf } from "./mutants.ts";
 import { livingNodes, operators } from "./operators.ts";
 import { score, table } from "./score.ts";
-
-// Whoever comes first loads a compiler.
-vi.setConfig({ testTimeout: 60_000 });
 
 const root = path.resolve(import.meta.dirname, "../../..");
 const mutants = mutantsOf(root);

@@ -27,7 +27,7 @@ it.runIf(isFull)("keeps its rules among liars with Ed25519", async () => {
     ["index.ts", "const pbft:", 'import { keyed } from "./signatures.ts"; const pbft:'],
     ["index.ts", "...replica,", "...keyed(replica),"],
     ["index.ts", "...client,", "...keyed(client),"],
-    ["index.ts", "Replica: liar", "Replica: keyed(liar)"],
+    ["index.ts", "Replica: byzantineReplica", "Replica: keyed(byzantineReplica)"],
   ]);
   expect((await simulate(signed, { seeds: 3 })).operations).toBeGreaterThan(3);
 });

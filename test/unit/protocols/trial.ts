@@ -11,8 +11,9 @@ import { Range } from "immutable";
 import { lockstep, type Protocol, simulate } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
+import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { disk } from "../../../src/node/host.ts";
-import { isCaught, verdictsOfTraces } from "../../fuzz/mutation/catchers.ts";
+import { isCaught, validateTraces } from "../../fuzz/mutation/catchers.ts";
 import { load, loadEdited } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
 import { isFull } from "../../sample.ts";
@@ -52,6 +53,18 @@ function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds
   return undefined;
 }
 
+/**
+ * Lists the model's invariants that were not evaluated in every state of a validated trace. An invariant that only
+ * restates the model's fault limits is exempt once the trace exceeds them.
+ */
+function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
+  if (!("conformance" in outcome) || !outcome.conformance.path.isComplete) return ["all: the replay is incomplete"];
+  const { states: total, invariants } = outcome.conformance.path;
+  return invariants
+    .filter(({ states, ending }) => states < total && ending?.kind !== "assumption ended")
+    .map(({ property, states }) => `${property.name}: evaluated in ${states} of ${total} states`);
+}
+
 export async function trial(name: string): Promise<void> {
   const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, mistakes } = subjects[name]!;
   const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
@@ -77,7 +90,11 @@ export async function trial(name: string): Promise<void> {
     });
 
     it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
-      expect([...verdictsOfTraces(protocol, traced, {}, bounds)]).toEqual(traced.map(() => "accepted"));
+      const results = Array.from(validateTraces(protocol, traced, {}, bounds), (outcome) => ({
+        verdict: verdictOf(outcome),
+        undecided: undecidedInvariants(outcome),
+      }));
+      expect(results).toEqual(traced.map(() => ({ verdict: "accepted", undecided: [] })));
     });
 
     it.runIf(isFull)("runs as processes", async () => {

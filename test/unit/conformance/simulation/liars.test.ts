@@ -40,7 +40,7 @@ it("holds only honest nodes to the rules", () => expect(broken(rumour(2), 20)).t
 it("finds a reader that believes a liar, and says who that is", async () => {
   const { failure } = await runs(rumour(1), 20);
   expect(failure?.violation).toMatchObject({ rule: "NoLie", why: "reader" });
-  expect(JSON.stringify(failure?.explanation)).toMatch(/lies of s\d/);
+  expect(JSON.stringify(failure?.explanation)).toMatch(/Byzantine behaviour of s\d/);
 });
 
 it("lets each lie whom the model allows, or nobody, and the model accepts the traces", () => {
@@ -53,7 +53,7 @@ it("takes lies only of those whom the header names, if it names any", () => {
   const naming = (text: string) => verdictOf(hold(model, withS1.replace(',"byzantine":["s1"]', text)));
   expect(naming("")).toBe("accepted");
   expect(naming(',"byzantine":[]')).toBe("rejected");
-  expect(naming(',"byzantine":["s1","s2"]')).toContain("whom the header calls byzantine");
+  expect(naming(',"byzantine":["s1","s2"]')).toContain("the header declares {s1, s2} as byzantine");
 });
 
 it("does not try all that a liar might have said", () => {

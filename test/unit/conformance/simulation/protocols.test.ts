@@ -28,7 +28,7 @@ describe("a lock server, whose clients are the model's", () => {
     const processes = {
       Server: changed(lockServer, (step, { type }) => (type === "Request" ? { ...step, store: undefined } : step)),
     };
-    expect(broken({ ...lock, processes }, 3)).toContain("the code does what the model can't");
+    expect(broken({ ...lock, processes }, 3)).toContain("the code takes a step that the model does not allow");
   });
 });
 

@@ -63,12 +63,14 @@ describe("a run", () => {
       (part: object | undefined): Process["step"] =>
       (_state, { type }) =>
         type === "start" ? part : undefined;
-    expect(broken(but({ step: () => ({ sent: {} }) as object }), 1)).toContain("has `sent`; a step has state, store");
+    expect(broken(but({ step: () => ({ sent: {} }) as object }), 1)).toContain(
+      "has the unknown field `sent`; a step may have state, store",
+    );
     expect(broken(but({ step: step({ later: { type: "again", after: "soon" } }) }), 1)).toContain(
-      "`waits` does not say how long that is: it has retry",
+      "which `waits` does not define; it defines retry",
     );
     const restless: Process["step"] = () => ({ later: { type: "again", after: 0 } });
-    expect(broken(but({ step: restless }), 1)).toContain("takes 2000 steps at once");
+    expect(broken(but({ step: restless }), 1)).toContain("took 2000 steps without time advancing");
     const hasty = () => {
       throw new Error("not yet");
     };
@@ -96,7 +98,7 @@ describe("a failing run", () => {
     };
     const { failure } = await runs({ ...but({ step: forgetful }), properties }, 20);
     expect(failure).toMatchObject({ violation: { rule: "Grows" }, account: { run: { needed: ["1 crash"] } } });
-    expect(JSON.stringify(failure?.explanation)).toContain("comes back");
+    expect(JSON.stringify(failure?.explanation)).toContain("restarts");
   });
 });
 
