@@ -1,7 +1,7 @@
 /**
- * Who looks for mistakes, each in its own way: the properties that simulated runs watch, the promises about each step in them,
- * the histories of their clients, their traces held against the model, and lock-step. Each takes a protocol and says what it
- * found, or nothing.
+ * The independent bug detectors of mutation testing: properties in simulated runs, postconditions in simulated runs,
+ * linearizability of client histories, trace validation, and lock-step. Each takes a protocol and returns its finding,
+ * or undefined.
  */
 import { lockstep, type Protocol } from "lockstep";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
@@ -11,19 +11,19 @@ import type { Settings, Subject } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 
 export interface Effort {
-  /** Seeds of simulated runs, for each who watches them. */
+  /** The number of simulated runs per detector and cluster. */
   readonly seeds: number;
-  /** So many whose traces are held against the model. */
+  /** The number of seeds whose traces are validated against the model. */
   readonly traces: number;
-  /** Places of a trace that are looked at. */
+  /** The maximum number of search nodes for validating one trace. */
   readonly places: number;
-  /** Pairs of each search of lock-step, at most. */
+  /** The maximum number of product states per lock-step search. */
   readonly pairs: number;
 }
 
 export const usualEffort: Effort = { seeds: 20, traces: 3, places: 300_000, pairs: 5000 };
 
-/** Most mistakes are found at a glance; only for what is not, everybody looks for long. */
+/** The effort of the quick first pass, which finds most mutants. Only the survivors get the full effort. */
 export const glanceOf = ({ seeds, traces, places, pairs }: Effort): Effort => ({
   seeds: Math.ceil(seeds / 10),
   traces: Math.ceil(traces / 10),
@@ -33,11 +33,13 @@ export const glanceOf = ({ seeds, traces, places, pairs }: Effort): Effort => ({
 
 export interface Catcher {
   readonly name: string;
-  /** What is wrong with it, in a few words. */
+  /** Returns a short description of the bug found, or undefined. */
   examine(protocol: Protocol, name: string, effort: Effort): Promise<string | undefined>;
 }
 
-/** What may watch runs. Whoever finds something first ends the run, so that each has runs of its own. */
+/**
+ * Disables every monitor of simulated runs. A run ends at its first violation, so each detector enables only its own.
+ */
 const nobody = { contract: {}, goal: undefined, timing: undefined, properties: undefined };
 
 const inRuns = (name: string, ...watched: readonly (keyof typeof nobody)[]): Catcher => ({
@@ -55,13 +57,16 @@ const inRuns = (name: string, ...watched: readonly (keyof typeof nobody)[]): Cat
   },
 });
 
-/** Whether what clients saw is what an object does, where the protocol is one. It is looked at in all runs, and here alone. */
+/**
+ * Checks that client histories are linearizable, if the protocol has an `object`. Every run checks this; here it is the
+ * only check.
+ */
 const histories: Catcher = {
   ...inRuns("histories"),
   examine: async (protocol, ...given) => (protocol.object ? inRuns("").examine(protocol, ...given) : undefined),
 };
 
-/** What `check conform` says of the traces of these seeds. */
+/** Simulates each seed and validates its trace against the model, as `check conform` does. */
 export function* validateTraces(
   protocol: Protocol,
   seeds: readonly number[],
@@ -88,7 +93,10 @@ const traces: Catcher = {
   },
 };
 
-/** Small configurations that together meet every rule: complete searches find more than a large one that is cut. */
+/**
+ * Returns small configurations that together exercise every rule. Several complete searches find more than one
+ * truncated large search.
+ */
 export function searchesOf(protocol: Protocol, name: string): readonly Protocol[] {
   const { searches, further = [] } = subjects[name]!;
   const bounded = (set: Settings, within = protocol.within) => ({
@@ -99,7 +107,7 @@ export function searchesOf(protocol: Protocol, name: string): readonly Protocol[
   return [...searches.map(([set, , within]) => bounded(set, within)), ...further.map((set) => bounded(set))];
 }
 
-/** Code and model side by side, with the contract of each step and the goal. */
+/** Compares code and model in lock-step, including the contract and the goal. */
 const lockStep: Catcher = {
   name: "lock-step",
   async examine(protocol, name, { pairs }) {
@@ -121,14 +129,17 @@ export const catchers: readonly Catcher[] = [
   lockStep,
 ];
 
-/** Whether anybody finds something with the usual effort, or it can't even be loaded and run. */
+/**
+ * Whether any detector finds a bug with the default effort. A mutant that fails to load or throws counts as detected.
+ */
 export async function isCaught(load: () => Promise<Protocol>, name: string): Promise<boolean> {
   try {
     const protocol = await load();
-    // Nobody asks who has found it: all watch the same runs, and the dearest looks last.
+    // It does not matter which detector finds the bug, so all monitors share the same runs, and the most expensive
+    // detector runs last.
     const runs = inRuns("", "properties", "goal", "contract", "timing");
     if ((await runs.examine(protocol, name, glanceOf(usualEffort))) !== undefined) return true;
-    // The smallest search costs less than the other seeds. It throws what it finds.
+    // The smallest search is cheaper than the remaining seeds. It throws if it finds a bug.
     await lockstep(searchesOf(protocol, name)[0]!, {}, { pairs: usualEffort.pairs, partial: true });
     for (const { examine } of [runs, lockStep, traces])
       if ((await examine(protocol, name, usualEffort)) !== undefined) return true;

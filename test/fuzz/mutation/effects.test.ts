@@ -1,6 +1,6 @@
 /**
- * Whatever one leaves out of a step of a protocol, or adds to it, is found: by its contract, or by the comparison with its
- * model.
+ * Tests that omitting any effect of a protocol's step, or adding one, is detected by the contract or by the comparison
+ * with the model.
  */
 import { lockstep, type Protocol } from "lockstep";
 import { describe, expect, it } from "vitest";
@@ -9,7 +9,7 @@ import { subjects } from "../../unit/protocols/subjects.ts";
 import { searchesOf } from "./catchers.ts";
 import { type Slip, slipsIn } from "./effects.ts";
 
-/** The small searches of a protocol, at first not far. */
+/** Runs the protocol's small searches, first with a low limit, and returns the first error message. */
 async function findingOf(protocol: Protocol, name: string, { processes }: Slip): Promise<string> {
   for (const pairs of [300, 5000])
     for (const search of searchesOf(protocol, name))
@@ -24,7 +24,7 @@ async function findingOf(protocol: Protocol, name: string, { processes }: Slip):
 const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEveryEffect);
 
 describe.each(strict)("each effect of a step of %s", (name) => {
-  it("is missed when it is left out, and minded when it is there for nothing", async () => {
+  it("is detected when it is omitted or added", async () => {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
     const { mistakes, slips } = await slipsIn(protocol, isFull ? 5 : 1);
     expect(mistakes).toBeGreaterThan(500);

@@ -1,6 +1,6 @@
 /**
- * Mistakes in what a step does, made by a wrapper around the code of any process: each change of memory, write, message and
- * timer is left out, one after the other; and each is there once more, also those that belong to other steps.
+ * Generates effect mutants by wrapping the code of a process. Each state change, write, message and timer of a step is
+ * omitted in turn. Each effect is also added once more, including effects that belong to other steps.
  */
 import { type Call, type Process, type Protocol, type Step, simulate } from "lockstep";
 
@@ -9,15 +9,18 @@ type Steps = readonly Step[];
 type Fields = Readonly<Record<string, unknown>>;
 
 interface Effect {
-  /** `send Commit`. */
+  /** For example, `send Commit`. */
   readonly name: string;
   readonly alone: Step;
   readonly without: Steps;
 }
 
-/** A mistake of which the contract says nothing, in all steps of one sort: the model has to miss it. */
+/**
+ * An effect mutant that the contract accepts, applied to all steps of one shape. The comparison with the model must
+ * detect it.
+ */
 export interface Slip {
-  /** `Coordinator Ready (state, store committed, send Commit): without send Commit`. */
+  /** For example, `Coordinator Ready (state, store committed, send Commit): without send Commit`. */
   readonly name: string;
   readonly processes: { readonly [kind: string]: Process };
 }
@@ -26,7 +29,9 @@ const listOf = <T>(some: T | readonly T[] | undefined): readonly T[] =>
   some === undefined ? [] : Array.isArray(some) ? some : [some as T];
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
-/** What makes a difference. A message to several is several effects, and so is a write of several fields. */
+/**
+ * Lists the observable effects of the steps. Each recipient of a message and each written field is a separate effect.
+ */
 function effectsIn(steps: Steps, memory: Fields): readonly Effect[] {
   return steps.flatMap((step, at) => {
     const effect = (name: string, alone: Step, left: Step): Effect => ({
@@ -56,19 +61,22 @@ function effectsIn(steps: Steps, memory: Fields): readonly Effect[] {
   });
 }
 
-/** The steps with each mistake in them. `known`: an effect of every name that the process has. */
+/** Returns every mutated variant of the steps. `known` has one example of each named effect of the process. */
 function mistakesIn(effects: readonly Effect[], steps: Steps, known: ReadonlyMap<string, Step>) {
   const own = new Map(effects.map(({ name, alone }) => [name, alone]));
   return [
     ...effects.map(({ name, without }) => [`without ${name}`, without] as const),
     ...[...known]
-      // A timer that runs already starts anew: two are one.
+      // Starting a running timer only restarts it, so a duplicate has no effect.
       .filter(([name]) => !name.startsWith("later ") || !own.has(name))
       .map(([name, alone]) => [`and ${name}`, [...steps, own.get(name) ?? alone]] as const),
   ];
 }
 
-/** All mistakes that can be made in the steps of some simulated runs: how many, and those that the contract lets pass. */
+/**
+ * Mutates every step of some simulated runs. Returns the number of mutations, and the mutants that the contract
+ * accepts.
+ */
 export async function slipsIn(
   { contract = {}, ...protocol }: Protocol,
   seeds: number,

@@ -1,22 +1,22 @@
 /**
- * What never ends is found by counting how often the loops of one step go round. The limit is far above what the code needs as
- * it is.
+ * Detects infinite loops by counting the loop iterations of one step. The limit is far above what the unmutated code
+ * needs.
  */
 import { ts } from "ts-morph";
 
 export interface Meter {
-  /** How often loops went round in the step that is under way. */
+  /** The number of loop iterations in the current step. */
   turns: number;
 }
 
 const turnsAtMost = 10_000;
 
-/** The code with a count in every loop; it expects a `meter` around it. */
+/** Adds a counter to every loop. The resulting code needs a variable `meter` in scope. */
 export function countLoops(text: string): string {
   if (!/\b(for|while) \(/.test(text)) return text;
   const source = ts.createSourceFile("code.ts", text, ts.ScriptTarget.Latest);
   const edits: { readonly at: number; readonly insert: string }[] = [];
-  const count = ` if (++meter.turns > ${turnsAtMost}) throw new Error("a loop that does not end"); `;
+  const count = ` if (++meter.turns > ${turnsAtMost}) throw new Error("infinite loop"); `;
   const visit = (node: ts.Node): void => {
     if (ts.isIterationStatement(node, false))
       edits.push(
@@ -26,7 +26,7 @@ export function countLoops(text: string): string {
     node.forEachChild(visit);
   };
   visit(source);
-  // The ends of nested loops may be at one place, where their order does not matter.
+  // Nested loops may end at the same offset, where the order of the insertions does not matter.
   edits.sort((one, other) => other.at - one.at);
   return edits.reduce((code, { at, insert }) => code.slice(0, at) + insert + code.slice(at), text);
 }

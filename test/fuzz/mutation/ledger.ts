@@ -1,7 +1,7 @@
 /**
- * What was found so far, in a file of JSON Lines: a run that ends early, or one of several that share the work, leaves it
- * for the next. Its first line says for which code and which effort it is; for another one it is refused, because what was
- * found in one says nothing about the other.
+ * Saves mutation results in a JSON Lines file, so that a run can be resumed or split into parts. The first line
+ * identifies the code and the effort. A file for different code or effort is rejected, because its results would not
+ * apply.
  */
 import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,12 +9,12 @@ import path from "node:path";
 import { protocolsFolder } from "./mutants.ts";
 import type { Assignment, Examination } from "./worker.ts";
 
-/** Something that was asked for makes no sense: a matter of one line. */
+/** An invalid option or file. It is reported in one line, without a stack trace. */
 export class Refused extends Error {
-  override readonly name = "Refused";
+  override readonly name = "UsageError";
 }
 
-/** Stands for the code that is mutated, the models, who looks, and how hard. */
+/** Returns a hash of the protocols' code, the models, the selected detectors and the effort. */
 export function keyOf({ root, effort, by, first }: Assignment): string {
   const hash = createHash("sha256").update(JSON.stringify({ effort, by, first }));
   const folder = path.join(root, protocolsFolder);
@@ -32,7 +32,7 @@ export class Ledger {
   readonly known: ReadonlyMap<string, Examination>;
   readonly #file: string | undefined;
 
-  /** Without a file, nothing is known and nothing is kept. */
+  /** Without a file, the ledger starts empty and saves nothing. */
   constructor(file: string | undefined, key: string) {
     this.#file = file;
     if (file === undefined || !existsSync(file)) {
@@ -41,14 +41,16 @@ export class Ledger {
       return;
     }
     const text = readFileSync(file, "utf8");
-    // What was being written when the run ended is not there.
+    // Drop a last line that was only partly written when the previous run ended.
     const lines = text
       .slice(0, text.lastIndexOf("\n") + 1)
       .split("\n")
       .slice(0, -1);
     const [first, ...rest] = lines.map((line) => read(file, line));
     if ((first as { readonly key?: unknown } | undefined)?.key !== key)
-      throw new Refused(`${file} is about other code, or another effort: take another file, or delete it`);
+      throw new Refused(
+        `${file} has results for different code or a different effort; choose another file, or delete this one`,
+      );
     if (text.length > 0 && !text.endsWith("\n")) writeFileSync(file, lines.map((line) => `${line}\n`).join(""));
     this.known = new Map((rest as Examination[]).map((item) => [item.name, item]));
   }
@@ -62,15 +64,15 @@ function read(file: string, line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Refused(`${file} is no ledger: take another file`);
+    throw new Refused(`${file} is not a file of mutation results; choose another file`);
   }
 }
 
-/** The mutants of `k/n`: the k-th of n shares, so that each share has something of every file. */
+/** Selects part `k/n`: every n-th item, starting with the k-th, so that each part has mutants from every file. */
 export function shareOf<Item>(items: readonly Item[], part: string | undefined): readonly Item[] {
   if (part === undefined) return items;
   const [share = Number.NaN, shares = Number.NaN] = part.split("/").map(Number);
   if (!Number.isInteger(share) || !Number.isInteger(shares) || share < 1 || share > shares)
-    throw new Refused(`--part takes a share such as 2/5, and not ${part}`);
+    throw new Refused(`--part expects a fraction such as 2/5, but got ${part}`);
   return items.filter((_item, at) => at % shares === share - 1);
 }

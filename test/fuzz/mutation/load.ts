@@ -1,6 +1,7 @@
 /**
- * A protocol with a mutant or a planted mistake in its code: its folder, evaluated anew in memory. It shares the library with everybody
- * else. Its loops are counted, so that one which never ends is found on a busy machine as on a quiet one.
+ * Loads a protocol with a mutant or a planted bug by evaluating its folder again in memory. The `lockstep` library is
+ * shared, not reloaded. Loop iterations are counted, so detecting an infinite loop does not depend on the machine's
+ * load.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -15,7 +16,7 @@ import { type Mutant, mutated, protocolsFolder } from "./mutants.ts";
 type Loaded = (module: { exports: unknown }, require: (name: string) => unknown, meter: Meter) => void;
 type Process = Processes[string];
 
-/** Without a mutant, as it is. */
+/** Without a mutant, loads the original code. */
 export async function load(root: string, name: string, mutant?: Mutant): Promise<Protocol> {
   const changed = new Map<string, string>();
   if (mutant) {
@@ -30,13 +31,13 @@ export async function loadEdited(root: string, name: string, edits: readonly Edi
   for (const [relative, text, by] of edits) {
     const file = path.join(root, protocolsFolder, name, relative);
     const around = (changed.get(file) ?? readFileSync(file, "utf8")).split(text);
-    if (around.length !== 2) throw new Error(`${relative} does not contain exactly once: ${text}`);
+    if (around.length !== 2) throw new Error(`${relative} must contain this text exactly once: ${text}`);
     changed.set(file, around.join(by));
   }
   return evaluated(root, name, changed);
 }
 
-/** By the text: all files but one are the same from mutant to mutant, and V8 has optimised them already. */
+/** Compiled modules, by source text. Only one file differs between mutants, and V8 has already optimized the others. */
 const compiled = new Map<string, Loaded>();
 
 function compile(text: string, filename: string): Loaded {
@@ -57,7 +58,7 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
     const module = { exports };
     const require = (other: string) => (other === "lockstep" ? lockstep : exportsOf(path.resolve(file, "..", other)));
     compile(changed.get(file) ?? readFileSync(file, "utf8"), file)(module, require, meter);
-    // Values in the place of getters.
+    // Replace esbuild's getters with plain values.
     return Object.assign(exports, module.exports);
   };
   const { default: protocol } = exportsOf(path.join(root, protocolsFolder, name, "index.ts")) as { default: Protocol };
@@ -73,7 +74,7 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
     },
   });
   const processes = Object.entries(protocol.processes).map(([kind, process]) => [kind, counted(process)]);
-  // Lock-step remembers steps, and may ask for the goal any number of times between two calls.
+  // Lock-step caches steps, so it may evaluate the goal any number of times between two steps.
   const goal: Protocol["goal"] = protocol.goal && {
     ...protocol.goal,
     missing(...given) {

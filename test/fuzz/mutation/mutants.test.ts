@@ -1,6 +1,6 @@
 /**
- * What `npm run mutation` stands on: the mutants are many, told apart by name, the same every time, and each of them is
- * code; the catchers say nothing of the original, and tell of mistakes.
+ * Tests the parts of `npm run mutation`. Mutants must be numerous, uniquely named, deterministic and syntactically
+ * valid. The detectors must accept the original code and report bugs.
  */
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -21,7 +21,7 @@ import { score, table } from "./score.ts";
 const root = path.resolve(import.meta.dirname, "../../..");
 const mutants = mutantsOf(root);
 
-/** What an operator makes of a piece of code, whole. */
+/** Returns every version of `code` that the named operator generates. */
 function variants(name: string, code: string): readonly string[] {
   const operator = operators.find((item) => item.name === name);
   const file = new Project({ useInMemoryFileSystem: true, skipLoadingLibFiles: true }).createSourceFile("a.ts", code);
@@ -64,19 +64,19 @@ describe("operators", () => {
 });
 
 describe("mutants of the protocols", () => {
-  it("are made of each of them", () => {
+  it("cover every protocol", () => {
     const folders = readdirSync(path.join(root, protocolsFolder));
     expect(Object.keys(subjects).sort()).toEqual(folders.filter((name) => !name.includes(".")).sort());
   });
 
-  it("are many, of every kind, each with a name of its own, the same every time", () => {
+  it("are numerous, use every operator, have unique names and are deterministic", () => {
     expect(mutants.length).toBeGreaterThan(400);
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     expect(new Set(mutants.map(({ operator }) => operator)).size).toBe(operators.length);
     expect(mutantsOf(root, "paxos")).toEqual(mutants.filter(({ protocol }) => protocol === "paxos"));
   });
 
-  it("are code, and differ from the original", () => {
+  it("parse, and differ from the original", () => {
     for (const mutant of mutants.filter((_, at) => isSampled(at, 20))) {
       const text = readFileSync(path.join(root, protocolsFolder, mutant.file), "utf8");
       const made = mutated(mutant, text);
@@ -85,20 +85,20 @@ describe("mutants of the protocols", () => {
     }
   });
 
-  it("are sampled by a seed", () => {
+  it("are sampled deterministically from a seed", () => {
     const sample = sampleOf(mutants, 100, 1);
     expect(sample).toHaveLength(100);
     expect(sampleOf(mutants, 100, 1)).toEqual(sample);
     expect(sampleOf(mutants, 100, 2)).not.toEqual(sample);
   });
 
-  it("are there where they are explained", () => {
+  it("include every mutant that has an explanation", () => {
     const names = new Set(mutants.map(({ name }) => name));
     expect(Object.keys(explained).filter((name) => !names.has(name))).toEqual([]);
   });
 });
 
-describe("catchers", () => {
+describe("detectors", () => {
   const effort: Effort = { seeds: 5, traces: 2, places: 100_000, pairs: 200 };
   const examine = async (protocol: string, name?: string) => {
     const mutant = mutants.find((item) => item.name === name);
@@ -115,12 +115,12 @@ describe("catchers", () => {
     expect(await examine("two-phase-commit")).toEqual([]);
   });
 
-  it("find that a manager does not store its vote", async () => {
+  it("find that a resource manager does not store its vote", async () => {
     const mutant = "two-phase-commit/resource-manager.ts become: drop field 2";
     expect(await examine("two-phase-commit", mutant)).toContain("lock-step");
   });
 
-  it("find that a candidate with all votes does not lead, in the trace of a run", async () => {
+  it("find in a trace that a candidate with all votes does not become leader", async () => {
     const mutant = "raft/election.ts election.RequestVoteResponse: drop statement 3";
     expect(await examine("raft", mutant)).toContain("traces");
   });
@@ -132,7 +132,7 @@ describe("the ledger", () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   const found = (name: string) => ({ name, found: { traces: null }, seconds: {} });
 
-  it("knows what an earlier run has found, but for what it was writing when it ended", () => {
+  it("restores the results of an earlier run, except for a partly written line", () => {
     new Ledger(file, "code").keep(found("one"));
     appendFileSync(file, '{"name":"tw');
     const again = new Ledger(file, "code");
@@ -141,28 +141,28 @@ describe("the ledger", () => {
     expect([...new Ledger(file, "code").known.keys()]).toEqual(["one", "two"]);
   });
 
-  it("is refused for other code, and when it is none", () => {
+  it("rejects a file for different code, and a file that is not a ledger", () => {
     expect(() => new Ledger(file, "other code")).toThrow(Refused);
     const text = path.join(folder, "text.txt");
     writeFileSync(text, "no ledger\n");
     expect(() => new Ledger(text, "code")).toThrow(Refused);
   });
 
-  it("is filled by shares that together are the whole", () => {
+  it("can be filled in parts that together cover all mutants", () => {
     const shares = [1, 2, 3].map((share) => shareOf([1, 2, 3, 4, 5], `${share}/3`));
     expect(shares).toEqual([[1, 4], [2, 5], [3]]);
     expect(() => shareOf([1], "4/3")).toThrow("--part");
   });
 });
 
-it("what never ends is found by counting", async () => {
+it("an infinite loop is detected by counting iterations", async () => {
   const mutant = mutants.find(({ name }) => name === "raft/commitment.ts advanceCommitIndex: drop statement 1");
-  expect(broken(await load(root, "raft", mutant), 5)).toContain("a loop that does not end");
+  expect(broken(await load(root, "raft", mutant), 5)).toContain("infinite loop");
 });
 
 describe("the score", () => {
   const [one, two, three, four] = mutants;
-  it("leaves out what nobody can see, and counts what each catcher found", () => {
+  it("excludes equivalent mutants, and counts the findings of each detector", () => {
     if (!one || !two || !three || !four) throw new Error("too few mutants");
     const result = score(
       [one, two, three, four],

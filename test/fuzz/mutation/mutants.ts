@@ -1,6 +1,6 @@
 /**
- * The mutants of what the nodes of the protocols run: every replacement that an operator can make, in the order of files and places. A
- * mutant's name says the function, the operator and which of its kind it is, so that it survives changes elsewhere.
+ * Generates the mutants of the protocols' node code: every replacement that an operator can make, in source order. A
+ * mutant's name consists of the function, the operator and a counter, so it is stable when other functions change.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -10,21 +10,21 @@ import { subjects } from "../../unit/protocols/subjects.ts";
 import { livingNodes, operators, placeOf, type Replacement } from "./operators.ts";
 
 export interface Mutant extends Replacement {
-  /** `raft/election.ts onRequestVote: negate condition 2`. */
+  /** For example, `raft/election.ts onRequestVote: negate condition 2`. */
   readonly name: string;
-  /** In `src/protocols`. */
+  /** The path relative to `src/protocols`. */
   readonly file: string;
   readonly operator: string;
   readonly line: number;
-  /** What stands there now. */
+  /** The original text that is replaced. */
   readonly text: string;
-  /** Whose code it is. */
+  /** The name of the protocol that runs this code. */
   readonly protocol: string;
 }
 
 export const protocolsFolder = "src/protocols";
 
-/** Of all protocols, or of one. */
+/** Returns the mutants of all protocols, or of the protocol `only`. */
 export function mutantsOf(root: string, only?: string): readonly Mutant[] {
   const project = new Project({ useInMemoryFileSystem: true, skipLoadingLibFiles: true });
   const mutants: Mutant[] = [];
@@ -41,7 +41,7 @@ export function mutantsOf(root: string, only?: string): readonly Mutant[] {
         for (const replacement of operator.mutate(node)) {
           const { start, end, by } = replacement;
           const key = `${start} ${end} ${by}`;
-          // Two operators may come to the same.
+          // Two operators may produce the same replacement.
           if (seen.has(key) || text.slice(start, end) === by) continue;
           seen.add(key);
           const place = placeOf(node) || "(top)";
@@ -62,7 +62,7 @@ export function mutantsOf(root: string, only?: string): readonly Mutant[] {
   return mutants;
 }
 
-/** So many of them, chosen by the seed, in their order. */
+/** Returns `count` mutants, chosen by the seed, in their original order. */
 export function sampleOf(mutants: readonly Mutant[], count: number, seed: number): readonly Mutant[] {
   const random = createRandom(seed);
   const order = mutants.map((_, index) => index);

@@ -1,6 +1,6 @@
 /**
- * Operators on syntax trees: each looks at one node and says by what it could be replaced, so that the code still parses
- * and means something else. They know JavaScript, and nothing of the protocols.
+ * Mutation operators on syntax trees. Each examines one node and returns replacements that still parse but change the
+ * meaning. Apart from a list of union cases, they are independent of the protocols.
  */
 import { Node, type SourceFile, SyntaxKind } from "ts-morph";
 
@@ -19,7 +19,7 @@ export interface Operator {
 
 const instead = (node: Node, by: string): Replacement => ({ start: node.getStart(), end: node.getEnd(), by });
 
-/** The operator's sign of `a < b` and the like, if it is one of `signs`. */
+/** Replaces the operator of a binary expression such as `a < b`, if it is a key of `signs`. */
 function signOf(node: Node, signs: Readonly<Record<string, string>>): readonly Replacement[] {
   if (!Node.isBinaryExpression(node)) return [];
   const sign = node.getOperatorToken();
@@ -36,7 +36,7 @@ const conditionOf = (node: Node): Node | undefined =>
 
 const reversed = { "<": ">", "<=": ">=", ">": "<", ">=": "<=" };
 
-/** Cases of the protocols' unions: another one of the same type fits the same places. */
+/** The cases of the protocols' union types. Any case can replace another of the same union. */
 const unions = [
   ["Follower", "Candidate", "Leader"],
   ["Working", "Prepared", "Committed", "Aborted"],
@@ -58,15 +58,15 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "shift boundary",
-    what: "`<` becomes `<=`, and the like",
+    what: "`<` becomes `<=`, and so on",
     mutate: (node) => signOf(node, { "<": "<=", "<=": "<", ">": ">=", ">=": ">" }),
   },
   {
     name: "reverse comparison",
-    what: "`<` becomes `>`, `===` becomes `!==`, and the like",
+    what: "`<` becomes `>`, `===` becomes `!==`, and so on",
     mutate: (node) => {
       const parent = node.getParent();
-      // A condition that is an equation is negated already.
+      // If an equality is the whole condition, `negate condition` already covers it.
       if (parent && conditionOf(parent) === node) return signOf(node, reversed);
       return signOf(node, { ...reversed, "===": "!==", "!==": "===" });
     },
@@ -93,7 +93,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "off by one",
-    what: "a number becomes the next one",
+    what: "a number is incremented",
     mutate: (node) =>
       Node.isNumericLiteral(node) ? [instead(node, String(Number(node.getText().replaceAll("_", "")) + 1))] : [],
   },
@@ -108,7 +108,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "drop statement",
-    what: "a call, an assignment or a loop is left out",
+    what: "a call, an assignment or a loop is removed",
     mutate: (node) =>
       Node.isExpressionStatement(node) || Node.isForOfStatement(node) || Node.isForStatement(node)
         ? [instead(node, ";")]
@@ -116,7 +116,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "drop early return",
-    what: "`if (c) return;` is left out",
+    what: "`if (c) return;` is removed",
     mutate: (node) =>
       Node.isIfStatement(node) && !node.getElseStatement() && Node.isReturnStatement(node.getThenStatement())
         ? [instead(node, ";")]
@@ -124,7 +124,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "return early",
-    what: "a function that returns nothing does nothing",
+    what: "a void function returns immediately",
     mutate: (node) => {
       if (!Node.isFunctionDeclaration(node) && !Node.isMethodDeclaration(node)) return [];
       const body = node.getBody();
@@ -150,7 +150,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "other case",
-    what: "a case of a union becomes the next one of it",
+    what: "a case of a union is replaced with the next case",
     mutate: (node) => {
       if (!Node.isStringLiteral(node) || Node.isLiteralTypeNode(node.getParent())) return [];
       const text = node.getLiteralText();
@@ -160,7 +160,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "drop change of a collection",
-    what: "`set.add(x)` becomes `set`, and the like",
+    what: "`set.add(x)` becomes `set`, and so on",
     mutate: (node) => {
       if (!Node.isCallExpression(node) || Node.isExpressionStatement(node.getParent())) return [];
       const target = node.getExpression();
@@ -184,7 +184,7 @@ export const operators: readonly Operator[] = [
   },
   {
     name: "empty list",
-    what: "`for (const x of xs)` goes over nothing but the first of `xs`",
+    what: "`for (const x of xs)` visits only the first item of `xs`",
     mutate: (node) => {
       if (!Node.isForOfStatement(node)) return [];
       const list = node.getExpression();
@@ -213,7 +213,7 @@ export const operators: readonly Operator[] = [
   },
 ];
 
-/** The function in which a node stands: `onRequestVote`, `Turn.persist`. */
+/** Returns the qualified name of the function that contains a node, such as `onRequestVote` or `Turn.persist`. */
 export function placeOf(node: Node): string {
   const names = [node, ...node.getAncestors()].flatMap((ancestor): readonly string[] => {
     if (Node.isFunctionDeclaration(ancestor) || Node.isMethodDeclaration(ancestor) || Node.isClassDeclaration(ancestor))
@@ -227,7 +227,7 @@ export function placeOf(node: Node): string {
   return names.reverse().join(".");
 }
 
-/** Nodes whose value or effect a run can see: types, imports and the like are erased. */
+/** Yields the nodes that exist at run time, which excludes types, imports and re-exports. */
 export function* livingNodes(file: SourceFile): Generator<Node> {
   for (const statement of file.getStatements()) {
     if (Node.isImportDeclaration(statement) || Node.isExportDeclaration(statement)) continue;

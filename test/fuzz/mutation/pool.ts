@@ -1,17 +1,17 @@
 /**
- * Hands mutants to threads and gathers what they find. What a mutant does is counted, not timed; the clock is there for a
- * thread that is stuck in what nobody counts, and then nothing is said about the mutant.
+ * Distributes mutants to worker threads and collects the results. A mutant's work is limited by counting, not by time.
+ * The timeout only catches a thread that is stuck in uncounted code, and leaves that mutant undecided.
  */
 import { Worker } from "node:worker_threads";
 import type { Mutant } from "./mutants.ts";
 import type { Assignment, Examination, Task } from "./worker.ts";
 
 export interface PoolSettings extends Assignment {
-  /** The bundled worker. */
+  /** The path of the bundled worker script. */
   readonly script: string;
   readonly threads: number;
   readonly isKnown: (mutant: Mutant) => boolean;
-  /** Seconds after which a catcher is given up. */
+  /** The timeout for one detector, in seconds. */
   readonly patience: number;
 }
 
@@ -45,13 +45,13 @@ const start = ({ root, effort, by, first, script }: PoolSettings): Worker =>
 
 interface Examined {
   readonly result: Examination;
-  /** The thread is of no use any more. */
+  /** Whether the thread has died or is stuck, and must be replaced. */
   readonly isLost: boolean;
 }
 
 function examineOne(thread: Worker, task: Task, patience: number): Promise<Examined> {
   return new Promise((resolve) => {
-    let [working, before]: [string, Examination["found"]] = ["nobody yet", {}];
+    let [working, before]: [string, Examination["found"]] = ["startup", {}];
     let clock: NodeJS.Timeout | undefined;
     const end = (result: Examination, isLost: boolean) => {
       clearTimeout(clock);
@@ -73,7 +73,7 @@ function examineOne(thread: Worker, task: Task, patience: number): Promise<Exami
       } else end(message, false);
     };
     const fail = (problem: Error) => lost(`throws ${problem.message}`);
-    const leave = () => lost("ends the thread");
+    const leave = () => lost("terminates the thread");
     thread.on("message", hear).on("error", fail).on("exit", leave);
     wait();
     thread.postMessage(task);

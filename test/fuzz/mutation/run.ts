@@ -1,12 +1,20 @@
 /**
- * `npm run mutation`: how many mistakes in the code are found, and by whom. It makes every mutant that the operators can make
- * of the code of the protocols (or of one: `--protocol NAME`), examines a sample of them (`--sample 120 --seed 1`) or all (`--all`), and prints for each who
- * caught it. Those that are explained in `test/unit/protocols` get a glance only, without `--thorough`. `--only TEXT` takes those
- * whose name contains it, `--part 2/5` a share of them, `--by traces,lock-step` lets only these look, and
- * `--first` nobody any more once somebody has found it; `--list` only prints them. `--keep FILE` keeps what was found, and
- * does not examine again what is found there; a last run with the same file and no `--part` puts shares together.
- * The exit code is 1 when fewer than 95% of those that are no equivalents were caught, and 2 when something that was asked for
- * makes no sense.
+ * `npm run mutation`: measures how many bugs in the protocols' code are found, and by which detector. It generates all
+ * mutants, examines a sample of them, and prints the detectors that found each one.
+ *
+ *   --protocol NAME        only the mutants of one protocol
+ *   --sample 120 --seed 1  the size and seed of the sample
+ *   --all                  all mutants instead of a sample
+ *   --only TEXT            the mutants whose name contains TEXT
+ *   --part 2/5             the second of five parts of the selected mutants
+ *   --by traces,lock-step  only these detectors
+ *   --first                stop examining a mutant once one detector has found it
+ *   --thorough             full effort for the mutants explained in `test/unit/protocols`, too
+ *   --list                 print the mutants without examining them
+ *   --keep FILE            save results in FILE, and skip the mutants that it already has;
+ *                          a final run with the same file and no `--part` combines the parts
+ *
+ * The exit code is 1 if fewer than 95% of the non-equivalent mutants were detected, and 2 for invalid options.
  */
 import { availableParallelism } from "node:os";
 import path from "node:path";
@@ -39,7 +47,7 @@ const optionsOfRun = {
 } as const;
 
 const root = process.cwd();
-/** Whoever finds something in one of these finds too much. */
+/** A mutant that changes nothing. Any finding in it is a false positive. */
 const originalOf = ({ protocol }: Mutant): Mutant => ({
   ...{ name: `the original of ${protocol}`, protocol, file: `${protocol}/index.ts`, operator: "none" },
   ...{ line: 1, start: 0, end: 0, text: "", by: "" },
@@ -57,12 +65,12 @@ async function run(): Promise<void> {
   const values = scriptOptions("mutation", optionsOfRun);
   const number = (name: "sample" | "seed" | "seeds" | "traces" | "pairs" | "threads" | "patience") => {
     const value = Number(values[name]);
-    if (!Number.isInteger(value) || value < 0) throw new Refused(`--${name} takes a number, and not ${values[name]}`);
+    if (!Number.isInteger(value) || value < 0) throw new Refused(`--${name} expects a number, but got ${values[name]}`);
     return value;
   };
   const { protocol, only } = values;
   if (protocol !== undefined && !(protocol in subjects))
-    throw new Refused(`--protocol takes one of ${Object.keys(subjects).join(", ")}, and not ${protocol}`);
+    throw new Refused(`--protocol expects one of ${Object.keys(subjects).join(", ")}, but got ${protocol}`);
   const all = mutantsOf(root, protocol);
   const chosen = shareOf(
     only !== undefined
@@ -85,7 +93,7 @@ async function run(): Promise<void> {
     const by = values.by?.split(",");
     const names = catchers.map(({ name }) => name);
     const nobody = by?.find((name) => !names.includes(name));
-    if (nobody !== undefined) throw new Refused(`--by takes some of ${names.join(", ")}, and not ${nobody}`);
+    if (nobody !== undefined) throw new Refused(`--by expects names from ${names.join(", ")}, but got ${nobody}`);
     const settings = {
       root,
       by,
@@ -102,7 +110,7 @@ async function run(): Promise<void> {
       const originals = new Map(left.map(originalOf).map((one) => [one.name, one]));
       const found = await examineAll([...originals.values()], settings, () => {});
       const wrong = found.flatMap((one) => Object.entries(one.found).filter(([, what]) => what !== null));
-      for (const [name, what] of wrong) console.log(`${name} finds a mistake in what is not mutated: ${what}`);
+      for (const [name, what] of wrong) console.log(`${name} reports a bug in the unmutated code: ${what}`);
       if (wrong.length > 0 || found.length < originals.size || found.some(({ isGivenUp }) => isGivenUp))
         process.exit(70);
     }

@@ -1,4 +1,6 @@
-/** What examined mutants come to: how many are caught, by whom, and what is to be said about the others. */
+/**
+ * Computes and formats the mutation score: how many mutants were caught, by which detector, and which ones survived.
+ */
 import type { Explained } from "../../unit/protocols/subject.ts";
 import type { Mutant } from "./mutants.ts";
 import type { Examination } from "./worker.ts";
@@ -6,17 +8,17 @@ import type { Examination } from "./worker.ts";
 export interface Score {
   readonly examined: number;
   readonly caught: number;
-  /** Not caught, because nobody can tell them from the original. */
+  /** Survivors that behave exactly like the original. */
   readonly equivalent: readonly Mutant[];
-  /** Not caught, and not equivalent. */
+  /** Survivors that are not equivalent. */
   readonly missed: readonly Mutant[];
-  /** Not caught, because their examination was given up. They count as missed, too. */
+  /** Survivors whose examination timed out. They also count as missed. */
   readonly givenUp: readonly Mutant[];
-  /** Caught, of those that are not equivalent. */
+  /** The fraction of non-equivalent mutants that were caught. */
   readonly share: number;
-  /** By catcher: how many it caught, and how many nobody else did. */
+  /** For each detector, how many mutants it caught, and how many of those no other detector caught. */
   readonly by: ReadonlyMap<string, { readonly caught: number; readonly alone: number }>;
-  /** By operator: made, and caught. */
+  /** For each operator, how many mutants it generated and how many of those were caught. */
   readonly operators: ReadonlyMap<string, { readonly made: number; readonly caught: number }>;
 }
 
@@ -65,7 +67,7 @@ const oneLine = (text: string, most: number): string => {
   return line.length > most ? `${line.slice(0, most - 1)}…` : line;
 };
 
-/** `raft/election.ts onRequestVote: drop statement 2 (line 54): persist(…) → ;` */
+/** Formats a mutant, for example `raft/election.ts onRequestVote: drop statement 2 (line 54): persist(…) → ;`. */
 export const shown = ({ name, line, text, by }: Mutant): string =>
   `${name} (line ${line}): ${text === "" ? "" : `${oneLine(text, 60)} → `}${oneLine(by, 60)}`;
 
@@ -73,8 +75,8 @@ export function table(result: Score): string {
   const { examined, caught, equivalent, missed, givenUp, share, by, operators } = result;
   const lines = [
     "",
-    `${examined} mutants: ${caught} caught, ${equivalent.length} equivalent, ${missed.length} missed, of which ${givenUp.length} given up`,
-    `caught of those that are not equivalent: ${(100 * share).toFixed(1)}%`,
+    `${examined} mutants: ${caught} caught, ${equivalent.length} equivalent, ${missed.length} missed, of which ${givenUp.length} timed out`,
+    `non-equivalent mutants caught: ${(100 * share).toFixed(1)}%`,
     "",
     ...[...by].map(
       ([name, { caught: own, alone }]) =>

@@ -1,4 +1,7 @@
-/** A thread that examines one mutant at a time: what ends a thread does not end the run. */
+/**
+ * A worker thread that examines one mutant at a time, so that a mutant that kills the thread does not end the whole
+ * run.
+ */
 import { parentPort, workerData } from "node:worker_threads";
 import type { Protocol } from "lockstep";
 import { catchers, type Effort, glanceOf } from "./catchers.ts";
@@ -7,25 +10,25 @@ import type { Mutant } from "./mutants.ts";
 
 export interface Examination {
   readonly name: string;
-  /** By catcher: what it found, or that it found nothing. */
+  /** The finding of each detector, or null if it found nothing. */
   readonly found: Readonly<Record<string, string | null>>;
   readonly seconds: Readonly<Record<string, number>>;
-  /** Nobody knows what else would have been found: the examination was given up. */
+  /** Whether the examination timed out, so that further findings are unknown. */
   readonly isGivenUp?: boolean;
 }
 
 export interface Task {
   readonly mutant: Mutant;
-  /** It is known why nobody finds it: a glance is enough. */
+  /** Whether the mutant is an explained survivor, which only gets the quick pass. */
   readonly isKnown: boolean;
 }
 
 export interface Assignment {
   readonly root: string;
   readonly effort: Effort;
-  /** Names of catchers; without them, everybody looks. */
+  /** The names of the detectors to run (default: all). */
   readonly by?: readonly string[];
-  /** Whether nobody looks at a mutant any more once somebody has found it. */
+  /** Whether to stop examining a mutant once one detector has found it. */
   readonly first: boolean;
 }
 
@@ -47,7 +50,7 @@ parentPort?.on("message", async ({ mutant, isKnown }: Task) => {
   }
   for (const how of isKnown ? [glance] : [glance, effort]) {
     for (const { name, examine } of asked) {
-      // Whoever ends the thread knows who was at work.
+      // If the thread dies or times out, the pool needs to know which detector was running.
       parentPort?.postMessage({ working: name, found });
       const started = process.cpuUsage();
       try {

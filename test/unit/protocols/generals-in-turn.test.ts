@@ -1,6 +1,8 @@
 /**
- * `byzantine-generals.spec` makes the calls of OM(m) in turn, and the code all at once, so the two can't go in lock-step. They are
- * compared by whole behaviours: told the same lies, loyal generals send the same messages and decide the same.
+ * Compares the Byzantine generals' code with `byzantine-generals.spec`. That model makes the calls of OM(m) one at a
+ * time, while the code makes them concurrently, so lock-step cannot compare the two. This test compares whole
+ * behaviours instead: given the same messages from the traitors, the loyal generals must send the same messages and
+ * make the same decisions.
  */
 import { effectsOf, type Process } from "lockstep";
 import { expect, it } from "vitest";
@@ -14,7 +16,10 @@ import { isFull } from "../../sample.ts";
 type Choose = <Item>(items: readonly Item[]) => readonly Item[];
 type Letter = { readonly type: string; readonly from: string; readonly to: string; readonly [field: string]: unknown };
 
-/** Generals act in one order only: what is left to choose is what traitors say, or that they say nothing. */
+/**
+ * Enumerates behaviours with the generals acting in one fixed order. The only choices left are what the traitors send,
+ * if anything.
+ */
 function* behaviours(machine: Machine, state: State, choose: Choose): Generator<readonly Step[]> {
   const { steps } = machine.expand(state);
   if (steps.length === 0) yield [];
@@ -23,7 +28,7 @@ function* behaviours(machine: Machine, state: State, choose: Choose): Generator<
       for (const rest of behaviours(machine, step.target, choose)) yield [step, ...rest];
 }
 
-/** Each round ends when all of its letters have come. */
+/** Runs the code of the loyal generals. Each round ends once all of its messages have been delivered. */
 function battle({ model }: Machine, traitors: readonly string[], order: unknown, lies: readonly Letter[]) {
   const code = generals.processes.General as Process;
   const loyal = nodesOf(model, generals.processes).flatMap(({ me }) => (traitors.includes(me.name) ? [] : [me]));
@@ -68,11 +73,11 @@ function compared(config: string, choose: Choose, times = 1): number {
   return all.length;
 }
 
-it("three generals do what the model does, whatever a traitor says", () => {
+it("three generals match the model, whatever a traitor sends", () => {
   expect(compared("three", (all) => all)).toBe(32);
 });
 
-it.runIf(isFull)("so do four; and seven in OM(2), with lies at random", () => {
+it.runIf(isFull)("four generals match the model, and so do seven in OM(2) with random forged messages", () => {
   const random = createRandom(1);
   expect(compared("default", (all) => all)).toBe(110);
   expect(compared("deep", (all) => [random.pick(all)], 3)).toBe(3);

@@ -1,4 +1,4 @@
-/** PBFT's core needs no more of its signatures than a public-key scheme gives: here, a node signs with its own key only. */
+/** Tests that PBFT works with real public-key signatures, where each node can sign only with its own key. */
 import path from "node:path";
 import { simulate } from "lockstep";
 import { expect, it } from "vitest";
@@ -20,7 +20,7 @@ export const verified = (signatures, names, statement) =>
   names.flatMap((name) => signatures.find((one) => isOf(name, statement, String(one).split(":"))) ?? []);
 `;
 
-it.runIf(isFull)("keeps its rules among liars with Ed25519", async () => {
+it.runIf(isFull)("passes simulated runs with Byzantine nodes and Ed25519 signatures", async () => {
   const signed = await loadEdited(path.resolve(import.meta.dirname, "../../.."), "pbft", [
     ["signatures.ts", "export const sign =", `${ed25519} const formerSign =`],
     ["signatures.ts", "export function verified", "function formerVerified"],

@@ -1,4 +1,4 @@
-/** A client's session goes through snapshots and changes of membership at once. */
+/** Tests that client sessions survive snapshots combined with membership changes. */
 import { effectsOf, type NodeContext, type Step, simulate } from "lockstep";
 import { expect, it } from "vitest";
 import { command } from "../../../src/protocols/raft/inputs.ts";
@@ -8,7 +8,7 @@ import both from "./raft-with-both/index.ts";
 const server = both.processes.Server!;
 const servers = ["s1", "s2", "s3"];
 
-/** Servers of which s1 is the only founder. Messages arrive at once, and no time passes. */
+/** Creates a cluster whose only initial member is s1. Messages arrive immediately, and no time passes. */
 function clusterOf(method: string) {
   const meOf = (name: string): NodeContext => ({
     name,
@@ -18,7 +18,7 @@ function clusterOf(method: string) {
     parameters: { method, Founders: 1 },
   });
   const states = new Map(servers.map((name) => [name, server.recover({}, meOf(name))]));
-  /** Returns all that is sent until nothing happens any more. */
+  /** Delivers a request, runs until the cluster is idle, and returns all messages sent. */
   function give(first: string, request: object): readonly object[] {
     const queue = [{ ...request, from: "client", to: first }];
     for (const { to, ...input } of queue) {
@@ -34,7 +34,7 @@ function clusterOf(method: string) {
 }
 
 it.each(["SingleServer", "JointConsensus"])(
-  "a leader that has joined by a snapshot knows the session: %s",
+  "a leader that joined through a snapshot has the client's session: %s",
   (method) => {
     const { states, give } = clusterOf(method);
     const swap = { type: "clientRequest", value: command(1) };
@@ -48,12 +48,12 @@ it.each(["SingleServer", "JointConsensus"])(
     give("s3", { type: "silence" });
     give("s2", { type: "timeout" });
     expect(states.get("s2")).toMatchObject({ role: "Leader", configuration: [["s2", "s3"]] });
-    // Executed again, it would not swap.
+    // If the command were executed a second time, the swap would fail.
     expect(give("s2", swap)).toContainEqual(swapped);
   },
 );
 
-it.runIf(isFull)("clients see one store in simulated runs", async () => {
+it.runIf(isFull)("is linearizable in simulated runs", async () => {
   let installed = 0;
   const counting: typeof both.contract = {
     ...both.contract,

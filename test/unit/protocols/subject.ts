@@ -1,75 +1,81 @@
-/** What the tests need to know of a protocol of `src/protocols`, beside its definition. */
+/** Types for the test settings of a protocol in `src/protocols`. */
 import type { Processes, Protocol } from "lockstep";
 
-/** Parameters and budgets of faults, over those of the definition. */
+/** Parameters and fault budgets that override those of the protocol definition. */
 export type Settings = NonNullable<Protocol["set"]>;
 
-/** Bounds of the model that a trace needs. Without them the search begins again whenever one has to grow. */
+/** The model bounds that a trace needs. Without them, the search restarts each time a bound has to grow. */
 type Bounds = { readonly [parameter: string]: number };
 
 export interface Subject {
-  /** The files whose code its nodes run, and of which mutants are made: not those that watch or describe it. */
+  /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
    * Complete lock-step searches, each with its number of product states and an optional `within`. Together they take every
    * action and handler and find every planted bug. `npm test` runs only the first.
    */
   readonly searches: readonly (readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
-  /** Searches that only mutants get, and not to their end. */
+  /** Additional searches, used only for mutants. They are cut off at a limit. */
   readonly further?: readonly Settings[];
   /** The number of simulated runs, at least 100. */
   readonly seeds: number;
-  /** Other simulated clusters than the protocol's own: each gets a tenth of the seeds. */
+  /** Settings for additional simulated clusters. Each gets a tenth of the seeds. */
   readonly runs?: readonly Settings[];
   /** The seeds whose traces are validated against the model (default: 1, 2 and 3). */
   readonly traced?: readonly number[];
   readonly bounds?: { readonly [seed: number]: Bounds };
-  /** `check cluster NAME`, installed. Its trace has to be accepted, and the history of an `object` linearizable. */
+  /**
+   * A run of `check cluster NAME` from the bundled program. Its trace must be accepted, and if the protocol has an
+   * `object`, its history must be linearizable.
+   */
   readonly cluster: {
     readonly options?: readonly string[];
-    /** For `--do`. */
+    /** The argument of `--do`. */
     readonly script: string;
-    /** In what it prints on its standard output. */
+    /** A pattern that standard output must match. */
     readonly answers: RegExp;
-    /** Its exit code, if that is not 0. */
+    /** The expected exit code (default: 0). */
     readonly exit?: number;
     readonly bounds?: Bounds;
   };
-  /** The first is also for `npm test`. */
+  /** The planted bugs, by description. `npm test` runs only the first. */
   readonly mistakes: { readonly [what: string]: Mistake };
-  /** Mutants that nobody catches, by their names without the protocol's. */
+  /** The mutants that survive all detectors, by name without the protocol prefix. */
   readonly explained?: { readonly [mutant: string]: Explained };
-  /** Its contract minds every effect of every step, also a needless one: see `test/fuzz/mutation/effects.test.ts`. */
+  /**
+   * Whether every omitted or added effect of a step is detected, even a harmless one. See
+   * `test/fuzz/mutation/effects.test.ts`.
+   */
   readonly mindsEveryEffect?: boolean;
 }
 
-/** In a file of the protocol's folder, where the text occurs once. */
+/** A text replacement in a file of the protocol's folder. `text` must occur exactly once. */
 export type Edit = readonly [file: string, text: string, by: string];
 
 export interface Mistake {
-  /** Of the paper. */
+  /** The rule of the paper that the bug violates. */
   readonly rule?: string;
-  /** Where a real implementation had it. */
+  /** A link to the same bug in a real implementation. */
   readonly link?: string;
-  /** It is planted in the text, or wrapped around the right processes. */
+  /** The bug is planted either by editing the source, or by `processes` that wrap the correct ones. */
   readonly edits?: readonly Edit[];
   readonly processes?: Processes;
-  /** What the card says, among other things. */
+  /** Text that the counterexample report must contain. */
   readonly shows: string;
-  /** Who has to find it, if not lock-step alone. With both, `shows` is of lock-step. */
+  /** The check that must find the bug (default: lock-step). With `both`, `shows` applies to the lock-step report. */
   readonly by?: "simulation" | "both";
-  /** The code retries for ever and never repeats a state: lock-step fails, but can only leave the goal undecided. */
+  /** Whether the code retries forever without repeating a state, so that lock-step fails with an undecided goal. */
   readonly isUndecided?: boolean;
-  /** The place among `searches` of one that finds it: that saves trying them in turn. */
+  /** The index in `searches` of a search that finds the bug, which avoids trying the earlier ones. */
   readonly search?: number;
-  /** Likewise a seed whose run finds it. */
+  /** A seed that finds the bug, which is tried first. */
   readonly seed?: number;
-  /** What lock-step misses in the end, when nobody looks at the contract. */
+  /** Text that the lock-step report must contain when the contract is disabled. */
   readonly lacks?: string;
 }
 
 export interface Explained {
-  /** `equivalent`: nobody can tell it from the original. `missed`: it is a mistake, and nobody finds it. */
+  /** `equivalent`: the mutant behaves like the original. `missed`: it is a real bug that no detector finds. */
   readonly kind: "equivalent" | "missed";
   readonly why: string;
 }

@@ -1,4 +1,4 @@
-/** Every protocol of `src/protocols`, by the name of its folder. */
+/** The test settings of every protocol in `src/protocols`, by folder name. */
 import type { Explained, Subject } from "./subject.ts";
 import { byzantineGenerals } from "./subjects/byzantine-generals.ts";
 import { chainReplication } from "./subjects/chain-replication.ts";
@@ -48,7 +48,10 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   zab,
 };
 
-/** A name stands for a place in the code: when the code changes, a test says which names mean nothing any more. */
+/**
+ * All explained mutants, by full name. A name refers to a source location, and `mutants.test.ts` reports names that no
+ * longer exist.
+ */
 export const explained: { readonly [mutant: string]: Explained } = Object.fromEntries(
   Object.entries(subjects).flatMap(([protocol, subject]) =>
     Object.entries(subject.explained ?? {}).map(([name, why]) => [`${protocol}/${name}`, why]),

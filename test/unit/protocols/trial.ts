@@ -1,6 +1,6 @@
 /**
- * What every protocol goes through: lock-step to the end, simulated runs and their traces, real processes, planted mistakes and
- * some mutants. Each has a test file of its own, so that they run side by side.
+ * The test suite shared by all protocols: complete lock-step searches, simulated runs and their traces, real processes,
+ * planted bugs and a sample of mutants. Each protocol calls it from its own test file, so that they run in parallel.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -25,13 +25,13 @@ import type { Settings, Subject } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
-/** Nodes use no certificates, and Node would read them at each start. */
+/** The nodes use no certificates, and Node would load them at every start. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
 const search = (protocol: Protocol, [set, , within = protocol.within]: Subject["searches"][number]) =>
   lockstep({ ...protocol, within, set: { ...protocol.set, ...set } });
 
-/** The card of the first attempt that fails, in one line. */
+/** Returns the error message of the first attempt that fails, as one line, or "" if none fails. */
 async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => Promise<unknown>): Promise<string> {
   try {
     for (const item of items) await attempt(item);
@@ -71,8 +71,9 @@ export async function trial(name: string): Promise<void> {
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
   describe(name, () => {
-    // First: lock-step gives the code its data in other orders of fields, after which V8 runs it more slowly.
-    it("keeps its rules in simulated runs", async () => {
+    // This test runs first. Lock-step passes the code objects with a different field order, after which V8 runs it more
+    // slowly.
+    it("passes simulated runs", async () => {
       expect(seeds).toBeGreaterThanOrEqual(100);
       for (const [at, runs] of sample(clusters).entries()) {
         const count = Math.ceil(seeds / (!isFull ? 50 : at > 0 ? 10 : 1));
@@ -81,7 +82,7 @@ export async function trial(name: string): Promise<void> {
       }
     });
 
-    it("does in lock-step only what its model can, and all of that", async () => {
+    it("conforms to its model in lock-step, and covers every action", async () => {
       const reports = [];
       for (const one of sample(searches)) reports.push(await search(protocol, one));
       expect(reports.map(({ pairs }) => pairs)).toEqual(sample(searches).map(([, pairs]) => pairs));
@@ -89,7 +90,7 @@ export async function trial(name: string): Promise<void> {
       if (isFull) expect(never).toEqual([]);
     });
 
-    it.runIf(isFull)("leaves traces that are behaviours of its model", () => {
+    it.runIf(isFull)("leaves traces that the model accepts, with its invariants decided in every state", () => {
       const results = Array.from(validateTraces(protocol, traced, {}, bounds), (outcome) => ({
         verdict: verdictOf(outcome),
         undecided: undecidedInvariants(outcome),
@@ -114,7 +115,7 @@ export async function trial(name: string): Promise<void> {
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
     });
 
-    it.each(sample(Object.entries(mistakes)))("is found out when %s", async (_what, mistake) => {
+    it.each(sample(Object.entries(mistakes)))("fails when %s", async (_what, mistake) => {
       const { edits, processes, shows, by, lacks } = mistake;
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
@@ -127,17 +128,17 @@ export async function trial(name: string): Promise<void> {
       if (by === "simulation" || (by === "both" && isFull)) {
         const among = (tried: Iterable<number>) => firstViolation(wrong, clusters, tried);
         const found = (mistake.seed && among([mistake.seed])) || among(Range(1, Math.max(seeds, 200) + 1));
-        expect(found, "a run that breaks a rule").toBeDefined();
-        // For its card a run is shortened, which takes hundreds of runs more.
+        expect(found, "a run that violates a rule").toBeDefined();
+        // Producing the full report minimizes the run, which takes hundreds of additional runs.
         if (by === "simulation" && !found!.text.includes(shows))
           expect(await firstCard([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
       }
       if (lacks !== undefined) expect(await inLockStep({ ...wrong, contract: {} })).toContain(lacks);
     });
 
-    it.runIf(isFull)("has five of its mutants caught", async () => {
+    it.runIf(isFull)("has five sampled mutants detected", async () => {
       const hundred = sampleOf(mutantsOf(root, name), 100, 1);
-      // Explaining another mutant leaves these five as they are.
+      // Sampled this way, the five mutants stay the same when an unrelated mutant gets an explanation.
       const five = Range(5, 101)
         .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
         .find(({ length }) => length === 5);

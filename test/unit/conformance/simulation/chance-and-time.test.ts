@@ -1,4 +1,4 @@
-/** What simulated runs stand on: numbers that stay the same for ever, and time that runs forwards. */
+/** Tests the foundations of simulated runs: a random generator that is stable across versions, and the event queue. */
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../../src/conformance/simulation/event-queue.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
@@ -9,19 +9,19 @@ describe("random numbers", () => {
     return Array.from({ length: 6 }, () => random.between(0, 99));
   };
 
-  it("are those of their seed, in every version: a seed in a report must repeat the run", () => {
+  it("are the same for a seed in every version, so that a reported seed reproduces its run", () => {
     expect(draw(1)).toEqual([13, 76, 16, 53, 45, 8]);
     expect(draw(2 ** 40 + 1)).not.toEqual(draw(1));
   });
 
-  it("are spread evenly", () => {
+  it("are uniformly distributed", () => {
     const random = createRandom(7);
     const counts = Array.from({ length: 10 }, () => 0);
     for (let count = 0; count < 10_000; count++) counts[random.between(0, 9)]! += 1;
     for (const count of counts) expect(Math.abs(count - 1000)).toBeLessThan(120);
   });
 
-  it("of a fork do not depend on what is drawn elsewhere", () => {
+  it("from a fork do not depend on draws from its parent", () => {
     const [one, other] = [createRandom(3), createRandom(3)];
     const [fork, same] = [one.fork(), other.fork()];
     other.between(0, 9);
@@ -29,7 +29,7 @@ describe("random numbers", () => {
   });
 });
 
-it("the agenda goes by time, then by the order of entry", () => {
+it("the event queue orders events by time, then by insertion order", () => {
   const agenda = new EventQueue();
   const random = createRandom(5);
   const happened: (readonly [number, number])[] = [];

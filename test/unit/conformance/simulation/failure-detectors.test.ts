@@ -1,4 +1,4 @@
-/** A process with a `detector` is told who has failed, and of nobody else. */
+/** Tests that a process with a `detector` is notified of failed nodes, and only of those. */
 import { lockstep, type Process, type Protocol } from "lockstep";
 import { expect, it } from "vitest";
 import { broken } from "./simulators.ts";
@@ -12,14 +12,14 @@ const node: Process = {
 const watch: Protocol = { model: "watch.spec", processes: { Node: node } };
 const contract: Protocol["contract"] = { quiet: ({ after }) => (after.alone ? "told" : undefined) };
 
-it("comes in lock-step beside the code's own inputs", async () => {
+it("lock-step adds detector inputs to the code's own inputs", async () => {
   expect((await lockstep(watch)).never).toEqual([]);
 });
 
 it.each([
-  ["tells of crashes", {}, "quiet: told"],
-  ["is not deceived by pauses and late messages", { "crash.total": 0 }, "nothing was found"],
-  ["is deceived by the model's partitions", { "crash.total": 0, "partition.total": 1 }, "quiet: told"],
+  ["reports crashes", {}, "quiet: told"],
+  ["does not mistake pauses and late messages for crashes", { "crash.total": 0 }, "nothing was found"],
+  ["mistakes the model's partitions for crashes", { "crash.total": 0, "partition.total": 1 }, "quiet: told"],
 ])("%s", (_what, runs, found) => {
   expect(broken({ ...watch, contract, runs }, 10)).toBe(found);
 });

@@ -1,4 +1,4 @@
-/** A lock that its holder loses when it is not given back in time, and clients that are sometimes late. */
+/** A test protocol: a lock that expires unless it is released in time, with clients that are sometimes late. */
 import type { Process, Protocol } from "../../../../src/index.ts";
 
 const lasts = 300;
@@ -28,7 +28,7 @@ export const lease: Protocol = {
     for (let times = 0; times < 10; times++) {
       const answer = yield { request: { type: "Request" }, within: 100 };
       if (answer?.type === "Grant") {
-        // Sometimes longer than the lease.
+        // Sometimes holds the lock for longer than the lease.
         yield { within: 400 * random() };
         yield { request: { type: "Release" }, within: 1 };
       }

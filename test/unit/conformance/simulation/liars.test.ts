@@ -1,4 +1,7 @@
-/** A byzantine node is a second core that lies: in simulated runs, as a process, and in the traces of both. */
+/**
+ * Tests Byzantine nodes, which run a second, faulty implementation: in simulated runs, as processes, and in the traces
+ * of both.
+ */
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
@@ -35,37 +38,37 @@ function traceOf(protocol: Protocol, seed: number): string {
 const traces = Array.from({ length: 12 }, (_, seed) => traceOf(rumour(2), seed));
 const withS1 = traces.find((trace) => trace.includes('"byzantine":["s1"]'))!;
 
-it("holds only honest nodes to the rules", () => expect(broken(rumour(2), 20)).toBe("nothing was found"));
+it("checks the rules only for honest nodes", () => expect(broken(rumour(2), 20)).toBe("nothing was found"));
 
-it("finds a reader that believes a liar, and says who that is", async () => {
+it("finds a reader that trusts a Byzantine node, and names that node", async () => {
   const { failure } = await runs(rumour(1), 20);
   expect(failure?.violation).toMatchObject({ rule: "NoLie", why: "reader" });
   expect(JSON.stringify(failure?.explanation)).toMatch(/Byzantine behaviour of s\d/);
 });
 
-it("lets each lie whom the model allows, or nobody, and the model accepts the traces", () => {
+it("tries every set of Byzantine nodes that the model allows, and the model accepts the traces", () => {
   const liars = traces.map((trace) => /"byzantine":\[(.*?)\]/.exec(trace)?.[1]);
   expect(new Set(liars)).toEqual(new Set(["", '"s1"', '"s2"', '"s3"']));
   for (const trace of traces) expect(verdictOf(hold(model, trace))).toBe("accepted");
 });
 
-it("takes lies only of those whom the header names, if it names any", () => {
+it("accepts forged messages only from the nodes that the header lists, if it has a list", () => {
   const naming = (text: string) => verdictOf(hold(model, withS1.replace(',"byzantine":["s1"]', text)));
   expect(naming("")).toBe("accepted");
   expect(naming(',"byzantine":[]')).toBe("rejected");
   expect(naming(',"byzantine":["s1","s2"]')).toContain("the header declares {s1, s2} as byzantine");
 });
 
-it("does not try all that a liar might have said", () => {
+it("does not enumerate all messages that a Byzantine node could have sent", () => {
   const wide = model.replace("Value { value: 0..1 }", "Value { value: 0..1000000000 }");
   expect(verdictOf(hold(wide, withS1))).toBe("accepted");
 });
 
-it("refuses a liar of a kind that has no code", () => {
+it("rejects a Byzantine implementation for an unknown process type", () => {
   expect(() => simulatorIn({ ...rumour(2), liars: { Sever: liar } })).toThrow("`liars` has Sever");
 });
 
-it("runs a liar for real", async () => {
+it("runs a Byzantine node as a real process", async () => {
   const running = await RunningSystem.start(rumour(2), file, {}, ["s2"]);
   onTestFinished(() => running.remove());
   await running.ask("ask reader");

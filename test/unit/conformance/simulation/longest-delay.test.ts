@@ -1,4 +1,4 @@
-/** Runs of a protocol that assumes synchrony have faults, and keep to its assumption. */
+/** Tests that the runs of a protocol that assumes synchrony have faults, but respect its delay bound. */
 import { expect, it } from "vitest";
 import { planForSeed } from "../../../../src/conformance/simulation/config.ts";
 import { register } from "./register.ts";

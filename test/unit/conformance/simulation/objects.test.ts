@@ -1,9 +1,9 @@
-/** A protocol may be any object that `check history` knows. */
+/** Tests that a protocol can implement any object that `check history` supports. */
 import { type Process, type Protocol, simulate } from "lockstep";
 import { expect, it } from "vitest";
 
 type Data = Parameters<Process["step"]>[0];
-/** Changes a copy of the memory, and answers. */
+/** Applies an operation to a copy of the state, and returns the result. */
 type Service = (memory: Data, operation: Data) => unknown;
 
 const served = (object: string, service: Service, isForgetful = false): Protocol => ({
@@ -43,11 +43,11 @@ const services: { readonly [object: string]: Service } = {
     }),
 };
 
-it.each(Object.entries(services))("holds a server to %s", async (object, service) => {
+it.each(Object.entries(services))("checks a server against %s", async (object, service) => {
   expect((await simulate(served(object, service), { seeds: 2 })).operations).toBeGreaterThan(20);
   await expect(simulate(served(object, service, true), { seeds: 1 })).rejects.toThrow("no order");
 });
 
-it("says which objects there are", async () => {
+it("lists the available objects for an unknown name", async () => {
   await expect(simulate(served("heap", () => 0))).rejects.toThrow(/no object `heap`.*leased-lock/s);
 });

@@ -1,4 +1,4 @@
-/** Protocols that keep their rules in all simulated runs, and the same with a mistake, which few seeds need to show. */
+/** Tests that correct protocols pass all simulated runs, and that a few seeds are enough to find a planted bug. */
 import { describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { server as lockServer } from "../lockstep/lock.ts";
@@ -6,7 +6,7 @@ import { lease, server as leaseServer } from "./lease.ts";
 import { register, replica } from "./register.ts";
 import { broken, runs } from "./simulators.ts";
 
-/** The same code, whose steps are changed by somebody who makes a mistake. */
+/** Wraps a process so that `change` can plant a bug in each of its steps. */
 const changed = (code: Process, change: (step: object, input: { readonly type: string }) => object): Process => ({
   ...code,
   step(state, input, me) {
@@ -15,16 +15,16 @@ const changed = (code: Process, change: (step: object, input: { readonly type: s
   },
 });
 
-describe("a lock server, whose clients are the model's", () => {
+describe("a lock server whose clients come from the model", () => {
   const lock: Protocol = { model: "../lockstep/lock.spec", processes: { Server: lockServer } };
 
-  it("does what the model can", async () => {
+  it("conforms to the model", async () => {
     const { failure, steps } = await runs(lock, 5);
     expect(failure).toBeUndefined();
     expect(steps).toBeGreaterThan(300);
   });
 
-  it("is found to forget who has the lock", () => {
+  it("fails if it does not store the lock holder", () => {
     const processes = {
       Server: changed(lockServer, (step, { type }) => (type === "Request" ? { ...step, store: undefined } : step)),
     };
@@ -33,11 +33,11 @@ describe("a lock server, whose clients are the model's", () => {
 });
 
 describe("a lease with timers", () => {
-  it("lasts as long as it was promised", async () => {
+  it("lasts as long as promised", async () => {
     expect(await runs(lease, 50)).not.toHaveProperty("failure");
   });
 
-  it("is found to end early, when somebody else may give it back", () => {
+  it("fails if another client can release it early", () => {
     const obliging: Process = {
       ...leaseServer,
       step: (state, input, me) =>
@@ -51,13 +51,13 @@ describe("a lease with timers", () => {
 });
 
 describe("a replicated register", () => {
-  it("is linearizable, whatever crashes and is lost", async () => {
+  it("is linearizable despite crashes and message loss", async () => {
     const { failure, operations } = await runs(register, 30);
     expect(failure).toBeUndefined();
     expect(operations).toBeGreaterThan(500);
   });
 
-  it("is found to answer with what only one replica knows", () => {
+  it("fails if it answers a read from a single replica", () => {
     const hasty = changed(replica, (step, { type }) =>
       type === "read" && "state" in step
         ? {

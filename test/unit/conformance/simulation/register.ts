@@ -1,4 +1,4 @@
-/** The replicas of `register.spec`, and clients that read and write. */
+/** A test protocol: the replicas of `register.spec`, with clients that read and write. */
 import type { Process, Protocol } from "../../../../src/index.ts";
 
 const isMajority = (heard: readonly string[], peers: readonly string[]) => 2 * heard.length > peers.length + 1;
@@ -57,7 +57,7 @@ export const replica: Process = {
   },
 };
 
-/** `patience`: how many milliseconds a client waits for an answer. */
+/** `patience` is the client's timeout for a response, in milliseconds. */
 export const registerWith = (patience: number): Protocol => ({
   model: "register.spec",
   processes: { Replica: replica },
@@ -66,7 +66,8 @@ export const registerWith = (patience: number): Protocol => ({
     const replicas = nodes.Replica ?? [];
     if (kind === "cas") return undefined;
     for (let tries = 0; tries < 5; tries++) {
-      // Only the first one writes, and once: who asks again would write again.
+      // Only the first replica accepts writes. A write that timed out is not retried, because it could be applied
+      // twice.
       const to = kind === "write" ? replicas[0] : replicas[Math.floor(random() * replicas.length)];
       const request = kind === "write" ? { type: "write", wanted: value, id } : { type: "read", id };
       const answer = yield { to, request, within: patience };

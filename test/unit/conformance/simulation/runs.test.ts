@@ -1,10 +1,10 @@
-/** A run is the same for its seed each time, ends where a rule is broken, and is told with what it needs only. */
+/** Tests that a simulated run is deterministic, stops at the first violation, and is minimized for its report. */
 import { describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { register } from "./register.ts";
 import { broken, runs, simulatorIn } from "./simulators.ts";
 
-/** Two nodes that count together: each tells the other, again and again, until it hears of it. */
+/** Two nodes share a counter by repeatedly sending their value to each other. */
 const counter: Process = {
   recover: (disk) => ({ count: 0, heard: 0, ...disk }),
   step(state, { type, from, count: told }, { peers }) {
@@ -28,7 +28,7 @@ const counting: Protocol = {
 const but = (changes: Partial<Process>): Protocol => ({ ...counting, processes: { Node: { ...counter, ...changes } } });
 
 describe("a run", () => {
-  it("is the same for its seed each time", () => {
+  it("is deterministic for a given seed", () => {
     const traceOf = (seed: number) => {
       const lines: string[] = [];
       simulatorIn(register).run(seed, (line) => lines.push(line));
@@ -38,19 +38,19 @@ describe("a run", () => {
     expect(traceOf(7)).not.toBe(traceOf(8));
   });
 
-  it("gives nodes what may come at any moment, where no workload says what they are asked", async () => {
+  it("generates spontaneous inputs if the protocol has no workload", async () => {
     const { failure, steps } = await runs(counting, 20);
     expect(failure).toBeUndefined();
     expect(steps).toBeGreaterThan(1000);
   });
 
-  it("ends when the code waits for ever", () => {
+  it("fails if the code never reaches its goal", () => {
     const step: Process["step"] = (state, input, me) =>
       input.type === "restart" ? undefined : counter.step(state, input, me);
     expect(broken(but({ step }), 40)).toBe("goal: they differ");
   });
 
-  it("ends when a property does not hold", () => {
+  it("fails if a property is violated", () => {
     const properties = () => ({
       Small: (states: ReadonlyMap<string, { count: number }>) =>
         [...states.values()].some(({ count }) => count > 2) ? "somebody counts to 3" : undefined,
@@ -58,7 +58,7 @@ describe("a run", () => {
     expect(broken({ ...counting, properties }, 20)).toBe("Small: somebody counts to 3");
   });
 
-  it("tells what the code does wrong by itself", () => {
+  it("reports implementation errors", () => {
     const step =
       (part: object | undefined): Process["step"] =>
       (_state, { type }) =>
@@ -79,7 +79,7 @@ describe("a run", () => {
 });
 
 describe("a failing run", () => {
-  it("is told with the faults that it needs, and no others", async () => {
+  it("is reported with only the faults that it needs", async () => {
     const forgetful: Process["step"] = (state, input, me) => {
       const step = counter.step(state, input, me);
       return step && { ...step, store: undefined };
@@ -102,7 +102,7 @@ describe("a failing run", () => {
   });
 });
 
-it("judges histories only with parameters that promise them", () => {
+it("checks histories only for parameters that promise linearizability", () => {
   const deaf: Protocol = {
     ...register,
     *workload({ kind }) {

@@ -1,4 +1,4 @@
-/** Simulated runs of the protocols in this folder, without the command line. */
+/** Helpers that simulate protocols directly, without the command line. Model paths are relative to this folder. */
 
 import { objectOfProtocol } from "../../../../src/api/internal/objects.ts";
 import { prepareRuns, protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
@@ -31,7 +31,7 @@ export function simulatorIn(protocol: Protocol): Simulator {
 export const runs = (protocol: Protocol, seeds: number): Promise<CampaignResult> =>
   runSeeds(simulatorIn(protocol), { from: 1, seeds, runner: pollingRunner() });
 
-/** The rule that the first failing seed breaks, with what is wrong. */
+/** Returns the rule that the first failing seed violates, with its message. */
 export function broken(protocol: Protocol, seeds: number): string {
   const simulator = simulatorIn(protocol);
   for (let seed = 1; seed <= seeds; seed++) {

@@ -1,4 +1,4 @@
-/** Clocks that are slow, and nodes that are paused while time passes: in simulated runs, and in their traces. */
+/** Tests slow clocks and paused nodes, in simulated runs and in their traces. */
 import type { Process, Protocol } from "lockstep";
 import { expect, it } from "vitest";
 import { hold, simulated, textOf, verdictOf } from "../logs/logs.ts";
@@ -24,7 +24,7 @@ it.each([
   expect(broken({ ...alarms, properties, clockDrift, runs: { "drift.total": total } }, 20)).toBe(found);
 });
 
-it("says that drift is not simulated when nobody says how much", () => {
+it("reports that drift is not simulated if `clockDrift` is not set", () => {
   expect(simulatorIn(alarms).missing).toEqual(["fault drift"]);
 });
 
@@ -33,7 +33,7 @@ const paused = { faults: [{ kind: "pause", at: 50, lasts: 300, whom: ["early"] }
 
 it.each([
   ["a slow clock that the model allows", "accepted", slow, 1],
-  ["a slow clock that it does not", "rejected", slow, 0],
+  ["a slow clock that the model does not allow", "rejected", slow, 0],
   ["a pause", "accepted", paused, 0],
 ])("the trace of %s is %s", (_what, verdict, plan, total) => {
   const trace = textOf(simulated(alarms, 1, plan));

@@ -1,4 +1,4 @@
-/** What is logged of a simulated run is a behaviour of the model, whatever has failed; or it tells what the code did wrong. */
+/** Tests that the trace of a simulated run is a behaviour of the model under any faults, unless the code has a bug. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
@@ -30,11 +30,11 @@ const forgetful = (code: Process): Process => ({
   },
 });
 
-it("the trace of a replica that does not store what it is told is none", () => {
+it("the trace of a replica that does not store its updates is rejected", () => {
   expect(verdicts({ ...register, processes: { Replica: forgetful(replica) } }, [3, 4, 5, 6, 7])).toContain("rejected");
 });
 
-it("clients of a workload are processes of the model, as many as there were", () => {
+it("workload clients become processes of the model, however many there are", () => {
   const lock = (code: Process): Protocol => ({
     ...{ model: "../lockstep/lock.spec", processes: { Server: code } },
     ...{ workload, object: "lock" },
@@ -43,7 +43,7 @@ it("clients of a workload are processes of the model, as many as there were", ()
   expect(verdicts(lock(forgetful(server)), [1])).toEqual(["rejected"]);
 });
 
-it("a node that crashes again before its first step has not been back", () => {
+it("no restart is logged for a node that crashes again before its first step", () => {
   const simulator = simulatorIn(register);
   const restarts: string[] = [];
   for (let seed = 1; seed <= 60; seed++)

@@ -1,6 +1,7 @@
 /**
- * Raft with snapshots and changes of membership at once, for `check simulate` and `check cluster`. No model has both: that of
- * snapshots gives it names, messages and faults, and neither lock-step nor traces are for it. All servers are founders.
+ * Raft with both snapshots and membership changes, for `check simulate` and `check cluster`. No model covers both. The
+ * snapshot model supplies the names, messages and faults, but lock-step and trace validation do not apply. All servers
+ * are initial members.
  */
 import type { Protocol } from "lockstep";
 import { contractOf } from "../../../../src/protocols/raft/contract.ts";
@@ -25,7 +26,7 @@ const both: Protocol = {
     ...compaction.contract,
     ...membership.contract,
     ...contractOf(dues),
-    "§5.1: a snapshot has the latest configuration among the entries that it stands for": ({
+    "§5.1: a snapshot has the latest configuration among the entries that it replaces": ({
       me,
       before,
       input,
@@ -34,7 +35,9 @@ const both: Protocol = {
       if (input?.type !== "takeSnapshot") return undefined;
       const gone = [before.snapshot, ...before.log.slice(0, before.log.length - after.log.length)];
       const due = gone.findLast((one) => one?.configuration)?.configuration ?? null;
-      return (after.snapshot?.configuration ?? null) === due ? undefined : `${me.name} does not keep ${due}`;
+      return (after.snapshot?.configuration ?? null) === due
+        ? undefined
+        : `the snapshot of ${me.name} should have the configuration ${due}`;
     },
   },
   goal,

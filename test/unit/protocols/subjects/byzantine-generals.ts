@@ -1,4 +1,4 @@
-/** How the Byzantine generals are tried. */
+/** Test settings for the Byzantine generals. */
 import { plantedBugs } from "../../../../src/protocols/byzantine-generals/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
@@ -15,7 +15,7 @@ export const byzantineGenerals: Subject = {
   seeds: 600,
   runs: [{ Generals: 7, M: 2 }],
   cluster: {
-    // No round ends, however slow the machine is; and so no traitor, who may be silent.
+    // No round may time out, however slow the machine is. The run therefore has no traitor, which could stay silent.
     options: ["--wait", "round=3600000"],
     script: "begin order=Attack g1; begin g2; kill g1; kill g2; start g1; start g2; begin order=Retreat g1; run",
     // The commander remembers its first order, and ignores the second.
@@ -26,7 +26,7 @@ export const byzantineGenerals: Subject = {
   explained: {
     "calls.ts takesPart: drop operand 2": {
       kind: "missed",
-      why: "a call below OM(0) fits into no message of the model, and the traitor names none: only the folder's test does",
+      why: "the model's messages cannot represent a call nested deeper than OM(0), and the traitor sends none; only the test in the protocol's folder covers it",
     },
   },
 };

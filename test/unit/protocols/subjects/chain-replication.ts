@@ -1,10 +1,11 @@
-/** How chain replication is tried. */
+/** Test settings for chain replication. */
 import { plantedBugs } from "../../../../src/protocols/chain-replication/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const chainReplication: Subject = {
   code: ["master.ts", "objects.ts", "server.ts"],
-  // A new server, and a master that restarts; head or tail fails; two updates; the middle fails; a failure during a copy; two new servers.
+  // In order: a new server and a master restart; head or tail failure; two updates; middle failure; failure during a
+  // copy; two new servers.
   searches: [
     [{ Servers: 2, Founders: 1, "crash.total": 0, "restart.total": 1 }, 72],
     [{ Servers: 2 }, 212],
@@ -16,7 +17,7 @@ export const chainReplication: Subject = {
   seeds: 100,
   runs: [{ Servers: 5, Founders: 2 }],
   cluster: {
-    // Middle, head, and then the only one that is left.
+    // Kills the middle server, then the head, then the only remaining server.
     script: "put kept yes; kill s2; load 4 2; kill s1; load 4 2; kill s3; start s3; get kept",
     answers: /^yes$/m,
   },

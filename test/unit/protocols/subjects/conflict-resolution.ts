@@ -1,4 +1,4 @@
-/** How conflict resolution is tried. */
+/** Test settings for conflict resolution. */
 import { plantedBugs } from "../../../../src/protocols/conflict-resolution/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
@@ -16,7 +16,7 @@ export const conflictResolution: Subject = {
   runs: [{ policy: "LastWrite" }, { policy: "FirstWrite" }, { policy: "Custom" }],
   cluster: {
     options: ["--nodes", "2"],
-    // Nobody but n1 can have heard of the write when it is killed.
+    // n2 is down, so only n1 has the write when it is killed.
     script: [
       "kill n2; ann: write sequence=1 value=tea n1; kill n1; start n1; ann: read sequence=2 n1",
       "start n2; run",

@@ -1,4 +1,4 @@
-/** How the failure detector is tried. */
+/** Test settings for the failure detector. */
 import { plantedBugs } from "../../../../src/protocols/failure-detector/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 

@@ -1,12 +1,13 @@
-/** How the key–value store is tried. */
+/** Test settings for the key–value store. */
 import { plantedBugs } from "../../../../src/protocols/key-value-store/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
-const unread = equivalent("`caller` is read only while there is a request, and is set with each");
+const unread = equivalent("`caller` is read only while a request is pending, and every request sets it");
 
 export const keyValueStore: Subject = {
   code: ["database.ts", "replica.ts", "session.ts"],
-  // One operation; a session that moves; crashes, and what follows reads; a reader beside a writer; causes that come late.
+  // In order: one operation; a session that changes replica; crashes and writes that follow reads; a concurrent reader
+  // and writer; causal dependencies that arrive late.
   searches: [
     [{ Replicas: 1, Operations: 1 }, 27],
     [{ level: "Eventual" }, 805],

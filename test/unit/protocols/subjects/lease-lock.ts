@@ -1,4 +1,4 @@
-/** How the lock with leases is tried. */
+/** Test settings for the lease lock. */
 import { plantedBugs } from "../../../../src/protocols/lease-lock/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -23,6 +23,9 @@ export const leaseLock: Subject = {
   mistakes: plantedBugs,
   explained: {
     "service.ts service: drop field 3": equivalent("it differs only for token 0, which no client sends"),
-    "terms.ts intervalOf: off by one 1": { kind: "missed", why: "it asks more often than it needs to" },
+    "terms.ts intervalOf: off by one 1": {
+      kind: "missed",
+      why: "the client only sends requests more often than necessary",
+    },
   },
 };

@@ -1,4 +1,4 @@
-/** How Multi-Paxos is tried. */
+/** Test settings for Multi-Paxos. */
 import { plantedBugs } from "../../../../src/protocols/multi-paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -6,7 +6,7 @@ const calm = { "restart.total": 0 };
 
 export const multiPaxos: Subject = {
   code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
-  // Majorities; crashes; rivals and catching up; gaps.
+  // In order: majorities; crashes; competing proposers and catching up; gaps in the log.
   searches: [
     [{ ...calm, Servers: 1, Acceptors: 3 }, 171],
     [{ Servers: 1, Rounds: 2 }, 125],
@@ -25,6 +25,8 @@ export const multiPaxos: Subject = {
   },
   mistakes: plantedBugs,
   explained: {
-    "proposer.ts proposer.Promise: shift boundary 1": equivalent("in a slot, proposals of one number have one value"),
+    "proposer.ts proposer.Promise: shift boundary 1": equivalent(
+      "within a slot, proposals with the same number have the same value",
+    ),
   },
 };

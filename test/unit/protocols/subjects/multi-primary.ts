@@ -1,4 +1,4 @@
-/** How multi-primary replication is tried. */
+/** Test settings for multi-primary replication. */
 import { plantedBugs } from "../../../../src/protocols/multi-primary/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -18,6 +18,8 @@ export const multiPrimary: Subject = {
   },
   mistakes: plantedBugs,
   explained: {
-    "write-log.ts emptyLog: drop field 4": equivalent("it only goes to `extended`, which makes `full` anew"),
+    "write-log.ts emptyLog: drop field 4": equivalent(
+      "`emptyLog` is only passed to `extended`, which recomputes `full`",
+    ),
   },
 };

@@ -1,4 +1,4 @@
-/** How optimistic transactions are tried. */
+/** Test settings for optimistic transactions. */
 import { plantedBugs } from "../../../../src/protocols/optimistic-transactions/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 

@@ -1,4 +1,4 @@
-/** How Paxos is tried. */
+/** Test settings for Paxos. */
 import { plantedBugs } from "../../../../src/protocols/paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -23,7 +23,7 @@ export const paxos: Subject = {
   },
   mistakes: plantedBugs,
   explained: {
-    "node.ts proposing.Promise: shift boundary 1": equivalent("proposals of one number have one value"),
+    "node.ts proposing.Promise: shift boundary 1": equivalent("proposals with the same number have the same value"),
   },
   mindsEveryEffect: true,
 };

@@ -1,3 +1,4 @@
+/** Test settings for PBFT. */
 import { everyOrder } from "../../../../src/protocols/pbft/bounds.ts";
 import { plantedBugs } from "../../../../src/protocols/pbft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
@@ -5,7 +6,7 @@ import { equivalent, type Subject } from "../subject.ts";
 const liar = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });
 
 const waitedAtFirst = equivalent(
-  "`waited` is read only while it waits; it recovers waiting for nothing, and each wait begins by setting it",
+  "`waited` is read only during a wait; a recovered replica is not waiting, and every wait starts by setting it",
 );
 
 export const pbft: Subject = {
@@ -38,27 +39,27 @@ export const pbft: Subject = {
   mistakes: plantedBugs,
   explained: {
     "checkpoints.ts checkpoints.StateTransfer: shift boundary 3": equivalent(
-      "who has executed just as far takes the state that it has: correct replicas have signed it",
+      "a replica that has executed exactly that far installs the state that it already has, because correct replicas signed it",
     ),
     "replica.ts replica.recover: drop field 12": waitedAtFirst,
     "replica.ts replica.recover: off by one 2": waitedAtFirst,
     "replica.ts replica.step: drop early return 1": equivalent(
-      "no field of a state differs from itself: nothing is written",
+      "if the state is unchanged, no field differs, so nothing is written",
     ),
     "log.ts logVote: drop operand 1": {
       kind: "missed",
-      why: "a vote that comes again takes its own place, and duties that were put off are done a step sooner",
+      why: "a duplicate vote only overwrites itself, and deferred actions run one step earlier",
     },
     "view-change.ts startView: drop operand 2": equivalent(
-      "who is active keeps no changes of others to its view, so that there is no quorum",
+      "an active replica keeps no view changes from others for its current view, so there is no quorum",
     ),
     "view-change.ts quorumIn: drop change of a collection 2": {
       kind: "missed",
-      why: "it takes four view changes at once, of which no three give the same order",
+      why: "detecting it needs four simultaneous view changes, no three of which yield the same order",
     },
     "ordering.ts ordering.RequestMessage: drop early return 1": {
       kind: "missed",
-      why: "the model lets no replica send a request: only the test in the protocol's folder does",
+      why: "in the model, replicas cannot send requests; only the test in the protocol's folder covers it",
     },
   },
 };

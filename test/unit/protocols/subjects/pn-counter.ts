@@ -1,4 +1,4 @@
-/** How the PN-counter is tried. */
+/** Test settings for the PN-counter. */
 import { plantedBugs } from "../../../../src/protocols/pn-counter/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
@@ -16,7 +16,7 @@ export const pnCounter: Subject = {
   runs: [{ Guarded: true }],
   cluster: {
     options: ["--nodes", "2"],
-    // Nobody but n1 can have heard of the updates when it is killed; the second one is asked for twice.
+    // n2 is down, so only n1 has the updates when it is killed. The second update is requested twice.
     script: [
       "kill n2; ann: increment sequence=1 amount=7 n1; ann: decrement sequence=2 amount=2 n1; kill n1; start n1",
       "ann: decrement sequence=2 amount=2 n1; ann: read sequence=3 n1; start n2; run",

@@ -1,4 +1,4 @@
-/** How primary–backup replication is tried. */
+/** Test settings for primary–backup replication. */
 import type { Protocol } from "lockstep";
 import { plantedBugs } from "../../../../src/protocols/primary-backup/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
@@ -7,7 +7,8 @@ const onlyR2Suspects: Protocol["within"] = (states) => !states.get("r1").proposa
 
 export const primaryBackup: Subject = {
   code: ["manager.ts", "replica.ts", "service.ts"],
-  // Two requests; a failover and the way back; a candidate and restarts; lists that differ; a backup that has a new primary.
+  // In order: two requests; failover and rejoining; a candidate and restarts; diverging prepared lists; a backup with a
+  // new primary.
   searches: [
     [{ Versions: 0, Requests: 2 }, 40],
     [{}, 667],
@@ -18,7 +19,7 @@ export const primaryBackup: Subject = {
   seeds: 100,
   runs: [{ Replicas: 4, Founders: 2 }],
   cluster: {
-    // The script says when r2 suspects: on a busy machine, a timer might make r1 drop it first.
+    // The script triggers r2's suspicion explicitly. On a busy machine, a timer could make r1 remove r2 first.
     options: ["--nodes", "2", "--wait", "silence=600000"],
     script: "put kept yes; load 4 2; kill r1; suspect peer=r1 r2; load 4 2; kill r2; start r2; get kept",
     answers: /^yes$/m,
@@ -26,7 +27,7 @@ export const primaryBackup: Subject = {
   mistakes: plantedBugs,
   explained: {
     "replica.ts replica.request: drop change of a collection 1": equivalent(
-      "a client's sequence numbers grow along the list, so its session has answered for the committed part",
+      "a client's sequence numbers increase along the list, so the session check already covers the committed prefix",
     ),
   },
 };

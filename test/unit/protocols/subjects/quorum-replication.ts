@@ -1,10 +1,11 @@
-/** How quorum replication is tried. */
+/** Test settings for quorum replication. */
 import { plantedBugs } from "../../../../src/protocols/quorum-replication/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {
   code: ["coordinator.ts", "replica.ts"],
-  // One operation; majorities and repair; late messages; rivals, with R + W ≤ N; two kinds of repair in the background; crashes.
+  // In order: one operation; majorities and read repair; late messages; competing coordinators with R + W ≤ N; two
+  // kinds of background repair; crashes.
   searches: [
     [{ Replicas: 2, Operations: 1 }, 89],
     [{}, 680],
@@ -18,7 +19,7 @@ export const quorumReplication: Subject = {
   runs: [{ reads: "One", writes: "All" }, { reads: "All", writes: "One" }, { Replicas: 4 }],
   cluster: {
     options: ["--set", "Coordinators=1"],
-    // Of the two that are asked in the end, one has never heard of the write.
+    // One of the two replicas that serve the final read has never received the write.
     script: "load 9 2; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
     answers: /^"?tea"?$/m,
   },

@@ -1,4 +1,4 @@
-/** How Raft with snapshots is tried. */
+/** Test settings for Raft with snapshots. */
 
 import type { ServerState } from "../../../../src/protocols/raft/types.ts";
 import { plantedBugs } from "../../../../src/protocols/raft-compaction/planted-bugs.ts";
@@ -13,7 +13,8 @@ export const raftCompaction: Subject = {
   code: ["snapshots.ts", "../raft/log.ts"],
   searches: [
     [{ Servers: 2, "restart.total": 1 }, 234],
-    // s3 lags behind: with a crash; with an entry beyond the snapshot; as a candidate of the next term.
+    // In the next three searches s3 lags behind: with a crash, with an entry after the snapshot, and as a candidate in
+    // the next term.
     [{ "restart.total": 1 }, 384, parts(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
     [{ MaxLog: 2 }, 761, parts(leads, acknowledges, (s3) => !s3.votedFor)],
     [
@@ -22,7 +23,7 @@ export const raftCompaction: Subject = {
       parts(leads, acknowledges, (s3) => s3.log.length === 0 && (!s3.votedFor || s3.currentTerm === 2)),
     ],
     [{ MaxLog: 2, MaxElections: 2, "loss.total": 0 }, 386, overwritten(1)],
-    // s3 has applied more than the snapshot stands for, and s1 has not heard of it.
+    // s3 has applied more entries than the snapshot covers, and s1 has not learned this.
     [
       { MaxLog: 2 },
       214,
@@ -36,7 +37,7 @@ export const raftCompaction: Subject = {
   seeds: 150,
   bounds: { 1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16 }, 2: { MaxTerm: 4, MaxLog: 64 }, 3: { MaxLog: 32 } },
   cluster: {
-    // s3 has missed everything, and is needed for a majority.
+    // s3 has missed every entry, and is needed for a majority.
     script: "kill s3; put kept 4711; load 10 1; kill s1; kill s2; start s2; start s3; get kept",
     answers: /^4711$/m,
   },
@@ -44,7 +45,7 @@ export const raftCompaction: Subject = {
   explained: {
     "snapshots.ts snapshotOf: drop field 4": {
       kind: "missed",
-      why: "it shows only where the members change, too: see raft-with-both.test.ts",
+      why: "it only matters together with membership changes; see raft-with-both.test.ts",
     },
   },
 };

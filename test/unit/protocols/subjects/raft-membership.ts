@@ -1,4 +1,4 @@
-/** How Raft with changes of membership is tried. */
+/** Test settings for Raft with membership changes. */
 import { plantedBugs } from "../../../../src/protocols/raft-membership/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
@@ -32,7 +32,8 @@ export const raftMembership: Subject = {
   runs: [{ ...joint, Servers: 5 }, { "crash.total": 1 }],
   bounds: { 1: room(16, 16), 2: room(32, 64), 3: room(16, 32) },
   cluster: {
-    // The only founder leads, so it is the one to ask. After the next two writes it has handed over, and never comes back.
+    // s1 is the only initial member and therefore the leader. After the next two writes it has stepped down, and it is
+    // never restarted.
     options: ["--nodes", "3", "--set", "Founders=1", "--set", "method=JointConsensus"],
     script: 'put x 4711; reconfigure members=["s2","s3"] s1; put y 1; put y 2; kill s1; kill s2; start s2; get x',
     answers: /^4711$/m,

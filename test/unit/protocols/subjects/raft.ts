@@ -1,4 +1,4 @@
-/** How Raft is tried. */
+/** Test settings for Raft. */
 import { plantedBugs } from "../../../../src/protocols/raft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 import { overwritten, parts } from "./raft-bounds.ts";
@@ -6,14 +6,14 @@ import { overwritten, parts } from "./raft-bounds.ts";
 const calm = { "restart.total": 0, "loss.total": 0 };
 
 export const raft: Subject = {
-  // `log.ts` is mutated with snapshots, which most of it is for.
+  // `log.ts` is mutated under raft-compaction, because most of it deals with snapshots.
   code: ["commitment.ts", "election.ts", "replication.ts", "server.ts", "state.ts", "store.ts"],
   searches: [
     [{ MaxElections: 1 }, 298],
     [{}, 2008],
     [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...calm }, 2015],
     [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...calm }, 481, overwritten(0)],
-    // Requests for votes overtake each other.
+    // Vote requests are reordered.
     [
       { InFlight: 2, ...calm },
       28,
@@ -25,7 +25,7 @@ export const raft: Subject = {
   ],
   further: [{ InFlight: 2, "loss.total": 0 }, { Servers: 3 }],
   seeds: 100,
-  // Of three servers, one that votes makes a leader: no candidate collects votes.
+  // With three servers, a single vote elects a leader, so five are needed to test vote counting.
   runs: [{ Servers: 5 }, { "crash.total": 1 }],
   bounds: {
     1: { MaxTerm: 16, MaxElections: 16, MaxLog: 16, Values: 16 },
@@ -40,10 +40,10 @@ export const raft: Subject = {
   explained: {
     "commitment.ts commitment.apply: drop early return 2": {
       kind: "missed",
-      why: "only with changes of membership are there entries without a command",
+      why: "entries without a command exist only with membership changes",
     },
     "commitment.ts advanceCommitIndex: shift boundary 2": equivalent(
-      "it looks again at an entry that is committed already, and nothing is taken back",
+      "it re-examines an entry that is already committed, which never lowers the commit index",
     ),
   },
   mindsEveryEffect: true,

@@ -1,4 +1,4 @@
-/** How sagas are tried. */
+/** Test settings for sagas. */
 import { plantedBugs } from "../../../../src/protocols/saga/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
@@ -12,14 +12,14 @@ export const saga: Subject = {
   seeds: 2000,
   cluster: {
     options: ["--set", "Sagas=2", "--set", "Steps=2", "--set", "Places=1", "--wait", "deadline=600000"],
-    // The coordinator is killed as it compensates. Each `run` holds the ends against the seats.
+    // The coordinator is killed while it compensates. Each `run` checks the sagas' outcomes against the booked seats.
     script: "kill t2; beginSaga saga1; abortSaga saga1; kill saga1; start saga1; start t2; run; kill t1; start t1; run",
     answers: /^(saga1 Aborted, saga2 \w+)$[\s\S]*^\1$/m,
   },
   mistakes: plantedBugs,
   explained: {
     "coordinator.ts coordinator.step.Refuse: drop operand 1": equivalent(
-      "while a saga runs, earlier services have it as Done and never refuse it, and later ones have not been asked",
+      "while a saga runs, earlier services have marked it Done and never refuse it, and later ones have not been asked",
     ),
   },
 };

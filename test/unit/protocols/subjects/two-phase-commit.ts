@@ -1,8 +1,11 @@
-/** How two-phase commit is tried. */
+/** Test settings for two-phase commit. */
 import { plantedBugs } from "../../../../src/protocols/two-phase-commit/planted-bugs.ts";
 import type { Explained, Subject } from "../subject.ts";
 
-const ofInputs: Explained = { kind: "missed", why: "it says what may come from outside: no step of a node differs" };
+const ofInputs: Explained = {
+  kind: "missed",
+  why: "the field only declares external inputs, so no step of a node changes",
+};
 
 export const twoPhaseCommit: Subject = {
   code: ["coordinator.ts", "resource-manager.ts"],

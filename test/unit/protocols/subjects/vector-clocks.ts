@@ -1,10 +1,10 @@
-/** How vector clocks are tried. */
+/** Test settings for vector clocks. */
 import { plantedBugs } from "../../../../src/protocols/vector-clocks/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 export const vectorClocks: Subject = {
   code: ["site.ts", "vector.ts"],
-  // Crashes; a conflict and its end; news at second hand.
+  // In order: crashes; a conflict and its resolution; updates that arrive through a third site.
   searches: [
     [{ Events: 2, "restart.total": 1 }, 120],
     [{}, 919],
@@ -13,7 +13,7 @@ export const vectorClocks: Subject = {
   seeds: 100,
   cluster: {
     options: ["--nodes", "2"],
-    // Nobody but n1 can have heard of the update when it is killed.
+    // n2 is down, so only n1 has the update when it is killed.
     script: "kill n2; ann: update content=tea n1; kill n1; start n1; bob: read n1",
     answers: /^n1: holds .*"tea".* bob$/m,
   },

@@ -1,11 +1,14 @@
-/** How Zab is tried. */
+/** Test settings for Zab. */
 import { plantedBugs } from "../../../../src/protocols/zab/planted-bugs.ts";
 import type { State } from "../../../../src/protocols/zab/types.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
 type States = ReadonlyMap<string, State>;
 
-/** The oracle's choices are most of what there is to search, and servers are alike. */
+/**
+ * The leader oracle's choices make up most of the state space. Servers are symmetric, so these constraints fix the
+ * leader.
+ */
 const onlyS2Leads = (states: States) => [...states.values()].every(({ leader }) => (leader ?? "s2") === "s2");
 const s1LeadsSecond = (states: States) =>
   [...states.values()].every(({ leader, acceptedEpoch }) => leader !== "s1" || acceptedEpoch > 0);
@@ -13,7 +16,7 @@ const s1LeadsSecond = (states: States) =>
 const calm = { "restart.total": 0, "loss.total": 0 };
 const outrun = {
   kind: "missed",
-  why: "a follower has to promise a later epoch to a third server and come back, beyond these bounds: the folder's own test does that",
+  why: "a follower must promise a later epoch to a third server and then return, which exceeds these bounds; the test in the protocol's folder covers it",
 } as const;
 
 export const zab: Subject = {
@@ -39,7 +42,10 @@ export const zab: Subject = {
     { ...calm, Servers: 3 },
   ],
   seeds: 300,
-  /** Only here a quorum is more than the leader and whoever answers first; and two of four are none. */
+  /**
+   * Only in these clusters does a quorum need more than the leader and one follower. With four servers, half is not a
+   * quorum.
+   */
   runs: [{ Servers: 4 }, { Servers: 5 }],
   bounds: { 2: { MaxLog: 32, Values: 32 }, 3: { MaxLog: 16, Values: 16 } },
   cluster: {
@@ -50,10 +56,10 @@ export const zab: Subject = {
   mistakes: plantedBugs,
   explained: {
     "election.ts election.lead: drop field 4": equivalent(
-      "until `best` is set, it is only asked whether it is there: undefined is as good as null",
+      "until `best` is set, it is only tested for presence, so undefined behaves like null",
     ),
     "broadcast.ts isSynchronized: drop operand 1": equivalent(
-      "a leader proposes and commits only to who has promised its epoch, so the epoch is no later than the follower's; and what is of an earlier one has left the queue before this leader's NEWLEADER",
+      "a leader sends proposals and commits only to followers that promised its epoch, so the epoch is never later than the follower's; messages of an earlier epoch leave the queue before this leader's NEWLEADER",
     ),
     "discovery.ts discovery.CEpoch: drop branch 3": outrun,
     "synchronization.ts synchronization.NewLeader: drop operand 1": outrun,
