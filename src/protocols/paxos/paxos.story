@@ -2,9 +2,9 @@
 # proposer, too. One of them learns what is chosen.
 
 $ check lockstep paxos --fault restart.total=0
-| ✓ paxos against Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
-|   Rounds=1 (within bounds: 536 steps cut): does only what it can
-|   298 pairs · 899 steps of the code · 0.0 s
+| ✓ paxos conforms to Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
+|   Rounds=1 (within bounds: 536 steps cut)
+|   298 product states · 899 steps of the code · 0.0 s
 exit 0
 
 # How do they come to a decision? A model whose learners never learn can't follow the last step, and its card is the way there: a
@@ -19,7 +19,7 @@ process Learner {
 --
 
 $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
-| ✗ the code does what the model can't    9 steps, shortest
+| ✗ the code takes a step that the model does not allow    9 steps, shortest
 |   #  who  what happens                            model                what changed, messages
 |   1  p1   input prepare                           prepare              round: 0 → 1
 |                                                                        phase: Idle → Preparing
@@ -49,12 +49,12 @@ $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default -
 |   differ
 |     variable    the code  the model
 |     l1.decided  Some(v1)  None
-|   code   if the model is right: `step` of Learner has to leave l1.decided as it is with Accepted
+|   code   if the model is right: `step` of Learner must leave l1.decided unchanged on Accepted
 |   model  if the code is right: Learner needs an action that does this
-|   again  check lockstep paxos --model nobody-learns.spec --config default --fault restart.total=0
-| ✗ paxos against NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within bounds: 168
-|   steps cut): does what it can't
-|   127 pairs · 275 steps of the code · 0.0 s
+|   again  check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
+| ✗ paxos does not conform to NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
+|   bounds: 168 steps cut)
+|   127 product states · 275 steps of the code · 0.0 s
 exit 12
 
 # A model with a mistake that people make: a proposer asks for promises, and then proposes what it wants itself, whatever it has
@@ -72,7 +72,7 @@ process Proposer {
 --
 
 $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
-| ✗ the code does what the model can't    11 steps, shortest
+| ✗ the code takes a step that the model does not allow    11 steps, shortest
 |   #   who  what happens                            model                what changed, messages
 |   1   p1   input prepare                           prepare              round: 0 → 1
 |                                                                         phase: Idle → Preparing
@@ -113,10 +113,10 @@ $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --faul
 |   differ
 |     variable            the code                                  the model
 |     messages in flight  p2→a1 Accept[2, v1], p2→a2 Accept[2, v1]  p2→a1 Accept[2, v2], p2→a2 Accept[2, v2]
-|   code   if the model is right: `step` of Proposer has to send with Promise what the model does
-|   model  if the code is right: accept has to send what the code does (line 4)
-|   again  check lockstep paxos --model stubborn.spec --config default --fault restart.total=0
-| ✗ paxos against Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within bounds: 307
-|   steps cut): does what it can't
-|   210 pairs · 518 steps of the code · 0.0 s
+|   code   if the model is right: `step` of Proposer must send the same messages as the model on Promise
+|   model  if the code is right: accept must send the same messages as the code (line 4)
+|   again  check compare paxos --model stubborn.spec --config default --fault restart.total=0
+| ✗ paxos does not conform to Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
+|   bounds: 307 steps cut)
+|   210 product states · 518 steps of the code · 0.0 s
 exit 12

@@ -1,12 +1,11 @@
 # A verdict says when `within` has narrowed its search.
 
 $ check lockstep raft-membership --set MaxLog=1
-| ✓ raft-membership against RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,
+| ✓ raft-membership conforms to RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,
 |   Values=1, MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False,
 |   AskOnce=False, Founders=2, method=SingleServer, MaxChanges=1, Loyal=True,
-|   loss, network ≤ 1 (within bounds: 380 steps cut): does only what it can
-|   104 pairs · 227 steps of the code · 0.0 s
-|   not compared: states of these sizes that `within` of the definition leaves
-|     out
+|   loss, network ≤ 1 (within bounds: 380 steps cut)
+|   104 product states · 227 steps of the code · 0.0 s
+|   not compared: states excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
 exit 0

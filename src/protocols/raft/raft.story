@@ -2,11 +2,10 @@
 # only what the model can.
 
 $ check lockstep raft --set MaxElections=1
-| ✓ raft against Raft for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
+| ✓ raft conforms to Raft for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
-|   restart ≤ 1, loss, network ≤ 1 (within bounds: 378 steps cut): does only what
-|   it can
-|   298 pairs · 368 steps of the code · 0.0 s
+|   restart ≤ 1, loss, network ≤ 1 (within bounds: 378 steps cut)
+|   298 product states · 368 steps of the code · 0.0 s
 exit 0
 
 # What does it do? A model that can't follow shows the way to what it lacks. Here is one whose candidates never become leaders.
@@ -21,7 +20,7 @@ process Server {
 --
 
 $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
-| ✗ the code does what the model can't    4 steps, shortest
+| ✗ the code takes a step that the model does not allow    4 steps, shortest
 |   #  who  what happens                           model                   what changed, messages
 |   1  s1   input timeout                          timeout                 currentTerm: 0 → 1
 |                                                                          votedFor: None → Some(s1)
@@ -40,13 +39,13 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |   differ
 |     variable  the code  the model
 |     s1.role   Leader    Candidate
-|   code   if the model is right: `step` of Server has to make s1.role Candidate with RequestVoteResponse
-|   model  if the code is right: on RequestVoteResponse has to make it Leader (models/raft.spec:112)
-|   again  check lockstep raft --model nobody-leads.spec --config default
-| ✗ raft against NobodyLeads for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
-|   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 14 steps cut):
-|   does what it can't
-|   57 pairs · 44 steps of the code · 0.0 s
+|   code   if the model is right: `step` of Server must set s1.role to Candidate on RequestVoteResponse
+|   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:112)
+|   again  check compare raft --model nobody-leads.spec --config default
+| ✗ raft does not conform to NobodyLeads for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 14
+|   steps cut)
+|   57 product states · 44 steps of the code · 0.0 s
 exit 12
 
 # A leader that never commits. The card is the life of an entry: a client's command, which the leader sends to its follower, and
@@ -61,7 +60,7 @@ process Server {
 --
 
 $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config default
-| ✗ the code does what the model can't    8 steps, shortest
+| ✗ the code takes a step that the model does not allow    8 steps, shortest
 |   #  who  what happens                          model                     what changed, messages
 |   1  s1   input timeout                         timeout                   currentTerm: 0 → 1
 |                                                                           votedFor: None → Some(s1)
@@ -96,13 +95,13 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |   differ
 |     variable        the code  the model
 |     s1.commitIndex  1         0
-|   code   if the model is right: `step` of Server has to make s1.commitIndex 0 with AppendEntriesResponse
-|   model  if the code is right: on AppendEntriesResponse has to make it 1 (models/raft.spec:190)
-|   again  check lockstep raft --model nothing-is-committed.spec --config default
-| ✗ raft against NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
-|   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342 steps cut):
-|   does what it can't
-|   380 pairs · 393 steps of the code · 0.0 s
+|   code   if the model is right: `step` of Server must set s1.commitIndex to 0 on AppendEntriesResponse
+|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:190)
+|   again  check compare raft --model nothing-is-committed.spec --config default
+| ✗ raft does not conform to NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342
+|   steps cut)
+|   380 product states · 393 steps of the code · 0.0 s
 exit 12
 
 # A model with a mistake that people make: a server that fails forgets for whom it has voted, and may vote twice in a term. The
@@ -117,23 +116,23 @@ process Server {
 --
 
 $ COLUMNS=110 check lockstep raft --model forgotten-vote.spec --config default
-| ✗ the code does what the model can't    3 steps, shortest
+| ✗ the code takes a step that the model does not allow    3 steps, shortest
 |   #  who  what happens   model    what changed, messages
 |   1  s1   input timeout  timeout  currentTerm: 0 → 1
 |                                   votedFor: None → Some(s1)
 |                                   role: Follower → Candidate
 |                                   votesGranted: + s1
 |   2  s1   crashes        –
-|   3  s1   comes back     restart
+|   3  s1   restarts       restart
 |   could  restart: votedFor: Some(s1) → None; role: Candidate → Follower; votesGranted: − s1
 |   differ
 |     variable     the code  the model
 |     s1.votedFor  Some(s1)  None
-|   code   if the model is right: `recover` of Server has to make votedFor None of what is on the disk
-|   model  if the code is right: votedFor has to survive a crash, or to begin as Some(s1): `volatile votedFor`
-|          (line 4)
-|   again  check lockstep raft --model forgotten-vote.spec --config default
-| ✗ raft against ForgottenVote for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2, InFlight=1,
-|   Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1: does what it can't
-|   17 pairs · 12 steps of the code · 0.0 s
+|   code   if the model is right: `recover` of Server must set votedFor to None given the disk's contents
+|   model  if the code is right: votedFor must survive a crash, or start as Some(s1): `volatile votedFor` (line
+|          4)
+|   again  check compare raft --model forgotten-vote.spec --config default
+| ✗ raft does not conform to ForgottenVote for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
+|   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1
+|   17 product states · 12 steps of the code · 0.0 s
 exit 12

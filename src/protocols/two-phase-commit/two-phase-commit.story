@@ -2,9 +2,8 @@
 # middle of a step.
 
 $ check lockstep two-phase-commit --set Managers=1
-| ✓ two-phase-commit against TwoPhase (recovers) for Managers=1, crash ≤ 2: does
-|   only what it can
-|   100 pairs · 220 steps of the code · 0.0 s
+| ✓ two-phase-commit conforms to TwoPhase (recovers) for Managers=1, crash ≤ 2
+|   100 product states · 220 steps of the code · 0.0 s
 exit 0
 
 # A model of somebody who thinks that a coordinator never gives up. The code does: its patience ends. The card shows the
@@ -48,7 +47,7 @@ terminal when True
 --
 
 $ check lockstep two-phase-commit --model patient.spec --config default --set Managers=2 --test-out again.test.ts
-| ✗ the code does what the model can't    4 steps, shortest
+| ✗ the code takes a step that the model does not allow    4 steps, shortest
 |   #  who          what happens            model     what changed, messages
 |   1  coordinator  starts                  –
 |   2  r1           input prepare           prepare   vote: Working → Prepared
@@ -65,20 +64,20 @@ $ check lockstep two-phase-commit --model patient.spec --config default --set Ma
 |     variable              the code                                    the model
 |     coordinator.decision  Aborted                                     Open
 |     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
-|   code   if the model is right: `step` of Coordinator has to leave
-|          coordinator.decision as it is with patience
+|   code   if the model is right: `step` of Coordinator must leave
+|          coordinator.decision unchanged on patience
 |   model  if the code is right: Coordinator needs an action that does this
-|   again  check lockstep two-phase-commit --model patient.spec --config default
+|   again  check compare two-phase-commit --model patient.spec --config default
 |          --set Managers=2
-| ✗ two-phase-commit against TwoPhase for Managers=2: does what it can't
-|   31 pairs · 72 steps of the code · 0.0 s
-|   test saved in again.test.ts
+| ✗ two-phase-commit does not conform to TwoPhase for Managers=2
+|   31 product states · 72 steps of the code · 0.0 s
+|   test saved to again.test.ts
 exit 12
 $ cat again.test.ts
 | /**
-|  * Saved by `check lockstep`. It is red until the code is repaired:
+|  * Saved by `check lockstep`. This test fails until the code is fixed:
 |  *
-|  * ✗ the code does what the model can't    4 steps, shortest
+|  * ✗ the code takes a step that the model does not allow    4 steps, shortest
 |  *   #  who          what happens            model     what changed, messages
 |  *   1  coordinator  starts                  –
 |  *   2  r1           input prepare           prepare   vote: Working → Prepared
@@ -93,18 +92,18 @@ $ cat again.test.ts
 |  *     variable              the code                                    the model
 |  *     coordinator.decision  Aborted                                     Open
 |  *     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
-|  *   code   if the model is right: `step` of Coordinator has to leave coordinator.decision as it is
-|  *          with patience
+|  *   code   if the model is right: `step` of Coordinator must leave coordinator.decision unchanged on
+|  *          patience
 |  *   model  if the code is right: Coordinator needs an action that does this
-|  *   again  check lockstep two-phase-commit --model patient.spec --config default --set Managers=2
-|  * ✗ two-phase-commit against TwoPhase for Managers=2: does what it can't
-|  *   31 pairs · 72 steps of the code · 0.0 s
+|  *   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
+|  * ✗ two-phase-commit does not conform to TwoPhase for Managers=2
+|  *   31 product states · 72 steps of the code · 0.0 s
 |  */
 | import { lockstep } from "lockstep";
 | import { test } from "vitest";
 | import definition from "lockstep/protocols/two-phase-commit";
 |
-| test("the code does what the model can't", () =>
+| test("the code takes a step that the model does not allow", () =>
 |   lockstep({ ...definition, model: "./patient.spec" }, {}, {
 |     config: "default",
 |     set: {"Managers":"2"},
@@ -159,7 +158,7 @@ terminal when True
 --
 
 $ check lockstep two-phase-commit --model forgetful.spec --config default
-| ✗ the code does what the model can't    1 step, shortest
+| ✗ the code takes a step that the model does not allow    1 step, shortest
 |   #  who  what happens                model            what changed, messages
 |   1  r1   input prepare, crashes      prepare · crash  vote: Working → Prepared
 |             after 1 of 3 writes and
@@ -167,14 +166,13 @@ $ check lockstep two-phase-commit --model forgetful.spec --config default
 |   differ
 |     variable  the code  the model
 |     r1.vote   Prepared  Working
-|   code   if the model is right: `recover` of ResourceManager has to make vote
-|          Working of what is on the disk
-|   model  if the code is right: vote has to survive a crash, or to begin as
-|          Prepared: `volatile vote` (line 25)
-|   again  check lockstep two-phase-commit --model forgetful.spec --config default
-| ✗ two-phase-commit against TwoPhase for Managers=1, crash ≤ 1: does what it
-|   can't
-|   4 pairs · 2 steps of the code · 0.0 s
+|   code   if the model is right: `recover` of ResourceManager must set vote to
+|          Working given the disk's contents
+|   model  if the code is right: vote must survive a crash, or start as Prepared:
+|          `volatile vote` (line 25)
+|   again  check compare two-phase-commit --model forgetful.spec --config default
+| ✗ two-phase-commit does not conform to TwoPhase for Managers=1, crash ≤ 1
+|   4 product states · 2 steps of the code · 0.0 s
 exit 12
 
 # A variable that the code does not have.
@@ -194,42 +192,44 @@ process ResourceManager as r[1..1] {
 --
 
 $ check lockstep two-phase-commit --model timed.spec --config default
-| ✗ the code does not start as the model does    0 steps, shortest
-|   at the start
+| ✗ the code starts in a state that the model does not allow    0 steps, shortest
+|   in the initial state
 |   differ
-|     variable             the code                                   the model
-|     coordinator.decided  nothing where the model has true or false  False
-|   code   if the model is right: `recover` of Coordinator has to make decided
-|          False of what is on the disk
-|   model  if the code is right: decided has to begin as nothing where the model
-|          has true or false: `volatile decided` (line 6)
-|   again  check lockstep two-phase-commit --model timed.spec --config default
-| ✗ two-phase-commit against TwoPhase: does what it can't
-|   0 pairs · 0 steps of the code · 0.0 s
+|     variable             the code                                      the model
+|     coordinator.decided  found nothing where the model expects true    False
+|                            or false
+|   code   if the model is right: `recover` of Coordinator must set decided to
+|          False given the disk's contents
+|   model  if the code is right: decided must start as found nothing where the
+|          model expects true or false: `volatile decided` (line 6)
+|   again  check compare two-phase-commit --model timed.spec --config default
+| ✗ two-phase-commit does not conform to TwoPhase
+|   0 product states · 0 steps of the code · 0.0 s
 exit 12
 
 # Other ways not to get an answer.
 
 $ check lockstep two-phase-commit --config partitioned
-| ✓ two-phase-commit against TwoPhase (partitioned) for Managers=3, partition ≤ 1:
-|   does only what it can
-|   2,754 pairs · 11,148 steps of the code · 0.0 s
+| ✓ two-phase-commit conforms to TwoPhase (partitioned) for Managers=3, partition
+|   ≤ 1
+|   2,754 product states · 11,148 steps of the code · 0.0 s
 exit 0
 $ check lockstep two-phase-commit --max-pairs 100 --quiet
-| ? two-phase-commit against TwoPhase (recovers) for Managers=3, crash ≤ 2:
-|   inconclusive: there are more pairs than `--max-pairs` allows; nothing bad
-|   found so far
-|   105 pairs · 111 steps of the code · 0.0 s
+| ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
+|   Managers=3, crash ≤ 2: the `--max-pairs` limit on product states was reached;
+|   no violation found so far
+|   105 product states · 111 steps of the code · 0.0 s
 |   never taken by the code: commit, on Ready, on Commit, on Abort
-|   undecided: does only what TwoPhase (recovers) can: there are more pairs than
-|     `--max-pairs` allows
-|   undecided: keeps its contract: there are more pairs than `--max-pairs`
-|     allows
-|   undecided: reaches its goal: there are more pairs than `--max-pairs` allows
+|   undecided: conforms to TwoPhase (recovers): the `--max-pairs` limit on
+|     product states was reached
+|   undecided: satisfies its contract: the `--max-pairs` limit on product states
+|     was reached
+|   undecided: reaches its goal: the `--max-pairs` limit on product states was
+|     reached
 exit 3
 $ check lockstep two-phase
-! error[usage] there is no protocol `two-phase`
-!   hint     name the folder of a protocol, or one of the package's:
+! error[usage] cannot find the protocol `two-phase`
+!   hint     name the folder of a protocol, or a bundled protocol:
 !            byzantine-generals, chain-replication, conflict-resolution,
 !            failure-detector, key-value-store, lease-lock, multi-paxos,
 !            multi-primary, optimistic-transactions, paxos, pbft, pn-counter,
@@ -241,7 +241,7 @@ $ check lockstep two-phase-commit --model nowhere.spec
 ! error[usage] `nowhere.spec` has no model
 exit 151
 $ check lockstep two-phase-commit --set Foo=1
-! command line error[unknown-parameter] there is no parameter `Foo`
+! command line error[unknown-parameter] unknown parameter `Foo`
 !   --set Foo=1
 !         ^^^^^
 !   expected Managers
