@@ -1,4 +1,7 @@
-/** `--max-time` where only a real process and a real clock can show it. The work never ends, so no result depends on timing. */
+/**
+ * Tests `--max-time` with a real process and a real clock. The work never finishes, so the results do not depend on
+ * timing.
+ */
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -40,6 +43,6 @@ it.each([
   );
   expect([code, JSON.parse(stdout).checks[0]]).toEqual([
     3,
-    expect.objectContaining({ verdict: "undecided", reason: expect.stringContaining("the limit on time") }),
+    expect.objectContaining({ verdict: "undecided", reason: expect.stringContaining("the time limit") }),
   ]);
 });

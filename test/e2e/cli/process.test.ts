@@ -1,4 +1,4 @@
-/** The program as a process of its own: what an in-process host cannot show, such as pipes, signals and colours. */
+/** Tests the CLI as a separate process, for what an in-process host cannot show: pipes, signals and colours. */
 import { spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ const small = "model Small\nstate x: 0..3 = 0\naction up when x < 3 { x += 1 }\n
 const large =
   "model Large\nparam N = 12\nprocess P as p[1..N] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }\nterminal when True\n";
 
-/** One state whose step takes longer than anybody waits, and more initial states than anybody counts. */
+/** Models that never finish in practice: one has a very slow step, the other a huge number of initial states. */
 const endless =
   "model Endless\nstate n: 0..3 = 0\naction up when n < 3 and (exists i, j, k, l in 0..900: i * j * k * l = 7777777777) { n += 1 }\nterminal when True\n";
 const many =
@@ -37,13 +37,13 @@ function run(args: readonly string[], environment: Readonly<Record<string, strin
   return spawnSync(process.execPath, [program, ...args], { cwd: folder, encoding: "utf8", env: inherited });
 }
 
-test("the bundle is a program", () => {
+test("the entry point is an executable script", () => {
   expect(readFileSync(program, "utf8")).toMatch(/^#!\/usr\/bin\/env node\n/);
   const { status, stdout } = run(["--version"]);
   expect([status, stdout]).toEqual([0, "0.1.0\n"]);
 });
 
-test("a model, also with Windows line ends", () => {
+test("checks a model, also with Windows line endings", () => {
   for (const file of ["small.spec", "windows.spec"]) {
     const { status, stdout, stderr } = run([file]);
     expect(stdout).toMatch(/^✓ Small holds {2}4 states · 4 transitions · depth 4/);
@@ -51,14 +51,14 @@ test("a model, also with Windows line ends", () => {
   }
 });
 
-test("binary data, and no stack trace", () => {
+test("rejects binary data without a stack trace", () => {
   const { status, stderr } = run(["bytes.spec"]);
   expect(status).toBe(150);
   expect(stderr).toMatch(/^error\[not-text\] `bytes.spec`/);
   expect(stderr).not.toMatch(/\bat .*\.js/);
 });
 
-test("colours: none in a pipe, some when forced, none with NO_COLOR or in JSON", () => {
+test("prints colours only when forced, and never with NO_COLOR or in JSON", () => {
   const colour = "\u001b[";
   expect(run(["small.spec"]).stdout).not.toContain(colour);
   expect(run(["small.spec"], { FORCE_COLOR: "1" }).stdout).toContain(colour);
@@ -67,14 +67,14 @@ test("colours: none in a pipe, some when forced, none with NO_COLOR or in JSON",
   expect(run(["wrong.spec"], { FORCE_COLOR: "1" }).stderr).toContain(colour);
 });
 
-test("Ctrl-C prints the figures so far and exits 130", async () => {
+test("Ctrl-C prints the statistics so far and exits with 130", async () => {
   const child = spawn(process.execPath, [program, "small.spec", "large.spec"], { cwd: folder });
   let output = "";
   child.stdout.on("data", (chunk: Buffer) => {
     output += chunk.toString();
   });
   const ended = new Promise<number | null>((resolve) => child.on("exit", resolve));
-  // The second search begins when the first one has told its verdict, however slow this computer is.
+  // Wait for the first verdict, so that the second search has started even on a slow machine.
   await vi.waitFor(() => expect(output).toContain("Small holds"), { timeout: 60_000 });
   await new Promise((resolve) => setTimeout(resolve, 1000));
   child.kill("SIGINT");
@@ -83,16 +83,16 @@ test("Ctrl-C prints the figures so far and exits 130", async () => {
   expect(output).toMatch(/[\d,]+ states · [\d,]+ transitions · depth \d+/);
 });
 
-test.each(["endless.spec", "many.spec"])("time ends what never pauses: %s", (file) => {
+test.each(["endless.spec", "many.spec"])("--max-time stops a search that never yields: %s", (file) => {
   const { status, stdout } = run([file, "--max-time", "3"]);
-  expect(stdout).toMatch(/is inconclusive: the limit on time was reached/);
+  expect(stdout).toMatch(/is inconclusive: the time limit was reached/);
   expect(status).toBe(3);
 });
 
 test.each([
   ["SIGINT", 130, null],
   ["SIGTERM", null, "SIGTERM"],
-] as const)("%s ends what never pauses", async (signal, code, by) => {
+] as const)("%s stops a search that never yields", async (signal, code, by) => {
   const child = spawn(process.execPath, [program, "endless.spec"], { cwd: folder });
   const ended = new Promise((resolve) => child.on("exit", (...how) => resolve(how)));
   await new Promise((resolve) => setTimeout(resolve, 3000));
@@ -100,13 +100,13 @@ test.each([
   expect(await ended).toEqual([code, by]);
 });
 
-test("a folder that can't be made is told", () => {
+test("reports a folder that cannot be created", () => {
   const { status, stderr } = run(["small.spec", "--coverage", "/proc/nope/deeper/x.lcov"]);
   expect(stderr).toMatch(/cannot write `\/proc\/nope/);
   expect(status).toBe(151);
 });
 
-test("a reader that goes away is no error", async () => {
+test("a closed output pipe is not an error", async () => {
   const child = spawn(process.execPath, [program, "explain"], { cwd: folder });
   child.stdout.destroy();
   let errors = "";

@@ -1,6 +1,6 @@
 /**
- * Every story in test/fixtures/golden, and those of protocols, told again. `LOCKSTEP_REWRITE=1 npx vitest run test/unit/apps/cli` writes what is
- * new into the files.
+ * Replays the golden transcripts in test/fixtures/golden and src/protocols. To update them, run `LOCKSTEP_REWRITE=1 npx
+ * vitest run test/e2e/cli/stories.test.ts`.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
@@ -8,7 +8,7 @@ import { describe, expect, test } from "vitest";
 import { isFull } from "../../sample.ts";
 import { retell } from "./story.ts";
 
-/** What is to be rewritten is told, too. */
+/** Rewriting covers every transcript, as the full run does. */
 const isSampled = (at: number, oneOf: number): boolean =>
   isFull || process.env.LOCKSTEP_REWRITE !== undefined || at % oneOf === 0;
 
@@ -42,7 +42,7 @@ describe("stories", () => {
 });
 
 describe("stories of protocols", () => {
-  /** Protocols find their models where they lie. */
+  /** Protocols look up their models by relative or absolute path. */
   const given = new Map<string, string>();
   for (const path of [...specsIn("spec"), ...specsIn("spec/objects"), ...specsIn("models")])
     for (const place of [relative(".", path), resolve(path)]) given.set(place, readFileSync(path, "utf8"));

@@ -1,12 +1,17 @@
 /**
- * Golden transcripts that read as stories (`test/fixtures/golden/*.story`): prose behind `#`, files between `-- path --` and `--`,
- * commands behind `$`, what they print behind `|` (standard output) and `!` (standard error), and the exit code. Running
- * a story gives its text with the outputs of today: equal to what is saved, or the test fails.
+ * Replays a golden transcript (a `.story` file) and returns it with the current output. The format:
+ *
+ *     # prose
+ *     -- path --      starts a file, which ends at a line `--`
+ *     $ command
+ *     | standard output
+ *     ! standard error
+ *     exit 0
  */
 import { main } from "../../../src/apps/cli/main.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
 
-/** The story's text as it is with today's program. `given` are files that every story finds. */
+/** Reruns the commands of `story` and returns its updated text. `given` holds the files that exist at the start. */
 export async function retell(story: string, given: ReadonlyMap<string, string>): Promise<string> {
   const files = new Map<string, string | Uint8Array>(given);
   const lines = story.replace(/\n$/, "").split("\n");
@@ -27,7 +32,7 @@ export async function retell(story: string, given: ReadonlyMap<string, string>):
   return `${told.join("\n")}\n`;
 }
 
-/** Words of a command line: apart by spaces, single quotes keep them together. */
+/** Splits a command line at spaces, except inside single quotes. */
 export function words(command: string): readonly string[] {
   return [...command.matchAll(/(?:[^\s']|'[^']*')+/g)].map((match) => match[0].replaceAll("'", ""));
 }
@@ -53,7 +58,7 @@ async function run(command: string, files: Map<string, string | Uint8Array>): Pr
 
 function prefixed(mark: string, text: string): readonly string[] {
   if (text === "") return [];
-  // Colours and cursor movements are shown by name.
+  // Make the control characters of colours and cursor movements visible.
   const visible = text.replaceAll("\u001b", "␛").replace(/\r(?!\n)/g, "␍");
   return visible
     .replace(/\n$/, "")

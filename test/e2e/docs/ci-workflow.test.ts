@@ -1,6 +1,6 @@
 /**
- * The workflow of `docs/ci.md` is there to be copied: its commands are run as they stand, on a project with the files that
- * they name, and write the reports that its last steps pick up.
+ * Runs the commands of the example workflow in `docs/ci.md` verbatim, in a project that has the files they name, and
+ * checks that they write the reports that the last steps upload.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -58,10 +58,10 @@ const history = [
 
 const text = (lines: readonly string[]) => `${lines.join("\n")}\n`;
 
-it("runs, step by step, and leaves the reports that it uploads", async () => {
+it("runs every step and writes the reports that it uploads", async () => {
   const reader = await createReader();
   try {
-    // The page's project has models of its own.
+    // The example project has its own models.
     const session = reader.open("ci", []);
     session.write("models/vote.spec", model);
     session.write("src/vote.ts", code);
@@ -87,7 +87,7 @@ it("runs, step by step, and leaves the reports that it uploads", async () => {
   }
 });
 
-it("has a report of its own for each step", () => {
+it("writes a separate report for each step", () => {
   const reports = commands.flatMap((command) =>
     ["--junit", "--sarif"].flatMap((option) =>
       command.includes(option) ? [command[command.indexOf(option) + 1]] : [],

@@ -1,7 +1,7 @@
 /**
- * Commands that a page names without showing what they print: in tables below `<!-- commands -->`, and in `sh` blocks. Each
- * is run in the page's own folder and must end as the page says: `exit 3` in the same row, or 0. What does not end by itself
- * (`elsewhere=TEST`) names the test that runs it.
+ * Extracts the commands that a page lists without their output: those in tables below `<!-- commands -->` and in `sh`
+ * blocks. Each is run in the page's working folder and must exit with the code in its table row (`exit 3`), or 0. A
+ * block whose commands do not terminate is skipped, and names the test that covers it with `elsewhere=TEST`.
  */
 import { existsSync, readFileSync } from "node:fs";
 
@@ -12,7 +12,10 @@ export interface CommandBlock {
   readonly exit: number;
 }
 
-/** Below `<!-- commands -->`, every piece of code that starts with `check`, `npx check` or `npx lockstep`. */
+/**
+ * Every code span that starts with `check` or `lockstep`, optionally after `npx`, in the tables below
+ * `<!-- commands -->`.
+ */
 export function tableCommands(text: string): readonly CommandBlock[] {
   const tables = [...text.matchAll(/^<!-- commands -->\n\n?((?:\|.*\n)+)/gm)];
   return tables.flatMap((table) => {
@@ -25,11 +28,14 @@ export function tableCommands(text: string): readonly CommandBlock[] {
   });
 }
 
-/** The commands of an `sh` block; those of npm are only looked at, and copies of the package's files are there (`reader.ts`). */
+/**
+ * The commands of an `sh` block, except npm commands (only validated) and copies of package folders (`reader.ts`
+ * provides them).
+ */
 export function shellCommands(info: string, body: string, line: number): readonly CommandBlock[] {
   const elsewhere = /\belsewhere=(\S+)/.exec(info)?.[1];
   if (elsewhere !== undefined) {
-    if (!existsSync(elsewhere)) throw new Error(`line ${line}: there is no ${elsewhere}`);
+    if (!existsSync(elsewhere)) throw new Error(`line ${line}: ${elsewhere} does not exist`);
     return [];
   }
   return body.split("\n").flatMap((text, at) =>
@@ -44,7 +50,10 @@ export function shellCommands(info: string, body: string, line: number): readonl
 
 const isOurs = (command: string) => /^(npx )?(check|lockstep) /.test(command);
 
-/** `npm ci`, `npm pack`, `npm install`: test/e2e/installed does them. A script has to be one of ours. */
+/**
+ * Whether this is an npm command; throws if it names an unknown script. test/e2e/installed covers packing and
+ * installing.
+ */
 function isOfNpm(command: string): boolean {
   const script = /^npm (?:run )?(\S+)/.exec(command)?.[1];
   if (script === undefined) return false;

@@ -1,7 +1,6 @@
 /**
- * Every example in the documentation is executed, by the packed and installed program: models are checked and must come out
- * as the page says, commands are run and must print what the page shows. `UPDATE_DOCS=1` writes what commands print now into
- * the pages, to be read as a diff.
+ * Runs every example in the documentation with the packed and installed CLI. Models must give the stated verdict, and
+ * commands must print the output shown. `UPDATE_DOCS=1` writes the current output into the pages; review the diff.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -24,16 +23,16 @@ for (const [at, path] of pages.entries()) {
   describe(path, () => {
     const text = readFileSync(path, "utf8");
     const page = readPage(text);
-    it("links to files that are there", () => {
+    it("links only to files that exist", () => {
       expect(page.links.filter((link) => !existsSync(join(dirname(path), link)))).toEqual([]);
     });
-    it("has no block that nobody runs", () => expect(page.unknown).toEqual([]));
+    it("has no code block in an unknown language", () => expect(page.unknown).toEqual([]));
     let session: Session;
     beforeAll(() => {
       session = reader.open(path);
     });
     const updates: Update[] = [];
-    // All pages are long; those that are left out today are read in the full run.
+    // Running all pages is slow, so only the full run covers every page.
     for (const block of isSampled(at, 3) || process.env.UPDATE_DOCS ? page.blocks : []) {
       it(`line ${block.line}`, async () => {
         if (block.kind === "file") session.write(block.file, block.text);
@@ -78,7 +77,7 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   const path = block.file ?? `line-${block.line}.spec`;
   session.write(path, text);
   const declares = /^\s*check \w+ (?:\{|for )/m.test(text) && block.config === undefined;
-  // A fragment without an expectation only has to be a part of the language.
+  // A fragment without an expectation only has to compile.
   const glance = block.frame !== undefined && !block.values && block.expect === undefined && !declares;
   const how = declares ? ["--all"] : block.config === undefined ? [] : ["--config", block.config];
   const { output } = await session.run(["check", path, "--json", ...how, ...(glance ? ["--max-states", "1"] : [])]);
@@ -140,17 +139,17 @@ async function checkConsole(block: ConsoleBlock, session: Session, updates: Upda
   expect(normalise(actual)).toBe(normalise(block.text));
 }
 
-/** What a slow computer says in between: `raft, 5.1 s: 1,200 pairs, 4,000 steps`. */
+/** Progress lines, which appear only on a slow machine: `raft, 5.1 s: 1,200 product states, 4,000 steps`. */
 const progress = /^[^\n:]+, [\d.]+ s: \d.*\n/gm;
 
-/** Times and shares of time differ from run to run. */
+/** Masks durations and time percentages, which vary between runs. */
 const normalise = (text: string) =>
   text
     .replace(/\d+(\.\d+)?(\s+)s\b/g, "0.0$2s")
     .replace(/ +time$| +\d+\.\d%$/gm, " 0%")
     .trimEnd();
 
-/** Whether `lines` are what `pattern` shows, where a line `…` stands for any lines. */
+/** Whether `lines` match `pattern`, in which a line `…` matches any number of lines. */
 function matches(lines: readonly string[], pattern: readonly string[]): boolean {
   const [head, ...rest] = pattern;
   if (head === undefined) return lines.length === 0;

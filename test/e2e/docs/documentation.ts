@@ -1,4 +1,7 @@
-/** The pages that the package brings: the README, and every `.md` file in the folders that `package.json` lists. */
+/**
+ * Lists the documentation pages in the package: the README, and every `.md` file that `files` in `package.json`
+ * includes.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 

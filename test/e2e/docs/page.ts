@@ -1,7 +1,7 @@
 /**
- * A page of the documentation as a list of examples: text in, fenced blocks out. A `spec` block is a file, a model, or a
- * fragment that a hidden frame (`<!-- frame NAME … @@@ … -->`) completes; a `console` block is a session of commands; a
- * block of any other language is a file if it has a name.
+ * Parses a documentation page into its examples. A `spec` block is a file, a model, or a fragment that is completed by
+ * a hidden frame (`<!-- frame NAME … @@@ … -->`). A `console` block is a sequence of commands with their output. A
+ * block in any other language is written as a file if it has `file=NAME`.
  */
 import { readFileSync } from "node:fs";
 import { type CommandBlock, shellCommands, tableCommands } from "./commands.ts";
@@ -10,21 +10,21 @@ export interface SpecBlock {
   readonly kind: "spec";
   readonly text: string;
   readonly line: number;
-  /** The name under which the page's commands find it. */
+  /** The file name by which the page's commands refer to the block. */
   readonly file?: string;
   /** `violates:Agreement`, `error:range`, `rejected:unordered`, `deadlocks`, `holds`. */
   readonly expect?: string;
   readonly config?: string;
   readonly states?: number;
   readonly transitions?: number;
-  /** The frame of a fragment; of lines `expression  // = value` when `values` is set. */
+  /** The name of the frame that completes a fragment. */
   readonly frame?: string;
   readonly values: boolean;
-  /** Expectations of the file may be about something that is not executed yet. */
+  /** Whether exit code 3 (inconclusive) is also accepted for the block's checks. */
   readonly undecided: boolean;
 }
 
-/** A block of another language that has a name: ```jsonl file=run.jsonl. */
+/** A named block in another language: ```jsonl file=run.jsonl. */
 export interface FileBlock {
   readonly kind: "file";
   readonly text: string;
@@ -35,7 +35,7 @@ export interface FileBlock {
 export interface ConsoleBlock {
   readonly kind: "console";
   readonly line: number;
-  /** Where `text` starts in the page. */
+  /** The offset of `text` in the page. */
   readonly start: number;
   readonly text: string;
   readonly commands: readonly { readonly command: string; readonly output: readonly string[] }[];
@@ -43,7 +43,7 @@ export interface ConsoleBlock {
 
 export interface Page {
   readonly blocks: readonly (SpecBlock | FileBlock | ConsoleBlock | CommandBlock)[];
-  /** Languages of blocks that are neither run nor another program's. */
+  /** The line and language of each block that is neither run nor in a known foreign language. */
   readonly unknown: readonly string[];
   readonly frames: ReadonlyMap<string, string>;
   /** Targets of links to other files. */
@@ -51,7 +51,7 @@ export interface Page {
 }
 
 const ours = ["spec", "console", "sh"];
-/** Other programs': shown beside ours, or written by them. */
+/** Languages of other tools, shown for comparison or as input. These blocks are not run. */
 const foreign = ["tla", "pluscal", "quint", "promela", "yaml", "jsonl", "edn", "json", "ts", "diff", "text"];
 
 export function readPage(text: string): Page {
@@ -77,7 +77,7 @@ export function readPage(text: string): Page {
   return { blocks, unknown, frames, links };
 }
 
-/** A file that another page shows, and that this one's examples need: `<!-- lock.spec of docs/your-code.md -->`. */
+/** Files that this page's examples import from another page: `<!-- lock.spec of docs/your-code.md -->`. */
 const filesOfOthers = (text: string): readonly FileBlock[] =>
   [...text.matchAll(/^<!-- (\S+) of (\S+) -->$/gm)].map(([comment, file = "", page = ""]) => {
     const shown = readPage(readFileSync(page, "utf8")).blocks.find((block) => "file" in block && block.file === file);
@@ -85,17 +85,17 @@ const filesOfOthers = (text: string): readonly FileBlock[] =>
     return { kind: "file", text: shown.text, line: text.slice(0, text.indexOf(comment)).split("\n").length, file };
   });
 
-/** What a page says outside of its examples. */
+/** The text of a page without its code blocks. */
 export const proseOf = (text: string): string => text.replace(/^ *```[\s\S]*?^ *```$/gm, "");
 
 export interface Link {
-  /** Left out where a page links to itself. */
+  /** Absent for a link within the page. */
   readonly file?: string;
-  /** As it stands behind `#`. */
+  /** The anchor after `#`. */
   readonly heading?: string;
 }
 
-/** Links to places of this repository. */
+/** The relative links of a page. */
 export function linksOf(text: string): readonly Link[] {
   const targets = [...proseOf(text).matchAll(/\]\(([^)\s]+)[^)]*\)/g)].map((match) => match[1] ?? "");
   return targets
@@ -106,7 +106,7 @@ export function linksOf(text: string): readonly Link[] {
     });
 }
 
-/** The names that links know a page's headings by, as GitHub and most renderers make them. */
+/** The anchors of a page's headings, as GitHub and most renderers generate them. */
 export const headingsOf = (text: string): readonly string[] =>
   [...proseOf(text).matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) =>
     heading
@@ -116,8 +116,9 @@ export const headingsOf = (text: string): readonly string[] =>
   );
 
 /**
- * Below `<!-- rows NAME -->`, the code in each row's last column is a fragment: of the frame NAME, or of the one that an
- * invisible `<!--OTHER-->` behind it names. Single words (`unordered`, `history`) stand in the second piece of code or later.
+ * Extracts fragments from the tables below `<!-- rows NAME -->`. The first code span in the last column of each row is
+ * a fragment of the frame NAME, or of the frame that a `<!--OTHER-->` comment in the cell names. Later code spans are
+ * ignored.
  */
 function tableRows(text: string): SpecBlock[] {
   const tables = [...text.matchAll(/^<!-- rows (\S+) -->\n\n?((?:\|.*\n)+)/gm)];
@@ -160,7 +161,7 @@ function commandsOf(text: string): ConsoleBlock["commands"] {
   return commands;
 }
 
-/** The whole file that a block stands for. */
+/** The complete model for a block: its text, inserted into its frame if it has one. */
 export function completed(block: SpecBlock, frames: Page["frames"]): string {
   if (block.frame === undefined) return block.text;
   const frame = frames.get(block.frame);
@@ -168,7 +169,7 @@ export function completed(block: SpecBlock, frames: Page["frames"]): string {
   return frame.replace("@@@", () => (block.values ? asInvariants(block.text) : block.text));
 }
 
-/** `1 + 1   // = 2   (a remark)` becomes an invariant that says so. */
+/** Turns each line such as `1 + 1   // = 2   (a remark)` into an invariant that asserts the value. */
 function asInvariants(text: string): string {
   const lines = text.split("\n").filter((line) => line.trim() !== "" && !line.startsWith("//"));
   return lines

@@ -1,6 +1,6 @@
 /**
- * What a reader has who tries the examples of a page: a project with the packed and installed program, ts-morph beside it,
- * as the pages say, and a folder with the models and examples of the package.
+ * Sets up the environment in which a reader would try the examples: a project with the installed package and ts-morph,
+ * and a working folder per page with the package's models and examples.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -11,7 +11,7 @@ import { installedProject } from "../installed/package.ts";
 import { type Called, installedProgram } from "../installed/program.ts";
 
 export interface Reader {
-  /** The folder in which the examples of one page are tried, with copies of these folders of the package. */
+  /** Creates the working folder for a page, with links to the package folders listed in `copies`. */
   open(page: string, copies?: readonly string[]): Session;
   end(): void;
 }
@@ -42,12 +42,12 @@ export async function createReader(): Promise<Reader> {
         async run([command = "", ...args]) {
           if (command === "lockstep") return program.run(folder, args, command);
           if (command === "check") {
-            // Pages that say `check` are written for a clone, where hints say `npx check`.
+            // Pages that use `check` assume a clone of the repository, where hints say `npx check`.
             const called = await program.run(folder, args, command);
             return { ...called, text: called.text.replaceAll("npx lockstep", "npx check") };
           }
           const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: folder, encoding: "utf8" });
-          if (error) throw new Error(`the examples need \`${command}\`, as .ci/run installs it: ${error.message}`);
+          if (error) throw new Error(`the examples need \`${command}\`; install it as .ci/run does: ${error.message}`);
           return { code: status ?? -1, text: stdout + stderr, output: stdout };
         },
       };
@@ -59,10 +59,10 @@ export async function createReader(): Promise<Reader> {
   };
 }
 
-/** Programs that the pages use beside ours. */
+/** Other programs that the pages may run. */
 const others = ["node", "go"];
 
-/** The words of a command line, quotes and `npx` left out. */
+/** Splits a command line into words, removing quotes and a leading `npx`. */
 export function wordsOf(command: string): readonly string[] {
   const words = [...(splitCommand(command) ?? [])];
   if (words[0] === "npx") words.shift();

@@ -1,6 +1,6 @@
 /**
- * What pages refer to is there: headings, and files of the repository. A file is named as `src/ir/types.ts`, or with something
- * that stands in it, as `src/ir/operators.ts:interval`; `*` stands for any letters, and `src/` may be left out.
+ * Checks that the headings and repository files that pages refer to exist. A file is written as `src/index.ts`, or with
+ * a symbol that it contains, as `src/index.ts:check`. `*` is a wildcard, and `src/` may be omitted.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
@@ -15,14 +15,14 @@ const linkedFrom = (page: string) =>
 it.each([
   ["docs/README.md", (name: string) => documentation().includes(name) && name !== "README.md"],
   ["models/README.md", (name: string) => /^models\/[^/]+\.spec$/.test(name)],
-])("%s leaves nothing out", (index, belongs) => {
+])("%s lists every file", (index, belongs) => {
   const known = new Set([index, ...linkedFrom(index), ...linkedFrom("docs/decisions/README.md")]);
   const all = [...documentation(), ...readdirSync("models").map((name) => `models/${name}`)];
   expect(all.filter((name) => belongs(name) && !known.has(name))).toEqual([]);
 });
 
 describe.each(documentation())("%s", (page) => {
-  it("links to headings that are there", () => {
+  it("links only to headings that exist", () => {
     const lost = linksOf(textOf(page)).filter(({ file, heading }) => {
       const target = file === undefined ? page : path.join(path.dirname(page), file);
       return heading !== undefined && existsSync(target) && !headingsOf(textOf(target)).includes(heading);
@@ -30,7 +30,7 @@ describe.each(documentation())("%s", (page) => {
     expect(lost).toEqual([]);
   });
 
-  it("names files that are there, and what is in them", () => {
+  it("names only files and symbols that exist", () => {
     const names = [...proseOf(textOf(page)).matchAll(/`((?:[\w.*-]+\/)*[\w.*-]*)(?::(#?\w+))?`/g)];
     const lost = names.filter(([, file = "", content]) => {
       const isOurs = content === undefined ? folders.has(file.split("/")[0] ?? "") && file.includes("/") : file !== "";
@@ -44,11 +44,11 @@ describe.each(documentation())("%s", (page) => {
   });
 });
 
-/** Names that look like paths below `src/` and are none: `log/2`, `lockstep/protocols/raft`. */
+/** Names that look like paths under `src/` but are not: `log/2`, `lockstep/protocols/raft`. */
 const formatVersion = /\/\d+$/;
 const importSpecifier = /^lockstep\/(protocols|dist)\//;
 
-/** The first folders of names that are the repository's, and not those of a reader's project. */
+/** A path that starts with one of these folders refers to this repository rather than to the reader's project. */
 const folders = new Set(
   [".", "src"].flatMap((place) => readdirSync(place).filter((name) => statSync(path.join(place, name)).isDirectory())),
 );

@@ -1,4 +1,4 @@
-/** The real program in-process: a host whose files are a page's own, with the repository's behind them. */
+/** Runs the CLI in-process, with in-memory files layered over those of the repository. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { main } from "../../../src/apps/cli/main.ts";
@@ -75,7 +75,7 @@ export function createSession(columns = 80): Session {
   };
 }
 
-/** The words of a command line, quotes removed; `npx` is left out, the program's name is apart. */
+/** Splits a command line into the program and its arguments, removing quotes and a leading `npx`. */
 export function wordsOf(command: string): { readonly program: string; readonly args: readonly string[] } {
   const words = [...command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(
     (match) => match[1] ?? match[2] ?? match[3] ?? "",

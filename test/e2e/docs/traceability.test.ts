@@ -1,6 +1,6 @@
 /**
- * `spec/README.md` shows what became of each axiom, as the program prints it now; `UPDATE_DOCS=1` writes it. `models/README.md`
- * tells of each sketch and each known bug how long its trace is.
+ * Checks that the axiom coverage table in `spec/README.md` matches the current output (`UPDATE_DOCS=1` rewrites it),
+ * and that `models/README.md` gives the correct trace length for each model in `as-written` and `known-bugs`.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -11,14 +11,14 @@ const page = "spec/README.md";
 const begin = "<!-- theories -->\n";
 const end = "<!-- /theories -->";
 
-it.runIf(process.env.LOCKSTEP_FULL)("the table of axioms is today's", async () => {
+it.runIf(process.env.LOCKSTEP_FULL)("the axiom coverage table is up to date", async () => {
   const text = readFileSync(page, "utf8");
   const from = text.indexOf(begin) + begin.length;
   const to = text.indexOf(end, from);
   const { code, output } = await createSession().run(["spec", "--format", "md"]);
   expect(code).toBe(0);
   expect(output).not.toContain("no model yet");
-  const table = output.replaceAll("](spec/", "]("); // links are the page's own
+  const table = output.replaceAll("](spec/", "]("); // Make the links relative to the page.
   if (process.env.UPDATE_DOCS) writeFileSync(page, text.slice(0, from) + table + text.slice(to));
   else expect(text.slice(from, to)).toBe(table);
 });
@@ -28,12 +28,15 @@ describe.each(["as-written", "known-bugs"])("the table of models/%s", (folder) =
     .split("\n")
     .filter((line) => line.includes(`](${folder}/`));
 
-  it.each(readdirSync(`models/${folder}`).filter((name) => name.endsWith(".spec")))("tells of %s", (name) => {
-    const row = rows.find((line) => line.includes(`](${folder}/${name})`));
-    const steps = stepsOf(name);
-    if (steps === undefined) expect(row).toContain("Safe within the bounds");
-    else expect(row).toContain(`${steps} steps`);
-  });
+  it.each(readdirSync(`models/${folder}`).filter((name) => name.endsWith(".spec")))(
+    "gives the trace length of %s",
+    (name) => {
+      const row = rows.find((line) => line.includes(`](${folder}/${name})`));
+      const steps = stepsOf(name);
+      if (steps === undefined) expect(row).toContain("Safe within the bounds");
+      else expect(row).toContain(`${steps} steps`);
+    },
+  );
 });
 
 function stepsOf(name: string): number | undefined {

@@ -1,10 +1,10 @@
 /**
- * A process in which the installed command runs many times, as if it were started each time: its own `cli.js` with the
- * arguments, folder and outputs of a process. What a start of Node costs is paid once.
+ * A child process that runs the installed `cli.js` repeatedly, each time with fresh arguments, working folder and
+ * captured output, so that Node starts only once.
  */
 import { pathToFileURL } from "node:url";
 
-/** What is written, in its order, each piece with its stream. */
+/** The captured output, in order, as [stream, text] pairs. */
 let written = [];
 for (const stream of ["stdout", "stderr"]) {
   process[stream].setMaxListeners(0);

@@ -1,4 +1,7 @@
-/** The installed package as an import: for either kind of module, for compilers, and inside of a test runner's sandbox. */
+/**
+ * Tests importing the installed package: from ES modules and CommonJS, in the TypeScript compiler, and in a test
+ * runner's sandbox.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -16,7 +19,7 @@ const write = (name: string, text: string): string => {
   return path.join(folder, name);
 };
 
-it("is the same for import and require, and in a sandbox that has a loader of its own, as Jest's", () => {
+it("is the same with import and require, and works in a sandbox with its own loader, like Jest's", () => {
   const file = write(
     "both.mjs",
     `import * as imported from "lockstep";
@@ -38,7 +41,7 @@ console.log(Object.keys(imported).join(), check === imported.check, check === re
   expect(shown).toBe("check,effectsOf,isSame,load,lockstep,persistentMap,program,rules,simulate true true holds\n");
 });
 
-it("has protocols, which can be held against their models", () => {
+it("exports protocols that can be checked against their models", () => {
   const file = write(
     "paxos.mjs",
     `import { lockstep, simulate } from "lockstep";
@@ -49,11 +52,11 @@ const own = await simulate({ model: "models/paxos.spec", processes: paxos.proces
 console.log(JSON.stringify({ pairs, runs, own }));
 `,
   );
-  // Not in the repository, whose `models` folder would be found.
+  // Run outside the repository, whose `models` folder would otherwise be found.
   const { pairs, runs, own } = JSON.parse(execFileSync(process.execPath, [file], { cwd: folder, encoding: "utf8" }));
   expect(pairs).toBeGreaterThanOrEqual(5);
   expect(runs).toBe(1);
-  expect(own).toContain("there is no model models/paxos.spec");
+  expect(own).toContain("cannot find the model models/paxos.spec");
 });
 
 it("finds the model of a user's protocol that is derived from a bundled one", () => {
@@ -62,7 +65,7 @@ it("finds the model of a user's protocol that is derived from a bundled one", ()
   expect(execFileSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatch(/^✓ /);
 });
 
-it("has types for either kind of module", () => {
+it("has types for ES modules and CommonJS", () => {
   const use = `const verdict: Promise<"holds" | string> = check("a.spec", { maxStates: 5 }).then((one) => one.verdict);
 // @ts-expect-error: no such option
 const wrong = check("a.spec", { maxState: 5 });

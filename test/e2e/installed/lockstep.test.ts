@@ -1,6 +1,6 @@
 /**
- * The smallest use of the library, in a project that has the package and nothing else of ours: the same test in vitest, from
- * TypeScript, and in `node --test`, from either kind of module. `docs/your-code.md` shows it to people.
+ * Tests the minimal use of the library, from `docs/your-code.md`, in a project that has only the installed package:
+ * with Vitest and TypeScript, and with `node --test` and CommonJS.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ let folder: string;
 beforeAll(async () => {
   folder = mkdtempSync(path.join(await installedProject(), "lock "));
   mkdirSync(path.join(folder, "node_modules"));
-  // The runner is the user's.
+  // The user provides the test runner.
   symlinkSync(path.resolve("node_modules/vitest"), path.join(folder, "node_modules/vitest"));
   cpSync("test/unit/conformance/lockstep/lock.spec", path.join(folder, "lock.spec"));
   const server = readFileSync("test/unit/conformance/lockstep/lock.ts", "utf8").replace(
@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 
 const run = async (file: string, ...args: readonly string[]): Promise<string> => {
-  // Nothing of the runner that runs this test.
+  // Do not inherit the environment of the outer test runner.
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, NO_COLOR: "1" };
   const ran = promisify(execFile)(process.execPath, [...args, file], { cwd: folder, env });
   return ran.then(
@@ -35,9 +35,9 @@ const run = async (file: string, ...args: readonly string[]): Promise<string> =>
 };
 
 const testOf = (imports: string, code: string) =>
-  `${imports}\ntest("the lock does only what lock.spec can", () => lockstep("lock.spec", { Server: ${code} }));\n`;
+  `${imports}\ntest("the lock conforms to lock.spec", () => lockstep("lock.spec", { Server: ${code} }));\n`;
 
-it("runs in vitest, and shows the card and the line of the test", async () => {
+it("runs in Vitest, and shows the counterexample and the line of the test", async () => {
   const imports = `import { test } from "vitest";\nimport { lockstep } from "lockstep";\nimport { server } from "./lock.ts";`;
   const broken = "{ ...server, recover: () => ({ holder: null }) }";
   writeFileSync(path.join(folder, "lock.test.ts"), testOf(imports, "server") + testOf("", broken));
@@ -47,7 +47,7 @@ it("runs in vitest, and shows the card and the line of the test", async () => {
   expect(shown).toContain("lock.test.ts:6:");
 });
 
-it("runs in node --test, where modules are CommonJS too", async () => {
+it("runs in node --test with CommonJS", async () => {
   const server = `{
   recover: (disk) => ({ holder: disk.holder }),
   step: (state, { type, from }) => (type === "Request" ? { send: { type: "Refuse", to: from } } : undefined),
@@ -55,17 +55,17 @@ it("runs in node --test, where modules are CommonJS too", async () => {
   const imports = `const { test } = require("node:test");\nconst { lockstep } = require("lockstep");`;
   writeFileSync(path.join(folder, "lock.test.cjs"), testOf(imports, server));
   const shown = await run("lock.test.cjs", "--test");
-  expect(shown).toContain("✗ the code does what the model can't    2 steps, shortest");
+  expect(shown).toContain("✗ the code takes a step that the model does not allow    2 steps, shortest");
   expect(shown).toContain("lock.test.cjs:3:");
 });
 
-it("leaves no program behind, however the test ends", async () => {
+it("leaves no child process running, even if the test is killed", async () => {
   const looping = "sh -c 'echo started >&2; while :; do sleep 1; done'";
   const file = path.join(folder, "dies.cjs");
   writeFileSync(file, `require("lockstep").program(${JSON.stringify(looping)}).recover({}, {});\n`);
   const dying = spawn(process.execPath, [file], { stdio: ["ignore", "ignore", "pipe"] });
   await once(dying.stderr, "data");
   dying.kill("SIGKILL");
-  // The program has the same standard error, which is closed when both have ended.
+  // The child inherits standard error, which closes only when both processes have exited.
   await once(dying, "close");
 });

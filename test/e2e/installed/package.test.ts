@@ -1,6 +1,6 @@
 /**
- * What comes with the package, and that each command runs where nothing else is: tests of the sources see neither a file
- * that was left behind nor what bundling breaks.
+ * Tests the contents of the package, and that each command runs with nothing else installed. Tests of the source cannot
+ * detect a missing file or a fault in the build.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -24,7 +24,7 @@ import { type InstalledProgram, installedProgram } from "./program.ts";
 
 let project: string;
 let program: InstalledProgram;
-/** The package in its place, as its users' paths say it. */
+/** The installed package, relative to the project. */
 const home = "node_modules/lockstep";
 
 beforeAll(async () => {
@@ -33,7 +33,7 @@ beforeAll(async () => {
 });
 afterAll(() => program.end());
 
-/** A folder of the project, with these files in it. */
+/** Creates a folder in the project with the given files. */
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(path.join(project, "folder é "));
   for (const [name, text] of Object.entries(files)) {
@@ -56,7 +56,7 @@ it("is one folder, without dependencies", () => {
 it.each([
   ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 10_000],
   ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
-])("lets a bundler take what cores import, without the checker: %s", (names, truth, most) => {
+])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, most) => {
   const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
   const [bundle] = buildSync({
     entryPoints: [path.join(folder, "core.js")],
@@ -70,7 +70,7 @@ it.each([
   expect(ran.stdout).toBe("true\n");
 });
 
-it("has the pages and files that its pages link to", () => {
+it("contains every file that its pages link to", () => {
   const folder = path.join(project, home);
   const pages = below(folder).filter((name) => name.endsWith(".md"));
   expect(pages).toContain("docs/tutorial.md");
@@ -96,7 +96,7 @@ satisfies Consensus only { Agreement, Validity, Integrity } with {
 }
 terminal when ∀ n ∈ Node: n.decided ≠ None
 `;
-/** Its levels are large enough to be shared out to threads. */
+/** A model whose BFS levels are large enough to be split among worker threads. */
 const wide = `model Wide
 process P as p[1..6] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }
 terminal when True
@@ -106,7 +106,7 @@ const header = (variable: string) =>
 const log = (action: string, variable: string) =>
   `${header(variable)}\n{"node":"n1","i":1,"action":"${action}","set":{"${variable}":true},"vc":{"n1":1}}\n{"end":{"n1":1,"n2":0}}\n`;
 
-it("runs every command where nothing else is installed", async () => {
+it("runs every command with nothing else installed", async () => {
   const history = `{"operation":"invoke","client":"c1","id":1,"call":{"kind":"put","key":"x","value":1}}\n{"operation":"ok","client":"c1","id":1}\n`;
   const folder = folderWith({
     "mine.spec": model,
@@ -115,7 +115,7 @@ it("runs every command where nothing else is installed", async () => {
     "history.jsonl": history,
     "main.ts": "export {};\n",
   });
-  // The coordinator's timer runs from its start, and so while the other nodes start.
+  // The coordinator's timer is already running while the other nodes start, so make it long.
   const patient = ["--nodes", "2", "--wait", "patience=600000"];
   const calls: readonly (readonly [exit: number, shows: string, ...args: readonly string[]])[] = [
     [0, "✓ OneWriter holds", "mine.spec"],
@@ -127,7 +127,7 @@ it("runs every command where nothing else is installed", async () => {
     [0, "lock.spec", "new", "lock"],
     [0, "✓ run.jsonl is a behaviour of OneWriter", "conform", "mine.spec", "run.jsonl"],
     [0, "export const OneWriter", "types", "mine.spec"],
-    [0, "✓ two-phase-commit against", "lockstep", "two-phase-commit", "--set", "Managers=1"],
+    [0, "✓ two-phase-commit conforms to", "lockstep", "two-phase-commit", "--set", "Managers=1"],
     [151, 'npm install --save-dev "ts-morph@', "code", "main.ts", "--model", "mine.spec"],
     [151, "--peers", "node", "raft", "--node", "1"],
     [0, 'r1: outcome outcome="Prepared"', "cluster", "two-phase-commit", ...patient, "--do", "prepare r1"],
@@ -140,7 +140,7 @@ it("runs every command where nothing else is installed", async () => {
   }
 });
 
-it("runs mappings in projects of either kind of module, with what they import", async () => {
+it("runs mappings and their imports in ES module and CommonJS projects", async () => {
   const files = {
     "mine.spec": model,
     "run.jsonl": log("choose", "value"),
@@ -159,11 +159,11 @@ export const mapping: Mapping = { events: { choose: Names.choose }, variables: o
   }
 });
 
-it("takes no mapping's end for a verdict", async () => {
+it("does not report a verdict when a mapping exits the process", async () => {
   const files = { "mine.spec": model, "run.jsonl": log("decide", "decided"), "ends.ts": "process.exit(0);\n" };
   const args = ["conform", "mine.spec", "run.jsonl", "--map", "ends.ts"];
   const { code, text } = await installedProgram(project, true).run(folderWith(files), args);
-  expect([code, text]).toEqual([70, expect.stringContaining("There is no verdict")]);
+  expect([code, text]).toEqual([70, expect.stringContaining("No verdict")]);
 });
 
 it("writes tests that find the protocols in the package", async () => {
@@ -174,7 +174,7 @@ it("writes tests that find the protocols in the package", async () => {
   const out = ["--model", "patient.spec", "--test-out", "tests/again.test.mjs"];
   expect((await program.run(folder, [...args, ...out])).code).toBe(12);
   const ran = spawnSync(process.execPath, ["--test", "tests/again.test.mjs"], { cwd: folder, encoding: "utf8" });
-  expect(ran.stdout).toContain("✗ the code does what the model can't");
+  expect(ran.stdout).toContain("✗ the code takes a step that the model does not allow");
 });
 
 const protocols = readdirSync("src/protocols").filter((name) => !name.includes("."));

@@ -1,6 +1,6 @@
 /**
- * The package as users have it: packed, and installed in a project of its own, outside of this repository, whose
- * `node_modules` would help out otherwise. Done once for each state of the files that go into it.
+ * Packs the package and installs it in a temporary project outside this repository, so that the repository's
+ * `node_modules` cannot hide a missing dependency. The result is cached by a hash of the package's inputs.
  */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -25,10 +25,10 @@ const hash = (...texts: readonly (string | Buffer)[]) => {
   for (const text of texts) sum.update(text).update("\0");
   return sum.digest("hex").slice(0, 16);
 };
-/** All of this repository's have this name in front. */
+/** The name prefix of all cached projects for this checkout. */
 const family = `lockstep-installed-${hash(root)}-`;
 
-/** The folder of a project that has the package, and nothing else, in its `node_modules`. */
+/** Returns the folder of a project whose `node_modules` contains only this package. */
 export async function installedProject(): Promise<string> {
   const { files } = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")) as { files: readonly string[] };
   const folders = files.map((pattern) => pattern.split("/")[0]!);
@@ -58,7 +58,7 @@ async function install(project: string): Promise<void> {
   try {
     renameSync(draft, project);
   } catch {
-    rmSync(draft, { recursive: true }); // another test was faster
+    rmSync(draft, { recursive: true }); // Another test installed it first.
   }
   for (const name of readdirSync(tmpdir())) {
     const other = path.join(tmpdir(), name);

@@ -1,4 +1,4 @@
-/** Runs the installed command as a user does: in a folder with files, with arguments; an exit code and text come out. */
+/** Runs the installed CLI in a given folder, and returns its exit code and output. */
 import { type ChildProcess, fork, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { realpathSync } from "node:fs";
@@ -6,7 +6,7 @@ import path from "node:path";
 
 export interface Called {
   readonly code: number;
-  /** Standard output and errors, as they stand on a terminal. */
+  /** Standard output and standard error, interleaved as on a terminal. */
   readonly text: string;
   readonly output: string;
 }
@@ -22,10 +22,10 @@ interface Answer {
   readonly problem?: string;
 }
 
-/** Of colours, widths and the like, the tests' own surroundings say nothing. */
+/** A minimal environment, so that the test runner's colour and width settings have no effect. */
 const environment = { PATH: process.env.PATH, HOME: process.env.HOME };
 
-/** `apart`: each call is a process of its own. Otherwise they share one, which saves most of the time. */
+/** With `apart`, each call starts a new process. Otherwise all calls share one, which is much faster. */
 export function installedProgram(project: string, apart = false): InstalledProgram {
   const programOf = (command: string) => path.join(project, "node_modules/.bin", command);
   let child: ChildProcess | undefined;
@@ -33,7 +33,7 @@ export function installedProgram(project: string, apart = false): InstalledProgr
     async run(folder, args, command = "check") {
       const program = programOf(command);
       if (apart) {
-        // One pipe keeps the order in which a terminal shows both outputs; JSON has one of its own.
+        // Use a single pipe to keep the two streams in order, except for JSON, which must stay separate.
         const call = args.includes("--json") ? [program] : ["sh", "-c", 'exec "$0" "$@" 2>&1', program];
         const { status, stdout, stderr } = spawnSync(call[0] ?? "", [...call.slice(1), ...args], {
           cwd: folder,
