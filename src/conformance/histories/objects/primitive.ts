@@ -93,7 +93,7 @@ function queueStepOf({ preconditions, update }: Primitive): QueueStep | undefine
     !preconditions.every((need) => need.kind === "head" || comparesWithEmpty("isNot", need))
   )
     return undefined;
-  const step = { kind: "dequeue", needs: preconditions, accepts } as const;
+  const step = { kind: "dequeue", preconditions, accepts } as const;
   return step;
 }
 
