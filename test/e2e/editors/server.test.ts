@@ -69,7 +69,7 @@ describe.runIf(isFull)("the server", () => {
     used.close();
     await user.shows();
     rmSync(join(folder, "counter.spec"));
-    await user.shows("no such file", "no model `Counter`");
+    await user.shows("cannot find the file", "unknown model `Counter`");
     writeFileSync(join(folder, "counter.spec"), `\n${counter}`);
     await user.shows();
     const declared = { uri: editor.uri("counter.spec"), range: { start: { line: 4 } } };
@@ -172,7 +172,7 @@ describe.runIf(isFull)("the server", () => {
     }
     const doubling = Array.from({ length: 40 }, (_, at) => `type T${at + 1} = (T${at}, T${at})\n`);
     file.replace(file.text(), `model M\ntype T0 = Bool\n${doubling.join("")}state t: T40 = 0`);
-    await file.shows("given up");
+    await file.shows("analysis timed out");
     expect(await file.askAt("hover", "T1")).toBeNull();
     file.replace(file.text(), counter);
     await file.shows();

@@ -26,27 +26,27 @@ function watch(folder: string, ...args: readonly string[]) {
   };
 }
 
-describe.runIf(isFull)("--watch", () => {
+describe("--watch", () => {
   it("follows a used file through a mistake, its deletion and a save by renaming, until Ctrl-C", async () => {
     const folder = project({ "counter.spec": counter, "variant.spec": variant });
     const used = join(folder, "counter.spec");
     const { child, prints, closed } = watch(folder, "variant.spec");
-    await prints("Small violated", "Waiting");
+    await prints("Small violated", "Watching");
     writeFileSync(used, `${counter}(`);
-    await prints("counter.spec changed", "error[", "Waiting");
+    await prints("counter.spec changed", "error[", "Watching");
     rmSync(used);
-    await prints("no such file", "Waiting");
+    await prints("cannot find the file", "Watching");
     writeFileSync(`${used}~`, counter.replace("< 2", "< 9"));
     renameSync(`${used}~`, used);
-    await prints("Variant holds", "Waiting");
+    await prints("Variant holds", "Watching");
     child.kill("SIGINT");
     expect(await closed).toBe(130);
   });
 
-  it("finds new files below a folder, stops a search on a save, and leaves none behind", async () => {
+  it.runIf(isFull)("finds new files below a folder, stops a search on a save, and leaves none behind", async () => {
     const folder = project({});
     const { child, prints, closed } = watch(folder, ".");
-    await prints("no .spec file", "Waiting");
+    await prints("no .spec file", "Watching");
     mkdirSync(join(folder, "new"));
     writeFileSync(join(folder, "new/a.spec"), counter + large);
     await prints("Small violated");
@@ -56,13 +56,13 @@ describe.runIf(isFull)("--watch", () => {
     await closed;
   });
 
-  it("leaves the output to the checks", async () => {
+  it.runIf(isFull)("leaves the output to the checks", async () => {
     const { prints, output } = watch(project({ "counter.spec": counter }), "counter.spec", "--json");
-    await prints("Waiting");
+    await prints("Watching");
     await eventually(() => expect(JSON.parse(output()).results).toHaveLength(1));
   });
 
-  it.each([[["typo.spec"]], [[]]])("ends at once where no save would help: %j", async (args) => {
+  it.runIf(isFull).each([[["typo.spec"]], [[]]])("ends at once where no save would help: %j", async (args) => {
     expect(await watch(project({}), ...args).closed).toBe(151);
   });
 });

@@ -98,12 +98,12 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
       await page.keyboard.press("Enter");
     }
     expect(await page.textContent("#step-9 .watched mark")).toBe("True");
-    expect(await page.textContent("[role=alert]")).toContain("no values of `n2.herd`");
+    expect(await page.textContent("[role=alert]")).toContain("no values for `n2.herd`");
     expect(await barriers()).toEqual([]);
     await press("Stop watching n2.heard");
     expect([await texts(".watched"), await focused()]).toEqual([[], "Steps"]);
     await press("Summary");
-    expect(await page.textContent(".covered")).toMatch(/not decided.*steps cut.*What happened/);
+    expect(await page.textContent(".covered")).toMatch(/undecided.*steps cut.*Actions and coverage/);
     expect(await barriers()).toEqual([]);
     await press("✗ run storm failed");
     await page.locator("[role=listbox]:focus").waitFor();
@@ -162,7 +162,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     expect(await barriers()).toEqual([]);
 
     await press("Dark theme");
-    await press("Picture");
+    await press("Export");
     await page.locator("dialog img").evaluate((image: HTMLImageElement) => image.decode());
     const [download] = await Promise.all([page.waitForEvent("download"), page.press("dialog a", "Enter")]);
     const svg = readFileSync(await download.path(), "utf8");
@@ -173,6 +173,6 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     expect(await page.textContent("dialog pre")).toContain("sequenceDiagram");
     expect(await barriers()).toEqual([]);
     await page.keyboard.press("Escape");
-    expect(await page.textContent(":focus")).toBe("Picture");
+    expect(await page.textContent(":focus")).toBe("Export");
   });
 });

@@ -247,7 +247,7 @@ model Other\nstate b: Bool = True\n`);
     await type(" too", "Control+End");
     await press("Control+Space", "Control+i", "F12");
     await sees(".comment", "// mine too");
-    await verdict("came with a link");
+    await verdict("opened from a link");
     expect(await barriers(page)).toEqual([]);
     expect(await page.evaluate("[...called]")).toEqual(["colours"]);
     expect(await page.locator("img[src], b").count()).toBe(0);
@@ -286,12 +286,12 @@ model Other\nstate b: Bool = True\n`);
     const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
     await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
     await button("Run this model").click();
-    await sees(".said", "nests too deeply");
+    await sees(".said", "nested too deeply");
   });
 
   it("says that a link is damaged", async () => {
     await visit((await linkTo(small)).slice(0, -9));
-    await sees(".said", "cut it short");
+    await sees(".said", "truncated in transit");
   });
 
   it("shows model or result on a phone", async () => {

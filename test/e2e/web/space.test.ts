@@ -45,9 +45,9 @@ describe.runIf(isFull)("the view of states", () => {
 
   it("goes on from a step of a counterexample, undoes, and moves through the graph", async () => {
     await open("examples/replica.spec&at=3");
-    await push("Go on by hand");
+    await push("Continue manually");
     await standsAt("3 of 7");
-    await sees(".offers:focus", "can happen here");
+    await sees(".offers:focus", "enabled steps");
     await press("ArrowDown", "Enter");
     await standsAt("4 of 4");
     expect(await page.locator(".state-space [role=option]").count()).toBe(5);
@@ -59,8 +59,8 @@ describe.runIf(isFull)("the view of states", () => {
     await press("Home", "ArrowRight", "ArrowRight", "ArrowDown", "ArrowLeft");
     await standsAt("1 of 2");
     expect(await page.locator(".chart .arrowhead.walked").getAttribute("d")).toMatch(/^M.*z$/);
-    await sees(".legend", "other step to here");
-    await push("12 wrong");
+    await sees(".legend", "other incoming step");
+    await push("12 violating");
     await sees(".offers p", "Kept is false");
     expect(await barriers(page)).toEqual([]);
   });
@@ -77,8 +77,8 @@ describe.runIf(isFull)("the view of states", () => {
   it("folds all of Raft, and leads from a fold to its states", async () => {
     await open("models/raft.spec&at=states");
     // A busy computer does not get through by itself.
-    await sees(".extent", /all|Search on/);
-    if (await page.getByText("Search on").count()) await push("Search on");
+    await sees(".extent", /all|Continue search/);
+    if (await page.getByText("Continue search").count()) await push("Continue search");
     await sees(".extent", /all 147,407 states · 500,068 transitions.*without symmetry/);
     await group("s1.rol");
     await sees(".group-by [role=alert]", "role");
@@ -97,7 +97,7 @@ describe.runIf(isFull)("the view of states", () => {
   it("starts where one likes, and keeps the walk when the model is edited", async () => {
     await openText(flawed);
     await sees(".extent", "all");
-    await push("Start again");
+    await push("Restart");
     await push("x = 1");
     await push(/^aside/);
     await sees(".offers", "overflow fails");
@@ -120,6 +120,6 @@ describe.runIf(isFull)("the view of states", () => {
     });
     await page.locator(".chart").press("End");
     await push("grow(9)");
-    await sees(".pager", "has left the states that are drawn");
+    await sees(".pager", "has left the states shown in the chart");
   });
 });

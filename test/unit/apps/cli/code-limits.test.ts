@@ -132,7 +132,7 @@ describe.each(endings)("%s", (ending) => {
       ["holds", "holds", "undecided"],
       "inconclusive",
     ]);
-    expect(reasons[2]).toMatch(/during the goal check, after [01] of 6 pairs/);
+    expect(reasons[2]).toMatch(/during the goal check, after [01] of 6 product states/);
   });
 
   it("reports a violation of lock-step that was found before the calls were repeated", async () => {

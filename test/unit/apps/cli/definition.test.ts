@@ -65,22 +65,22 @@ export default { model: "lock.spec", processes: { Server: program("sh where.sh")
   });
 
   it.each([
-    [{}, "there is no protocol `my-lock` (name the folder of a protocol"],
-    [{ "my-lokc/index.js": "" }, "there is no protocol `my-lock` (did you mean `my-lokc`?)"],
+    [{}, "cannot find the protocol `my-lock` (name the folder of a protocol"],
+    [{ "my-lokc/index.js": "" }, "cannot find the protocol `my-lock` (did you mean `my-lokc`?)"],
     [
       { "my-lock/readme.md": "" },
-      "there is no `index.ts` or `index.js` in `my-lock` (its default export is the protocol)",
+      "there is no `index.ts` or `index.js` in `my-lock` (add one whose default export is the protocol)",
     ],
-    [{ "my-lock": "" }, "`my-lock` is no program"],
-    [{ "my-lock/index.js": "export const lock = 1;" }, "defines no protocol: it has no default export"],
-    [{ "my-lock/index.js": "export default 1;" }, "it is no object with a `model` and `processes`"],
-    [{ "my-lock/index.js": 'export default { model: "a.spec" };' }, "it has no `processes`: an object with the code"],
+    [{ "my-lock": "" }, "`my-lock` is not a TypeScript or JavaScript file"],
+    [{ "my-lock/index.js": "export const lock = 1;" }, "does not define a valid protocol: it has no default export"],
+    [{ "my-lock/index.js": "export default 1;" }, "expected an object with `model` and `processes`"],
+    [{ "my-lock/index.js": 'export default { model: "a.spec" };' }, "`processes` is missing; it must be an object with the implementation"],
     [
       { "my-lock/index.js": "export default { proceses: {} };" },
-      "it has `proceses`, which no protocol has; did you mean `processes`?",
+      "unknown property `proceses`; did you mean `processes`?",
     ],
-    [{ "my-lock/index.js": "export default { goal: {} };" }, "its `goal` is not an object with a function `missing`"],
-    [{ "my-lock/index.js": 'throw new Error("no");' }, "`my-lock/index.js` can't be run: no"],
+    [{ "my-lock/index.js": "export default { goal: {} };" }, "`goal` must be an object with a function `missing`"],
+    [{ "my-lock/index.js": 'throw new Error("no");' }, "cannot load `my-lock/index.js`: no"],
   ])("says what is wrong: %j", async (files, message) => {
     expect(await load(files)).toContain(message);
   });

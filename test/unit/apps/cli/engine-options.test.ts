@@ -47,7 +47,7 @@ test("JSON says how probable a miss is", async () => {
 test("memory that is used up is no verdict", async () => {
   const { code, output } = await run("--memory", "1MiB");
   expect(code).toBe(3);
-  expect(output).toContain("inconclusive: the memory that it may use was used up");
+  expect(output).toContain("inconclusive: the memory limit was reached");
 });
 
 test.each(["x", "10", "3 TB", "-1MiB", "1KiB"])("`--memory %s` is not understood", async (size) => {

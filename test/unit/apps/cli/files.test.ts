@@ -27,7 +27,7 @@ test("UTF-8 is read, also with a mark; what is neither is no text", () => {
   expect(read(Buffer.from(model))).toBe(model);
   expect(read(Buffer.from(`\ufeff${model}`))).toBe(model);
   expect(read(Buffer.from("model 名字\n"))).toBe("model 名字\n");
-  expect(read(Buffer.from([0x6d, 0xe9, 0x0a]))).toBe("not-text: this is not UTF-8");
+  expect(read(Buffer.from([0x6d, 0xe9, 0x0a]))).toBe("not-text: invalid UTF-8");
   expect(read(Buffer.from(Array.from({ length: 600 }, (_, at) => (at * 37) % 256)))).toMatch(
     /^not-text: .* is not text/,
   );

@@ -71,7 +71,7 @@ it("has the old fields in its JSON document", async () => {
 it("counts the steps that the code leaves out", async () => {
   const { exit, output, errors } = await run(right, "--left-out");
   expect([exit, errors]).toEqual([0, expect.stringContaining("`--left-out` is deprecated")]);
-  expect(output).toContain("steps of the model that the code leaves out: Walker.down 3 of 3\n");
+  expect(output).toContain("model steps that the code never takes: Walker.down 3 of 3\n");
 });
 
 it("checks the goal from every n-th pair, and says that the rest was not requested", async () => {

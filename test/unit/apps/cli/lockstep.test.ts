@@ -37,10 +37,9 @@ it("says how much was compared, and what was not", async () => {
   const { exit, text } = await run([right, "--set", "Clients=1"]);
   expect([exit, text]).toEqual([
     0,
-    `✓ right against Lock for Clients=1, crash ≤ 1, network ≤ 4: does only what it
-  can
-  30 pairs · 22 steps of the code · 0.0 s
-  not compared: 2 crashes between a write and a message: the model has no
+    `✓ right conforms to Lock for Clients=1, crash ≤ 1, network ≤ 4
+  30 product states · 22 steps of the code · 0.0 s
+  not compared: 2 crashes between a write and a send, because the model has no
     \`fault loss\`
 `,
   ]);
@@ -58,9 +57,9 @@ it("is inconclusive when it is stopped, whatever number of pairs is enough", asy
   const enough = definition("enough", "server", "pairs: 40, partial: true");
   expect(await run([enough])).toMatchObject({
     exit: 0,
-    text: expect.stringContaining("there are more pairs than `--max-pairs` allows"),
+    text: expect.stringContaining("the `--max-pairs` limit on product states was reached"),
   });
-  expect(await run([enough, "--max-time", "0"])).toMatchObject({ exit: 3, text: expect.stringContaining("on time") });
+  expect(await run([enough, "--max-time", "0"])).toMatchObject({ exit: 3, text: expect.stringContaining("time limit") });
   expect(await run([enough], { interruptAfter: 1 })).toMatchObject({ exit: 130 });
   expect(await run([right, "--max-pairs", "40"])).toMatchObject({ exit: 3 });
 });
@@ -68,13 +67,13 @@ it("is inconclusive when it is stopped, whatever number of pairs is enough", asy
 it("saves the way as a test, which is the same call", async () => {
   const saved = path.join(home, "again.test.mjs");
   const { exit, text } = await run([forgetful, "--set", "Clients=1", "--fault", "crash.total=2", "--test-out", saved]);
-  expect([exit, text.split("\n").at(-2)]).toEqual([12, `  test saved in ${saved}`]);
+  expect([exit, text.split("\n").at(-2)]).toEqual([12, `  test saved to ${saved}`]);
   const test = new TextDecoder().decode(disk.read(saved) as Uint8Array);
   expect(test.slice(test.indexOf("import"))).toBe(`import { lockstep } from "lockstep";
 import { test } from "vitest";
 import definition from "./forgetful.mjs";
 
-test("the code does what the model can't", () =>
+test("the code takes a step that the model does not allow", () =>
   lockstep(definition, {}, {
     set: {"Clients":"1","crash.total":"2"},
     replayFormat: "lockstep/replay/1",
@@ -96,16 +95,16 @@ it("writes one document, and reports for machines", async () => {
     "violated",
     "server.holder on disk",
   ]);
-  expect(new TextDecoder().decode(disk.read(junit) as Uint8Array)).toContain("does only what Lock can");
+  expect(new TextDecoder().decode(disk.read(junit) as Uint8Array)).toContain("conforms to Lock");
   expect(new TextDecoder().decode(disk.read(sarif) as Uint8Array)).toContain("rejected-code");
 });
 
 it.each([
-  [[model], 151, "there is no code to hold against"],
-  [[model, "--run", "Server"], 151, "names no process and its program"],
+  [[model], 151, "no code to check against"],
+  [[model, "--run", "Server"], 151, "expected PROCESS=COMMAND"],
   [[model, "--run", "Sever=node x.js"], 151, "did you mean Server?"],
-  [[right, "--set", "Client=1"], 151, "there is no parameter `Client`"],
-  [[path.join(home, "nothing")], 151, "there is no protocol"],
+  [[right, "--set", "Client=1"], 151, "unknown parameter `Client`"],
+  [[path.join(home, "nothing")], 151, "cannot find the protocol"],
 ])("refuses what can't be compared: %j", async (args, exit, message) => {
   const found = await run(args);
   expect(found.text.replace(/\s+/g, " ")).toContain(message);
@@ -124,6 +123,6 @@ for await (const line of createInterface({ input: process.stdin })) {
 `,
   );
   const { exit, text } = await run([model, "--run", `Server=node ${program}`]);
-  expect(text).toContain("the code does what the model can't");
+  expect(text).toContain("the code takes a step that the model does not allow");
   expect(exit).toBe(12);
 });

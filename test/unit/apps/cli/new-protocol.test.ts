@@ -24,7 +24,7 @@ it("writes a folder whose code does only what its model can", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("node --test") });
   expect(readdirSync(folder)).toEqual(["README.md", "index.mjs", "my-lock.spec", "my-lock.test.mjs"]);
   expect(await run(path.join(folder, "my-lock.spec"))).toMatchObject({ exit: 0 });
-  expect(await run("lockstep", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("129 pairs") });
+  expect(await run("lockstep", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("129 product states") });
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
 });
 

@@ -19,7 +19,7 @@ async function sized(name: string, nodes: number | undefined, ...set: readonly s
 describe("--nodes", () => {
   it("counts nodes where the parameter counts something else", async () => {
     expect(await sized("pbft", 7)).toBe("1 Client, 7 Replica");
-    expect(await sized("pbft", 5)).toBe("Pbft can't have 5 nodes | it has 4 with F=1, and 7 with F=2");
+    expect(await sized("pbft", 5)).toBe("Pbft cannot have 5 nodes | the closest sizes are 4 with F=1, and 7 with F=2");
   });
 
   it("gives each node all of its roles, but for those that are set", async () => {
@@ -27,7 +27,7 @@ describe("--nodes", () => {
     expect(await sized("multi-paxos", 2)).toBe("2 Server, 2 Acceptor");
     expect(await sized("paxos", 5, "Acceptors=3")).toBe("5 Proposer, 3 Acceptor, 5 Learner");
     expect(await sized("raft", 5, "Servers=3")).toBe(
-      "Raft can't have 5 nodes | `--set` says otherwise: leave out Servers",
+      "Raft cannot have 5 nodes | this conflicts with `--set`; remove Servers from it",
     );
   });
 
@@ -40,7 +40,7 @@ describe("--nodes", () => {
   });
 
   it.each(["raft", "raft-membership", "raft-compaction", "zab", "pbft"])("refuses %s alone", async (name) => {
-    expect(await sized(name, 1)).toMatch(/^\w+ can't have 1 node \| /);
+    expect(await sized(name, 1)).toMatch(/^\w+ cannot have 1 node \| /);
   });
 
   it("is not blamed for another mistake", async () => {

@@ -17,5 +17,5 @@ it.each(["compare", "simulate", "conform", "history"])("says that --workers is n
 
 it("suggests only options of the command itself", async () => {
   expect(await errorOf("lockstep", "a", "--max-pair", "1")).toContain("did you mean `--max-pairs`?");
-  expect(await errorOf("simulate", "a", "--worker", "1")).toContain("`check simulate --help` lists what there is");
+  expect(await errorOf("simulate", "a", "--worker", "1")).toContain("see `check simulate --help`");
 });

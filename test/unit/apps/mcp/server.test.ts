@@ -46,7 +46,7 @@ it("offers its tools, and the skill in one piece", async () => {
     "isQuorum",
   ])
     expect(await agent.ask("explain", { topic })).not.toHaveProperty("verdict");
-  expect(await agent.ask("check", {})).toMatchObject({ diagnostics: [{ message: "give `path` or `text`" }] });
+  expect(await agent.ask("check", {})).toMatchObject({ diagnostics: [{ message: "pass `path` or `text`" }] });
 });
 
 it("advises an `overflow` clause for a full network", async () => {
@@ -136,7 +136,7 @@ terminal when True`;
       ...patient,
     });
     expect(answer.suggestions).toBeUndefined();
-    expect(answer.next).toMatch(/None of \d+ small edits/);
+    expect(answer.next).toMatch(/None of the \d+ small edits/);
   });
 });
 
@@ -204,7 +204,7 @@ describe.runIf(isFull)("the server outlives", () => {
       .join("");
     const { stdout } = spawnSync(process.execPath, ["dist/cli.js", "mcp"], { input, encoding: "utf8" });
     expect(stdout.match(/"rule":"empty-file"/g)).toHaveLength(5);
-    expect(stdout).not.toContain("None of 0");
+    expect(stdout).not.toContain("None of the 0");
   });
 
   it("code that exits, or loops", async () => {

@@ -27,12 +27,12 @@ it("is refused wherever it is cut or changed", async () => {
   const text = await packTexts(files);
   for (let at = 0; at < text.length - 1; at += 7)
     for (const wrong of [text.slice(0, at), text.slice(0, at) + (text[at] === "A" ? "z" : "A") + text.slice(at + 1)])
-      expect(await unpackTexts({ file, text: wrong })).toMatch(/damaged/);
+      expect(await unpackTexts({ file, text: wrong })).toMatch(/corrupt/);
 });
 
 it.each(["null", "{}", "[1]", '[["a",1]]', '[["b",""]]', '[["a",""],[{},""]]', '[["a",""],["\\u202e",""]]'])(
   "is refused if it holds %s",
-  async (json) => expect(await unpack(json)).toMatch(/damaged/),
+  async (json) => expect(await unpack(json)).toMatch(/corrupt/),
 );
 
 it("is not unpacked beyond a megabyte", async () => {

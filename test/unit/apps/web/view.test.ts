@@ -61,7 +61,7 @@ inFull("opens a model of the package from any folder", () => {
   expect(JSON.parse(readFileSync(join(folder, "site.json"), "utf8")).opened).toEqual({ path: "models/raft.spec" });
 });
 
-inFull("serves this computer only, tells of saves, and ends when it is interrupted", async () => {
+it("serves this computer only, tells of saves, and ends when it is interrupted", async () => {
   const cwd = projectWith({ "cart.spec": 'use "later"\nmodel Cart\n' });
   const server = spawn(process.execPath, [...command, "cart.spec", "--port", "0"], { cwd });
   onTestFinished(() => void server.kill());
@@ -69,6 +69,7 @@ inFull("serves this computer only, tells of saves, and ends when it is interrupt
   const ask = (path: string, host = "localhost") =>
     new Promise<IncomingMessage>((answer) => get(address, { path, headers: { host } }, answer));
   expect((await ask("/")).headers).toMatchObject({ "cross-origin-embedder-policy": "require-corp" });
+  expect((await ask("/start.js.map")).headers["content-type"]).toBe("application/json; charset=utf-8");
   expect((await ask("/site.json", "localhost.example.org")).statusCode).toBe(403);
   for (const path of ["/cart.spec", "/../cli.js", "/%"]) expect((await ask(path)).statusCode).toBe(404);
 

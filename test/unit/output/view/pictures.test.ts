@@ -78,7 +78,7 @@ test("a rejected log ends in the event that nothing explains", async () => {
       participant p1 as server
       participant p2 as c1
       participant p3 as c2
-      Note over p1,p3: ✗ nothing explains line 2<br>wrong.jsonl is no behaviour of Lock
+      Note over p1,p3: ✗ no step of the model explains line 2<br>wrong.jsonl does not conform to Lock
       Note over p2: ✗ 2 ask<br>phase := #34;Holding#34;
       Note over p1,p3: fails: line 2: event 1 of c1, #96;ask#96;
       Note over p1,p3: differ: phase: Holding in the log, Waiting in the model
@@ -148,7 +148,7 @@ test("no page or report is written over a model", async () => {
   for (const flag of ["--html", "--junit"]) {
     expect(await call([flag, ...files.keys()], files)).toMatchObject({
       code: 151,
-      errors: expect.stringContaining("is a model"),
+      errors: expect.stringContaining("refusing to overwrite the model"),
     });
     expect(files.get("a.spec")).toBe(text);
   }

@@ -125,7 +125,7 @@ describe("a state space", () => {
       expect({ ...space.walk(route).places.at(-1), rank: look(space, route).rank }).toMatchObject(goal);
     }
     expect(goals).toHaveLength(graph!.length);
-    expect(() => chartOf(space, { expression: "old(x)" })).toThrow("about a step");
+    expect(() => chartOf(space, { expression: "old(x)" })).toThrow("refers to a step");
   });
 
   it("is a graph up to 2,000 states", () => {
@@ -202,7 +202,7 @@ describe("--dot", () => {
       output: "",
       errors: expect.stringContaining("`--max-depth 9` draws the first 9"),
     });
-    expect((await dot(counter(9), "--max-states", "9", "--max-depth", "9")).output).toContain("only a part: 9 states");
+    expect((await dot(counter(9), "--max-states", "9", "--max-depth", "9")).output).toContain("incomplete: 9 states");
     expect((await dot(refining, "--model", "Slow")).output).toContain("4 states");
     expect(await dot(counter(9), "--all")).toMatchObject({ code: 151, output: "" });
   });

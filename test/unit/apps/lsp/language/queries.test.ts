@@ -42,8 +42,8 @@ describe("hover", () => {
     ["let e = { ‸term: 1, ok: True }; append e to log", "term: 0..3", ""],
     ["state := ‸Busy(1)", "Busy(since: 0..3): Role", ""],
     ["‸state := Idle", "volatile state: Role = Idle", ""],
-    ["‸require True", "require P", "Where P is false, this branch does not exist."],
-    ["require ‸∃ p ∈ Node: True", "exists x in S: P · ∃", "P holds of some value of S."],
+    ["‸require True", "require P", "Discards this branch of the step if P is false."],
+    ["require ‸∃ p ∈ Node: True", "exists x in S: P · ∃", "P holds for some value of S."],
     ["require ‸abs(1) = 1", "abs(n)", "The absolute value."],
   ])("%s", (statement, code, doc) => {
     const { file, at } = opened(model(statement));
