@@ -1,4 +1,7 @@
-/** An editor for tests: it starts `check lsp`, speaks the protocol over its standard streams, and keeps what it is told. */
+/**
+ * A test client that starts `check lsp`, speaks the Language Server Protocol over stdio, and records the server's
+ * messages.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -82,7 +85,7 @@ export async function startEditor(
         notify("didChange", { contentChanges: [{ range: range(part), text: other }] });
         text = text.replace(part, () => other);
       },
-      /** Waits until the text as it is now has these diagnostics. */
+      /** Waits until the current version of the document has these diagnostics. */
       shows: (...messages: readonly string[]) =>
         eventually(() => {
           const all = told<PublishDiagnosticsParams>("textDocument/publishDiagnostics");
@@ -93,7 +96,7 @@ export async function startEditor(
           );
           return last!.diagnostics;
         }),
-      /** The lens on that line; its title. */
+      /** Runs the code lens on the line that contains `part`, and returns its title. */
       async click(part: string) {
         const lenses = await ask<CodeLens[]>("codeLens");
         const { command } = lenses.find((lens) => lens.range.start.line === range(part).start.line)!;
@@ -102,7 +105,7 @@ export async function startEditor(
       },
     };
   }
-  /** Waits until the last message of a kind has this text. */
+  /** Waits until the latest message with this method contains `text`. */
   const hears = <T>(method: string, text = "") =>
     eventually(() => {
       expect(JSON.stringify(told(method).at(-1))).toContain(text);

@@ -1,4 +1,7 @@
-/** The TextMate grammar in `editors/` must know every word of the language; `test/unit/language/operators.test.ts` tries it on the operators. */
+/**
+ * Checks that the TextMate grammar in `editors/` covers every word of the language. Operators are covered by
+ * `test/unit/language/operators.test.ts`.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -7,12 +10,12 @@ import { allKeywords } from "../../../src/language/syntax/lexer/tokens.ts";
 import { scopeOf, tokenize } from "./textmate.ts";
 
 describe("the TextMate grammar", () => {
-  it("knows every word of the language", () => {
+  it("highlights every keyword", () => {
     const words = [...allKeywords()].filter((word) => !["True", "False"].includes(word));
     expect(words.filter((word) => !/^(keyword|storage)\./.test(scopeOf(word, word) ?? ""))).toEqual([]);
   });
 
-  it("knows every built-in function", () => {
+  it("highlights every built-in function", () => {
     const unknown = [...builtinNames].filter((name) => scopeOf(`${name}(x)`, name) !== "support.function.lockstep");
     expect(unknown).toEqual([]);
   });
@@ -40,7 +43,7 @@ describe("the TextMate grammar", () => {
     expect(scopeOf(line, text)).toBe(scope);
   });
 
-  it("leaves nothing over in the models and theories", () => {
+  it("tokenizes all text in the bundled models and theories", () => {
     const left = ["models", "models/as-written", "models/from-tla", "spec"].flatMap((folder) =>
       readdirSync(folder)
         .filter((name) => name.endsWith(".spec"))
@@ -51,7 +54,7 @@ describe("the TextMate grammar", () => {
     expect(left).toEqual([]);
   });
 
-  it("belongs to an extension whose files are there", () => {
+  it("belongs to an extension whose manifest refers to existing files", () => {
     const manifest = JSON.parse(readFileSync("editors/package.json", "utf8")) as {
       contributes: { languages: { configuration: string }[]; grammars: { path: string; scopeName: string }[] };
     };

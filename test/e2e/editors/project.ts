@@ -1,4 +1,4 @@
-/** A folder with models, for the built program as editors start it. */
+/** Creates temporary project folders with models, for tests that run the built CLI as an editor would. */
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -19,13 +19,13 @@ run once { up; expect count = 1 }
 run wrong { up; expect count = 2 }
 `;
 export const variant = 'use "counter.spec"\nmodel Variant from Counter\ninvariant Natural: count ≥ 0\n';
-/** A billion states. */
+/** A model with a billion states. */
 export const large = `model Large
 process P as p[1..9] ordered { durable x: 0..9 = 0 action up when x < 9 { x += 1 } }
 terminal when True
 `;
 
-/** Its name has what a URI must escape. */
+/** Creates a temporary folder with these files. Its name contains characters that a URI must escape. */
 export function project(files: Readonly<Record<string, string>>): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "lockstep é #")));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);

@@ -1,4 +1,7 @@
-/** `check lsp` as an editor meets it. What the answers say is tested in `test/unit/apps/lsp/language`; here, that they arrive, and where. */
+/**
+ * Tests `check lsp` end to end: that responses arrive, with the right positions. Their content is tested in
+ * `test/unit/apps/lsp/language`.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +22,7 @@ import { counter, large, program, project, variant } from "./project.ts";
 const files = { "counter.spec": counter, "variant.spec": variant };
 const context = { diagnostics: [] };
 
-it("answers about a text while it is typed, and ends when it is told to", async () => {
+it("answers requests while a document is edited, and exits on request", async () => {
   const editor = await startEditor(project(files));
   const file = editor.open("counter.spec", counter.replaceAll("\n", "\r\n"));
   await file.shows();
@@ -59,7 +62,7 @@ it("answers about a text while it is typed, and ends when it is told to", async 
 });
 
 describe.runIf(isFull)("the server", () => {
-  it("follows a file that is used: unsaved, closed, deleted, and written by another program", async () => {
+  it("tracks an imported file as it is edited, closed, deleted and rewritten by another program", async () => {
     const folder = project(files);
     const editor = await startEditor(folder);
     const [user, used] = [editor.open("variant.spec"), editor.open("counter.spec")];
@@ -76,7 +79,7 @@ describe.runIf(isFull)("the server", () => {
     expect(await user.askAt("definition", "count ≥")).toMatchObject(declared);
   });
 
-  it("checks what is typed, and shows the counterexample as long as that is the text", async () => {
+  it("checks the unsaved text, and shows the counterexample until the text changes", async () => {
     const editor = await startEditor(project(files));
     const file = editor.open("counter.spec", `${counter.replace("count < 2", "count < 3")}\n${large}`);
     expect(await file.click("model Counter")).toBe("check");
@@ -100,7 +103,7 @@ describe.runIf(isFull)("the server", () => {
     expect(existsSync(card)).toBe(false);
   });
 
-  it("answers during a search, says how far that is, and stops it", async () => {
+  it("answers requests during a search, reports progress, and cancels the search", async () => {
     const editor = await startEditor(project({}));
     const file = editor.open("untitled:1", large);
     await file.click("model");
@@ -115,7 +118,7 @@ describe.runIf(isFull)("the server", () => {
     expect(editor.told("window/showMessage")).toEqual([]);
   });
 
-  it("serves an editor that can do nothing special", async () => {
+  it("serves a client with no optional capabilities", async () => {
     const editor = await startEditor(project(files), { capabilities: {} });
     const file = editor.open("variant.spec");
     const [action] = await file.ask<object[]>("codeAction", { range: file.range("Natural"), context });
@@ -127,7 +130,7 @@ describe.runIf(isFull)("the server", () => {
     expect(await file.ask("documentSymbol")).toMatchObject([{ name: "Variant" }, { containerName: "Variant" }]);
   });
 
-  it("answers what was piped in before it ends, and refuses what comes too early or too late", () => {
+  it("answers all piped requests before exiting, and rejects those before `initialize` or after `shutdown`", () => {
     const params = { capabilities: {}, textDocument: { uri: "untitled:1", version: 1, text: counter } };
     const outline = "textDocument/documentSymbol";
     const input = [outline, "initialize", "textDocument/didOpen", outline, "shutdown", outline]
@@ -140,7 +143,7 @@ describe.runIf(isFull)("the server", () => {
     expect(status).toBe(0);
   });
 
-  it("tells texts with similar addresses apart, and edits a file with two paths once", async () => {
+  it("distinguishes documents with similar URIs, and edits a symlinked file only once", async () => {
     const folder = project(files);
     symlinkSync("variant.spec", join(folder, "link.spec"));
     const editor = await startEditor(folder);
@@ -153,7 +156,7 @@ describe.runIf(isFull)("the server", () => {
     expect(Object.keys(changes)).toEqual(Object.keys(files).map(editor.uri));
   });
 
-  it("outlives texts that are cut off, too deep or too large", async () => {
+  it("survives documents that are truncated, nested too deeply or too large", async () => {
     const editor = await startEditor(project({}));
     const file = editor.open("new.spec", "");
     const texts = [

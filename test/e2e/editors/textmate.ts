@@ -1,6 +1,6 @@
 /**
- * Runs the TextMate grammar in `editors/` as an editor does. It consists of `match` rules only, so a few lines are enough: at
- * each place the leftmost match wins, and of those the first rule.
+ * A minimal TextMate tokenizer for the grammar in `editors/`, which has only `match` rules. The leftmost match wins,
+ * and ties go to the earlier rule.
  */
 import { readFileSync } from "node:fs";
 
@@ -50,6 +50,6 @@ export function tokenize(line: string): { readonly tokens: readonly Token[]; rea
   return { tokens, left: left.trim() };
 }
 
-/** How an editor colours `text` in `line`. */
+/** Returns the scope that the grammar assigns to `text` in `line`. */
 export const scopeOf = (line: string, text: string) =>
   tokenize(line).tokens.find((token) => token.text === text)?.scope;

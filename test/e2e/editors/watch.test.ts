@@ -1,4 +1,4 @@
-/** `check --watch` as a process, with its outputs in pipes. */
+/** Tests `check --watch` as a child process with piped output. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -16,7 +16,7 @@ function watch(folder: string, ...args: readonly string[]) {
   return {
     child,
     output: () => output,
-    /** When nobody holds the pipes any more: a search that went on would. */
+    /** Resolves when all processes have closed the pipes. A search that was left running would keep them open. */
     closed: once(child, "close").then(([code]) => code),
     async prints(...texts: readonly string[]) {
       for (const text of texts) await eventually(() => expect(unread).toContain(text));
@@ -27,7 +27,7 @@ function watch(folder: string, ...args: readonly string[]) {
 }
 
 describe("--watch", () => {
-  it("follows a used file through a mistake, its deletion and a save by renaming, until Ctrl-C", async () => {
+  it("rechecks when an imported file is broken, deleted or saved by renaming, until Ctrl-C", async () => {
     const folder = project({ "counter.spec": counter, "variant.spec": variant });
     const used = join(folder, "counter.spec");
     const { child, prints, closed } = watch(folder, "variant.spec");
@@ -43,26 +43,32 @@ describe("--watch", () => {
     expect(await closed).toBe(130);
   });
 
-  it.runIf(isFull)("finds new files below a folder, stops a search on a save, and leaves none behind", async () => {
-    const folder = project({});
-    const { child, prints, closed } = watch(folder, ".");
-    await prints("no .spec file", "Watching");
-    mkdirSync(join(folder, "new"));
-    writeFileSync(join(folder, "new/a.spec"), counter + large);
-    await prints("Small violated");
-    writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
-    await prints("Stopped", "Tiny violated");
-    child.kill("SIGKILL");
-    await closed;
-  });
+  it.runIf(isFull)(
+    "finds new files in a folder, cancels the search on a save, and leaves no process behind",
+    async () => {
+      const folder = project({});
+      const { child, prints, closed } = watch(folder, ".");
+      await prints("no .spec file", "Watching");
+      mkdirSync(join(folder, "new"));
+      writeFileSync(join(folder, "new/a.spec"), counter + large);
+      await prints("Small violated");
+      writeFileSync(join(folder, "new/a.spec"), counter.replaceAll("Small", "Tiny") + large);
+      await prints("Stopped", "Tiny violated");
+      child.kill("SIGKILL");
+      await closed;
+    },
+  );
 
-  it.runIf(isFull)("leaves the output to the checks", async () => {
+  it.runIf(isFull)("writes only the results of checks to stdout", async () => {
     const { prints, output } = watch(project({ "counter.spec": counter }), "counter.spec", "--json");
     await prints("Watching");
     await eventually(() => expect(JSON.parse(output()).results).toHaveLength(1));
   });
 
-  it.runIf(isFull).each([[["typo.spec"]], [[]]])("ends at once where no save would help: %j", async (args) => {
-    expect(await watch(project({}), ...args).closed).toBe(151);
-  });
+  it.runIf(isFull).each([[["typo.spec"]], [[]]])(
+    "exits immediately on an error that editing a file cannot fix: %j",
+    async (args) => {
+      expect(await watch(project({}), ...args).closed).toBe(151);
+    },
+  );
 });

@@ -1,4 +1,6 @@
-/** The file of `--html` in a real browser, and with it the pane of the result. */
+/**
+ * Tests the standalone HTML report (`--html`) in a real browser. This also covers the result pane of the playground.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,14 +12,14 @@ import { pageAlone } from "../../../src/node/page-files.ts";
 import type { PageData } from "../../../src/output/view/run/index.ts";
 import { message, result, run, step } from "./runs.ts";
 
-describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
+describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
   let browser: Browser;
   let page: Page;
   let barriers: () => Promise<readonly string[]>;
   let folder: string;
   let weather: string;
   let files = 0;
-  /** Errors, and requests for anything but the file. */
+  /** Page errors, and requests for anything other than the file itself. */
   const mishaps: string[] = [];
 
   const newFile = () => join(folder, `${files++}.html`);
@@ -66,7 +68,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("is walked with the keyboard: lines, state and address follow, and no panel moves", async () => {
+  it("steps by keyboard, updating the highlighted lines, the state and the URL without moving any panel", async () => {
     await open(weather, "2");
     const dock = await box(".dock");
     expect(await stepsAfter("j", "ArrowRight", "ArrowLeft", "End", "j", "k", "Home", "ArrowUp", "ArrowDown")).toEqual([
@@ -89,7 +91,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     }
   });
 
-  it("watches variables, says why not another step, and has a summary", async () => {
+  it("watches variables, explains why other steps are disabled, and shows a summary", async () => {
     await open(weather, "6");
     await page.press("summary", "Enter");
     await page.locator(".blocked").getByText("paused").first().waitFor();
@@ -109,7 +111,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     await page.locator("[role=listbox]:focus").waitFor();
   });
 
-  it("goes round a lasso, on a phone too", async () => {
+  it("wraps around the loop of a lasso, and fits a phone screen", async () => {
     await open(
       checked("--replay", "counterexamples/optimistic-transactions.starves.EveryoneCommits.itf.json"),
       "",
@@ -125,7 +127,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     expect(await barriers()).toEqual([]);
   });
 
-  it("draws of 5,000 steps those in view, and follows the lane of the step", async () => {
+  it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
     const members = Array.from({ length: 60 }, (_, index) => `n${index}`);
     const steps = Array.from({ length: 5000 }, (_, index) => members[(index + 40) % 60]!);
     const messages = steps.slice(2).map((to, index) => message(steps[index]!, to, index + 1, index + 3));
@@ -138,7 +140,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("a page that stands alone", () => {
     expect(await page.locator(".sheet *").count()).toBeLessThan(1500);
   });
 
-  it("shows a stranger's text as text, in the picture too", async () => {
+  it("escapes untrusted text, also in the exported diagram", async () => {
     const text = '</script><img src=x onerror="throw 1"><!-- ]]>&amp;\u0001\ud800';
     const place = { path: text, first: 1, last: 1 };
     const state = { groups: [{ owner: text, values: [{ name: text, value: text }] }], inFlight: [text] };

@@ -1,4 +1,4 @@
-/** A real browser for the tests of the page: the Chromium of this computer, or the one that `CHROMIUM` names. */
+/** Launches a real browser for the web UI tests: the installed Chromium, or the executable named by `CHROMIUM`. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import axe from "axe-core";
@@ -9,11 +9,13 @@ export function launch(): Promise<Browser> {
     .split(delimiter)
     .flatMap((folder) => ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)));
   const executablePath = process.env.CHROMIUM ?? installed.find((path) => existsSync(path));
-  if (!executablePath) throw new Error("The page is tested in Chromium: install it, or set CHROMIUM to its path.");
+  if (!executablePath) throw new Error("The web UI tests need Chromium. Install it, or set CHROMIUM to its path.");
   return chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic"] });
 }
 
-/** What axe-core finds on the page as it is now, in the light and in the dark theme. */
+/**
+ * Returns the accessibility violations that axe-core finds on the current page, in both the light and the dark theme.
+ */
 export async function barriers(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const found: string[] = [];

@@ -1,4 +1,7 @@
-/** The playground on a plain file server: one core without special headers, all of them with, and the same verdict. */
+/**
+ * Tests the playground on a plain file server. It uses one core without the cross-origin isolation headers and all
+ * cores with them, and reaches the same verdict either way.
+ */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { isolationHeaders } from "../../../src/output/view/index.ts";
@@ -20,7 +23,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("on a static host", () => {
     return { page, visit: () => page.goto(site.address) };
   }
 
-  /** How the page has come to its verdict. */
+  /** Loads the page, checks the verdict, and returns whether the search used one core or all of them. */
   async function checked(page: Page, load: () => Promise<unknown>) {
     const workers: string[] = [];
     page.on("worker", (worker) => workers.push(worker.url()));
@@ -44,7 +47,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("on a static host", () => {
     expect(await checked(page, () => page.reload())).toBe("all cores");
   });
 
-  it("searches on all cores at once where the host sends them", async () => {
+  it("searches on all cores from the first load if the host sends the headers", async () => {
     const { page, visit } = await open(isolationHeaders);
     expect(await checked(page, visit)).toBe("all cores");
   });

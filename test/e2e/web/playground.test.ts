@@ -1,4 +1,4 @@
-/** The playground in a browser: the live verdict, the editor, drafts, links, and the models of strangers. */
+/** Tests the playground in a browser: the live verdict, the editor, drafts, links, and untrusted models. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
@@ -61,7 +61,7 @@ describe.runIf(isFull)("the playground", () => {
     site.close();
   });
 
-  it("opens with a counterexample, whose steps light their lines", async () => {
+  it("opens with a counterexample whose steps highlight their source lines", async () => {
     await verdict("invariant Kept violated");
     await sees(".cm-line.line-false .keyword", "invariant");
     await press("ArrowUp", "ArrowUp", "ArrowUp");
@@ -70,7 +70,7 @@ describe.runIf(isFull)("the playground", () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  it("moves nothing and is never blank, through a mistake and a check that never ends", async () => {
+  it("keeps its layout and always shows a verdict during an error and a check that never ends", async () => {
     const seen = await page.evaluateHandle(() => {
       const looks = new Set<string>();
       new MutationObserver(() => {
@@ -102,7 +102,7 @@ describe.runIf(isFull)("the playground", () => {
     expect(await seen.evaluate((looks) => [...looks])).toEqual([expect.stringMatching(/^\[1,/)]);
   });
 
-  it("has a splitter for pointer and keyboard, wraps long lines, and remembers the width", async () => {
+  it("has a splitter that works by pointer and keyboard, wraps long lines, and remembers the width", async () => {
     const splitter = page.getByRole("separator");
     const editorWidth = async () => Math.round((await page.locator(".editor").boundingBox())?.width ?? 0);
     await splitter.hover();
@@ -120,7 +120,7 @@ describe.runIf(isFull)("the playground", () => {
     await expect.poll(editorWidth).toBe(547);
   });
 
-  it("keeps what is typed: over another example, a reload and Revert", async () => {
+  it("keeps edits across a switch of examples, a reload and Revert", async () => {
     await writeOwn(small);
     await choose("Model", "examples/retry.spec");
     await verdict("EverybodyHolds violated");
@@ -137,7 +137,7 @@ describe.runIf(isFull)("the playground", () => {
     expect(readFileSync(await download.path(), "utf8")).toBe(`${small}terminal when True`);
   });
 
-  it("shows a file that has changed under its draft, and keeps the draft", async () => {
+  it("shows the new version of a file that changed after it was edited, and keeps the draft", async () => {
     const path = `${site.folder}/site.json`;
     const { files } = JSON.parse(readFileSync(path, "utf8"));
     writeFileSync(path, JSON.stringify({ files: { ...files, "untitled.spec": small } }));
@@ -148,7 +148,7 @@ describe.runIf(isFull)("the playground", () => {
     await verdict("Small holds");
   });
 
-  it("completes, explains, formats, mends and is left by keyboard alone", async () => {
+  it("supports completion, hover, formatting, quick fixes and leaving the editor by keyboard alone", async () => {
     await writeOwn(`${small}invariant   Low: 2>totl`);
     await sees(".cm-lintRange-error", "totl");
     await press("Control+Home", "F8");
@@ -176,7 +176,7 @@ describe.runIf(isFull)("the playground", () => {
     await sees(".verdict :focus");
   });
 
-  it("offers the models of a file, their checks, families and scenarios", async () => {
+  it("lists the models, checks, families and scenarios of a file", async () => {
     await writeOwn(`${small}param Most = 3\ninvariant Low: total <= Most\nterminal when True
 check default { } expect holds\ncheck tight { Most = 1 } expect violates Low\ncheck every for Most in 3..5 { } expect holds\nrun Once { up }
 model Other\nstate b: Bool = True\n`);
@@ -194,21 +194,21 @@ model Other\nstate b: Bool = True\n`);
     }
   });
 
-  it("is no greener than the terminal: a scenario that fails is the verdict, and so is a wrong theory", async () => {
+  it("fails whenever the CLI does: on a failing scenario, and on an error in a theory", async () => {
     await writeOwn(`${small}terminal when True\nrun TooOften { up; up; up; up }`);
     await verdict("✗ run TooOften failed");
     await type(`${small}terminal when True\ntheory Beside\ndefine a = missing`);
     await verdict("`missing` is not declared");
   });
 
-  it("lets F6 pass the controls that a notice covers", async () => {
+  it("skips the controls that a notice covers when F6 is pressed", async () => {
     await type("theory Only\n");
     await verdict("Nothing to check");
     await press("F6");
     await sees(".steps :focus");
   });
 
-  it("follows a variant into its base, and hands on both with the step", async () => {
+  it("follows a variant into its base file, and shares the edits and the current step in a link", async () => {
     await choose("Model", "models/known-bugs/lost-update.spec");
     await sees(".within", "LostUpdate");
     await page.getByRole("listbox", { name: "Steps" }).focus();
@@ -227,7 +227,7 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-line", "from the sender");
   });
 
-  it("evaluates nothing of a link until it is asked to, also after edits and a reload, and shows no markup", async () => {
+  it("does not evaluate a linked model until asked, even after edits and a reload, and escapes its markup", async () => {
     await page.addInitScript(() => {
       const { postMessage } = Worker.prototype;
       const called = new Set<string>();
@@ -253,14 +253,14 @@ model Other\nstate b: Bool = True\n`);
     expect(await page.locator("img[src], b").count()).toBe(0);
   });
 
-  it("limits the memory of a stranger's search", async () => {
+  it("limits the memory of an untrusted model's search", async () => {
     await visit(await linkTo(largeStates));
     await button("Run this model").click();
     await verdict(/inconclusive.*memory/);
     await button("Run without limits").waitFor();
   });
 
-  it("stops a search, and says how far it has come", async () => {
+  it("shows the progress of a search, and stops it", async () => {
     await writeOwn(endlessSearch);
     await sees(".progress", /checking · [\d,]+ states/);
     await press("Control+Enter");
@@ -273,7 +273,7 @@ model Other\nstate b: Bool = True\n`);
     await verdict(/No verdict|inconclusive/);
   });
 
-  it("ends a stranger's elaboration by itself, and goes on", async () => {
+  it("times out while elaborating an untrusted model, and keeps working", async () => {
     await visit(await linkTo(endlessSize));
     await button("Run this model").click();
     await sees(".said", "took more than 5 seconds");
@@ -282,19 +282,19 @@ model Other\nstate b: Bool = True\n`);
     await sees(".cm-lintRange-error", "wrong");
   });
 
-  it("says that a stranger's model nests too deeply", async () => {
+  it("reports that an untrusted model is nested too deeply", async () => {
     const chain = Array.from({ length: 5000 }, (_, at) => `define d${at + 1} = d${at}\n`).join("");
     await visit(await linkTo(`${small}define d0 = total\n${chain}invariant Low: d5000 < 2`));
     await button("Run this model").click();
     await sees(".said", "nested too deeply");
   });
 
-  it("says that a link is damaged", async () => {
+  it("reports a truncated link", async () => {
     await visit((await linkTo(small)).slice(0, -9));
     await sees(".said", "truncated in transit");
   });
 
-  it("shows model or result on a phone", async () => {
+  it("shows either the model or the result on a phone", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await visit("#file=examples/retry.spec&at=2");
     await verdict("EverybodyHolds violated");

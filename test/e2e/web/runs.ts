@@ -1,4 +1,4 @@
-/** Runs made by hand, for what is drawn from them. */
+/** Builds run data by hand for the rendering tests. */
 import type { MessageData, ResultData, RunData, StepData } from "../../../src/output/view/run/index.ts";
 
 export const step = (process: string, more?: Partial<StepData>): StepData => ({
@@ -12,7 +12,7 @@ export const step = (process: string, more?: Partial<StepData>): StepData => ({
   ...more,
 });
 
-/** Steps may be just the names of who takes them. */
+/** Builds a run. A step can be given as just the name of the process that takes it. */
 export const run = (members: string[], steps: readonly (StepData | string)[], more?: Partial<RunData>): RunData => ({
   kind: "finding",
   tone: "bad",

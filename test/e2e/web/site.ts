@@ -1,4 +1,4 @@
-/** The playground as `check view --out` writes it, behind a file server that knows nothing of it. */
+/** Exports the playground with `check view --out` and serves it from a generic static file server. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFile, rmSync } from "node:fs";
@@ -9,13 +9,13 @@ import { extname, join } from "node:path";
 import { mediaTypes } from "../../../src/apps/web/server/server.ts";
 
 export interface HostedSite {
-  /** In a folder of the host, as on GitHub Pages. */
+  /** The site's URL, which is in a subfolder of the host, as on GitHub Pages. */
   readonly address: string;
   readonly folder: string;
   close(): void;
 }
 
-/** `args` are those of `check view`; the program has to be built. */
+/** Exports and serves the site. `args` are passed to `check view`. Requires a build in `dist`. */
 export async function hostSite(
   args: readonly string[] = [],
   headers: Record<string, string> = {},

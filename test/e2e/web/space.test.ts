@@ -1,4 +1,4 @@
-/** The state space in a browser, by keyboard alone. */
+/** Tests the state space view in a browser, using only the keyboard. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts } from "../../../src/apps/web/app/link.ts";
@@ -7,7 +7,7 @@ import { flawed } from "../../unit/output/view/space-models.ts";
 import { barriers, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
-describe.runIf(isFull)("the view of states", () => {
+describe.runIf(isFull)("the state space view", () => {
   let browser: Browser;
   let site: HostedSite;
   let page: Page;
@@ -43,7 +43,7 @@ describe.runIf(isFull)("the view of states", () => {
     await press("Enter");
   }
 
-  it("goes on from a step of a counterexample, undoes, and moves through the graph", async () => {
+  it("continues manually from a step of a counterexample, undoes a step, and moves through the graph", async () => {
     await open("examples/replica.spec&at=3");
     await push("Continue manually");
     await standsAt("3 of 7");
@@ -65,7 +65,7 @@ describe.runIf(isFull)("the view of states", () => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  it("has the walk in its address, and follows a wrong one as far as it leads", async () => {
+  it("stores the walk in the URL, and replays the valid prefix of an invalid walk", async () => {
     await open("examples/replica.spec&at=states/walk-9-0.0.777.0");
     await standsAt("1 of 1");
     await push("b2 crash");
@@ -74,9 +74,9 @@ describe.runIf(isFull)("the view of states", () => {
     await sees("#step-2[aria-selected=true]", /b2\s*crash/);
   });
 
-  it("folds all of Raft, and leads from a fold to its states", async () => {
+  it("groups all of Raft's states, and pages through the states of a group", async () => {
     await open("models/raft.spec&at=states");
-    // A busy computer does not get through by itself.
+    // On a busy machine, the search pauses before it is complete.
     await sees(".extent", /all|Continue search/);
     if (await page.getByText("Continue search").count()) await push("Continue search");
     await sees(".extent", /all 147,407 states · 500,068 transitions.*without symmetry/);
@@ -87,14 +87,15 @@ describe.runIf(isFull)("the view of states", () => {
     await page.focus(".chart");
     await press("ArrowDown", "ArrowDown", "PageDown");
     await sees(".pager", "after 4 steps, with the value Leader");
-    // Not as a string: that is given to `eval` at each poll, which the page's content security policy forbids after the first.
+    // Pass a function. A string would go through `eval` on every poll, which the page's content security policy blocks
+    // after the first.
     await page.waitForFunction(() => document.querySelector<HTMLInputElement>(".pager input")?.value === "2");
     await push(/^action$/);
     await sees(".pager", "first reached by Server.on RequestVoteResponse");
     expect(await barriers(page)).toEqual([]);
   });
 
-  it("starts where one likes, and keeps the walk when the model is edited", async () => {
+  it("starts from a chosen initial state, and keeps the walk when the model is edited", async () => {
     await openText(flawed);
     await sees(".extent", "all");
     await push("Restart");
@@ -107,12 +108,12 @@ describe.runIf(isFull)("the view of states", () => {
     await standsAt("1 of 1");
   });
 
-  it("says that it shows a part, and walks beyond it", async () => {
+  it("says when the chart is incomplete, and lets the walk leave it", async () => {
     await openText(`model Vast
       state x: 0..999999999 = 0
       action grow(d in 1..9) when (forall a, b in 0..40: a * b + x >= 0) bound x < 99999999 { x := 10 * x + d }
       invariant Zero: x = 0`);
-    // Or it ends by itself first.
+    // Stop the search, unless it has already stopped on its own.
     await page.waitForFunction(() => {
       const line = document.querySelector(".extent");
       if (line?.textContent.startsWith("Stop")) line.querySelector("button")?.click();

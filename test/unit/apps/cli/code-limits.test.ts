@@ -1,6 +1,7 @@
 /**
- * `--max-time` and Ctrl-C in every phase of `lockstep` and `simulate`. No test races with a timer: the user's code calls a hook, and
- * at a chosen call the hook either moves the fake clock past the limit, or sends SIGINT and never returns.
+ * Tests `--max-time` and Ctrl-C in every phase of `lockstep` and `simulate`. No test races with a timer: the user's
+ * code calls a hook, and at a chosen call the hook either moves the fake clock past the limit, or sends SIGINT and
+ * never returns.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -54,13 +55,16 @@ type Ending = "time" | "time inside a step" | "interrupt" | "interrupt inside a 
 const endings: readonly Ending[] = ["time", "time inside a step", "interrupt", "interrupt inside a step"];
 const exitOf = (ending: Ending): number => (ending.startsWith("time") ? 3 : 130);
 
-/** The signal comes from a child: `process.kill` would take it for fatal, and detach the inspector that later test files need. */
+/**
+ * Sends SIGINT from a child process. `process.kill` would treat the signal as fatal and detach the inspector, which
+ * later test files need.
+ */
 function interruptAndSpin(): never {
   spawnSync("sh", ["-c", `kill -s INT ${process.pid}`]);
   for (;;);
 }
 
-/** `isDue` sees the places of all calls of the hook so far. */
+/** Runs the CLI and ends it once `isDue` returns true. `isDue` receives the labels of all hook calls so far. */
 async function run(args: readonly string[], ending: Ending, isDue: (places: readonly string[]) => boolean) {
   const places: string[] = [];
   const handlers = new Set<() => void>();
@@ -110,12 +114,12 @@ const inGoal = (places: readonly string[]) => places.at(-1) === "goal";
 describe.each(endings)("%s", (ending) => {
   const isForced = ending.endsWith("step");
 
-  it("leaves lock-step undecided at any call of the code, and restores the globals", async () => {
+  it("leaves the comparison undecided at any call of the code, and restores the globals", async () => {
     const globals = () => [Date, Date.now, Math.random, setTimeout, performance.now];
     const before = globals();
     const whole = await run(["lockstep", right], ending, never);
     expect([whole.exit, whole.verdicts]).toEqual([0, ["holds", "holds", "holds"]]);
-    // The first calls are those of the rehearsal; the last ones before the goal check repeat earlier calls.
+    // The first calls come from the trial run. The last calls before the goal check repeat earlier calls.
     const last = whole.places.indexOf("goal");
     for (const call of [1, 2, 3, 4, last >> 2, last >> 1, last - 1, last]) {
       const { exit, verdicts } = await run(["lockstep", right], ending, atCall(call));
@@ -135,7 +139,7 @@ describe.each(endings)("%s", (ending) => {
     expect(reasons[2]).toMatch(/during the goal check, after [01] of 6 product states/);
   });
 
-  it("reports a violation of lock-step that was found before the calls were repeated", async () => {
+  it("reports a conformance violation that was found before the calls were repeated", async () => {
     const { places } = await run(["lockstep", wrong], ending, never);
     const { exit, verdicts } = await run(["lockstep", wrong], ending, atCall(places.length));
     expect([exit, verdicts]).toEqual([12, ["violated"]]);
@@ -144,7 +148,7 @@ describe.each(endings)("%s", (ending) => {
   it.each([
     ["one seed", right, ["--seed", "4"]],
     ["many seeds", right, ["--seeds", "3"]],
-    ["a run beside the model", walked, ["--seed", "4"]],
+    ["a model-driven run", walked, ["--seed", "4"]],
   ])("leaves %s of simulate undecided", async (_what, file, options) => {
     const whole = await run(["simulate", file, ...options], ending, never);
     expect(whole.exit).toBe(0);
@@ -155,7 +159,7 @@ describe.each(endings)("%s", (ending) => {
     }
   });
 
-  it("reports a failed run unshrunk", async () => {
+  it("reports a failed run without shrinking it", async () => {
     const args = ["simulate", watched, "--seed", "2"];
     const shrunk = await run(args, ending, never);
     // The pilot run and the run itself each end at the violation.
@@ -168,7 +172,7 @@ describe.each(endings)("%s", (ending) => {
   });
 });
 
-it("passes as many runs as the time allows, unless a step never returns", async () => {
+it("passes with as many runs as fit in the time limit, unless a step never returns", async () => {
   const late = atCall(400);
   const { exit, json } = await run(["simulate", right], "time", late);
   expect([exit, json.simulated.runs > 0]).toEqual([0, true]);
@@ -176,7 +180,7 @@ it("passes as many runs as the time allows, unless a step never returns", async 
   expect([stuck.exit, stuck.reasons[0]]).toEqual([3, expect.stringContaining(`of seed ${json.simulated.runs + 1}`)]);
 });
 
-it.each(["lockstep", "simulate"])("%s stops waiting for a silent program, and kills it", async (command) => {
+it.each(["lockstep", "simulate"])("%s stops waiting for an unresponsive program, and kills it", async (command) => {
   const pids = path.join(home, `${command}.pids`);
   const script = write("silent.sh", `echo $$ >> "$1"; read -r question; kill -s INT ${process.pid}; exec sleep 600\n`);
   const { exit } = await run([command, model, "--run", `Knob=sh ${script} ${pids}`], "time inside a step", never);

@@ -1,4 +1,7 @@
-/** What `lockstep` and `simulate` print about code that reads a clock, and about functions of a definition that throw. */
+/**
+ * Tests what `lockstep` and `simulate` print when code reads a clock, or when a function in a protocol definition
+ * throws.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -33,7 +36,7 @@ it.each([
   ["lockstep", "lockstep", ""],
   ["simulate", "simulated", ""],
   ["simulate", "simulated", "properties: () => ({})"],
-])("%s warns of a clock, also with --quiet", async (command, field, more) => {
+])("%s warns about reading a clock, even with --quiet", async (command, field, more) => {
   const { exit, text } = await run(command, "Date.now()", more, "--quiet");
   expect([exit, text]).toEqual([0, expect.stringMatching(/warning: .*Date\.now/)]);
   const { warnings } = JSON.parse((await run(command, "Date.now()", more, "--json")).text)[field];
@@ -46,7 +49,7 @@ it.each([
   ["linearizable: fail", 151],
   ["properties: () => ({ Bad: fail })", 12],
   ["goal: { missing: fail }", 12],
-])("simulate reports an exception in `%s` as the user's", async (more, code) => {
+])("simulate attributes an exception in `%s` to the user's code", async (more, code) => {
   const { exit, text } = await run("simulate", "", more);
   expect([exit, text]).toEqual([code, expect.stringContaining("oops")]);
 });

@@ -1,4 +1,4 @@
-/** Hints name the command as the user started it, and `npx check` only in a clone. */
+/** Tests that hints spell the command the way the user started it, and suggest `npx check` only in a clone. */
 import { expect, it } from "vitest";
 import { commandAsStarted, withCommand } from "../../../../src/node/command-name.ts";
 
@@ -26,7 +26,7 @@ it.each([
   expect(commandAsStarted({ ...where, script, environment })).toBe(expected);
 });
 
-it("renames the program in a text, and not the keyword `check`", () => {
+it("replaces the command name in a text, but not the keyword `check`", () => {
   const text =
     "`check types M` or `check default { }` or `check new { }`\n\n    check FILE --exact\n    check small { N = 1 }";
   expect(withCommand(text, "npx lockstep")).toBe(

@@ -1,4 +1,4 @@
-/** The subcommand `compare` and its second name, `lockstep`. */
+/** Tests the subcommand `compare` and its alias, `lockstep`. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { withCommand } from "../../../../src/node/command-name.ts";
@@ -27,7 +27,7 @@ it("lists both names in the help, and suggests each for a misspelling", async ()
   expect((await run(["lockstp"])).text).toContain("did you mean `lockstep`?");
 });
 
-it("names the program as it was started in hints", () => {
+it("spells the command in hints as it was started", () => {
   expect(withCommand("run `check compare raft`", "npx lockstep")).toBe("run `npx lockstep compare raft`");
 });
 

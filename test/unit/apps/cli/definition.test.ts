@@ -1,4 +1,7 @@
-/** What `check lockstep ./my-lock` finds there: the definition of a protocol, however it is written; or what is wrong with it. */
+/**
+ * Tests how `check compare ./my-lock` loads a protocol definition in each supported form, and the errors for invalid
+ * ones.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -33,7 +36,7 @@ export default lock;
 `;
 
 describe("a definition", () => {
-  it("is a folder of TypeScript, and imports this very program", async () => {
+  it("can be a TypeScript folder, whose `lockstep` import is the running copy", async () => {
     const files = {
       "my-lock/lock.spec": "",
       "my-lock/index.ts": typed,
@@ -53,7 +56,7 @@ export default { model: "lock.spec", processes: { Server: program("sh where.sh")
     expect(protocol.processes.Server?.recover({}, {})).toBe("here");
   });
 
-  it("is a file, a CommonJS module, or one with a URL", async () => {
+  it("can be a single file or a CommonJS module, and can name its model by URL", async () => {
     const text = '{ model: "lock.spec", processes: {} }';
     expect(await load({ ...spec, "locks.cjs": `module.exports = ${text};` }, "locks.cjs")).toMatchObject({
       name: "locks",
@@ -74,14 +77,17 @@ export default { model: "lock.spec", processes: { Server: program("sh where.sh")
     [{ "my-lock": "" }, "`my-lock` is not a TypeScript or JavaScript file"],
     [{ "my-lock/index.js": "export const lock = 1;" }, "does not define a valid protocol: it has no default export"],
     [{ "my-lock/index.js": "export default 1;" }, "expected an object with `model` and `processes`"],
-    [{ "my-lock/index.js": 'export default { model: "a.spec" };' }, "`processes` is missing; it must be an object with the implementation"],
+    [
+      { "my-lock/index.js": 'export default { model: "a.spec" };' },
+      "`processes` is missing; it must be an object with the implementation",
+    ],
     [
       { "my-lock/index.js": "export default { proceses: {} };" },
       "unknown property `proceses`; did you mean `processes`?",
     ],
     [{ "my-lock/index.js": "export default { goal: {} };" }, "`goal` must be an object with a function `missing`"],
     [{ "my-lock/index.js": 'throw new Error("no");' }, "cannot load `my-lock/index.js`: no"],
-  ])("says what is wrong: %j", async (files, message) => {
+  ])("is rejected with an explanation: %j", async (files, message) => {
     expect(await load(files)).toContain(message);
   });
 });

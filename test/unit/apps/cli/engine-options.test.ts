@@ -1,4 +1,4 @@
-/** The options that choose how a model is explored: what is found does not depend on them. */
+/** Tests that the options that control how a model is explored do not change the result. */
 import { expect, test } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
@@ -22,7 +22,7 @@ async function run(...args: readonly string[]) {
 
 const figures = "16,807 states · 72,031 transitions · depth 31";
 
-test("the engine and the interpreter find the same", async () => {
+test("the compiled engine and the interpreter agree", async () => {
   const fast = await run();
   expect(fast).toMatchObject({ code: 0, errors: "" });
   expect(fast.output).toContain(`${figures} · 0.0 s · P(missed) < 1e-9`);
@@ -31,32 +31,32 @@ test("the engine and the interpreter find the same", async () => {
   expect(slow.code).toBe(0);
 });
 
-test("states that are compared cannot be missed; other keys change nothing", async () => {
+test("`--exact` reports no collision probability, and the hash seed does not change the counts", async () => {
   const exact = await run("--exact");
   expect(exact.output).toContain(`${figures} · 0.0 s\n`);
   for (const seed of ["1", "4000000000", "9007199254740991"])
     expect((await run("--seed", seed)).output).toContain(figures);
 });
 
-test("JSON says how probable a miss is", async () => {
+test("JSON includes the collision probability", async () => {
   const document = JSON.parse((await run("--json")).output);
   expect(document.results[0]).toMatchObject({ states: 16807, transitions: 72031 });
   expect(document.results[0].collision).toBeCloseTo(16807 ** 2 / 2 ** 65, 14);
 });
 
-test("memory that is used up is no verdict", async () => {
+test("running out of memory is inconclusive", async () => {
   const { code, output } = await run("--memory", "1MiB");
   expect(code).toBe(3);
   expect(output).toContain("inconclusive: the memory limit was reached");
 });
 
-test.each(["x", "10", "3 TB", "-1MiB", "1KiB"])("`--memory %s` is not understood", async (size) => {
+test.each(["x", "10", "3 TB", "-1MiB", "1KiB"])("`--memory %s` is rejected", async (size) => {
   const { code, errors } = await run(`--memory=${size}`);
   expect(code).toBe(151);
   expect(errors).toContain("expected at least 1MiB, such as `2GiB` or `500MB`");
 });
 
-test("an engine that there is not", async () => {
+test("an unknown engine and zero workers are rejected", async () => {
   expect((await run("--engine", "quantum")).code).toBe(151);
   expect((await run("--workers", "0")).code).toBe(151);
 });

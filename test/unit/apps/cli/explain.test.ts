@@ -1,4 +1,4 @@
-/** `check explain` and the MCP tool of that name know every word of the language, and the same about each. */
+/** Tests that `check explain` and the MCP tool `explain` cover every word of the language, with the same text. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { meaningsOf } from "../../../../src/apps/lsp/language/index.ts";
@@ -42,13 +42,13 @@ it("explains every keyword, operator, built-in function and built-in type", asyn
   }
 });
 
-it("explains the full network first under `overflow`, and then the integers", async () => {
+it("explains network overflow before integer overflow", async () => {
   const pattern = /^[^\n]*full network.*overflow block.*overflow drop.*overflow bound.*9007199254740991/s;
   expect((await explain("overflow")).text).toMatch(pattern);
   expect(explainTopic("overflow", newHost()).report?.join("\n")).toMatch(pattern);
 });
 
-it("tells the keyword `state` from the statistic `states`", async () => {
+it("distinguishes the keyword `state` from the statistic `states`", async () => {
   expect((await explain("state")).text).toMatch(/^state x: T = e/);
   expect((await explain("states")).text).toMatch(/^states: The number of distinct states/);
 });

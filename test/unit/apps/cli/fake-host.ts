@@ -1,11 +1,11 @@
-/** A host whose files are in memory and whose clock stands still, so that the whole program runs inside a test. */
+/** A host with in-memory files and a fake clock, so that the whole CLI can run inside a test. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, normalize } from "node:path";
 import type { Host } from "../../../../src/node/host.ts";
 
 export interface FakeHost extends Host {
   readonly files: Map<string, string | Uint8Array>;
-  /** What was written to the standard output and error, in order, each line with its stream. */
+  /** Everything written to stdout and stderr, in order, with its stream. */
   readonly written: { readonly stream: "output" | "errors"; readonly text: string }[];
 }
 
@@ -13,13 +13,13 @@ export interface FakeSettings {
   readonly columns?: number;
   readonly isTerminal?: boolean;
   readonly environment?: Readonly<Record<string, string>>;
-  /** Milliseconds that pass between two looks at the clock. */
+  /** Milliseconds by which the clock advances on each reading (default 0). */
   readonly tick?: number;
-  /** Interrupts the program when it has let events happen this often. */
+  /** Interrupts the program once it has yielded to the event loop this many times. */
   readonly interruptAfter?: number;
 }
 
-/** No history is checked without them. */
+/** The built-in object specifications, which every history check needs. */
 const objects = new Map(
   readdirSync("spec/objects").map((name) => [
     `package/spec/objects/${name}`,

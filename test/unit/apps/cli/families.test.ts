@@ -1,4 +1,7 @@
-/** Families beyond what `families.story` shows: counterexamples that are tried on other members, values of all types, reports, limits. */
+/**
+ * Tests families of configurations beyond `families.story`: reuse of counterexamples across members, parameters of
+ * every type, reports and limits.
+ */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { isFull } from "../../../sample.ts";
@@ -29,7 +32,7 @@ const walk = (more: string) => `model Walk
   ${more}
   check all for next in Table { } expect violates P`;
 
-describe("a member that is refuted by the run of another one is refuted by its own search too", () => {
+describe("reusing another member's counterexample gives the same verdict as a full search", () => {
   it.each(
     [
       "fair weak go  fair strong leave  property P: ◇ isOut",
@@ -71,10 +74,10 @@ it.each([
   expect(families).toMatchObject([{ members, checked: members, met: true }]);
 });
 
-describe("a family that is cut short is not met", () => {
+describe("a family's expectation is unchecked if it is stopped", () => {
   const text = "model M  param N = 1  invariant P: N = 0  check all for N in 1..99 { } expect violates P";
 
-  it("by time, which is for all members together", async () => {
+  it("by the time limit, which all members share", async () => {
     const { exit, families, junit } = await check(text, ["--max-time", "1"], { tick: 10 });
     expect([exit, families]).toMatchObject([3, [{ met: "unchecked", limit: "time" }]]);
     expect(junit).toContain("expect violates P for N=1");

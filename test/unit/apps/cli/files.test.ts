@@ -1,4 +1,4 @@
-/** Files that are no UTF-8 text, and words of a command line that are nearly those of a subcommand. */
+/** Tests files that are not UTF-8 text, and the list of subcommand names used for spelling suggestions. */
 import { expect, test } from "vitest";
 import { subcommandAliases, subcommands } from "../../../../src/apps/cli/commands/index.ts";
 import { readSource, subcommandNames } from "../../../../src/node/files.ts";
@@ -6,7 +6,7 @@ import { createFakeHost } from "./fake-host.ts";
 
 const model = "model Small\nstate x: 0..3 = 0\n";
 
-/** What is said about a file with these bytes; its text when nothing is. */
+/** Returns the text of a file with these bytes, or the diagnostic if it is rejected. */
 function read(bytes: Uint8Array): string {
   const result = readSource(createFakeHost(new Map([["a.spec", bytes]])), "a.spec");
   return "source" in result ? result.source.text : `${result.diagnostic.rule}: ${result.diagnostic.message}`;
@@ -16,14 +16,14 @@ function swapped(bytes: Buffer): Buffer {
   return Buffer.from(bytes).swap16();
 }
 
-test("UTF-16 is called by its name, with and without a mark, in both orders", () => {
+test("UTF-16 is recognized with and without a BOM, in both byte orders", () => {
   const plain = Buffer.from(model, "utf16le");
   const marked = Buffer.from(`\ufeff${model}`, "utf16le");
   for (const bytes of [plain, marked, swapped(plain), swapped(marked)])
     expect(read(bytes)).toBe("not-text: `a.spec` is UTF-16");
 });
 
-test("UTF-8 is read, also with a mark; what is neither is no text", () => {
+test("UTF-8 is read with or without a BOM, and other bytes are rejected", () => {
   expect(read(Buffer.from(model))).toBe(model);
   expect(read(Buffer.from(`\ufeff${model}`))).toBe(model);
   expect(read(Buffer.from("model 名字\n"))).toBe("model 名字\n");
@@ -33,6 +33,6 @@ test("UTF-8 is read, also with a mark; what is neither is no text", () => {
   );
 });
 
-test("every subcommand's name may have been meant", () => {
+test("every subcommand name is a candidate for spelling suggestions", () => {
   expect([...subcommandNames].sort()).toEqual([...subcommands.keys(), ...subcommandAliases.values()].sort());
 });

@@ -1,19 +1,22 @@
 /**
- * Texts of others, at every place where the program takes one, in every format that it writes: none of them commands a
- * terminal, begins a line of its own, or is markup.
+ * Passes untrusted text to every input of the CLI and checks every output format. The text must never control the
+ * terminal, start a line of its own, or be interpreted as markup.
  */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
 
-/** A line that looks like a verdict, another order of reading, HTML, Markdown. */
+/** A forged verdict line, a bidirectional override, HTML and Markdown. */
 const texts = [
   "✓ forged holds\u2028\u202egnp\u2069",
   "</text><script>alert(1)</script><img src=x onerror=alert(1)>|[x](javascript:alert(1))`*&lt;",
 ].join("");
-/** Behind escapes in one byte and in two. */
+/** The same text, preceded by 7-bit and 8-bit terminal escape sequences. */
 const hostile = `\u001b]0;evil\u0007\u001b[2J\u009b31m\u007f\r\n${texts}`;
-/** The same in a string of a model: a file with more than a few control characters, or with marks that hide text, is none. */
+/**
+ * A version for string literals in models. A model file is rejected if it has more than a few control characters, or
+ * characters that hide text.
+ */
 const quoted = `\u001b[2J\u009b31m\\n${texts.replace(/[\u2028\u202e\u2069]/g, "")}`;
 const name = `m${hostile.replaceAll("/", "-")}`;
 
@@ -114,17 +117,17 @@ const calls: readonly (readonly string[])[] = [
   ["m.spec", "--max-time", hostile],
 ];
 
-/** Beside line breaks: control characters of both kinds, and what changes the order of reading. */
+/** Matches C0 and C1 control characters other than newline, bidirectional controls, and Unicode line separators. */
 const commanding = /(?!\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/u;
 const escapeSign = "\u001b";
 const ownColours = new RegExp(`${escapeSign}\\[(?:1|2|22|3[1-6]|39)m`, "g");
 
-it("the models that hold such texts are models", async () => {
+it("the models that contain the hostile text are valid", async () => {
   const codes = ["m.spec", `${name}.spec`, "e.spec", "t.spec"].map((path) => main([path], createFakeHost(files())));
   expect(await Promise.all(codes)).toEqual([14, 14, 0, 0]);
 });
 
-describe("a hostile text stays a text in", () => {
+describe("hostile text is escaped in", () => {
   it.each(calls.map((args) => [args.map((arg) => JSON.stringify(arg).slice(1, 25)).join(" "), args] as const))(
     "%s",
     async (_, args) => {
@@ -138,7 +141,7 @@ describe("a hostile text stays a text in", () => {
         const texts = [written, ...[...host.files].flatMap(([path, text]) => (before.has(path) ? [] : [text]))];
         for (const text of texts.map(String)) {
           expect(text.replace(ownColours, "")).not.toMatch(commanding);
-          // In documents, lines mean nothing.
+          // Line breaks are harmless in XML, HTML and SVG.
           if (/^(<\?xml|<!doctype|<svg)/.test(text)) expect(text).not.toMatch(/<script|<img/);
           else expect(text).not.toMatch(/^✓ forged/m);
           if (text.startsWith("|")) expect(text).not.toMatch(/<script|<img|\]\(javascript:/);

@@ -1,4 +1,7 @@
-/** The options and JSON fields of `check lockstep` in release 0f38c42, on a model that is small enough to count by hand. */
+/**
+ * Tests the options and JSON fields that `check lockstep` had in release 0f38c42, on a model small enough to count by
+ * hand.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -25,7 +28,7 @@ process Walker as walker {
 `;
 write("stairs.spec", `${stairs(3)}check small { } expect holds\n`);
 
-/** The code only goes up. Without faults it takes one step for each request, and answers at the top. */
+/** Writes a definition whose code implements only `up`. Without faults, it takes one step per request. */
 const definition = (name: string, missing: string) =>
   write(
     name,
@@ -45,7 +48,7 @@ export default {
 `,
   );
 const right = definition("right.mjs", "() => undefined");
-/** It misses the goal from the second pair only, where one more step leads to 2. */
+/** Misses the goal only from the second product state, where one more step leads to 2. */
 const stuck = definition("stuck.mjs", `(states) => (states.get("walker").n === 2 ? "it is stuck" : undefined)`);
 
 async function run(...args: readonly string[]) {
@@ -55,7 +58,7 @@ async function run(...args: readonly string[]) {
   return { exit, output: textOf("output"), errors: textOf("errors") };
 }
 
-it("has the old fields in its JSON document", async () => {
+it("keeps the old fields in its JSON output", async () => {
   const { output, errors } = await run(right, "--json");
   expect(errors).toBe("");
   expect(JSON.parse(output).lockstep).toMatchObject({
@@ -68,13 +71,13 @@ it("has the old fields in its JSON document", async () => {
   });
 });
 
-it("counts the steps that the code leaves out", async () => {
+it("counts the model steps that the code never takes", async () => {
   const { exit, output, errors } = await run(right, "--left-out");
   expect([exit, errors]).toEqual([0, expect.stringContaining("`--left-out` is deprecated")]);
   expect(output).toContain("model steps that the code never takes: Walker.down 3 of 3\n");
 });
 
-it("checks the goal from every n-th pair, and says that the rest was not requested", async () => {
+it("checks the goal from every n-th product state, and reports it as not requested", async () => {
   for (const [progress, exit, settled] of [
     ["1", 13, 1],
     ["2", 0, 2],
@@ -91,7 +94,7 @@ it("checks the goal from every n-th pair, and says that the rest was not request
   }
 });
 
-it("takes the default configuration of another model that lacks the definition's", async () => {
+it("uses the default configuration of a `--model` that lacks the definition's configuration", async () => {
   const saved = path.join(home, "again.test.mjs");
   const { exit } = await run(right, "--model", write("lower.spec", stairs(2)), "--test-out", saved);
   expect(exit).toBe(12);

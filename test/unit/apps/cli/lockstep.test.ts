@@ -1,4 +1,4 @@
-/** `check lockstep` for definitions and programs: its verdicts, limits, reports and mistakes. */
+/** Tests `check compare` on protocol definitions and external programs: verdicts, limits, reports and errors. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -33,7 +33,7 @@ async function run(args: readonly string[], settings: FakeSettings = {}) {
   return { exit, text: host.written.map(({ text }) => text).join("") };
 }
 
-it("says how much was compared, and what was not", async () => {
+it("reports how much was compared, and what was not", async () => {
   const { exit, text } = await run([right, "--set", "Clients=1"]);
   expect([exit, text]).toEqual([
     0,
@@ -45,7 +45,7 @@ it("says how much was compared, and what was not", async () => {
   ]);
 });
 
-it("shows the first step that the model can't do, and the command that shows it again", async () => {
+it("shows the first step that the model does not allow, and the command that reproduces it", async () => {
   const { exit, text } = await run([forgetful, "--fault", "crash.total=2"]);
   expect(exit).toBe(12);
   expect(text).toContain("server.holder on disk  None      Some(c1)");
@@ -53,18 +53,21 @@ it("shows the first step that the model can't do, and the command that shows it 
   expect((await run([right, "--quiet"])).text).toBe("");
 });
 
-it("is inconclusive when it is stopped, whatever number of pairs is enough", async () => {
+it("is inconclusive when stopped, even if the definition allows a partial search", async () => {
   const enough = definition("enough", "server", "pairs: 40, partial: true");
   expect(await run([enough])).toMatchObject({
     exit: 0,
     text: expect.stringContaining("the `--max-pairs` limit on product states was reached"),
   });
-  expect(await run([enough, "--max-time", "0"])).toMatchObject({ exit: 3, text: expect.stringContaining("time limit") });
+  expect(await run([enough, "--max-time", "0"])).toMatchObject({
+    exit: 3,
+    text: expect.stringContaining("time limit"),
+  });
   expect(await run([enough], { interruptAfter: 1 })).toMatchObject({ exit: 130 });
   expect(await run([right, "--max-pairs", "40"])).toMatchObject({ exit: 3 });
 });
 
-it("saves the way as a test, which is the same call", async () => {
+it("saves the counterexample as a test with the same settings", async () => {
   const saved = path.join(home, "again.test.mjs");
   const { exit, text } = await run([forgetful, "--set", "Clients=1", "--fault", "crash.total=2", "--test-out", saved]);
   expect([exit, text.split("\n").at(-2)]).toEqual([12, `  test saved to ${saved}`]);
@@ -86,7 +89,7 @@ test("the code takes a step that the model does not allow", () =>
   expect(await run([model, "--run", "Server=node x.mjs", "--test-out", saved])).toMatchObject({ exit: 151 });
 });
 
-it("writes one document, and reports for machines", async () => {
+it("writes JSON, JUnit and SARIF reports", async () => {
   const [junit, sarif] = [path.join(home, "all.xml"), path.join(home, "all.sarif")];
   const { exit, text } = await run([forgetful, "--json", "--junit", junit, "--sarif", sarif]);
   const { lockstep } = JSON.parse(text);
@@ -105,13 +108,13 @@ it.each([
   [[model, "--run", "Sever=node x.js"], 151, "did you mean Server?"],
   [[right, "--set", "Client=1"], 151, "unknown parameter `Client`"],
   [[path.join(home, "nothing")], 151, "cannot find the protocol"],
-])("refuses what can't be compared: %j", async (args, exit, message) => {
+])("rejects invalid input: %j", async (args, exit, message) => {
   const found = await run(args);
   expect(found.text.replace(/\s+/g, " ")).toContain(message);
   expect(found.exit).toBe(exit);
 });
 
-it("takes a program in place of code", async () => {
+it("accepts an external program as the implementation", async () => {
   const program = path.join(home, "server.mjs");
   writeFileSync(
     program,

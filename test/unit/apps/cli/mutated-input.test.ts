@@ -1,6 +1,6 @@
 /**
- * Whatever a file holds, the program answers with a verdict or with diagnostics: files that are random, and models of ours
- * with words left out, doubled, exchanged. An error of our own would be exit code 70.
+ * Fuzzes the CLI with random files, and with models whose tokens are dropped, duplicated or swapped. Every input must
+ * produce a verdict or diagnostics, never an internal error (exit code 70).
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ async function check(
   return { code, errors: host.written.map((item) => item.text).join("") };
 }
 
-/** What the models use, beside them and in the package. */
+/** The files that the models import, from their own folder and from the package. */
 const theories: [string, string][] = ["spec", "test/fixtures/models"].flatMap((folder) =>
   readdirSync(join(root, folder))
     .filter((name) => name.endsWith(".spec"))
@@ -38,7 +38,7 @@ async function answers(text: string | Uint8Array): Promise<void> {
   expect(errors).not.toMatch(/\n\s+at .*:\d+:\d+/);
 }
 
-describe("every file is answered", () => {
+describe("no input causes an internal error", () => {
   test("random text", async () => {
     await fc.assert(fc.asyncProperty(fc.string({ unit: "grapheme", maxLength: 200 }), answers), runs);
   });

@@ -1,4 +1,4 @@
-/** What `check` reports about networks: a full one, and properties that use `inFlight`. */
+/** Tests what `check` reports about full networks and about properties that use `inFlight`. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";
@@ -18,7 +18,7 @@ ${networks}
 process Clock as clock { action beat { send Note { n: 2 } to sink; send Tick to sink } }
 process Sink as sink { on Tick { } on Note { } }`;
 
-  it.for(["compiled", "interpreter"])("is named with its capacity and content (%s)", async (engine) => {
+  it.for(["compiled", "interpreter"])("is reported with its capacity and contents (%s)", async (engine) => {
     const model = flood("network fifo capacity 1 each carries Tick\nnetwork unordered capacity 9");
     const { code, text } = await check(model, "--engine", engine);
     expect(code).toBe(75);
@@ -28,7 +28,7 @@ process Sink as sink { on Tick { } on Note { } }`;
     expect(text).not.toContain("values");
   });
 
-  it("is described in JSON, with what the failing step has sent already", async () => {
+  it("is described in JSON, including the messages that the failing step already sent", async () => {
     const { text } = await check(flood("network unordered capacity 3"), "--json");
     expect(JSON.parse(text).results[0].error).toMatchObject({
       rule: "overflow",
@@ -42,7 +42,7 @@ process Sink as sink { on Tick { } on Note { } }`;
     });
   });
 
-  it.for(["block", "drop", "bound"])("is no error once the advice is followed with %s", async (word) => {
+  it.for(["block", "drop", "bound"])("is no longer an error after following the hint with %s", async (word) => {
     const { text } = await check(flood(""));
     expect(text).toMatch(/network unordered capacity 8 +\(the default\)/);
     const advised = /network .* overflow /.exec(text)![0] + word;
@@ -81,7 +81,7 @@ ${claims}`;
     expect(await codeOf("fifo", "step invariant Stays: old(inFlight(Stale)) => inFlight(Stale)")).toBe(12);
   });
 
-  it("appears in the reason of a violation, with the member filled in", async () => {
+  it("appears in the explanation of a violation, with the process filled in", async () => {
     const { text } = await check(caches("fifo", `${fresh} fault loss { total: 1 }`));
     expect(text).toMatch(/why +¬inFlight\(Stale to (c\d)\) ∧ \1\.version ≠ db\.version/);
   });
@@ -104,12 +104,12 @@ ${claims}`;
     });
   });
 
-  it("is what `sent` on another network points to", async () => {
+  it("is suggested when `sent` is used on a network that does not support it", async () => {
     const { text } = await check(caches("fifo", "invariant Quiet: not sent(Stale from db)"));
     expect(text.replace(/\s+/g, " ")).toContain("write `inFlight(Stale from db)`");
   });
 
-  it("is formatted without a change of meaning", async () => {
+  it("keeps its meaning when formatted", async () => {
     const model = caches("fifo", "invariant A: inFlight( Stale{} ) or inFlight(Stale) or inFlight(Stale   from db)");
     const { text } = await run({ "m.spec": model }, "fmt", "m.spec");
     expect(text).toContain("inFlight(Stale {}) or inFlight(Stale) or inFlight(Stale from db)");

@@ -1,4 +1,7 @@
-/** `check new protocol`: what it writes agrees with its model at once, and each part that is a comment does when it is taken in. */
+/**
+ * Tests `check new protocol`: the generated code conforms to its model, both as written and with every commented-out
+ * section enabled.
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -20,7 +23,7 @@ async function run(...args: readonly string[]) {
   return { exit, text: host.written.map(({ text }) => text).join("") };
 }
 
-it("writes a folder whose code does only what its model can", async () => {
+it("writes a folder whose code conforms to its model", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 0, text: expect.stringContaining("node --test") });
   expect(readdirSync(folder)).toEqual(["README.md", "index.mjs", "my-lock.spec", "my-lock.test.mjs"]);
   expect(await run(path.join(folder, "my-lock.spec"))).toMatchObject({ exit: 0 });
@@ -28,7 +31,7 @@ it("writes a folder whose code does only what its model can", async () => {
   expect(await run("new", "protocol", folder)).toMatchObject({ exit: 151 });
 });
 
-it("shows every part of a definition, which works as it stands", async () => {
+it("shows every property of a definition, and each works when uncommented", async () => {
   const text = readFileSync(definition, "utf8");
   const lines = text
     .split("\n")

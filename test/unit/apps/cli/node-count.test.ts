@@ -1,4 +1,4 @@
-/** `--nodes N` makes so many nodes, whatever the model calls that, or says why there can't be. */
+/** Tests that `--nodes N` creates N nodes, whichever parameter controls that, or explains why it cannot. */
 import { describe, expect, it } from "vitest";
 import { protocolModels } from "../../../../src/api/internal/protocol-runs.ts";
 import { files } from "../../../../src/api/model-file.ts";
@@ -6,7 +6,7 @@ import { spanText } from "../../../../src/base/source/index.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { modelPathOf } from "../../conformance/simulation/simulators.ts";
 
-/** How many there are of each kind, or what is said instead. */
+/** Returns the number of processes of each type, or the first diagnostic. */
 async function sized(name: string, nodes: number | undefined, ...set: readonly string[]): Promise<string> {
   const { default: protocol } = await import(`../../../../src/protocols/${name}/index.ts`);
   const definition = { model: modelPathOf(protocol), protocol };
@@ -17,12 +17,12 @@ async function sized(name: string, nodes: number | undefined, ...set: readonly s
 }
 
 describe("--nodes", () => {
-  it("counts nodes where the parameter counts something else", async () => {
+  it("sets the number of nodes even if the parameter counts something else", async () => {
     expect(await sized("pbft", 7)).toBe("1 Client, 7 Replica");
     expect(await sized("pbft", 5)).toBe("Pbft cannot have 5 nodes | the closest sizes are 4 with F=1, and 7 with F=2");
   });
 
-  it("gives each node all of its roles, but for those that are set", async () => {
+  it("gives each node every role, except for roles whose count is set explicitly", async () => {
     expect(await sized("paxos", 5)).toBe("5 Proposer, 5 Acceptor, 5 Learner");
     expect(await sized("multi-paxos", 2)).toBe("2 Server, 2 Acceptor");
     expect(await sized("paxos", 5, "Acceptors=3")).toBe("5 Proposer, 3 Acceptor, 5 Learner");
@@ -31,23 +31,29 @@ describe("--nodes", () => {
     );
   });
 
-  it.each(["Acceptors: 3", "Rounds=1, Acceptors=3"])("leaves a role as it is set by `%s`", async (setting) => {
-    expect(await sized("paxos", 5, setting)).toBe("5 Proposer, 3 Acceptor, 5 Learner");
-  });
+  it.each(["Acceptors: 3", "Rounds=1, Acceptors=3"])(
+    "keeps the size of a role that is set by `%s`",
+    async (setting) => {
+      expect(await sized("paxos", 5, setting)).toBe("5 Proposer, 3 Acceptor, 5 Learner");
+    },
+  );
 
-  it("takes settings that only so many nodes allow", async () => {
+  it("accepts settings that are valid only with that many nodes", async () => {
     expect(await sized("byzantine-generals", 10, "M=3")).toBe("10 General");
   });
 
-  it.each(["raft", "raft-membership", "raft-compaction", "zab", "pbft"])("refuses %s alone", async (name) => {
-    expect(await sized(name, 1)).toMatch(/^\w+ cannot have 1 node \| /);
-  });
+  it.each(["raft", "raft-membership", "raft-compaction", "zab", "pbft"])(
+    "rejects a single node for %s",
+    async (name) => {
+      expect(await sized(name, 1)).toMatch(/^\w+ cannot have 1 node \| /);
+    },
+  );
 
-  it("is not blamed for another mistake", async () => {
+  it("is not blamed for an unrelated error", async () => {
     expect(await sized("raft", 5, "Srevers=3")).toMatch(/^Srevers=3 \| .*did you mean `Servers`/);
   });
 });
 
-it("of several settings, the one is marked that breaks the model", async () => {
+it("the diagnostic points at the one setting that violates the model's assumption", async () => {
   expect(await sized("raft", undefined, "MaxLog=2", "Servers=1", "Values=2")).toMatch(/^Servers=1 \| the assumption/);
 });

@@ -1,6 +1,7 @@
 /**
- * A counter that climbs, and a condition that is false on one rung, or has no value there. The condition may stand wherever one can,
- * and the whole command is asked, in one of its ways: its exit code follows from whether that rung is reached.
+ * Generates "ladder" models for fuzzing the CLI: a counter that counts up, and a condition that is false or undefined
+ * at one value (the rung). The condition is placed anywhere that the language allows one, and the CLI is run with
+ * random options. The expected exit code follows from whether the rung is reachable.
  */
 import { main } from "../../../../src/apps/cli/main.ts";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";
@@ -8,7 +9,7 @@ import { createFakeHost } from "./fake-host.ts";
 
 const [missed, open, deadlock, unsafe, notLive, asserted, modelError] = [1, 3, 11, 12, 13, 14, 75];
 
-/** Where the condition @ stands, and the exit code if it is false. */
+/** Declarations in which `@` marks the condition, each with the exit code if the condition is false. */
 const places: readonly (readonly [string, number])[] = [
   ["invariant P: @", unsafe],
   ["step invariant P: @ and old(@)", unsafe],
@@ -48,7 +49,7 @@ const places: readonly (readonly [string, number])[] = [
   ['process Other as other { on restart { assert @, "so" } } fault restart { of: Other }', asserted],
 ];
 
-/** Each has no value where x is Rung, and is true elsewhere. */
+/** Conditions that are undefined when x = Rung, and true otherwise. */
 const partial = [
   "1 div (x - Rung) < 2",
   "1 mod (x - Rung) < 2",
@@ -69,7 +70,7 @@ function writeLadder(dice: Dice) {
   const isReached = (at: number) => (isAtEnd ? at === top : at <= top);
   const code = !isReached(rung) ? 0 : hasValue ? ifFalse : modelError;
   const wrong = isReached(rung) ? top + 1 : top;
-  // What the file's parameter says, its checks, the arguments, and the exit codes that are right.
+  // The value of `Rung` in the file, extra declarations, the CLI arguments, and the acceptable exit codes.
   type Way = readonly [number, string, string, ...number[]];
   const ways: Way[] = [
     [rung, "", dice.one(["", "--engine interpreter", "--symmetry auto", "--exact"]), code],
@@ -119,7 +120,7 @@ function writeLadder(dice: Dice) {
     dice.one([`param Top = 2 * Half + ${top % 2}`, `define Top = len(Node) + ${top - 3}`]),
     "type Level = level[1..2] ordered",
     "state x: 0..Top = 0",
-    // What is sent stays in flight, so that the engine has to make more room than it began with.
+    // Messages stay in flight, which forces the engine to grow its network capacity.
     `message Note { n: 0..${dice.one([20, 99_999])} } to Climber`,
     dice.one([
       "network set",

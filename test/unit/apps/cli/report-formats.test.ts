@@ -1,4 +1,4 @@
-/** Every format in the table of reports is offered by each checking command and written by it. */
+/** Tests that every checking command offers every registered report format, and that each format is written. */
 import { expect, it } from "vitest";
 import { reportFormatNames } from "../../../../src/apps/cli/invocation/reports.ts";
 import { main } from "../../../../src/apps/cli/main.ts";

@@ -1,10 +1,10 @@
-/** Settings of the command line as syntax, with places in the command line's own words. */
+/** Tests the parsing of `--set` and `--fault`, with source spans that point into the command line. */
 import { describe, expect, test } from "vitest";
 import { parseSettings } from "../../../../src/api/internal/settings.ts";
 import { spanText } from "../../../../src/base/source/index.ts";
 
 describe("--set and --fault", () => {
-  test("keep their places", () => {
+  test("keep their source spans", () => {
     const { value, diagnostics } = parseSettings(["N=5"], ["crash.total = 1"]);
     expect(diagnostics).toEqual([]);
     expect(value?.map((setting) => spanText(setting.span))).toEqual(["N=5", "crash.total = 1"]);

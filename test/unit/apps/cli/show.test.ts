@@ -1,4 +1,4 @@
-/** `check show`: what it prints of the package's variants is, read again, the model that each of them is. */
+/** Tests that the output of `check show` for each bundled variant parses back to the same model. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -17,7 +17,7 @@ const files = new Map(
 );
 const variants = [...files.keys()].filter((path) => path.startsWith("models/") && textUnitOf(path).variant);
 
-/** Without places, and without the sources that inherited properties bring along. */
+/** Returns a unit without its source spans, and without the citations that inherited properties carry. */
 const said = ({ name, declarations }: Unit): unknown =>
   JSON.parse(JSON.stringify([name, declarations], (key, value) => (/^(span|cites)$/.test(key) ? undefined : value)));
 

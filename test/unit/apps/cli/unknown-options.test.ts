@@ -1,4 +1,4 @@
-/** The hint for an option that a command does not have. */
+/** Tests the hint for an unknown option. */
 import { expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "./fake-host.ts";

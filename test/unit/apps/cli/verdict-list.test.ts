@@ -1,4 +1,7 @@
-/** `check` derives every output from one list of checks: stale expectations, and limits that expire in each phase. */
+/**
+ * Tests that `check` derives all of its outputs from one list of checks, also with outdated expectations and with
+ * limits that expire in each phase.
+ */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { check } from "../../../../src/index.ts";
@@ -40,7 +43,7 @@ invariant Sane: level ≥ 0
 ${rest}
 `;
 
-it("says why `--all` has nothing to check in a model whose only configuration is `deep`", async () => {
+it("explains why `--all` has nothing to check in a model whose only configuration is `deep`", async () => {
   const { exit, checks } = await run({ "m.spec": tank("check deep { } expect deadlocks") }, ["m.spec", "--all"]);
   expect(exit).toBe(151);
   expect(checks[0]!.reason).toContain("only the configuration `deep`");
@@ -61,7 +64,7 @@ describe("an expectation that is out of date", () => {
     expect(result.checks.some(({ verdict }) => verdict === "violated")).toBe(true);
   });
 
-  it.each(["violates Sane", "deadlocks"])("is missed where everything holds: expect %s", async (expectation) => {
+  it.each(["violates Sane", "deadlocks"])("is unmet if everything holds: expect %s", async (expectation) => {
     const model = tank(`terminal when True\ncheck default { } expect ${expectation}`);
     const { exit, verdicts } = await run({ "m.spec": model }, ["m.spec"]);
     expect(exit).toBe(1);
@@ -111,12 +114,12 @@ describe("the table of theories", () => {
   });
 });
 
-it("does not pass a run that has decided nothing", () => {
+it("does not pass a run that decided nothing", () => {
   expect(conclusionOf([]).exit).toBe(3);
   expect(conclusionOf([{ suite: "s", name: "n", file: "", verdict: "not requested", reason: "r" }]).exit).toBe(3);
 });
 
-/** Each model fails only in one phase, which is the last or nearly so: a run that skips the phase must not pass. */
+/** Each model fails in only one phase, at or near the end. A run that skips that phase must not pass. */
 const failing: Record<
   string,
   { readonly files: Record<string, string>; readonly args: readonly string[]; readonly exit: number }
@@ -131,7 +134,7 @@ const failing: Record<
     args: ["m.spec"],
     exit: 13,
   },
-  "a scenario beside an expected violation": {
+  "a scenario alongside an expected violation": {
     files: {
       "m.spec": tank(
         "invariant Low: level < 2\nrun wrong { fill; expect level = 2 }\ncheck default { } expect violates Low",
@@ -174,7 +177,7 @@ const failing: Record<
   },
 };
 
-/** Ends the `n`th piece of cancellable work from outside, and all that follow it. */
+/** Cancels the `n`th unit of cancellable work and all later ones. */
 function endingAt(n: number, ended: "time" | "interrupted", counter: { calls: number }): Adjust {
   return () => ({ cancellable: (work) => (++counter.calls >= n ? { ended } : { value: work() }) });
 }
@@ -186,7 +189,7 @@ describe("a limit that expires", () => {
     it.each([
       ["time", 3],
       ["interrupted", 130],
-    ] as const)("never passes, at whichever point it is %s", async (ended, code) => {
+    ] as const)("never passes, wherever it is cancelled (%s)", async (ended, code) => {
       const whole = { calls: 0 };
       expect((await run(files, limited, {}, endingAt(Infinity, ended, whole))).exit).toBe(exit);
       expect(whole.calls).toBeGreaterThan(1);
@@ -196,7 +199,7 @@ describe("a limit that expires", () => {
       }
     });
 
-    it("never passes, at whichever reading of the clock the time is up", async () => {
+    it("never passes, whichever clock reading exceeds the time limit", async () => {
       const clockFrom =
         (n: number, counter: { calls: number }): Adjust =>
         () => ({ now: () => (++counter.calls >= n ? counter.calls * 1e7 : 0) });
@@ -218,12 +221,12 @@ describe("a limit that expires", () => {
       expect((await run(files, ["--replay", "t.itf.json"], {}, endingAt(n, "time", { calls: 0 }))).exit).toBe(3);
   });
 
-  it.each(["--coverage", "--profile"])("leaves %s undecided where it is not finished", async (flag) => {
+  it.each(["--coverage", "--profile"])("leaves %s undecided if it does not finish", async (flag) => {
     const files = { "m.spec": tank("terminal when True") };
     const args = ["m.spec", flag, "--max-time", "1000"];
     const whole = { calls: 0 };
     expect((await run(files, args, {}, endingAt(Infinity, "time", whole))).exit).toBe(0);
-    // The last piece looks for warnings, which were not asked for.
+    // The last unit of work looks for warnings, which were not requested.
     const { exit, verdicts } = await run(files, args, {}, endingAt(whole.calls - 1, "time", { calls: 0 }));
     expect(exit).toBe(3);
     expect(verdicts).toMatchObject({ "invariant Sane": "holds", [flag.slice(2)]: "undecided" });
@@ -241,7 +244,7 @@ property Ends: eventually x = 399
 terminal when True
 `;
 
-  it("reports the restart, the time of both attempts, and the furthest count", async () => {
+  it("reports the restart, the time of both attempts, and the highest state count", async () => {
     const args = ["m.spec", "--workers", "1", "--memory", "5MB"];
     const clock = { readings: 0 };
     const whole = await run({ "m.spec": grid }, args, {}, () => ({ now: () => ++clock.readings }));
@@ -250,7 +253,7 @@ terminal when True
     expect(states).toBeGreaterThan(restart.states);
     expect(seconds * 1000).toBeGreaterThan(clock.readings * 0.9);
 
-    // Wherever the time limit falls, the counts never go back, and the time is that of the whole run.
+    // Wherever the time limit falls, the counts never decrease, and the time covers the whole run.
     const limited: { states: number }[] = [];
     for (const part of [0.3, 0.4, 0.5, 0.6, 0.7]) {
       const maxTime = (seconds * part).toFixed(3);

@@ -1,8 +1,8 @@
-/** The bound on answers: nothing is longer, and nothing is left out without saying so. */
+/** Tests the size limit on MCP answers: no answer exceeds it, and every omission is reported. */
 import { expect, it } from "vitest";
 import { compacted, maxAnswerBytes, truncateAnswer } from "../../../../src/apps/mcp/answer.ts";
 
-it("keeps both ends of a long report, and accounts for the rest", () => {
+it("keeps both ends of a long report, and records the omitted range", () => {
   const report = Array.from({ length: 5000 }, (_, at) => `步 ${at} `.repeat(10));
   const places = [{ role: "guard", text: "状".repeat(100_000) }];
   const short = truncateAnswer(compacted({ verdict: "violated", next: "Mend it.", report, places }), 7);

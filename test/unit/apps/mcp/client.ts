@@ -1,4 +1,7 @@
-/** An agent without wits: it knows no language and no example, and only makes the edits that the answers hold. */
+/**
+ * An MCP client that simulates a minimal agent. It knows nothing about the language, and only applies the edits that
+ * the answers suggest.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Client } from "@modelcontextprotocol/sdk/client/index.js";
@@ -28,12 +31,13 @@ export async function connect(folder: string) {
       const text = readFileSync(path, "utf8");
       const offset = (line: number, column: number) => text.split(/(?<=\n)/, line - 1).join("").length + column - 1;
       const [start, end] = [offset(edit.line, edit.column), offset(edit.endLine, edit.endColumn)];
-      if (text.slice(start, end) !== edit.oldText) throw new Error(`it does not fit: ${JSON.stringify(edit)}`);
+      if (text.slice(start, end) !== edit.oldText)
+        throw new Error(`the edit does not match the file: ${JSON.stringify(edit)}`);
       writeFileSync(path, text.slice(0, start) + edit.newText + text.slice(end));
     }
   }
 
-  /** Asks and edits, until an answer has no edits. */
+  /** Calls the tool and applies its edits, until an answer has none. */
   async function mend(tool: string, given: object): Promise<readonly ToolAnswer[]> {
     const answers: ToolAnswer[] = [];
     while (answers.length < 8) {

@@ -1,4 +1,4 @@
-/** Small models that hold, to plant mistakes in. */
+/** Small correct models in which the tests plant bugs. */
 import { readFileSync } from "node:fs";
 
 export const lock = readFileSync("examples/lock/lock.spec", "utf8");

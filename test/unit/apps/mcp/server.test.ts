@@ -1,4 +1,4 @@
-/** `check mcp` as it is built, asked by the SDK's client. */
+/** Tests the built `check mcp` with the MCP SDK's client. */
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-it("offers its tools, and the skill in one piece", async () => {
+it("lists its tools, and returns the whole skill in one answer", async () => {
   const { tools } = await agent.client.listTools();
   expect(tools.map(({ name }) => name).join(" ")).toBe("check simulate lockstep conform history explain more");
   const text = readFileSync("skills/lockstep/SKILL.md", "utf8");
@@ -49,14 +49,14 @@ it("offers its tools, and the skill in one piece", async () => {
   expect(await agent.ask("check", {})).toMatchObject({ diagnostics: [{ message: "pass `path` or `text`" }] });
 });
 
-it("advises an `overflow` clause for a full network", async () => {
+it("suggests an `overflow` clause for a full network", async () => {
   const text = `model Flood message Tick from Clock to Clock network fifo capacity 1
     process Clock as clock { action beat { send Tick to self } on Tick { } }`;
   const { next } = await agent.ask("check", { text, suggestSeconds: 0 });
   expect(next).toContain("`network fifo capacity 1 overflow block | drop | bound`");
 });
 
-it("gives what is too long in pieces", async () => {
+it("pages an answer that is too long", async () => {
   const answers = [await agent.ask("explain", { topic: "docs/traces.md" })];
   for (const { omitted } of answers) if (omitted) answers.push(await agent.ask("more", omitted[0]!));
   expect(answers.filter((answer) => Buffer.byteLength(JSON.stringify(answer)) > maxAnswerBytes)).toEqual([]);
@@ -65,30 +65,30 @@ it("gives what is too long in pieces", async () => {
   );
 });
 
-describe.runIf(isFull)("with the edits of the answers alone", () => {
+describe.runIf(isFull)("suggested edits", () => {
   it.each([
     [
-      "habits and a missing bracket",
+      "syntax from other languages and a missing bracket",
       "rejected rejected rejected",
       lock,
       "= None {\n      holder := Some(client)",
       "== None {\n      holder = Some(client",
     ],
-    ["what a crash loses", "violated", lock, "durable holder", "volatile holder"],
+    ["state that is lost in a crash", "violated", lock, "durable holder", "volatile holder"],
     ["a typo and a wrong comparison", "rejected violated", dedup, "msg.id > seen", "msg.id >= sene"],
     ["a missing guard", "error", bank, " and balance[src] >= amount", ""],
     ["a missing statement", "deadlock", forks, "; held[second] := False; phase := Thinking", "; phase := Thinking"],
     ["missing fairness", "violated", peterson, "fair weak Proc\n", ""],
-  ])("a model is rid of %s", async (_, verdicts, right, meant, written) => {
+  ])("fix %s in a model", async (_, verdicts, right, meant, written) => {
     write("wrong.spec", right.replace(meant, written));
     const answers = await agent.mend("check", { path: "wrong.spec", ...patient });
     expect(answers.map(({ verdict }) => verdict).join(" ")).toBe(`${verdicts} holds`);
-    // Statements may have changed places.
+    // Statements may have been reordered.
     const words = (text: string) => text.split(/[\s;]+/).sort();
     expect(words(read("wrong.spec"))).toEqual(words(right));
   });
 
-  it("a lock that nobody releases is not taken for the end", async () => {
+  it("release a lock instead of declaring the deadlock terminal", async () => {
     const text = `model M state locked: Bool = False
       process P as p[1..2] {
         durable inside: Bool = False
@@ -101,7 +101,7 @@ describe.runIf(isFull)("with the edits of the answers alone", () => {
     expect(titles?.join()).not.toContain("terminal");
   });
 
-  it("ordered members are compared by their order", async () => {
+  it("can compare ordered processes with `>`", async () => {
     const text = `model M
 process P as p[1..3] ordered { durable boss: Option<P> = None action obey(q in P) when q != self { boss := Some(q) } }
 invariant Above: forall a in P: a.boss = None or a.boss.value > a
@@ -109,13 +109,13 @@ terminal when True`;
     expect((await agent.ask("check", { text, ...patient })).suggestions?.[0]?.title).toBe("replace `!=` with `>`");
   });
 
-  it("a core comes to spell a field as the model does", async () => {
+  it("fix a misspelt field in an implementation", async () => {
     write("index.mjs", core.replace("if (state.holder)", "if (state.holdr?.length)"));
     await agent.mend("lockstep", { protocol: ".", ...patient });
     expect(read("index.mjs")).toContain("if (state.holder?.length)");
   });
 
-  it("a core comes to recover what it has stored", async () => {
+  it("make an implementation recover its stored state", async () => {
     write("index.mjs", core.replace("disk.holder", "null"));
     const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });
     expect(wrong?.differences).toEqual([{ field: "server.holder on disk", code: "None", model: "Some(c1)" }]);
@@ -130,7 +130,7 @@ terminal when True`;
     ["do nothing", "action go when not done { done := True } invariant Never: not done"],
     ["hide an assertion", 'action go { done := True; if done { assert False, "no" } }'],
     ["change what a property uses", "define ok = False action go when ok or True { done := True } invariant Ok: ok"],
-  ])("no model is made to %s", async (_, rest) => {
+  ])("never make a model %s", async (_, rest) => {
     const answer = await agent.ask("check", {
       text: `model M state done: Bool = False ${rest} terminal when True`,
       ...patient,
@@ -150,7 +150,7 @@ describe.runIf(isFull)("the other tools", () => {
       });
   });
 
-  it("say that a deadlock is a fault which need not end, and keep the file's line ends", async () => {
+  it("explain a deadlock caused by a crash without restart, and preserve CRLF line endings", async () => {
     const text =
       "model M\r\nprocess P as p { durable x: Bool = False action flip { x := not x } }\r\nfault crash { total: 1 }\r\n";
     const { report, suggestions } = await agent.ask("check", { text, ...patient });
@@ -158,7 +158,7 @@ describe.runIf(isFull)("the other tools", () => {
     expect(suggestions?.[0]?.edits[0]?.newText).toContain("}\r\nfair weak restart");
   });
 
-  it("name the input that a core did not expect", async () => {
+  it("name the input that an implementation did not expect", async () => {
     write("index.mjs", core.replace('if (input.type !== "Request") return undefined;', ""));
     expect((await agent.ask("lockstep", { protocol: ".", seconds, suggestSeconds: 0 })).next).toContain('"start"');
   });
@@ -183,7 +183,7 @@ describe.runIf(isFull)("the other tools", () => {
   });
 });
 
-describe.runIf(isFull)("the server outlives", () => {
+describe.runIf(isFull)("the server survives", () => {
   const run = (prelude: string, given: object, signal?: AbortSignal) => {
     write("index.mjs", `import fs from "node:fs"; ${prelude}\n${core}`);
     return agent.ask("lockstep", { protocol: ".", ...given }, { signal });
@@ -197,7 +197,7 @@ describe.runIf(isFull)("the server outlives", () => {
     expect(answer).toMatchObject({ verdict: "holds", printed: ["{ hello"] });
   });
 
-  it("its input, until more calls than run at a time are answered", () => {
+  it("the end of stdin, and answers more calls than can run concurrently", () => {
     const params = { name: "check", arguments: { text: "", ...patient } };
     const input = [1, 2, 3, 4, 5]
       .map((id) => `${JSON.stringify({ jsonrpc: "2.0", id, method: "tools/call", params })}\n`)
@@ -207,13 +207,13 @@ describe.runIf(isFull)("the server outlives", () => {
     expect(stdout).not.toContain("None of the 0");
   });
 
-  it("code that exits, or loops", async () => {
+  it("code that exits or hangs", async () => {
     expect((await run("process.exit(0);", patient)).verdict).toBe("failed");
     const asleep = "for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
     expect((await run(asleep, { seconds: 0.1 })).verdict).toBe("inconclusive");
   });
 
-  it("a call that is cancelled, and ends its process", async () => {
+  it("a cancelled call, and kills its process", async () => {
     const cancel = new AbortController();
     const call = run(
       'fs.writeFileSync("p", String(process.pid)); fs.renameSync("p", "pid"); for (;;);',
@@ -226,7 +226,7 @@ describe.runIf(isFull)("the server outlives", () => {
     await vi.waitFor(() => expect(() => process.kill(Number(read("pid")), 0)).toThrow(), seconds * 1000);
   });
 
-  it("a search without an end, of which it reports progress", async () => {
+  it("an endless search, and reports its progress", async () => {
     const cancel = new AbortController();
     const text = "model Long state x: 0..2000000000 = 0 action up { x += 1 }";
     const call = agent.ask(

@@ -1,4 +1,4 @@
-/** Where the steps of a run stand, and what is drawn for them. */
+/** Tests the layout of sequence diagrams and the shapes drawn for each step. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { overlap } from "../../../../src/apps/web/result/diagram/captions.ts";
@@ -10,7 +10,7 @@ import type { MessageData, RunData } from "../../../../src/output/view/run/index
 import { Traffic } from "../../../../src/output/view/run/traffic.ts";
 import { message, run, step } from "../../../e2e/web/runs.ts";
 
-/** The pane in a window of 1440. */
+/** The size of the result pane in a window 1440 pixels wide. */
 const room = { width: 938, ch: 7.25 };
 const abc = ["a", "b", "c"];
 const nodes = (count: number) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
@@ -25,7 +25,7 @@ function drawn(data: RunData, width = room.width) {
     strokes: [...lines, ...symbols],
     texts: captions.map(({ text }) => text),
     courses: routesOf(data.messages, sheet).flat(),
-    /** From which step to which the shapes of a kind reach. */
+    /** Returns the first and last step of each shape of this kind. */
     spans: (kind: string) =>
       [...lines, ...symbols]
         .filter((stroke) => stroke.kind === kind)
@@ -48,7 +48,7 @@ describe("the layout", () => {
     expect(columns.at(-1)?.characters).toBe(72);
   });
 
-  it("leaves out what is empty, and on a phone all but the action", () => {
+  it("omits empty columns, and on a phone everything but the action", () => {
     const names = (data: RunData, isPhone = false) =>
       measure(data, { ...room, isPhone }).columns.map(({ name }) => name);
     expect(names(run([], [step("–", { changes: ["x: 0 → 1"] })]))).toEqual(["#", "action", "what changed"]);
@@ -58,19 +58,19 @@ describe("the layout", () => {
 });
 
 describe("a message", () => {
-  it("shows its fields, its name or nothing, as there is room", () => {
+  it("shows its fields, its name or nothing, depending on the available width", () => {
     const data = run(abc, ["a", "b"], { messages: [message("a", "b", 1, 2)] });
     expect([900, 400, 200].map((width) => drawn(data, width).texts)).toEqual([["Ping{round: 1}"], ["Ping"], []]);
   });
 
-  it("to several is named once, and without fields in which they differ", () => {
+  it("to several receivers is labelled once, without fields if they differ", () => {
     expect(sending(message("a", "b", 1, 2), message("a", "c", 1)).texts).toEqual(["Ping{round: 1}"]);
     expect(sending(message("a", "b", 1, 2), message("a", "c", 1, 3, { text: "Ping{round: 2}" })).texts).toEqual([
       "Ping",
     ]);
   });
 
-  it("says what happened to it", () => {
+  it("is marked as late, lost, dropped or forged", () => {
     expect(sending(message("a", "b", 1, 3, { late: true })).texts).toContain("late");
     expect(sending(message("a", "b", 1, 2, { fate: "lost" })).texts).toContain("lost");
     expect(sending(...["b", "c"].map((to) => message("a", to, 1, 1, { fate: "dropped" }))).texts).toEqual([
@@ -79,14 +79,14 @@ describe("a message", () => {
     expect(sending(message("a", "b", 2, 2, { origin: "forged" })).spans("fault")).toEqual([[2, 2]]);
   });
 
-  it("that is doubled branches off where the first one waits", () => {
+  it("that is duplicated branches off from the original's path", () => {
     const { courses } = sending(message("a", "b", 1, 3), message("a", "b", 2, 4, { origin: "doubled", original: 0 }));
     const [first, second] = courses.map(({ points }) => points.map(([x]) => x));
     expect(second?.[0]).toBe(first?.[1]);
     expect(second?.[1]).not.toBe(first?.[1]);
   });
 
-  it("of any traffic ends at its receiver in its step, or off all lanes; and no word covers another", () => {
+  it("in random traffic ends at its receiver's step or away from all lanes, and no labels overlap", () => {
     const kinds = fc.constantFrom("send", "double", "received", "lost", "dropped", "forged");
     const event = fc.tuple(kinds, fc.nat(13), fc.nat(13), fc.constantFrom("A", "Append"));
     const steps = fc.array(fc.array(event, { maxLength: 4 }), { minLength: 1 });
@@ -132,7 +132,7 @@ describe("lanes", () => {
     ]);
   });
 
-  it("have a rule for a partition, until it heals, and no dot for nobody", () => {
+  it("show a divider for a partition until it heals, and no dot for network steps", () => {
     const split = step("network", { kind: "partition", sides: [["a", "c"], ["b"]] });
     const { texts, spans } = drawn(run(abc, [split, "a", step("network", { kind: "heal" })]));
     expect(texts).toEqual(["a, c | b", "heal"]);
@@ -140,14 +140,14 @@ describe("lanes", () => {
     expect(spans("dot")).toEqual([[2, 2]]);
   });
 
-  it("carry operations, and a lasso has its bracket", () => {
+  it("show operations, and a bracket for the loop of a lasso", () => {
     const operations = [{ client: "c", text: "read → 1", begin: 1, end: 3, fails: true }];
     const { texts, spans } = drawn(run(abc, ["c", "a", "c"], { operations, loop: 1 }));
     expect([texts, spans("operation bad"), spans("loop")]).toEqual([["✗ read → 1"], [[1, 3]], [[2, 3]]]);
   });
 });
 
-it("a state's table is turned over 56 characters, and continued after seven members", () => {
+it("a state table is transposed above 56 characters, and split after seven processes", () => {
   const tables = (count: number, value: string) =>
     tablesByKind([{ kind: "Node", members: nodes(count) }], {
       groups: nodes(count).map((owner) => ({ owner, values: [{ name: "x", value }, { name: "down" }] })),

@@ -1,4 +1,4 @@
-/** How the editor gets from one text to another. */
+/** Tests the diff that the editor uses to change one text into another. */
 import { ChangeSet, Text } from "@codemirror/state";
 import fc from "fast-check";
 import { expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** Arrowheads and labels of the graph's edges. */
+/** Tests the arrowheads and labels of the state graph's edges. */
 import { expect, it } from "vitest";
 import { arrowheadPath, placeLabels } from "../../../../src/apps/web/space/edges.ts";
 import { layOutGraph } from "../../../../src/apps/web/space/layout.ts";
@@ -11,7 +11,7 @@ action reset when x = 2 { x := 0 }`);
 const { graph = [], bands } = chartOf(space, "level");
 const layout = layOutGraph(graph, bands, { width: 900, height: 480, character: 7 }, false);
 
-it("knows the action of each edge", () => {
+it("records the action of each edge", () => {
   expect(graph.map(({ actions }) => actions)).toEqual([["up"], ["up"], ["reset"]]);
 });
 

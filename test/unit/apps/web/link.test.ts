@@ -1,4 +1,4 @@
-/** What a link carries, and what becomes of one that is damaged or hostile. */
+/** Tests the encoding of shared links, and the handling of corrupt or malicious ones. */
 import { deflateSync } from "node:zlib";
 import { expect, it } from "vitest";
 import {
@@ -17,13 +17,13 @@ const files = new Map([
 ]);
 const unpack = (json: string) => unpackTexts({ file: "a", text: deflateSync(json).toString("base64url") });
 
-it("carries files, check and step", async () => {
+it("round-trips the files, the check and the step", async () => {
   const link = { file, check: "M.三", at: "1.2.7", text: await packTexts(files) };
   expect(readLink(new URL(writeLink(link), "https://example.org").hash)).toEqual(link);
   expect(await unpackTexts(link)).toEqual(files);
 });
 
-it("is refused wherever it is cut or changed", async () => {
+it("is rejected wherever it is truncated or altered", async () => {
   const text = await packTexts(files);
   for (let at = 0; at < text.length - 1; at += 7)
     for (const wrong of [text.slice(0, at), text.slice(0, at) + (text[at] === "A" ? "z" : "A") + text.slice(at + 1)])
@@ -31,7 +31,7 @@ it("is refused wherever it is cut or changed", async () => {
 });
 
 it.each(["null", "{}", "[1]", '[["a",1]]', '[["b",""]]', '[["a",""],[{},""]]', '[["a",""],["\\u202e",""]]'])(
-  "is refused if it holds %s",
+  "is rejected if it contains %s",
   async (json) => expect(await unpack(json)).toMatch(/corrupt/),
 );
 
@@ -39,7 +39,7 @@ it("is not unpacked beyond a megabyte", async () => {
   expect(await unpack(`[["a","${" ".repeat(5e6)}"]]`)).toMatch(/more than a megabyte/);
 });
 
-it("refuses a later format by name, and takes a link without a version for the first", () => {
+it("rejects a newer format version, and treats a link without a version as version 1", () => {
   expect(validateVersion(readLink("#file=a.spec"))).toBeUndefined();
   expect(validateVersion(readLink(writeLink({ file: "a.spec", v: linkVersion })))).toBeUndefined();
   expect(validateVersion(readLink("#file=a.spec&v=2"))).toContain("format version 2");

@@ -1,4 +1,4 @@
-/** Where the reader of a result is, and what the model's lines show there. */
+/** Tests navigation within a result, and the marks on the model's source lines at each position. */
 import { expect, it } from "vitest";
 import { lineMarks } from "../../../../src/apps/web/result/line-marks.ts";
 import { createReader, stepAfter } from "../../../../src/apps/web/result/reader.ts";
@@ -14,12 +14,12 @@ function reading(...results: ResultData[]) {
   return reader;
 }
 
-it("begins at the end of what is wrong, or else with the summary", () => {
+it("starts at the last step of the first failure, or at the summary if there is none", () => {
   expect(reading(holding, failing("aba")).address.value).toBe("2.1.3");
   expect(reading(holding).address.value).toBe("summary");
 });
 
-it("keeps the step for a new result if its row is the same", () => {
+it("keeps the current step in a new result if that row is unchanged", () => {
   const reader = reading(failing("aba"));
   reader.goTo("2");
   const addresses = [failing("abab"), failing("aaaa"), holding, failing("a")].map((next) => {
@@ -42,11 +42,11 @@ it.each([
   expect(reader.address.value).toBe(reached);
 });
 
-it("goes round a loop, and stays at an end", () => {
+it("wraps around a loop, and otherwise stays at the last step", () => {
   expect([0, 1, 3, undefined].map((loop) => stepAfter(run(["a"], [..."aaa"], { loop }), 3))).toEqual([1, 2, 3, 3]);
 });
 
-it("marks the step's lines and the property, or counts", () => {
+it("marks the lines of the step and the property, or shows counts in the summary", () => {
   const lines = (first: number, last = first, path = "m.spec") => ({ path, first, last });
   const steps = [step("a", { places: [lines(2, 3), lines(4, 4, "other.spec")] })];
   const actions = [12_345, 0].map((steps, index) => ({
@@ -64,7 +64,7 @@ it("marks the step's lines and the property, or counts", () => {
   expect(marks()).toEqual(["1 count 12K", "2 never 0"]);
 });
 
-it("opens a lasso at the first step of its loop, and one that stops at its end", () => {
+it("opens a lasso at the first step of its loop, and a stuttering lasso at its last step", () => {
   const lasso = (loop: number) => reading(result([run(["a"], [..."aaaa"], { loop })])).step.value;
   expect([0, 2, 4].map(lasso)).toEqual([1, 3, 4]);
 });

@@ -1,4 +1,4 @@
-/** Where states and folds stand. */
+/** Tests the layout of the state graph and of the grouped view. */
 import { describe, expect, it } from "vitest";
 import { foldBeside, layOutBars, layOutGraph, stateBelow, stateNear } from "../../../../src/apps/web/space/layout.ts";
 import { chartOf, spaceOf } from "../../output/view/space-models.ts";
@@ -25,7 +25,7 @@ describe("a graph of 2,000 states", () => {
     expect([spots.length, astray]).toEqual([2000, []]);
   });
 
-  it("keeps states apart, and lets no shortest ways into a band cross", () => {
+  it("keeps states apart, and shortest paths into a band do not cross", () => {
     const sorted = graph.map((node, state) => ({ ...node, ...spots[state]! })).sort((a, b) => a.x - b.x || a.y - b.y);
     const clashes = sorted.filter(({ x, y, band, parent }, at) => {
       const above = sorted[at - 1];
@@ -35,7 +35,7 @@ describe("a graph of 2,000 states", () => {
     expect(clashes).toEqual([]);
   });
 
-  it("is all in view without zoom, and no state touches another", () => {
+  it("fits the viewport without zoom, and no two states touch", () => {
     const whole = chartOf(space);
     const { width, height, spots } = layOutGraph(whole.graph!, whole.bands, viewport, false);
     expect(width).toBe(viewport.width);
@@ -55,17 +55,17 @@ describe("a graph of 2,000 states", () => {
   });
 });
 
-describe("folds", () => {
+describe("groups", () => {
   const band = (name: string, ...counts: number[]) => ({ name, counts, states: 1, flawed: [] });
 
-  it("have long names above them", () => {
+  it("show long names above the bars", () => {
     expect(["x", "x".repeat(60)].map((name) => layOutBars([band(name, 1)], viewport).namesAbove)).toEqual([
       false,
       true,
     ]);
   });
 
-  it("are passed over by keys where they are empty", () => {
+  it("are skipped by the arrow keys if they are empty", () => {
     const bands = [band("a", 1, 0, 1), band("b", 0, 0, 0), band("c", 0, 1, 1)];
     const from = { band: 0, column: 0 };
     expect(foldBeside(bands, from, 1, 0)).toEqual({ band: 0, column: 2 });

@@ -1,4 +1,4 @@
-/** The search for a chart ends when it is told to, also where the worker does not answer. */
+/** Tests that the search behind the state chart can be stopped, even if the worker does not respond. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ChartBuilder } from "../../../../src/apps/web/space/chart-builder.ts";
 import { RemoteSpace } from "../../../../src/apps/web/space/remote.ts";
@@ -7,7 +7,7 @@ import { spaceOf } from "../../output/view/space-models.ts";
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** Each answer takes so long. */
+/** Starts a search in which each response takes `milliseconds`. */
 function searching(milliseconds: number) {
   const { space } = spaceOf("model Counter state x: 0..999 = 0 action up when x < 999 { x += 1 }");
   const [remote, abandon] = [new RemoteSpace(), vi.fn()];
@@ -21,7 +21,7 @@ function searching(milliseconds: number) {
   return { surveyor, remote, abandon };
 }
 
-it("stops with what it has, and goes on from there", async () => {
+it("stops with a partial chart, and resumes from there", async () => {
   const { surveyor, abandon } = searching(100);
   await vi.advanceTimersByTimeAsync(550);
   expect(surveyor.progress.value).toMatch(/^searching/);
@@ -41,7 +41,7 @@ it("abandons a worker that does not stop", async () => {
   expect(abandon).toHaveBeenCalled();
 });
 
-it("drops answers about a model that is gone", async () => {
+it("ignores responses for a model that was closed", async () => {
   const { surveyor, remote } = searching(100);
   remote.connection.value = undefined;
   await vi.runAllTimersAsync();

@@ -1,4 +1,4 @@
-/** `check view`, without a browser: what it serves, to whom, and what it writes. */
+/** Tests `check view` without a browser: what it serves, which requests it accepts, and what it exports. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -24,7 +24,7 @@ function projectWith(files: Readonly<Record<string, string>>): string {
   return join(root, "shop");
 }
 
-it("writes a page of less than a megabyte, with the model, what that uses, and no other file of the user", () => {
+it("exports a site under a megabyte with the model and its imports, but none of the user's other files", () => {
   const folder = projectWith({
     "cart.spec": 'use "lockstep/consensus"\nuse "spec/consensus"\nmodel Cart\n',
     "spec/consensus.spec": "theory Mine\n",
@@ -42,7 +42,7 @@ it("writes a page of less than a megabyte, with the model, what that uses, and n
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });
 
-inFull("says what is wrong with its arguments, and overwrites nobody's page", () => {
+inFull("reports invalid arguments, and does not overwrite an existing page", () => {
   const folder = projectWith({ "cart.spec": "model Cart\n", "index.html": "mine", "run.jsonl": "" });
   for (const [shows = "", ...args] of [
     ["did you mean `cart.spec`?", "card.spec"],
@@ -55,13 +55,13 @@ inFull("says what is wrong with its arguments, and overwrites nobody's page", ()
     expect(view(folder, ...args)).toMatchObject({ status: 151, stderr: expect.stringContaining(shows) });
 });
 
-inFull("opens a model of the package from any folder", () => {
+inFull("opens a bundled model from any folder", () => {
   const folder = projectWith({ "cart.spec": "" });
   expect(view(folder, "models/raft.spec", "--out", ".").status).toBe(0);
   expect(JSON.parse(readFileSync(join(folder, "site.json"), "utf8")).opened).toEqual({ path: "models/raft.spec" });
 });
 
-it("serves this computer only, tells of saves, and ends when it is interrupted", async () => {
+it("serves localhost only, announces saves, and exits when interrupted", async () => {
   const cwd = projectWith({ "cart.spec": 'use "later"\nmodel Cart\n' });
   const server = spawn(process.execPath, [...command, "cart.spec", "--port", "0"], { cwd });
   onTestFinished(() => void server.kill());

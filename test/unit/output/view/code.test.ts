@@ -1,4 +1,7 @@
-/** Planted mistakes and long logs of the package's protocols, as data: they say what their cards say, and can be drawn. */
+/**
+ * Tests the view data for planted bugs and long logs of the bundled protocols. It must match the text reports and be
+ * drawable.
+ */
 import type { Protocol } from "lockstep";
 import { describe, expect, test } from "vitest";
 import { compareFile } from "../../../../src/api/internal/comparison.ts";
@@ -35,7 +38,7 @@ async function mistaken(name: string, stalls = false): Promise<Protocol> {
 
 describe.runIf(isFull)("code", () => {
   test.each(["raft", "paxos", "byzantine-generals", "lease-lock", "pbft", "two-phase-commit"])(
-    "of %s beside its model",
+    "of %s compared with its model",
     async (name) => {
       const protocol = await mistaken(name, name === "two-phase-commit");
       const compared = await compareFile({
@@ -80,7 +83,7 @@ describe.runIf(isFull)("code", () => {
       expect(run.steps[begin]!.messages.join()).toContain(name);
   });
 
-  test("a long log shows its end, step by step", async () => {
+  test("a long log shows each of its last steps", async () => {
     const protocol = await load(process.cwd(), "raft");
     const lines = simulated(protocol, 2, { clients: 1 });
     const wrong = lines.findIndex((line, at) => at > 140 && isEvent(line) && line.msg?.received);
@@ -98,7 +101,7 @@ describe.runIf(isFull)("code", () => {
     expect(failing).toBeGreaterThan(maxMovesShown / 2);
     expect(run.steps[failing]!.label).toBe(String(wrong + 1));
     expect(run.messages.filter(({ end }) => end === failing)).toHaveLength(1);
-    // Of a step that was left out, the next one would have changes of another process.
+    // If a step were omitted, the next one would show changes of another process.
     expect(run.steps.flatMap(({ changes }) => changes).filter((change) => /^s\d\./.test(change))).toEqual([]);
   });
 });

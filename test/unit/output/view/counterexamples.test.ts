@@ -1,4 +1,7 @@
-/** The package's counterexamples as data: they say what their cards say, and each message is where the states have it. */
+/**
+ * Tests the view data for the saved counterexamples. It must match the text reports, and its messages must match those
+ * in flight in each state.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -86,7 +89,8 @@ test.each(readdirSync("counterexamples").filter((_, at) => isSampled(at, 23)))("
   }
 
   if (finding.kind === "violated") expect(steps.at(-1)!.formula?.holds).toBe(false);
-  // What a formula is said to read has the same values when it is typed in, if the model knows its names.
+  // Each value shown for a formula must equal the result of watching that expression, if its names are in the model's
+  // scope.
   for (const [at, { name }] of (steps[0]!.formula?.values ?? []).entries()) {
     const watched = watch(name);
     if ("values" in watched)

@@ -1,4 +1,7 @@
-/** `--html` and `--mermaid`, behind the commands of the golden stories: nothing else changes, and what they make can be drawn. */
+/**
+ * Adds `--html` and `--mermaid` to the commands of the golden transcripts. The rest of the output must not change, and
+ * the results must be drawable.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
@@ -71,7 +74,7 @@ test.runIf(isFull).each(stories)("%s", async (story) => {
   }
 });
 
-test("a rejected log ends in the event that nothing explains", async () => {
+test("a rejected log ends with the event that the model cannot explain", async () => {
   const { output } = await drawn("conform lock.spec wrong.jsonl", filesOf("test/fixtures/golden/conformance.story"));
   expect(output).toMatchInlineSnapshot(`
     "sequenceDiagram
@@ -88,7 +91,7 @@ test("a rejected log ends in the event that nothing explains", async () => {
   `);
 });
 
-test("a history has its operations as intervals", async () => {
+test("a history shows its operations as intervals", async () => {
   const { results } = await drawn("history stale.jsonl", filesOf("test/fixtures/golden/histories.story"));
   expect(results[0]!.runs[0]!.operations.map((one) => Object.entries(one).flat().join(" "))).toMatchInlineSnapshot(`
     [
@@ -100,7 +103,7 @@ test("a history has its operations as intervals", async () => {
   `);
 });
 
-test.runIf(isFull)("code and model part in the last step, which has the code's values", async () => {
+test.runIf(isFull)("the last step shows the divergence between code and model, with the code's values", async () => {
   const { results } = await drawn(
     "lockstep two-phase-commit --model patient.spec --config default --set Managers=2",
     filesOf(stories.at(-1)!),
@@ -128,7 +131,7 @@ test.runIf(isFull)("code and model part in the last step, which has the code's v
   `);
 });
 
-test("a model's history has the answer that no order explains", async () => {
+test("a model's history marks the response that cannot be linearized", async () => {
   const { results } = await drawn("locks.spec --only OneLock", filesOf("test/fixtures/golden/objects.story"));
   expect(results[0]!.runs[0]!.operations.map((one) => Object.entries(one).flat().join(" "))).toMatchInlineSnapshot(`
     [
@@ -138,11 +141,11 @@ test("a model's history has the answer that no order explains", async () => {
   `);
 });
 
-test.runIf(isFull)("a diagram and JSON can't share the output", async () => {
+test.runIf(isFull)("--mermaid and --json cannot be combined", async () => {
   expect((await call(["m.spec", "--json", "--mermaid"], new Map())).errors).toContain("cannot be used with");
 });
 
-test("no page or report is written over a model", async () => {
+test("a report never overwrites a model", async () => {
   const text = "model M\nstate lit: Bool = False\nterminal when True";
   const files = new Map(["a.spec", "b.spec"].map((path) => [path, text]));
   for (const flag of ["--html", "--junit"]) {
@@ -154,7 +157,7 @@ test("no page or report is written over a model", async () => {
   }
 });
 
-test("Mermaid gets no sign that it would obey, and no more text than it takes", async () => {
+test("Mermaid output escapes special characters and stays within Mermaid's size limit", async () => {
   const { data } = await resultOf("model M\nprocess P as end { durable n: 0..1 = 0\naction go when n = 0 { n := 1 } }");
   const run = data.runs[0]!;
   const step = { ...run.steps[1]!, action: "a;\n%%{init}%% <b>#1 $$x$$ ```" };
@@ -164,7 +167,7 @@ test("Mermaid gets no sign that it would obey, and no more text than it takes", 
   expect(text).toMatch(/steps not shown.*Note over p1: 2000 /s);
 });
 
-test("a log says why not another step, and has the values of a property that it breaks", async () => {
+test("a log shows the alternative steps, and the values of a property that it violates", async () => {
   const files = filesOf("test/fixtures/golden/conformance.story");
   const lastOf = async (log: string) =>
     (await drawn(`conform lock.spec ${log}`, files)).results[0]!.runs[0]!.steps.at(-1)!;
@@ -175,7 +178,7 @@ test("a log says why not another step, and has the values of a property that it 
     holds: false,
     values: [{ name: "server.holder", value: "Some(c2)" }],
   });
-  // No step depends on it, so the states along the log do not have it.
+  // No step depends on `spare`, so the states along the log do not include it.
   files.set("lock.spec", `${model}state spare: Bool = False\ninvariant Free: spare or server.holder = None`);
   expect((await lastOf("good.jsonl")).formula).toBeUndefined();
 });

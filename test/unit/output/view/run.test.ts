@@ -1,4 +1,4 @@
-/** Results as data: each fate of a message, each kind of result, and what is asked about a run. */
+/** Tests the view data of results: every outcome of a message, every kind of result, and queries about a run. */
 import { describe, expect, test } from "vitest";
 import { standalone } from "../../../../src/output/view/index.ts";
 import { brief, resultOf } from "./runs.ts";
@@ -51,7 +51,7 @@ process B as b { durable got: Bool = False
   on round 1 { got := inbox(M)[a] = Some({ n: 2 }) } }
 terminal when True
 `;
-  test("of a round arrive in the next, unless their receiver is down; a liar's were never sent", async () => {
+  test("of a round arrive in the next unless the receiver is down, and Byzantine messages are shown as forged", async () => {
     const { data } = await scenario(`${rounds}run story { round; round }`);
     expect(data.messages.map(brief)).toEqual(["M{n: 1} 1–2 sent received"]);
     expect(data.steps.map(({ places }) => places[0]?.first)).toEqual([undefined, 4, 6]);
@@ -62,7 +62,7 @@ terminal when True
   });
 });
 
-test("faults have their marks", async () => {
+test("each fault has its own kind of step", async () => {
   const faults =
     "set\nfault crash { total: 1 }\nfair weak restart\nfault pause { total: 1 }\nfault partition { total: 1 }";
   const { steps } = (await scenario(pair(faults, "crash b; restart b; pause a; resume a; partition {b}; heal"))).data;
@@ -80,7 +80,7 @@ process P as p[1..2] {
 }
 `;
 
-test("a step has the lines of the procedures that it ran, in the file where they stand", async () => {
+test("a step lists the lines of the procedures that it ran, in the files that declare them", async () => {
   const text = 'use "base.spec"\nmodel More from Counter\nrun story { p1.count with { far: True } }';
   const { data, files } = await resultOf(text, {}, { "base.spec": counter });
   expect(data.runs.at(-1)!.steps[1]!.places.map(({ path, first }) => `${path}:${first}`)).toEqual([
@@ -90,7 +90,7 @@ test("a step has the lines of the procedures that it ran, in the file where they
   expect(files).toEqual({ "m.spec": text, "base.spec": counter });
 });
 
-test("a run answers what is asked about it", async () => {
+test("a run provides formula values, alternative steps and watched expressions", async () => {
   const result = await resultOf(`${counter}invariant Left: ∃ q ∈ P: q.n < 2`);
   const { data, watch, alternatives } = result.runs[0]!;
   expect(
@@ -163,7 +163,12 @@ test.each([
   [`${ends}step invariant Slow: ∀ q ∈ P: q.n ≤ old(q.n) + 1`, "bad", "step invariant Slow violated", "why"],
   [`${ends}property Ends: ∀ q ∈ P: eventually q.n ≠ 0`, "bad", "property Ends violated", "loop why"],
   [`${ends}possible Idle: always ∀ q ∈ P: q.n = 0`, "good", "possible Idle is satisfied by this behaviour", "loop"],
-  [`${ends}possible Far: eventually ∃ q ∈ P: q.n > 2`, "bad", "possible Far is not satisfied by any fair behaviour", "wanted"],
+  [
+    `${ends}possible Far: eventually ∃ q ∈ P: q.n > 2`,
+    "bad",
+    "possible Far is not satisfied by any fair behaviour",
+    "wanted",
+  ],
   [ends.replace("n < 2", "True"), "bad", "model error (range)", "why values"],
   [`${ends}run story { p1.count; expect p1.n = 1 }`, "bad", "run story failed", "why expected found"],
   [
@@ -178,19 +183,19 @@ test.each([
   expect([data.tone, run?.title, run?.remarks.map(({ label }) => label).join(" ")]).toEqual([tone, title, labels]);
 });
 
-test("who is correct is not said to be the opposite", async () => {
+test("`correct(p)` is not negated in the explanation", async () => {
   const { data } = await resultOf(
     `${ends}fault byzantine { atOnce: 1 }\ninvariant Idle: ∀ q ∈ P: correct(q) → q.n = 0`,
   );
   expect(data.runs[0]!.remarks[0]!.lines[0]).toMatch(/^correct\(p1\) ∧ p1.n ≠ 0/);
 });
 
-test("a scenario that fails ends in a state in which it does", async () => {
+test("a failed scenario ends in a state in which its expectation is false", async () => {
   const { runs } = await resultOf(`${ends}run story { p1.count; expect p1.n = 1 }`);
   expect(runs[0]!.watch("p1.n")).toEqual({ values: ["0", "2"] });
 });
 
-test("what holds says how often each action was taken; what is not decided never looks good", async () => {
+test("a passing result counts the steps of each action, and an undecided one is never shown as passing", async () => {
   const text = `${ends}invariant Small: ∀ q ∈ P: q.n ≤ 2\ncheck default {} expect holds, states 9`;
   const { data } = await resultOf(text, { profile: true, coverage: true, compares: true });
   expect(data).toMatchObject({
@@ -203,7 +208,7 @@ test("what holds says how often each action was taken; what is not decided never
   expect((await resultOf(text.replace("9", "8"))).data.tone).toBe("bad");
 });
 
-test("where steps are cut, the bounds are named", async () => {
+test("the bounds are listed when steps are cut", async () => {
   const { data } = await resultOf("model M\nstate x: 0..5 = 0\naction up bound x < 2 { x += 1 }\nconstraint x < 4");
   expect(data.bounds?.map(({ text, place }) => `${place.first} ${text}`)).toEqual([
     "3 up: x < 2",
@@ -211,7 +216,7 @@ test("where steps are cut, the bounds are named", async () => {
   ]);
 });
 
-test("a watched expression over many wide ranges does not list them, which would take gigabytes", async () => {
+test("a watched expression does not enumerate many wide ranges, which would take gigabytes", async () => {
   const { runs } = await resultOf("model M\nstate x: 0..1 = 1\ninvariant Zero: x = 0");
   const names = Array.from({ length: 600 }, (_, at) => `n${at}`).join(", ");
   expect(runs[0]!.watch(`exists ${names} in 0..1000000: x = 1`)).toEqual({ values: ["True"] });

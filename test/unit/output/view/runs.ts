@@ -1,4 +1,4 @@
-/** Results of small models as data, and what holds of every run, whatever it came from. */
+/** Builds view data for small models, and checks the invariants of all run data. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { checkJob, type JobRequest, selectJobs } from "../../../../src/checker/checker/index.ts";
@@ -20,11 +20,11 @@ export async function resultOf(text: string, more: Partial<JobRequest> = {}, fil
   return result;
 }
 
-/** `M 1–3 sent received late`. */
+/** Summarizes a message, such as `M 1–3 sent received late`. */
 export const brief = ({ text, begin, end, origin, fate, late }: MessageData): string =>
   `${text} ${begin}–${end ?? ""} ${origin} ${fate}${late ? " late" : ""}`;
 
-/** What the page relies on. */
+/** Checks the invariants that the web UI relies on. */
 export function expectDrawable(run: RunData): void {
   expect(JSON.parse(JSON.stringify(run))).toEqual(run);
   const lanes = run.lanes.flatMap(({ members }) => members);

@@ -1,11 +1,11 @@
-/** Models for the tests of state spaces, and their spaces. */
+/** Models and helpers for the state space tests. */
 import { readFileSync } from "node:fs";
 import { selectJobs } from "../../../../src/checker/checker/index.ts";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { textLibrary } from "../../../../src/output/view/site.ts";
 import { type Chart, type Grouping, type LiveSpace, liveSpace } from "../../../../src/output/view/space/index.ts";
 
-/** With something wrong of every kind, several starts, a bound and a constraint. */
+/** A model with every kind of violation, several initial states, a bound and a constraint. */
 export const flawed = `model Flawed
 state x: 0..6 in {0, 1, 6}
 state y: 0..2 = 0
@@ -21,7 +21,10 @@ step invariant Grows: x >= old(x)
 reachable Two: x = 2
 `;
 
-/** A text, or the path of a file. Its clock jumps, so that slices are short. */
+/**
+ * Returns the state space of a model, given as text or as a path. The fake clock advances quickly, to keep time slices
+ * short.
+ */
 export function spaceOf(model: string, config?: string) {
   const library = textLibrary((path) => (path === "text.spec" ? model : readFileSync(path, "utf8")));
   const path = model.endsWith(".spec") ? model : "text.spec";

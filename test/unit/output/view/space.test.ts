@@ -1,4 +1,4 @@
-/** State spaces against the checker's counts and against the interpreter; steps by hand; `--dot`. */
+/** Checks state spaces against the checker's counts and the interpreter, and tests manual walks and `--dot`. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { checkJob, type Job } from "../../../../src/checker/checker/index.ts";
@@ -27,7 +27,7 @@ process P as p {
   on Ping { }
 }`;
 
-/** The same wrong abstract step from several states, and a wrong start. */
+/** A refinement with the same invalid abstract step from several states, and an invalid initial state. */
 const refining = `model Slow
 state n: 0..3 = 0
 action next when n < 3 { n += 1 }
@@ -56,7 +56,7 @@ describe("a state space", () => {
   it.each([
     ...Object.keys(texts),
     ...inFull("raft", "two-phase-commit", "from-tla/ewd998-small", "as-written/two-phase-commit-majority"),
-  ])("has the checker's counts, in all and by action: %s", async (name) => {
+  ])("matches the checker's counts, in total and by action: %s", async (name) => {
     const { job, space } = spaceOf(texts[name] ?? `models/${name}.spec`);
     const { extent, bands } = chartOf(space, "action");
     const { verdict, profile } = await check(job);
@@ -66,7 +66,7 @@ describe("a state space", () => {
   });
 
   it.each(["flawed", "refining", ...inFull("crowded", "as-written/two-phase-commit-majority")])(
-    "has the interpreter's steps and flaws: %s",
+    "matches the interpreter's steps and violations: %s",
     (name) => {
       const { space } = spaceOf(texts[name] ?? `models/${name}.spec`);
       for (const [state, node] of chartOf(space).graph!.entries()) {
@@ -100,7 +100,7 @@ describe("a state space", () => {
         "1",
       ],
     ]),
-  ])("is grouped as the interpreter would: %s", (name, expressions) => {
+  ])("is grouped by the values that the interpreter computes: %s", (name, expressions) => {
     const { job, machine, space } = spaceOf(texts[name] ?? `models/${name}.spec`);
     const atlas = new ExploredGraph(new Stepper(job, machine)).search(() => false);
     for (const expression of expressions) {
@@ -114,7 +114,7 @@ describe("a state space", () => {
     }
   });
 
-  it("leads from the folds to each state once", () => {
+  it("has each state in exactly one group", () => {
     const { space } = spaceOf(flawed);
     const { bands, graph } = chartOf(space, { expression: "x mod 2" });
     const goals = bands.flatMap(({ counts }, band) =>
@@ -133,7 +133,7 @@ describe("a state space", () => {
     expect(chartOf(spaceOf(counter(2000)).space)).toMatchObject({ graph: undefined, levelsPerColumn: 32 });
   });
 
-  it("never passes a part for the whole", () => {
+  it("never reports a partial search as complete", () => {
     const { job, machine, space } = spaceOf(counter(9000));
     space.search();
     expect((space.chart("level") as Chart).extent.end).toBeUndefined();
@@ -142,8 +142,8 @@ describe("a state space", () => {
   });
 });
 
-describe("a walk by hand", () => {
-  it("needs no search, and tells what is wrong, cut and outside", () => {
+describe("a manual walk", () => {
+  it("needs no search, and reports violations, cut steps and states outside the constraints", () => {
     const { space } = spaceOf(flawed);
     const at = (...names: string[]) => look(space, named(...names));
     expect(at().offers.map(({ name }) => name)).toEqual(["x = 0", "x = 1", "x = 6"]);
@@ -157,14 +157,14 @@ describe("a walk by hand", () => {
     expect(space.situation(named("x = 0"), 1, "ASI")).toMatchObject({ offerCount: 1, offers: [{ name: "aside" }] });
   });
 
-  it("is taken again by its names, as far as it goes", () => {
+  it("is replayed by step names for as long as they are valid", () => {
     const { route, run } = spaceOf(flawed).space.walk(named("x = 1", "aside", "gone", "up"));
     expect(route.map(({ ordinal }) => ordinal)).toEqual([1, 1]);
     expect(run?.steps.map(({ action }) => action)).toEqual(["start", "aside"]);
   });
 
   it.each(["flawed", ...inFull("as-written/two-phase-commit-majority")])(
-    "goes on from a counterexample: %s",
+    "continues from a counterexample: %s",
     async (name) => {
       const { job, machine, verdict } = await check(spaceOf(texts[name] ?? `models/${name}.spec`).job, "auto");
       const traces = verdict.findings.flatMap((finding) => (finding.kind === "violated" ? finding.trace : []));
@@ -184,7 +184,7 @@ describe("--dot", () => {
     return { code, output: written("output"), errors: written("errors") };
   }
 
-  it("draws each state and step, and says what is wrong", async () => {
+  it("draws every state and step, and marks violations", async () => {
     const { code, output } = await dot(flawed);
     const { graph = [] } = chartOf(spaceOf(flawed).space);
     expect(code).toBe(0);
@@ -196,7 +196,7 @@ describe("--dot", () => {
       expect(output).toContain(`✗ ${text}`);
   });
 
-  it("refuses what is too large, with a way out that works", async () => {
+  it("rejects a graph that is too large, with a hint that works", async () => {
     expect(await dot(counter(9), "--max-states", "9")).toEqual({
       code: 3,
       output: "",

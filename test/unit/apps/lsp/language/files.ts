@@ -1,4 +1,4 @@
-/** The package's models and theories, and texts of a test's own, as an editor has them. */
+/** Opens the bundled models and theories, and inline test sources, as editor documents. */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { EditedFile } from "../../../../../src/apps/lsp/language/document.ts";
@@ -17,7 +17,7 @@ export const packaged: readonly Source[] = ["models", "spec", "examples"]
 export const libraryOf = (sources: readonly Source[]) =>
   textLibrary((wanted) => [...sources, ...packaged].find((one) => one.path === wanted)?.text);
 
-/** `‸` is the cursor. */
+/** Opens a document. `‸` marks the cursor. */
 export function opened(marked: string, others: readonly Source[] = []) {
   const source = { path: "test.spec", text: marked.replace("‸", "") };
   return { source, file: new EditedFile(source, libraryOf(others)), at: marked.indexOf("‸") };

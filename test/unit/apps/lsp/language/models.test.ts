@@ -1,4 +1,7 @@
-/** What must hold of every model and theory of the package, and of every example in the reference. */
+/**
+ * Tests invariants of the language service on every bundled model and theory, and on every example in the language
+ * reference.
+ */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -32,9 +35,9 @@ const workspace = new SpecWorkspace(
 const sources = [...workspace.sources.values()];
 const place = (source: Source, at: number) => `${source.path}:${Object.values(positionAt(source, at)).join(":")}`;
 
-/** How many places of each file are tried; `LOCKSTEP_PLACES=20` is a long run. */
+/** The number of positions tried in each file. Set `LOCKSTEP_PLACES=20` for a long run. */
 const places = Number(process.env.LOCKSTEP_PLACES ?? (isFull ? 2 : 1));
-/** By the golden ratio: evenly, and always the same. */
+/** Picks `count` items, spread evenly and deterministically by the golden ratio. */
 const spread = <Item>(items: readonly Item[], count = places): readonly Item[] =>
   items.length <= count
     ? items
@@ -43,7 +46,7 @@ const spread = <Item>(items: readonly Item[], count = places): readonly Item[] =
         (_, at) => items[Math.floor((((at + items.length) * 0.618034) % 1) * items.length)]!,
       );
 
-it("every name is built in, or has a declaration that is called so", () => {
+it("every name is built in or resolves to a declaration of that name", () => {
   const wrong = sources.flatMap((source) => {
     const analysis = workspace.analysis(source.path);
     expect(analysis.errors).toEqual([]);
@@ -59,7 +62,10 @@ it("every name is built in, or has a declaration that is called so", () => {
 });
 
 describe("renaming", () => {
-  /** Of a model, but for its places, its numbering and the marks of new names. A variant's actions are in the order of their places. */
+  /**
+   * Hashes a model, ignoring source spans, ids and the suffixes added by renaming. Actions are sorted, because their
+   * order in a variant depends on their source positions.
+   */
   function digest(value: unknown, known = new Map<unknown, string>(), isOrdered = true): string {
     if (typeof value !== "object" || value === null)
       return typeof value === "function" ? "" : String(value).replace(/__\d+__/g, "");
@@ -96,8 +102,9 @@ describe("renaming", () => {
     return { path, mistakes, models: lowered.map(({ value }) => digest(value)) };
   }
 
-  // Two places that must be called alike and are not known to be get different names here.
-  it("all symbols, each to a name of its own, leaves every configuration the same", () => {
+  // If the analysis misses that two occurrences must share a name, they get different names here, which changes the
+  // model.
+  it("every symbol to a unique name leaves every configuration unchanged", () => {
     const analyses = sources.map(({ path }) => workspace.analysis(path));
     const names = new Map<string, string>();
     for (const one of analyses.flatMap(({ occurrences }) => occurrences.map(asRenamable))) {
@@ -118,7 +125,7 @@ describe("renaming", () => {
     );
   });
 
-  it.runIf(isFull)("one symbol to a fresh name is not refused", () => {
+  it.runIf(isFull)("a single symbol to a fresh name is never refused", () => {
     for (const source of sources) {
       const file = new EditedFile(source, library);
       const all = workspace.analysis(source.path).occurrences.filter((one) => !("refused" in asRenamable(one)));
@@ -130,7 +137,7 @@ describe("renaming", () => {
   });
 });
 
-it("a word that is typed again is among the completions", () => {
+it("an existing word is among the completions of its first letter", () => {
   const missed = sources.flatMap((source) => {
     const file = new EditedFile(source, library);
     const analysis = workspace.analysis(source.path);
@@ -149,7 +156,7 @@ it("a word that is typed again is among the completions", () => {
   expect(missed).toEqual([]);
 });
 
-it("prefixes and damaged texts survive every question, and have the command's mistakes", () => {
+it("truncated and corrupted sources survive every query, and get the same diagnostics as from the CLI", () => {
   const junk = ["", "{", "}", "(", '"', ".", " x ", "\n", " model ", "𝔸", ":", " 0 "];
   for (const [number, { path, text: whole }] of sources.entries()) {
     const file = new EditedFile({ path, text: whole }, library);

@@ -1,4 +1,4 @@
-/** Each question of an editor, on small texts. `‸` is the cursor. */
+/** Tests each editor query on small sources. `‸` marks the cursor. */
 import { describe, expect, it } from "vitest";
 import { builtIn, keywordEntries } from "../../../../../src/apps/lsp/language/glossary.ts";
 import { classify, type OutlineItem, openDocument } from "../../../../../src/apps/lsp/language/index.ts";
@@ -56,7 +56,7 @@ describe("hover", () => {
   });
 });
 
-it("the last good tree answers about what no longer parses, through edits on both sides", () => {
+it("queries fall back to the last valid syntax tree, adjusted for edits before and after the cursor", () => {
   const { file } = opened(model("log := []"));
   file.diagnostics();
   const text = `// new\n${model("log := []").replace(" as n", " as as n")}// more`;
@@ -75,7 +75,7 @@ it("names in a declaration that never parsed have their types and definitions", 
   expect(file.definition(at + "fresh.".length)?.start).toBe(source.text.indexOf("size"));
 });
 
-describe("completion, in a file that is opened like this", () => {
+describe("completion in a freshly opened file", () => {
   const labels = (text: string) => {
     const { file, at } = opened(text);
     return file
@@ -119,7 +119,7 @@ describe("completion, in a file that is opened like this", () => {
     ["model V from ‸", "M"],
   ])("%s", (claims, all) => expect(labels(model("", claims))).toBe(all));
 
-  it("offers what is in scope, first what has the right type", () => {
+  it("offers the names in scope, those of the expected type first", () => {
     expect(labels(model("state := ‸"))).toMatch(/^Idle Busy state peer msg /);
     expect(labels(model("if True { let gone = 1 }; let here = 1; require ‸"))).toMatch(/^here peer msg log /);
     expect(labels(model("", "invariant I: ‸"))).not.toMatch(/\b(log|self|msg|n1|action)\b/);
@@ -141,7 +141,7 @@ describe("diagnostics", () => {
     expect(told(model("", "check big { N = True } expect holds"))).toEqual(["error parameter-range True"]);
   });
 
-  it("stand where another file comes in", () => {
+  it("of an imported file are shown at its `use`", () => {
     const variant = 'use "base" model V from B';
     expect(told(variant, "model B invariant I: x")).toEqual(['error unknown-name "base"']);
     expect(told(variant, "model B invariant")).toEqual(['error syntax "base"']);
@@ -150,7 +150,7 @@ describe("diagnostics", () => {
     ]);
   });
 
-  it("follow a file that is used", () => {
+  it("are updated when an imported file changes", () => {
     let text = "model B";
     const library = { ...libraryOf([]), load: (path: string) => libraryOf([{ path, text }]).load(path) };
     const file = openDocument({ path: "v.spec", text: 'use "b" model V from B' }, library);
@@ -159,14 +159,14 @@ describe("diagnostics", () => {
     expect(file.diagnostics()).toHaveLength(1);
   });
 
-  it("refuse a few digits too many at once", () => {
+  it("reject huge member counts immediately", () => {
     expect(told("model M type V = v[1..2000000000] process P as p[1..2000000000] { }").join()).toMatch(
       /too-many.*too-many/,
     );
   });
 });
 
-it("every prefix of a text survives, key by key", () => {
+it("every prefix of a source survives every query", () => {
   const text = model("if msg.entry.ok { reply Vote { term: 0, entry: { term: 1, ok: !True } } }").replaceAll(
     "\n",
     "\r\n",
@@ -198,7 +198,7 @@ it("outline, lenses and format", () => {
   expect(file.format()).toBe("model M\n");
 });
 
-it("colours tell a keyword from a name that is spelt alike", () => {
+it("highlighting distinguishes a keyword from a name with the same spelling", () => {
   const text = "model M /// one\nstate state: Bool = True";
   expect(
     classify(text)

@@ -1,8 +1,11 @@
-/** Renaming changes the places of one symbol and no others, or says why not. `‸` is the cursor. */
+/**
+ * Tests that renaming changes exactly the occurrences of one symbol, or explains why it is refused. `‸` marks the
+ * cursor.
+ */
 import { expect, it } from "vitest";
 import { edited, opened } from "./files.ts";
 
-/** The texts afterwards, or the refusal. The other file is `b.spec`. */
+/** Returns the renamed sources, or the reason for refusing. The text after `¶` is a second file, `b.spec`. */
 function renamed(marked: string, name = "fresh"): string {
   const [own = "", ...rest] = marked.split(" ¶ ");
   const others = rest.map((text) => ({ path: "b.spec", text }));
@@ -11,7 +14,7 @@ function renamed(marked: string, name = "fresh"): string {
   return "refused" in answer ? answer.refused : [source, ...others].map((one) => edited(one, answer.edits)).join(" ¶ ");
 }
 
-// Each `$` is called `x`, and is renamed from any of its places in the first file.
+// Each `$` is an occurrence of the symbol `x`. Renaming is tried from each occurrence in the first file.
 it.each([
   "model M invariant I: (∀ $ ∈ Bool: $) ∨ ∃ x ∈ Bool: x",
   "model M state a: { $: Bool } = { $: True } state b: { x: Bool } = { x: a.$ } action f { a.$ := b.x }",
@@ -76,7 +79,7 @@ it.each([
   ],
 ])("refuses %s as %s", (text, name, why) => expect(renamed(text, name)).toContain(why));
 
-it("references are found in the files that use this one", () => {
+it("references are found in files that import this one", () => {
   const others = [{ path: "b.spec", text: 'use "test" model V from M assume N > 0' }];
   const { file, at } = opened("model M param ‸N = 1", others);
   expect(file.references(at, others)).toEqual([
