@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { freemem, totalmem } from "node:os";
 
-/** In bytes. */
+/** The memory statistics of the machine or container, in bytes. */
 export interface MemoryReport {
   /** What Node reports as available. */
   readonly available: number;

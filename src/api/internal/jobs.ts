@@ -58,7 +58,8 @@ export function jobsOf(
 export function enlarged({ path, model }: Job, wanted: ModelChoice, from: Files): Job["model"] {
   const unit = link(path, createLibrary(from)).value?.units.find(({ name }) => name.text === model.name);
   const bounding = unit ? boundingParameters(unit) : new Set<string>();
-  // A budget of 0 takes a fault out of the model, with its variables: the larger model has to have the same ones.
+  // A budget of 0 removes a fault and its variables. Keep it at 0, because the larger model must have the same
+  // variables.
   const budgets = unit?.declarations.filter(({ kind }) => kind === "fault").flatMap(namesIn) ?? [];
   const isOff = (name: string, shown: string) => shown === "0" && budgets.includes(name);
   const more = model.parameters.flatMap(({ name, shown }) =>

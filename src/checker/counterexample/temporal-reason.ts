@@ -22,7 +22,7 @@ const maxReasons = 4;
 export function whyViolated(property: TemporalProperty, trace: Trace, machine: Machine): readonly TimedReason[] {
   if (!property.written) return [];
   const root = { expression: property.written(), scope: { bindings: new Map(), names: [] } };
-  // An invariant that uses `canReach` is violated in the last state.
+  // An invariant that uses `canReach` is violated in the trace's last state, so evaluate it there.
   const at = property.kind === "invariant" ? trace.steps.length : 0;
   const found = new TemporalDescent(trace, machine).blame(root, false, at, false);
   // `p ⇝ ¬p` would state the same facts for one position and then for all that follow.

@@ -20,7 +20,7 @@ const defaultCache: CacheSettings = { maxSize: 12_000_000, smallSize: 500_000, m
 
 /** The cache is rebuilt when it has grown by this factor, because much of it may be stale. */
 const maxGrowth = 4;
-/** It is also rebuilt when maintaining it has taken this many times the work of building it. */
+/** The cache is also rebuilt once maintaining it has cost this many times the work of building it. */
 const maxUpkeep = 200;
 
 interface Options {

@@ -17,7 +17,7 @@ interface PrimaryInterpretation {
   readonly file: HistoryFile;
   readonly interpretation: InterpretedHistory;
   readonly choices: Choices;
-  /** Its values could also be `[key value]` pairs. */
+  /** Whether the history's values could also be read as `[key value]` pairs. */
   readonly mayHaveKeys: boolean;
   readonly spanAt: (line: number) => Span;
 }

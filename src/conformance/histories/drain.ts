@@ -13,7 +13,7 @@ export function validateDrain(operation: Operation): InvalidOperation | undefine
   return { operation, problem: "the result of this `drain` is not a sequence of items", hint };
 }
 
-/** A pending drain may have taken any of the items that no completed operation returned. */
+/** Expands each `drain` into dequeues. A pending drain may have taken any item that no completed operation returned. */
 export function expandDrains(operations: readonly Operation[], initial: Datum | undefined): readonly Operation[] {
   const unclaimed = new Map<string, number>();
   const keyOf = ({ call }: Operation) => canonical(call.key ?? null);

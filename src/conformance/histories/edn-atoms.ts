@@ -7,7 +7,7 @@ const radixInteger = /^([+-]?)([1-9]\d?)[rR]([\da-zA-Z]+)$/;
 const ratio = /^([+-]?\d+)\/(\d+)$/;
 const decimal = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?(M?)$/;
 
-/** Ratios and integers in an unusual radix take quadratic time. */
+/** The length limit for ratios and for integers in an unusual radix, which take quadratic time to parse. */
 const maxQuadraticLength = 10_000;
 /** The largest exponent that is expanded into digits. */
 const maxExponent = 1000;
@@ -83,7 +83,7 @@ export function ednCharacter(name: string): string | undefined {
   return namedCharacters.get(name);
 }
 
-/** What follows `##`. */
+/** The symbolic values, which follow `##`. */
 export const symbolicValues: ReadonlyMap<string, number> = new Map([
   ["Inf", Number.POSITIVE_INFINITY],
   ["-Inf", Number.NEGATIVE_INFINITY],

@@ -14,7 +14,7 @@ function startsAt(pattern: RegExp, { line, column }: EdnReader): boolean {
   return pattern.test(line.text);
 }
 
-/** Reading ends at the first syntax error, because it is not known where the next form begins. */
+/** Reads EDN entries. It stops at the first syntax error, because the start of the next form is then unknown. */
 export function* ednEntries(lines: Iterable<Line>, events: EventReader, ledger: Ledger): Generator<HistoryEntry> {
   const reader = new EdnReader(lines);
   try {

@@ -88,7 +88,7 @@ export class EdnReader {
     return value;
   }
 
-  /** A scalar inside the deepest permitted collection is one level further down. */
+  /** Enters one level of nesting. A scalar inside the deepest permitted collection counts as one more level. */
   #descend(): void {
     if (++this.#depth > inputLimits.depth + 1) throw tooDeep(this.#firstLine);
   }
@@ -148,7 +148,7 @@ export class EdnReader {
     }
   }
 
-  /** What follows `#`. */
+  /** Reads the form that follows `#`. */
   #dispatch(start: Position): Datum {
     const character = this.line.text[this.column] ?? "";
     if (character === "{") return setOf(this.#items("{", start));
@@ -183,7 +183,7 @@ export class EdnReader {
     return items;
   }
 
-  /** A regular expression keeps its backslashes. */
+  /** Reads a string. A regular expression keeps its backslashes. */
   #string(start: Position, isRegex: boolean): string {
     let value = "";
     this.column++;

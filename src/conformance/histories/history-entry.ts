@@ -1,4 +1,7 @@
-/** What the reader of each format yields, and how operations are recognised in text that cannot be parsed. */
+/**
+ * Defines the entries that each history format's reader yields, and recognizes operations in text that cannot be
+ * parsed.
+ */
 import type { Interpretation, Ledger } from "../input/index.ts";
 import type { HistoryEvent } from "./history-event.ts";
 
@@ -35,7 +38,7 @@ export const jsonOperation = /"(?:operation|type)\\?"\s*:\s*\\?":?(?:invoke|ok|f
 const textOperation = /(?:^|\s):(?:invoke|ok|fail|info)\s+(?::|nil\b)/;
 const operationField = /"(?:operation|client|call|result|process|type|f|value)"\s*:|:(?:process|type|f|value)\s/;
 
-/** A field as JSON, quoted JSON, logfmt, Node or Python prints it. */
+/** Matches a field as JSON, quoted JSON, logfmt, Node or Python prints it. */
 const printedField = (name: string, value = ""): RegExp =>
   new RegExp(String.raw`(?:^|[\s{,"'])${name}\\{0,7}["']?(?:=|: ?)[\\"':]{0,9}${value}`, "i");
 const kindWord = String.raw`(?:invoke|ok|fail|info)\b`;

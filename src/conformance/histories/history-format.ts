@@ -7,7 +7,7 @@ export type HistoryFormat = "JSON" | "EDN" | "Jepsen's log";
 
 const ednStart = /^[\s[(]*(?:;|#_|#:|\^|(?:#[\w.]+\s*)?\{\s*:)/;
 const jsonStart = /^[\s[]*\{\s*"/;
-/** Brackets alone, which may be followed by either notation. */
+/** Matches a line of only brackets, which does not tell JSON from EDN. */
 const brackets = /^[\s[\](){,]*$/;
 const maxExamined = 4096;
 

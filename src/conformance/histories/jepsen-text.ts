@@ -21,7 +21,7 @@ import { type EventReader, type HistoryEvent, nemesisReason } from "./history-ev
 const typeColumn = /(?<=\s):(invoke|ok|fail|info)(?=\s|$)/;
 /** Matches the text before the process: nothing, or a prefix that ends with a logger name. */
 const messageStart = /(?:^|\bjepsen\.[\w.-]+(?:\s+-|:|\])?)$/;
-/** A process followed by a tab and a keyword, or by what is left of one. */
+/** Matches the start of a damaged line: a process, a tab, and a possibly truncated keyword. */
 const damagedColumns =
   /(?:^|\bjepsen\.(?:util|print)(?:\s+-|:)?\s+)\d{1,7}(?: *\t|\s+:|\s*$)|\t:(?:invoke|ok|fail|info)/;
 const lastLines = /jepsen\.(?:core|cli|store)\b|Everything looks good|Analysis invalid|Errors occurred/;
@@ -32,7 +32,7 @@ interface Columns {
   readonly prefix: string;
   readonly process: string;
   readonly type: string;
-  /** Where the function begins. */
+  /** The offset at which the operation's function name begins. */
   readonly rest: number;
 }
 

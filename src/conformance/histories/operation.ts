@@ -69,6 +69,6 @@ export interface InvalidOperation extends Problem {
 
 export interface History {
   readonly operations: readonly Operation[];
-  /** Begins and ends that were read. */
+  /** The number of invocations and completions that were read. */
   readonly events: number;
 }

@@ -14,7 +14,7 @@ const hashBase = 0x9e3779b1;
 /** Hashes are shortened by this many bits, which keeps the map of buckets below V8's limit of 2^24 entries. */
 const bucketShift = 9;
 const bytesPerState = 130;
-/** No value has this canonical form. */
+/** A sentinel key, which is not the canonical form of any value. */
 const unseenKey = "";
 const root = 0;
 const emptyQueue = 0;

@@ -32,7 +32,7 @@ export function* decodeText(open: ByteSource): Generator<TextPiece> {
     if (!decoder && bytes.length >= sampleSize) decoder = new Decoder(encodingOf(bytes));
     const end = decoder?.completeLength(bytes) ?? 0;
     if (decoder) yield* decoder.decode(bytes.subarray(0, end));
-    // A copy, because a source may reuse the memory of a chunk.
+    // Copy the bytes, because a source may reuse the memory of a chunk.
     waiting = Uint8Array.from(bytes.subarray(end));
   }
   if (waiting.length > 0) yield* (decoder ?? new Decoder(encodingOf(waiting))).decode(waiting);

@@ -25,7 +25,10 @@ export type Interpretation<T> =
   | { readonly problem: string; readonly hint?: string };
 
 export interface JsonFormat<T> {
-  /** Must not depend on being called once per record: it is also tried on objects inside a skipped record. */
+  /**
+   * Interprets a record. It may be called more than once per record, because it is also tried on objects inside a
+   * skipped one.
+   */
   interpret(record: JsonRecord): Interpretation<T>;
   /** Whether text that is not JSON looks like part of a record of this format. */
   resembles(text: string): boolean;

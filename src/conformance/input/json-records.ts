@@ -60,7 +60,7 @@ const maxUnscanned = 64 * 1024;
 const separators = /[\s,]*/y;
 const arrayStart = /\[[\s[]*(?:[{\]]|$)/y;
 const objectStart = /\{\s*(?:["}]|$)/y;
-/** A field as Node or Python prints it. */
+/** Matches an object field as Node or Python prints it. */
 const unquotedField = /^\s*(?:[\w$]+|'[^']*'): /;
 
 function matchesAt(pattern: RegExp, text: string, at: number): boolean {

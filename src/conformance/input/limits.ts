@@ -4,13 +4,13 @@ import type { Diagnostic, RuleId } from "../../base/source/index.ts";
 const mebibyte = 1024 * 1024;
 
 export const inputLimits = {
-  /** Characters in a line, which may hold a whole array of records. */
+  /** The maximum number of characters in a line, which may hold a whole array of records. */
   lineLength: 256 * mebibyte,
-  /** Characters in one record. */
+  /** The maximum number of characters in one record. */
   recordLength: 32 * mebibyte,
-  /** Levels of brackets in a record. */
+  /** The maximum nesting depth of a record. */
   depth: 500,
-  /** Bytes from a pipe or from gzip, which need a temporary copy. */
+  /** The maximum number of bytes from a pipe or from gzip, which need a temporary copy. */
   copiedBytes: 4096 * mebibyte,
   /** Gzip may expand by at most this factor once it has produced `gzipRatioFrom` bytes. */
   gzipRatio: 200,

@@ -6,7 +6,7 @@ import type { ByteSource } from "./source.ts";
 
 export interface Line {
   readonly number: number;
-  /** Without the line end and without a byte order mark. */
+  /** The line's text, without its line ending or a byte order mark. */
   readonly text: string;
   /** False for a last line without a line end: it may have been cut off. */
   readonly terminated: boolean;

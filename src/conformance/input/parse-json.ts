@@ -105,7 +105,7 @@ function lastValues(value: Json | Repeated): Json {
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, lastValues(part)]));
 }
 
-/** An integer is exact however it is written: `1e21`, `9007199254740993.0`. */
+/** Parses a number, keeping integers exact in any notation: `1e21`, `9007199254740993.0`. */
 function exactNumber(text: string): Json {
   const number = Number(text);
   if (Math.abs(number) <= Number.MAX_SAFE_INTEGER) return number;

@@ -97,7 +97,10 @@ export function reachedBy(
 
 export const withoutSteps = (state: State): Explained => ({ state, steps: [] });
 
-/** Returns an `ImplementationError`, so that it can be reported with the path to it, and rethrows any other error. */
+/**
+ * Returns `problem` if it is an error in the code under test, which is reported with its trace. Rethrows any other
+ * error.
+ */
 export function asImplementationError(problem: unknown): ImplementationError {
   if (problem instanceof ImplementationError) return problem;
   throw problem;

@@ -12,7 +12,7 @@ import type { Livelock } from "./goal/fault-free-run.ts";
 import type { Opening, Outage } from "./model-side.ts";
 
 export interface ProductState {
-  /** In the order of the search's nodes. */
+  /** The state of each node, in the search's node order. */
   readonly nodes: readonly NodeState[];
   readonly states: readonly State[];
   readonly payload?: ExtraPayloads;

@@ -61,7 +61,7 @@ function changedFields(effects: readonly StepPart[], first: NodeState["disk"]): 
  * code differs from the model.
  */
 export function oneWriteText({ written, pending }: SplitWrite, differing: readonly string[] = []): string {
-  // Of three writes, the last one may be unrelated.
+  // With three writes, the last may be unrelated, so keep only the fields that differ.
   const related = pending.filter((field) => differing.includes(field));
   const fields = [...new Set([...written, ...(related.length > 0 ? related : pending)])].map((field) => `\`${field}\``);
   if (fields.length === 1) return `${fields[0]} must be written only once`;

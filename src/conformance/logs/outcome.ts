@@ -55,7 +55,7 @@ export type ConformanceOutcome =
       readonly stop: Stop;
       /** The errors in the part of the log that was read. */
       readonly diagnostics: readonly Diagnostic[];
-      /** Known once the whole log has been read. */
+      /** The total number of events. Set once the whole log has been read. */
       readonly events?: number;
       readonly isContradictory: boolean;
     };

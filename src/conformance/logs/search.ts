@@ -126,7 +126,7 @@ export class Search {
       const isForced = stack.length === 0;
       if (!isForced && this.#hasBacktracked && this.#seen(searchNode)) continue;
 
-      // Recorded before the commit, in which the check may be stopped.
+      // Count the node before committing it, since the check may be stopped during the commit.
       this.#places += 1;
       if (!this.#furthest || searchNode.explained > this.#furthest.explained) this.#furthest = searchNode;
       const isEnd = this.#moves.isAtEnd(searchNode);

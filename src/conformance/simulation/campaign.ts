@@ -24,7 +24,7 @@ interface Totals {
   undecidedSeeds: number[];
   /** Seeds whose runs were abandoned at `maxRunSteps`. */
   cutShortSeeds: number[];
-  /** These three are true if they are true of any run. */
+  /** This flag and the next two are true if they are true for any run. */
   isActive: boolean;
   expectsAnswer: boolean;
   isAnswered: boolean;

@@ -7,7 +7,7 @@ import type { Outgoing, StepCall } from "../protocol/runtime/index.ts";
 
 export interface RunEvent {
   readonly number: number;
-  /** Virtual milliseconds. */
+  /** The virtual time in milliseconds. */
   readonly at: number;
   /** A node, a client, or `network`. */
   readonly who: string;

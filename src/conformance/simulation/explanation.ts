@@ -6,7 +6,7 @@ import type { SimulatedRun, SimulationConfig } from "./run.ts";
 import type { RunPlan } from "./run-plan.ts";
 
 export interface RunRow {
-  /** Virtual milliseconds. */
+  /** The virtual time in milliseconds. */
   readonly at: number;
   readonly who: string;
   readonly what: string;

@@ -78,7 +78,7 @@ export interface SimulatedRun {
   /** The number of calls into the implementation. */
   readonly steps: number;
   readonly operations: number;
-  /** Virtual milliseconds. */
+  /** The virtual time in milliseconds. */
   readonly time: number;
   /** The longest duration of any timer that was started. */
   readonly longestWait: number;
@@ -93,7 +93,7 @@ const inputInterval = [1, 400] as const;
 /** The range of latencies between a client and a node. */
 const clientLatency = [1, 12] as const;
 
-/** Yields after each event. */
+/** Starts a run that yields after each event. */
 export const startRun = (config: SimulationConfig, settings: RunSettings): Pausable<SimulatedRun> =>
   new Simulation(config, settings).run();
 

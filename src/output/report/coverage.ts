@@ -38,7 +38,7 @@ interface Ratio {
 
 interface CoverageTotals {
   readonly lines: Ratio;
-  /** Expressions and statements. */
+  /** The coverage of expressions and statements. */
   readonly parts: Ratio;
   /** Boolean expressions. One is covered if it was true at least once. */
   readonly conditions: Ratio;

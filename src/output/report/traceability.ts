@@ -14,7 +14,7 @@ export interface Claim {
   readonly model: string;
   readonly path: string;
   readonly config: string;
-  /** Parameters, budgets and bounds. */
+  /** The parameters, fault budgets and bounds of the check. */
   readonly within: string;
   readonly verdict: AxiomVerdict;
 }

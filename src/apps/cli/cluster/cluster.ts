@@ -36,7 +36,7 @@ interface ClusterRequest extends Pick<SystemRequest, "config" | "set" | "byzanti
   readonly traceDir?: string;
   readonly connect?: string;
   readonly do: readonly string[];
-  /** Seconds. */
+  /** How long to wait for a response, in seconds. */
   readonly answerTimeout?: number;
   readonly wait: readonly string[];
 }

@@ -31,7 +31,7 @@ export interface HistorySettings
   readonly ignoreField?: readonly string[];
   readonly ignoreResult?: readonly string[];
   readonly maxStates?: number;
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly maxTime?: number;
   readonly json?: boolean;
   readonly quiet?: boolean;

@@ -19,7 +19,7 @@ import { type ReportRequest, saveReports } from "./reports.ts";
 
 interface CommandResult {
   readonly checks?: readonly Checked[];
-  /** From `checkedWarning`. They appear in SARIF, and do not affect the verdict. */
+  /** Warnings, built with `checkedWarning`. They appear in SARIF and do not affect the verdict. */
   readonly warnings?: readonly Checked[];
   /** Errors in the input, and outputs that could not be written. The caller has printed them. */
   readonly errors?: readonly Diagnostic[];

@@ -17,7 +17,7 @@ export interface CodeRequest {
   readonly model?: string;
   /** The values of `--run`, such as `Server=python3 server.py`. */
   readonly run: readonly string[];
-  /** Seconds. */
+  /** The time limit in seconds. */
   readonly maxTime?: number;
 }
 

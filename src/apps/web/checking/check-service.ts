@@ -30,7 +30,7 @@ function noticeOf([first, ...others]: readonly Diagnostic[]): NoVerdict {
   };
 }
 
-/** The error message differs between browsers. */
+/** Detects a stack overflow by its message, which differs between browsers. */
 const isStackOverflow = (error: unknown): boolean => /call stack size|too much recursion/.test(String(error));
 const tooDeep: NoVerdict = {
   title: "No verdict",

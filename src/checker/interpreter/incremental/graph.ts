@@ -8,7 +8,10 @@
 export class Source {
   /** The revision in which its value last changed. */
   changedAt = 0;
-  /** May include duplicates, and computations that no longer read it. Those cost a verification, never a wrong result. */
+  /**
+   * The computations that read this source. Duplicates and stale entries cost a verification, but never give a wrong
+   * result.
+   */
   readonly dependents: Computation[] = [];
   /** Scratch space for removing duplicates from a list. */
   mark = 0;

@@ -56,7 +56,7 @@ export class Memo<T extends Result> {
   readonly #flags: readonly LocalFlag[];
   readonly #run: Run<T>;
   readonly #minWork: number;
-  /** Nested by the state that is read, `self`, each local, and the block. */
+  /** Memo tables, nested by the state that is read, then `self`, each local, and the block. */
   readonly #tables: readonly Table[] = [new Map(), new Map(), new Map()];
 
   constructor(context: Context, inputs: Inputs, run: Run<T>, minWork = context.graph.settings.minWork) {

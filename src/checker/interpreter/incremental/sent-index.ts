@@ -7,7 +7,7 @@ import type { Envelope } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { type Graph, Source } from "./graph.ts";
 
-/** Changes when it gets a new child. */
+/** A node of the message trie. As a dependency, it changes when it gets a new child. */
 export class TrieNode extends Source {
   readonly children = new Map<unknown, TrieNode>();
 }

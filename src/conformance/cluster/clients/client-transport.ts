@@ -16,7 +16,7 @@ import { type ConnectionSettings, NodeLinks } from "./node-links.ts";
  * rejected.
  */
 type NodeAnswer = NodeMessage | Confirmation | { readonly problem: string };
-/** A node of an earlier release sends `taken` alone. */
+/** A node's confirmation of a request. Nodes of earlier releases send only `taken`. */
 type Confirmation = RequestProgress & { readonly taken: true; readonly id?: number };
 interface NodeMessage {
   readonly message: Json;
@@ -45,7 +45,7 @@ export class ClientTransport {
   readonly #listening = new Set<string>();
   /** For each client, the request that is waiting for confirmation. */
   readonly #waiting = new Map<string, { readonly id: number; refuse(problem: string): void }>();
-  /** By the id of a request, for as long as its progress may be reported. */
+  /** Progress listeners by request id, kept for as long as progress may be reported. */
   readonly #observers = new Map<number, (progress: RequestProgress) => void>();
   #lastId = 0;
 

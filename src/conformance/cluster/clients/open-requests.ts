@@ -8,7 +8,7 @@ import type { RequestProgress } from "../node/request-tracker.ts";
 import type { ClientTransport } from "./client-transport.ts";
 import type { FailedRequest } from "./shell.ts";
 
-/** What the model says about a type of request. */
+/** Whether the model expects a response to a type of request. */
 export type RequestKind =
   /** A message to which the model sends an answer. */
   | "answered"
@@ -21,7 +21,7 @@ export interface OpenRequestSettings {
   readonly transport: ClientTransport;
   /** Called only for requests that are not answered at once, because it may search the model. */
   kindOf(type: string): RequestKind;
-  /** Milliseconds. */
+  /** How long to wait for a response, in milliseconds. */
   readonly answerTimeout: number;
 }
 
@@ -31,14 +31,17 @@ interface OpenRequest {
   /** Absent until the node has confirmed the request. */
   progress?: RequestProgress;
   progressAt: number;
-  /** How often the connection to the node had been cut at the last report. A later cut ends the reports. */
+  /** The number of disconnections from the node at the last progress report. A later one ends the reports. */
   cuts: number;
   isAnswered: boolean;
 }
 
 /** Milliseconds for which an answer is awaited when no timer of the request is running. */
 const gracePeriod = 1000;
-/** Longer timers of a request that needs no answer do not delay the next command: they are timeouts, which scripts interrupt. */
+/**
+ * For a request that needs no response, timers longer than this many milliseconds count as timeouts and do not delay
+ * the next command.
+ */
 const shortTimer = 100;
 const pollInterval = 5;
 

@@ -19,7 +19,7 @@ export interface Shell {
 }
 
 export interface FailedRequest {
-  /** As the user wrote it. */
+  /** The command as the user typed it. */
   readonly command: string;
   readonly reason: string;
 }

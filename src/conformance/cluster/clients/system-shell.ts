@@ -28,7 +28,7 @@ export interface SystemShellSettings extends ShellSettings {
   traceOf(name: string): NodeTrace | undefined;
   /** Client processes that were used in an earlier run. Their state is unknown, so they are not reused. */
   readonly played?: readonly string[];
-  /** What the model says about a type of request. Without this function, no request needs an answer. */
+  /** Classifies a request type by the model. Without this function, no request needs a response. */
   kindOf?(type: string): RequestKind;
   /** Milliseconds to wait for the answer to a typed request. */
   readonly answerTimeout?: number | undefined;

@@ -33,7 +33,7 @@ export function writeNewFile(path: string, bytes: Uint8Array, mode?: number): vo
   withFile(path, "wx", write, mode);
 }
 
-/** After a crash at any moment, the file has either its previous content or all of `bytes`. */
+/** Replaces a file atomically: after a crash, it has either its previous contents or all of `bytes`. */
 export function replaceFile(path: string, bytes: Uint8Array, mode?: number): void {
   const draft = `${path}.new`;
   rmSync(draft, { force: true });

@@ -20,7 +20,10 @@ import { syncFolderAndParents, writeNewFile } from "./durable-files.ts";
 import { makeFolder } from "./make-folder.ts";
 
 const sizes = { least: 32, most: 4096 };
-/** All bytes of the file are the key, this line included. A file without such a line has the same version. */
+/**
+ * The version line of a key file. The key is the whole file, including this line; a file without the line has the same
+ * version.
+ */
 const keyVersion = "key/1";
 const versionLine = /^lockstep (key\/[\w.]+)/;
 

@@ -14,7 +14,7 @@ import type { LegacyProtocol } from "./protocol.ts";
 export interface Migration {
   /** Where the original is kept. */
   readonly original: string;
-  /** Bytes of a torn write at its end, which were left out. */
+  /** The number of bytes of a torn final write, which were discarded. */
   readonly torn: number;
 }
 
@@ -36,7 +36,7 @@ export function migrateJournal(
     const hint = "restore the file from a backup; it was not changed";
     return { about: "data", failure: `\`${path}\` has a record that is not valid for ${legacy.name}`, hint };
   }
-  // A trace that was cut off by a kill gets its missing lines from these.
+  // These events restore the missing lines of a trace that was cut off by a kill.
   const events = log.entries.flatMap((entry) => entry.events.map(legacy.convertLine));
   const starts = log.starts.map((start) => ({ start }));
   const original = keepOriginal(path);

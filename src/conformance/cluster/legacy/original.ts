@@ -11,7 +11,7 @@ export function keepOriginal(path: string): string {
   for (let number = 1; ; number++) {
     const copy = number === 1 ? `${path}.legacy` : `${path}.legacy.${number}`;
     if (existsSync(copy) && !readFileSync(copy).equals(bytes)) continue;
-    // An equal copy is written again, because a kill may have come before its folder was synced.
+    // Write an identical copy again, because the process may have been killed before its folder was synced.
     replaceFile(copy, bytes, statSync(path).mode & 0o777);
     return copy;
   }

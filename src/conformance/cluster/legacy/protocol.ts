@@ -8,7 +8,7 @@ import type { Protocol } from "../../protocol/definition/index.ts";
 import type { DiskData, Wait } from "../../protocol/runtime/index.ts";
 
 export interface LegacyProtocol {
-  /** Its name in old journals and traces. Later ones have the name of the model. */
+  /** The protocol's name in old journals and traces. Later ones use the model's name. */
   readonly name: string;
   /** The fields that a node stores today, from the records of its old journal. Undefined if they are not valid. */
   restore(records: readonly Json[]): DiskData | undefined;

@@ -19,7 +19,7 @@ interface TrackedRequest {
   readonly report: (progress: RequestProgress) => void;
   /** Durations of the running timers, by key. */
   readonly running: Map<string, number>;
-  /** Each timer is followed once, so that a periodic one does not keep the request open. */
+  /** The timers started so far. Each is tracked once, so that a periodic timer does not keep the request open. */
   readonly started: Set<string>;
   hadEffect: boolean;
   forwarded: boolean;

@@ -59,7 +59,7 @@ export interface CallContext extends ResultContext {
   readonly object: TypedObject;
   /** Whether `key` is an argument rather than the name of one of many objects. */
   readonly takesKey: boolean;
-  /** Some `add` returns a number other than its argument, so one that returns its argument is a sum too. */
+  /** Whether `add` returns the new total. True if any `add` returns a number other than its argument. */
   readonly addsReturnSums: boolean;
 }
 

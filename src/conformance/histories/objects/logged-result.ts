@@ -30,7 +30,7 @@ export type ResultMeaning = { readonly answer?: Datum } | Problem;
 
 /** The parts of a result that is a record. */
 interface Reply {
-  /** Its `kind`, `type` or `status`. */
+  /** The result's `kind`, `type` or `status` field. */
   readonly tag?: string;
   /** The values of the boolean fields that report success. */
   readonly flags: readonly boolean[];

@@ -31,7 +31,7 @@ interface Path {
 
 const known = (value: Datum): Term => ({ kind: "set", value });
 const keep = { kind: "keep" } as const;
-// Shared, because a long history keeps a primitive for each operation.
+// A shared empty array, because a long history keeps one primitive per operation.
 const noItems: readonly Datum[] = [];
 const notEmpty: Precondition = { kind: "isNot", value: noItems };
 const ofField = { head: { kind: "head" }, tail: { kind: "tail" } } as const;

@@ -71,7 +71,7 @@ export interface StepEffects {
    * delayed.
    */
   readonly intendedSends?: readonly SentEnvelope[];
-  /** Answers to clients that the model does not have. */
+  /** Responses to clients that are not processes of the model. */
   readonly answers: readonly string[];
   /** Writes to shared memory. */
   readonly writes: Writes;

@@ -206,7 +206,7 @@ export class FaultFreeRun {
   }
 }
 
-/** An exception in a function of the goal is an error in the user's definition. */
+/** Calls a function of the goal, and reports an exception as an error in the user's definition. */
 function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
   try {
     return call();

@@ -6,7 +6,7 @@ export interface CallSite {
   readonly line?: number;
 }
 
-/** Enough to get from inside a logging library back to the step. */
+/** The stack depth to capture: enough to reach the step from inside a logging library. */
 const maxFrames = 30;
 
 /** The stack above `hook`, without formatting it. */

@@ -15,7 +15,10 @@ import { Reachable } from "./reachable.ts";
 
 export interface Guarded<Definition> {
   readonly protocol: Definition;
-  /** For the nodes of a search. Undefined unless `inspects` was asked for and Node has an inspector. */
+  /**
+   * Detects state that the code keeps outside its arguments. Undefined unless `inspects` is set and Node has an
+   * inspector.
+   */
   readonly hiddenState: HiddenState | undefined;
   warnings(): readonly CodeWarning[];
   /**
@@ -23,7 +26,9 @@ export interface Guarded<Definition> {
    * every call of the definition fails with that error.
    */
   hasFailedLate(): Promise<boolean>;
-  /** Call it after the last call of the definition, if `inspects` was asked for. */
+  /**
+   * Releases the inspector. If `inspects` is set, the caller must call this after the last call into the definition.
+   */
   close(): void;
 }
 
@@ -59,7 +64,7 @@ export function guardProtocol<Definition extends Omit<Protocol, "model">>(
     warnings: () => [...observer.warnings.values()],
     async hasFailedLate() {
       if (![...observer.warnings.values()].some(({ call }) => call === "Promise")) return false;
-      // Microtasks, since timers may be fake ones that never fire.
+      // Wait on microtasks, since timers may be fake ones that never fire.
       for (let turn = 0; turn < maxSettlingTurns; turn++) await undefined;
       return observer.lateUse !== undefined;
     },
@@ -88,7 +93,10 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
       return result;
     }) as Fn;
   };
-  /** Also notices clocks, random sources and timers. */
+  /**
+   * Wraps a function so that it must be synchronous, and so that its calls of clocks, random sources and timers are
+   * recorded.
+   */
   const watched: typeof synchronous = (fn, name, self) => {
     const call = (...given: never[]) => {
       if (observer.lateUse) throw new ImpureCodeError(observer.lateUse.message);
@@ -96,7 +104,9 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
     };
     return synchronous(isProgramCall(fn) ? fn : (call as typeof fn), name, self);
   };
-  /** Also fails if the result depends on them. A search does that itself for `step` and `recover`. */
+  /**
+   * Like `watched`, but also fails if the result depends on such a call. The search checks `step` and `recover` itself.
+   */
   const pure: typeof synchronous = (fn, name, self) => {
     const call = watched(fn, name, self);
     return ((...given) => {

@@ -42,7 +42,7 @@ interface Change {
 const maxCalls = 50_000;
 /** The maximum number of values to write back, across all calls. */
 const maxResetWork = 20_000_000;
-/** Reading a `WeakMap` takes the inspector, which is slow. */
+/** The limit on resets of weak collections, which are slow because reading one needs the inspector. */
 const maxWeakResets = 200;
 const maxCounterCalls = 500;
 /** A counter is advanced to the next multiple of each of these, in turn. */
@@ -93,7 +93,7 @@ export class HiddenState {
       putBack();
       this.#checkCounters([...cells, ...objects.flatMap((first) => this.#numbersOf(first))]);
     } catch (problem) {
-      // Another search in this process must find the same error.
+      // Restore the state later, so that another search in this process finds the same error.
       pendingRestore = reset;
       throw problem;
     } finally {
@@ -115,7 +115,7 @@ export class HiddenState {
       );
       for (const { name, value: latest, depth } of now) {
         const first = before.find((variable) => variable.name === name)!.value;
-        // A function changes when it is replaced with a hook.
+        // Ignore functions that changed only because they were replaced with a hook.
         if (Object.is(first, latest) || this.#reachable.captures.some(({ value }) => value === first)) continue;
         const known = cached(byScope, `${name} ${Object.keys(scopes[depth]!.object).join()}`, () => []);
         const same = known.find((change) => Object.is(change.first, first) && Object.is(change.latest, latest));
@@ -236,7 +236,7 @@ export class HiddenState {
 
 /** Only moves the counter in its own direction, because code may rely on never seeing a value twice. */
 function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): void {
-  // For `++count` and for `count++`.
+  // Try each value in a way that covers both `++count` and `count++`.
   for (const round of roundNumbers)
     for (const { again } of calls)
       for (const short of [1, 0]) {
@@ -254,7 +254,9 @@ function advance(cell: Cell, sign: number, calls: readonly RepeatableCall[]): vo
       }
 }
 
-/** An import can be read but not assigned; the module that exports it has it as a variable. */
+/**
+ * Whether the variable can be assigned. An import cannot, but the exporting module has it as an assignable variable.
+ */
 function isAssignable({ get, set }: Cell): boolean {
   try {
     set(get());

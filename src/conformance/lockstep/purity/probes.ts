@@ -16,7 +16,10 @@ interface Probe {
 const [second, hour, year] = [1000, 3_600_000, 31_557_600_000];
 const almostOne = 1 - Number.EPSILON / 2;
 
-/** Zero, round numbers and the moments before them, the limits of 32 bits, and the years 2100 and 9000. */
+/**
+ * The clock values to try: zero, round numbers and the moments before them, the 32-bit limits, and the years 2100 and
+ * 9000.
+ */
 const times = [
   0,
   2e12,
@@ -38,7 +41,10 @@ const probeCount = 64;
 const maxFullyProbed = 500;
 const extraProbes = 4;
 
-/** After the extremes, times that differ in every unit from year to millisecond, and draws that are spread evenly. */
+/**
+ * Returns the probe at `index`: first the extremes, then times that differ in every unit, and evenly spread random
+ * values.
+ */
 function probeAt(index: number): Probe {
   const spread = index - times.length;
   return {

@@ -45,7 +45,7 @@ export interface PrivateField {
 
 export class Reachable {
   readonly variables = new Map<AnyFunction, readonly Variable[]>();
-  /** With the name by which each object was first found. */
+  /** The reachable objects, each with the name under which it was first found. */
   readonly objects = new Map<Snapshot, string>();
   readonly captures: Capture[] = [];
   /** The sources used by code that runs with a different global object from Lockstep's. */
@@ -59,7 +59,10 @@ export class Reachable {
   mayImportSources = false;
   readonly #inspector: Inspector;
   readonly #sources = new Map<unknown, Source>();
-  /** Includes Lockstep's own functions and the runtime's objects, whose state must never be reset. */
+  /**
+   * Objects to skip. It starts with Lockstep's own functions and the runtime's objects, whose state must never be
+   * reset.
+   */
   readonly #seen = new Set<unknown>([persistentMap, isSame, effectsOf]);
   readonly #queue: (readonly [value: object, name: string])[] = [];
   /** For the global object and compiled modules: the properties that the code refers to. Only these are tracked. */
@@ -204,7 +207,7 @@ export function variablesIn(scopes: readonly Scope[], names: Iterable<string>): 
   });
 }
 
-/** Reading a binding throws before it is initialised. */
+/** Reads a property, allowing for module bindings that throw before they are initialized. */
 function valueIn(object: object, name: string): unknown {
   try {
     return Reflect.get(object, name);
@@ -221,10 +224,12 @@ const isModule = (value: unknown): value is object =>
   !builtin("node:util")?.types.isProxy(value) &&
   (valueIn(value, "__esModule") === true || Object.prototype.toString.call(value) === "[object Module]");
 
-/** The collections of the package `immutable` only cache their hashes. */
+/**
+ * Whether this is a collection of `immutable`. These mutate themselves only to cache hashes, which is not hidden state.
+ */
 const isImmutable = (object: object): boolean => "@@__IMMUTABLE_ITERABLE__@@" in object;
 
-/** Streams, sockets and the like. */
+/** Whether this is a stream, a socket or a similar object of the runtime. */
 const isRuntimeObject = (object: object): boolean =>
   object instanceof builtin("node:events")! && ("pipe" in object || "_handle" in object);
 

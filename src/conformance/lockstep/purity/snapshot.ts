@@ -73,7 +73,7 @@ export class Snapshot {
   }
 }
 
-/** Not `instanceof`, since the object may belong to another realm. */
+/** Avoid `instanceof`, since the object may belong to another realm. */
 const types = builtin("node:util")?.types;
 const isMap = (object: object): object is Map<unknown, unknown> => types?.isMap(object) ?? false;
 const isSet = (object: object): object is Set<unknown> => types?.isSet(object) ?? false;

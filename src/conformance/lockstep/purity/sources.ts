@@ -3,9 +3,9 @@ import { builtin } from "./builtins.ts";
 
 /** The values of one probe. Each call is another reading. */
 export interface Readings {
-  /** Milliseconds since 1970. */
+  /** Returns the time in milliseconds since 1970. */
   time(): number;
-  /** At least 0 and less than 1. */
+  /** Returns a number in [0, 1). */
   random(): number;
 }
 
@@ -44,7 +44,7 @@ function filled<Target>(target: Target, { random }: Readings, offset = 0, size?:
 
 let uuids = 0;
 
-/** Never the same one twice in a row, since code may rely on that. */
+/** A substitute for `randomUUID`. It never repeats its last value, since code may rely on that. */
 const uuid: Substitute = ({ random }) => {
   const digits = Math.floor(random() * 256).toString(16);
   const text = digits.padStart(2, "0").repeat(6);
@@ -59,7 +59,7 @@ const randomInt: Substitute = ({ random }, given) => {
 
 let timerIds = 0;
 
-/** Looks like a `Timeout`. Its number is one that no real timer has, and differs from call to call as a real one does. */
+/** A substitute for a `Timeout`. Its id differs on every call and never matches a real timer's. */
 const handle: Substitute = () => new InertTimer(-++timerIds);
 
 class InertTimer {

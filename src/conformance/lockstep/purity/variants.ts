@@ -32,7 +32,7 @@ export interface Variant {
   readonly of: DataClass;
 }
 
-/** A function that was applied to classes. */
+/** One application of a user function to equivalence classes of data. */
 interface Use {
   readonly given: readonly Variant[];
   /** For each argument, how many variants have been run. */
@@ -115,7 +115,9 @@ function* combinationsBeyond(covered: readonly number[], counts: readonly number
   }
 }
 
-/** Data that become exact together: the memory and disk of one node, or all messages. */
+/**
+ * A group of data whose variants are all merged or all kept distinct: the state and disk of one node, or all messages.
+ */
 export class Domain {
   isExact = false;
   readonly #all: Variants;

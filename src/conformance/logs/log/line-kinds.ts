@@ -43,7 +43,7 @@ const isLogged: Shape = (value) =>
 
 export interface Field {
   readonly shape: Shape;
-  /** Completes "`name` must be …". */
+  /** The expected value, as the end of the sentence "`name` must be …". */
   readonly words: string;
   readonly optional: boolean;
 }

@@ -15,7 +15,7 @@ import { findLocal, type Scope } from "../names/scope.ts";
 
 interface DeferredSet {
   readonly statements: readonly Stmt[];
-  /** Reads no state. */
+  /** An expression that reads no state. */
   readonly value: Expr;
 }
 

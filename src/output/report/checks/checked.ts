@@ -5,7 +5,7 @@
 import { type Diagnostic, positionAt, type Rule, type RuleId, rules, type Span } from "../../../base/source/index.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 
-/** What an item is about. */
+/** Identifies a checked item. */
 export interface CheckSubject {
   /** The group that the item belongs to: `Raft (crashes)`, `run.jsonl`. */
   readonly suite: string;
@@ -21,12 +21,15 @@ export interface CheckSubject {
 
 type FailureCode = Exclude<ExitCode, typeof exitCodes.holds>;
 
-/** What was decided about an item. Every `reason` is one sentence. */
+/** The verdict of a checked item. Every `reason` is one sentence. */
 export type CheckOutcome =
   | { readonly verdict: "holds" }
   /** `exit` defaults to the code of the rule. */
   | { readonly verdict: "violated"; readonly rule: CheckRule; readonly reason: string; readonly exit?: FailureCode }
-  /** Never a success. `cause` is absent for a limit; `violation` means that the run stopped at another item's violation. */
+  /**
+   * An undecided item never counts as a pass. `cause` is absent for a limit; `violation` means that the run stopped at
+   * another item's violation.
+   */
   | {
       readonly verdict: "undecided";
       readonly reason: string;

@@ -5,7 +5,7 @@ import { type Pixel, type Route, routesOf } from "./routes.ts";
 import { headHeight, type Sheet } from "./sheet.ts";
 
 export interface Stroke {
-  /** Its classes in diagram.css. */
+  /** The mark's CSS classes in diagram.css. */
   readonly kind: string;
   readonly path: string;
   readonly top: number;

@@ -34,7 +34,7 @@ export interface Sheet {
   readonly rows: readonly Row[];
   /** The heading of a lasso's loop. */
   readonly forever?: { readonly top: number; readonly text: string };
-  /** Where the lanes end. */
+  /** The y coordinate at which the lanes end. */
   readonly bottom: number;
   readonly width: number;
 }
