@@ -146,7 +146,7 @@ function pick(statement: Extract<Stmt, { kind: "pick" }>, scope: Scope, flow: Fl
       const value = scope.names.get(name.id);
       assert(value, "a binder has a value");
       if (shapes.isScalar(value.type)) return { value, index: routine.local(), name: name.id };
-      return { value, place: routine.temporary(shapes.cells(value.type)), name: name.id };
+      return { value, address: routine.temporary(shapes.cells(value.type)), name: name.id };
     });
     const take = picked.map(({ value, address, index }) =>
       index !== undefined
