@@ -1,5 +1,5 @@
-/** `npm test` looks at a part of every long list, the same part each time; `npm run test:full` at all of it. */
+/** `npm test` runs a fixed sample of every long list of cases, and `npm run test:full` runs all of them. */
 export const isFull = process.env.LOCKSTEP_FULL !== undefined;
 
-/** Whether the item at this place is looked at: one of so many, or all. */
+/** Whether to run the case at index `at`: one in every `oneOf`, or all in full mode. */
 export const isSampled = (at: number, oneOf: number): boolean => isFull || at % oneOf === 0;

@@ -1,10 +1,13 @@
-/** Options of the programs behind `npm run`: `--help` lists them, and a mistake is one line with that list, not a stack trace. */
+/**
+ * Option parsing for the `npm run` scripts. `--help` lists the options, and an invalid one prints an error and the
+ * usage line.
+ */
 import { type ParseArgsConfig, parseArgs } from "node:util";
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
 type Values<Of extends Options> = ReturnType<typeof parseArgs<{ options: Of }>>["values"];
 
-/** The values that `args` give, or what to say in their place. */
+/** Returns the option values, or the text to print and the exit code. */
 export function readOptions<const Of extends Options>(
   script: string,
   options: Of,
@@ -22,7 +25,7 @@ export function readOptions<const Of extends Options>(
   }
 }
 
-/** The same for a program's own arguments; it ends here when there is nothing to run. */
+/** Parses the process's own arguments. Exits after `--help` or an invalid option. */
 export function scriptOptions<const Of extends Options>(script: string, options: Of): Values<Of> {
   const read = readOptions(script, options, process.argv.slice(2));
   if ("values" in read) return read.values;

@@ -1,4 +1,7 @@
-/** Property tests draw the same values in every run, so that a change is red for what it has changed. `LOCKSTEP_SEED` gives others. */
+/**
+ * Fixes the seed of property tests, so that a new failure is caused by a change and not by chance. Set `LOCKSTEP_SEED`
+ * to try other values.
+ */
 import fc from "fast-check";
 
 fc.configureGlobal({ seed: Number(process.env.LOCKSTEP_SEED ?? 1) });

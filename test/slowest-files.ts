@@ -1,4 +1,4 @@
-/** A reporter for CI: which files took longest, so that the dearest are seen before the whole becomes slow. */
+/** A Vitest reporter for CI that lists the slowest test files. */
 import type { Reporter, TestModule } from "vitest/node";
 
 const shown = 20;
@@ -9,7 +9,7 @@ export default class DearestFiles implements Reporter {
       .map((module) => ({ name: module.relativeModuleId, seconds: module.diagnostic().duration / 1000 }))
       .sort((a, b) => b.seconds - a.seconds)
       .slice(0, shown);
-    console.log(`\nThe ${dearest.length} dearest files, in seconds`);
+    console.log(`\nThe ${dearest.length} slowest files, in seconds`);
     for (const { name, seconds } of dearest) console.log(`${seconds.toFixed(1).padStart(7)}  ${name}`);
   }
 }

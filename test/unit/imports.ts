@@ -1,26 +1,25 @@
 /**
- * The files of `src` and what each of them imports, read off their texts: types count, and so does what is imported while
- * the program runs. A regular expression is enough for that, because the formatter writes all imports alike and they stand
- * before everything else; no compiler has to load the project.
+ * Extracts the import graph of `src` from the source text, including type-only and dynamic imports. Regular expressions
+ * suffice, because the formatter writes all imports in the same form at the top of each file.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 
 export interface SourceFile {
-  /** The path below `src`. */
+  /** The path relative to `src`. */
   readonly name: string;
   readonly text: string;
-  /** What follows the imports. */
+  /** The text after the imports. */
   readonly body: string;
   readonly imports: readonly Import[];
 }
 
 export interface Import {
   readonly from: string;
-  /** The path below `src`, or the name of a package. */
+  /** The path relative to `src`, or a package name. */
   readonly to: string;
   readonly external: boolean;
-  /** Nothing is imported by name: the file is only to be run. */
+  /** A side-effect import, which binds no names. */
   readonly unnamed: boolean;
 }
 
@@ -49,7 +48,7 @@ export const filesBelow = (root: string): readonly SourceFile[] =>
     .sort()
     .map((name) => read(root, name));
 
-/** Who imports whom when files are taken together by `group`: by themselves, by folder, by room. */
+/** The import graph between groups of files. `group` maps a file to its group, such as its folder or module. */
 export function graphOf(imports: readonly Import[], group: (name: string) => string): Graph {
   const graph = new Map<string, Set<string>>();
   for (const { from, to, external } of imports) {
@@ -61,12 +60,12 @@ export function graphOf(imports: readonly Import[], group: (name: string) => str
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** What can be reached from each other: the strongly connected components of more than one node (Tarjan, 1972). */
+/** Finds cycles: the strongly connected components with more than one node (Tarjan, 1972). */
 export function cyclesIn(graph: Graph): readonly (readonly string[])[] {
   const found: string[][] = [];
   const numbers = new Map<string, number>();
   const open: string[] = [];
-  /** The least number of an open node that can be reached from `node`. */
+  /** Returns the low-link of `node`: the lowest number of any node on the stack that it can reach. */
   const visit = (node: string): number => {
     const number = numbers.size;
     numbers.set(node, number);

@@ -1,4 +1,4 @@
-/** Programs behind `npm run` answer to `--help` and to wrong options in words. */
+/** Tests that the `npm run` scripts handle `--help` and invalid options. */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { readOptions } from "../script-options.ts";
@@ -10,7 +10,7 @@ const options = {
 } as const;
 const usage = "usage: npm run tries -- [--runs 200] [--only …] [--all]";
 
-it("lists the options, and says what is wrong with one", () => {
+it("lists the options, and reports an unknown one", () => {
   expect(readOptions("tries", options, ["--help"])).toEqual({ text: usage, exit: 0 });
   const wrong = readOptions("tries", options, ["--rums", "3"]);
   expect(wrong).toEqual({ text: expect.stringMatching(/^Unknown option '--rums'.*\nusage: /), exit: 2 });

@@ -1,4 +1,4 @@
-/** Random bodies of loops over `p in Node`, many of which do something else in another order. */
+/** Generates bodies for loops over `p in Node`. Many of them depend on the iteration order. */
 import fc from "fast-check";
 
 const value = fc.integer({ min: 0, max: 2 });
@@ -85,7 +85,7 @@ define own(who: Node) = m[who]
 define all = count(who in Node where own(who) = who.x)
 `;
 
-/** One action with a loop; the initial states tell the members apart in several ways. */
+/** A model with one action that runs `loop`. Its initial states distinguish the members in several ways. */
 export const modelWith = (members: number, network: string, loop: string): string => `model Loops
 message Note { n: 0..2 } from Leader to Node
 ${network}
@@ -101,7 +101,7 @@ process Leader as leader {
 terminal when True
 `;
 
-/** Everything that a body changes is a state variable. */
+/** A model in which everything that a body can modify is a global state variable. */
 export const globalsWith = (members: number, inNode: string, more: string): string => `model Loops
 process Node as n[1..${members}] { shared x: 0..2 in 0..1 ${inNode} }
 ${globals}

@@ -1,17 +1,17 @@
-/** What the checker says of the order of a loop, beside what all orders show. */
+/** Compares the checker's verdict on a loop's order dependence with the result of running every order. */
 import { deepStrictEqual } from "node:assert";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { inEveryOrder, outcomes } from "./orders.ts";
 
 interface Judgement {
-  /** Whether the loop's order is said to count, and whether it does. */
+  /** `said`: the checker reports an order error. `true`: the result really depends on the order. */
   readonly said: boolean;
   readonly true: boolean;
   readonly fails: boolean;
 }
 
-/** For some initial states. */
+/** Evaluates the loop in an evenly spaced sample of the initial states. */
 export function judgements(text: string, most = 6): readonly Judgement[] {
   const machine = createMachine(modelIn(text));
   const { states } = machine.initialStates();

@@ -1,4 +1,6 @@
-/** A loop over unordered members is a model error exactly where two orders of them differ. */
+/**
+ * Checks that a loop over unordered members is a model error exactly when two iteration orders give different results.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
@@ -11,7 +13,7 @@ import { judgements } from "./judgements.ts";
 const runs = process.env.LOCKSTEP_FULL ? 300 : 60;
 
 describe("random loops", () => {
-  it.each([3, 4, 5])("over %i members are compared with all their orders", (members) => {
+  it.each([3, 4, 5])("over %i members are rejected exactly when the order matters", (members) => {
     const of = { 3: runs, 4: runs / 4, 5: runs / 20 }[members] ?? 0;
     fc.assert(
       fc.property(bodies, networks, (body, network) => {
@@ -22,7 +24,7 @@ describe("random loops", () => {
     );
   });
 
-  it("in each other are accepted only if no orders of the two differ", () => {
+  it("that are nested are accepted only if the order of neither loop matters", () => {
     fc.assert(
       fc.property(bodies, bodies, networks, (outer, inner, network) => {
         const nested = `for p in Node { ${outer}\nfor q in Node { ${inner.replaceAll(/\bp\b/g, "q")} } }`;
@@ -33,7 +35,7 @@ describe("random loops", () => {
     );
   });
 
-  it("come to the same in generated code", async () => {
+  it("give the same results in the compiled engine", async () => {
     await fc.assert(
       fc.asyncProperty(bodies, networks, fc.integer({ min: 3, max: 4 }), async (body, network, members) => {
         const text = modelWith(members, network, `for p in Node { ${body} }`);
@@ -45,8 +47,8 @@ describe("random loops", () => {
     );
   });
 
-  // A round without messages is a loop over everybody.
-  it("are judged like rounds", () => {
+  // A round without messages is equivalent to a loop over all members.
+  it("get the same verdict as the equivalent rounds", () => {
     const alike = bodies.filter((body) => !/send|mark|return/.test(body));
     const judged = (text: string) => {
       const machine = createMachine(modelIn(text));

@@ -1,4 +1,4 @@
-/** Orders that are easily overlooked: the middle one of three is the same forwards and backwards. */
+/** Tests order dependence that is easy to miss. For example, reversing three members leaves the middle one in place. */
 import { describe, expect, it } from "vitest";
 import { namedOrders, symmetricSwaps, symmetryOf } from "../../../src/language/ir/index.ts";
 import { interpreted } from "../soundness/compare.ts";
@@ -14,7 +14,7 @@ async function verdicts(text: string): Promise<readonly string[]> {
 
 const orderCounts = ["error order", "error order"];
 
-/** Whose vote completes the majority signs. */
+/** The server whose vote is counted at the given position becomes the signer. */
 const certificate = (members: number, place: number) => `model Certificate
 process Server as s[1..${members}] { shared x: 0..1 = 0 }
 process Leader as leader {
@@ -29,7 +29,7 @@ action collect(p in Server) when p ∉ votes { insert p into votes }
 property NobodySigns: ∀ p ∈ Server: □ leader.signedBy ≠ Some(p)
 terminal when True`;
 
-/** Everybody gets a number, and only the order of the numbers is noticed. */
+/** Numbers the members, and detects only the iteration order that matches that numbering. */
 const sorted = (members: number) => `model Sorted
 process Node as n[1..${members}] { shared x: 0..${members} = 0 }
 state given: 0..${members} = 0
@@ -58,52 +58,53 @@ process N as n[1..${members}] { durable x: 0..1 = 0
 property Nobody: ∀ p ∈ N: □ p.x = 0
 terminal when True`;
 
-describe("what differs in the fewest orders is found", () => {
-  it.each([3, 4, 5])("whoever of %i comes in the middle", async (members) => {
+describe("order dependence that shows in few orders is detected", () => {
+  it.each([3, 4, 5])("dependence on the middle one of %i members", async (members) => {
     const middle = Math.ceil(members / 2);
     expect(await verdicts(certificate(members, middle))).toEqual(orderCounts);
     expect(await verdicts(round(members, middle))).toEqual(orderCounts);
   });
 
-  it.each([3, 4, 5])("a single order of %i", async (members) => {
+  it.each([3, 4, 5])("dependence on a single order of %i members", async (members) => {
     expect(await verdicts(sorted(members))).toEqual(orderCounts);
   });
 });
 
-describe("where there are too many orders", () => {
-  it("members keep their names, and it is said", async () => {
+describe("when there are too many orders to try", () => {
+  it("the loop runs in name order, and symmetry is turned off with a reason", async () => {
     const model = modelIn(certificate(7, 4));
     expect(await verdicts(certificate(7, 4).replace(/^property.*$/m, ""))).toEqual(["holds ", "holds "]);
     expect(symmetricSwaps(model)).toEqual([]);
     expect(namedOrders(model).map(({ what }) => what)).toEqual(["the loop over votes"]);
     const { sorts, refused } = symmetryOf({ ...model, behaviours: { ...model.behaviours, properties: [] } });
     expect(sorts).toEqual([]);
-    expect(refused.map(({ reason }) => reason)).toEqual([
-      "the loop over votes in Leader.certify runs in the order of names",
-    ]);
+    expect(refused.map(({ reason }) => reason)).toEqual(["the loop over votes in Leader.certify runs in name order"]);
   });
 
-  it("the same of a round", () => {
+  it("a round also runs in name order", () => {
     expect(symmetricSwaps(modelIn(round(7, 4)))).toEqual([]);
     expect(namedOrders(modelIn(round(7, 4))).map(({ what }) => what)).toEqual(["the round"]);
   });
 
-  it("nothing of the kind where the text proves that none counts", () => {
+  it("symmetry stays on if static analysis proves that the order does not matter", () => {
     const text = certificate(7, 4).replace(/for p in votes .*$/m, "for p in votes { counted += 1 }");
     expect(namedOrders(modelIn(text))).toEqual([]);
     expect(symmetricSwaps(modelIn(text))).not.toEqual([]);
   });
 });
 
-// One row ends what is looked at, and another one fails: what is seen depends on who is first.
-it.each(["bound", "block"])("rows that end in different ways do not commute: overflow %s", async (overflow) => {
-  const text = `model Ends message M from L to Node network unordered capacity 2 overflow ${overflow}
+// One iteration cuts or blocks the step and another fails, so the outcome depends on which runs first.
+it.each(["bound", "block"])(
+  "iterations that end the step differently do not commute: overflow %s",
+  async (overflow) => {
+    const text = `model Ends message M from L to Node network unordered capacity 2 overflow ${overflow}
     process Node as n[1..3] { shared x: 0..1 = 0 action set when x = 0 { x := 1 } on M { } }
     process L as l { action go { for p in Node { send M to p if p.x = 1 { assert False, "one" } } } } terminal when True`;
-  expect(await verdicts(text)).toEqual(orderCounts);
-});
+    expect(await verdicts(text)).toEqual(orderCounts);
+  },
+);
 
-// Added up in one order the sum would go beyond all integers on the way, in another it would not.
+// A partial sum exceeds the safe integer range in one order but not in another.
 it("a sum does not depend on the order of its summands", async () => {
   const most = Number.MAX_SAFE_INTEGER;
   const text = `model Sum process Node as n[1..3] { shared x: -${most}..${most} = 0 } state given: 0..3 = 0

@@ -1,6 +1,6 @@
 /**
- * What a loop does in every order of its members, without asking whether its order counts: its domain is written out as a
- * sequence, once for each permutation.
+ * Runs a loop in every order of its members, bypassing the checker's order analysis. The loop's domain is replaced by
+ * an explicit sequence, once per permutation.
  */
 
 import { assert } from "../../../src/base/source/index.ts";
@@ -31,7 +31,7 @@ function loopsIn(statements: readonly Stmt[]): readonly Loop[] {
   });
 }
 
-/** Everything that can come of a state, each once. What fails or is cut has no state. */
+/** The distinct successor keys of a state, plus "failed" and "cut" if a step fails or is cut. */
 export function outcomes(machine: ReturnType<typeof createMachine>, state: State): readonly string[] {
   const { steps, failures, cuts } = machine.expand(state);
   const found = new Set(steps.map(({ target }) => machine.key(target)));
@@ -40,10 +40,7 @@ export function outcomes(machine: ReturnType<typeof createMachine>, state: State
   return [...found].sort();
 }
 
-/**
- * For each of the initial states in `positions`, what the action comes to in every order of the members that its loops go
- * through.
- */
+/** For each initial state in `positions`, the outcomes of the action under every iteration order of its loops. */
 export function inEveryOrder(model: Model, positions: readonly number[]): readonly (readonly (readonly string[])[])[] {
   const sequences = loopsIn(model.actions.flatMap(({ body }) => body)).map((loop) => {
     const [binder] = loop.binders;

@@ -1,4 +1,4 @@
-/** One twin: what the checker says of its text, held against what the definitions say. */
+/** Compares the checker's results for a generated model with those of its independent reference model (its "twin"). */
 
 import { traceDocument } from "../../../src/apps/cli/check/trace-document.ts";
 import { checkModel } from "../../../src/checker/checker/check-model.ts";
@@ -15,11 +15,11 @@ import { type Expected, expected, type TwinModel, textOf } from "./twin-model.ts
 export interface Compared {
   readonly kind: "compared" | "too large" | "refused";
   readonly expected?: Expected;
-  /** One line for each thing that is not as it should be. */
+  /** One line per discrepancy. */
   readonly differences: readonly string[];
 }
 
-/** How the checker is asked; every way must come to the same. */
+/** A checker configuration. All of them must agree with the reference model. */
 export type Way = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
 
 const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
@@ -48,7 +48,7 @@ export async function compareTwin(model: TwinModel, maxStates: number, ways: rea
         differences: mayRefuse(model, wanted, refusal) ? [] : [`refused: ${refusal}`],
       };
     }
-    if (mustRefuse(model)) differences.push("a fault that can't happen is taken without a word");
+    if (mustRefuse(model)) differences.push("a fault that can never occur is accepted without an error");
     if (!(found instanceof Error)) differences.push(...saidAgain(found, lowered()));
     if (found instanceof Error)
       differences.push(`${way}: ${found.name}: ${found.message.split("\n").slice(0, 2).join("; ")}`);
@@ -57,7 +57,7 @@ export async function compareTwin(model: TwinModel, maxStates: number, ways: rea
   return { kind: "compared", expected: wanted, differences };
 }
 
-/** Every trace that is shown is one when it is saved and asked again, and no longer without its last state. */
+/** Checks that every reported trace can be saved and replayed, and that an invariant violation needs its last state. */
 function saidAgain({ findings }: Verdict, job: Job): readonly string[] {
   const machine = createMachine(job.model);
   return findings.flatMap((finding) =>
@@ -95,7 +95,7 @@ async function check(lowered: () => Job, way: Way): Promise<Verdict> {
   return checkModel(createMachine(model), request, createFakeHost(new Map()));
 }
 
-/** What was sent on a set stays sent. */
+/** Loss and duplication are invalid on a `set` network, where sent messages stay forever. */
 function mustRefuse({ twin }: TwinModel): boolean {
   const { networks, faults } = twin.hand.world;
   return faults.some(
@@ -105,7 +105,7 @@ function mustRefuse({ twin }: TwinModel): boolean {
   );
 }
 
-/** What may be refused instead of being decided. */
+/** Whether the checker may reject the model instead of checking it. */
 const mayRefuse = (model: TwinModel, { isEmpty }: Expected, refusal: string): boolean =>
   isEmpty || model.twin.hand.world.isAmbiguous || mustRefuse(model) || /^(taken-position|temporal-size)/.test(refusal);
 
@@ -113,11 +113,12 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
   const { findings, statistics, properties } = verdict;
   const { graph } = wanted;
   const errors = findings.flatMap((finding) => ("failure" in finding ? [finding.failure.rule] : []));
-  if (wanted.isEmpty) return errors.length > 0 ? [] : ["there is no initial state, and nobody says so"];
-  // Where the order of members shows, a model error says so; or else what the order of their names gives is meant.
-  if (errors.includes("order")) return graph.notes.orderShows ? [] : ["an order shows, but none does"];
+  if (wanted.isEmpty) return errors.length > 0 ? [] : ["there is no initial state, but no error is reported"];
+  // An order-dependent step is either reported as a model error or runs in name order.
+  if (errors.includes("order"))
+    return graph.notes.orderShows ? [] : ["an order error is reported, but the order does not matter"];
   if (way === "first") return first(wanted, verdict);
-  // What a limit has ended may leave anything open, and nothing else is wrong of it.
+  // A search that hit a limit may leave any property unknown, but must not give a wrong verdict.
   if (verdict.limit === "states" || verdict.limit === "depth")
     return properties
       .filter(
@@ -125,7 +126,7 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
           !graph.notes.orderShows && found !== "unknown" && wanted.properties.get(name)?.every((one) => one !== found),
       )
       .map(({ name, verdict: found }) => `${name}: ${found} found before the end`);
-  if (graph.notes.orderIsWrong && errors.length === 0) return ["an order shows, and nobody says so"];
+  if (graph.notes.orderIsWrong && errors.length === 0) return ["the order matters, but no error is reported"];
   const lines: string[] = [];
   const same = (what: string, one: unknown, other: unknown) => {
     if (one !== other) lines.push(`${what}: ${one} by definition, ${other} found`);
@@ -152,11 +153,11 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
     }
   if (verdictKind(verdict) === "holds")
     same(
-      "all is decided",
+      "all properties decided",
       true,
       properties.every((one) => one.verdict === "holds"),
     );
-  if (!wanted.fails) same("time stands still", wanted.standsStill, errors.includes("timelock"));
+  if (!wanted.fails) same("timelock", wanted.standsStill, errors.includes("timelock"));
   for (const [name, allowed] of wanted.properties) {
     const found = properties.find((property) => property.name === name)?.verdict;
     if (!allowed.some((one) => one === found))
@@ -165,7 +166,7 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
   return lines;
 }
 
-/** A search that ends with the first thing that is wrong: something is found if and only if something is wrong. */
+/** A search that stops at the first violation must find one if and only if one exists. */
 function first(
   { properties, fails, deadlocks, standsStill, graph }: Expected,
   { findings, limit }: Verdict,
@@ -176,9 +177,10 @@ function first(
     deadlocks ||
     standsStill ||
     verdicts.some((one) => one.every((name) => name === "violated" || name === "unreached"));
-  // An action that fails because an order shows is not `enabled`: who asks for that may be found before the failure is.
+  // An action that fails with an order error is not `enabled`, so a property that uses `enabled` may be violated before
+  // that error is found.
   const isFine = !isWrong && !graph.notes.orderShows && verdicts.every((one) => one.length === 1);
-  if (isWrong && findings.length === 0) return ["something is wrong, and nothing was found"];
-  if (isFine && findings.length > 0) return ["nothing is wrong, and something was found"];
+  if (isWrong && findings.length === 0) return ["a violation exists, but none was found"];
+  if (isFine && findings.length > 0) return ["no violation exists, but one was found"];
   return isFine && limit !== undefined && graph.cut === 0 ? [`undecided: ${limit}`] : [];
 }

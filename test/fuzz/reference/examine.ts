@@ -1,14 +1,14 @@
-/** Twins as one of the ways in which `npm run soundness` looks for mistakes. */
+/** The `twins` and `mazes` examinations of `npm run soundness`, which compare the checker with reference models. */
 import { compareTwin, type Way } from "./compare.ts";
 import { mazeOf } from "./maze.ts";
 import { shrinkTwin } from "./shrink.ts";
 import { type TwinModel, textOf, twinOf } from "./twin-model.ts";
 
-/** Small twins are many; some have more states, so that tables grow and levels are long. */
+/** The state limit. Most runs are small; a few are larger, so that tables grow and search levels get long. */
 const statesOf = ({ twin }: TwinModel, run: number): number =>
   twin.hand.world.wide ? 15_000 : run % 25 === 24 ? 3000 : 250;
 
-/** Nearly all are asked in the usual way, and many in a second one. */
+/** The checker configurations for a run: always the default, and usually a second one. */
 export function waysOf(run: number): readonly Way[] {
   const second: readonly (Way | undefined)[] = [
     "symmetry",
@@ -24,7 +24,7 @@ export function waysOf(run: number): readonly Way[] {
   return other ? ["compiled", other] : ["compiled"];
 }
 
-/** What is the same of two differences that have the same cause, as far as one can see. */
+/** Removes the numbers from a difference, so that differences with the same cause are likely to be equal. */
 const causeOf = (line: string): string => line.replace(/\d+/g, "#");
 
 export const lookAtTwin = (seed: number, run: number, print = false) => lookAt(twinOf(seed, run), run, print);

@@ -1,7 +1,7 @@
-/** Makes a twin smaller: leaves out one piece after the other as long as what is wrong stays wrong. */
+/** Shrinks a reference model by switching off one part at a time while the discrepancy persists. */
 import type { TwinModel } from "./twin-model.ts";
 
-/** `keeps`: whether the twin, as its switches stand, still shows what it is about. */
+/** `keeps` returns whether the model, with its current switches, still reproduces the discrepancy. */
 export async function shrinkTwin(
   { twin }: TwinModel,
   keeps: () => Promise<boolean>,
@@ -12,7 +12,7 @@ export async function shrinkTwin(
   const { switches } = twin.hand;
   for (let before = -1, left = switches.length; before !== left && now() < end; ) {
     before = left;
-    // What was declared last holds what was declared before it.
+    // Go in reverse, because later parts contain earlier ones.
     for (const one of switches.toReversed()) {
       if (!one.on || now() >= end) continue;
       one.on = false;

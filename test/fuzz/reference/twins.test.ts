@@ -1,6 +1,6 @@
 /**
- * The checker says of random models what their second text says: a seeded sample, more of them for `LOCKSTEP_FULL`, any number by
- * `npm run soundness`. And the known mistakes that it is tried on can still be put back.
+ * Checks that the checker agrees with the reference models on a seeded sample (a larger one with `LOCKSTEP_FULL`;
+ * `npm run soundness` has no limit), and that all planted bugs still apply to the sources.
  */
 import { expect, it } from "vitest";
 import { lookAtFormulas } from "../../unit/checker/explore/liveness/random-graphs.ts";
@@ -23,7 +23,7 @@ it.each([
   ["stores", lookAtStores, full ? 25 : 1],
   ["values", lookAtEachValue, full ? 15 : 1],
   ["formulas", lookAtFormulas, full ? 300 : 10],
-])("random %s are judged as they are meant", async (name, look, runs) => {
+])("the checker agrees with the oracle on random %s", async (name, look, runs) => {
   for (let run = 0; run < runs; run++) {
     const finding = await look(seed, run);
     const again = `npm run soundness -- --only ${name} --seed ${seed} --run ${run}`;
@@ -31,7 +31,7 @@ it.each([
   }
 });
 
-it("every planted mistake fits the sources", () => {
+it("every planted bug still applies to the sources", () => {
   const misfits = planted.filter((one) => edited(".", one) === undefined);
   expect(misfits.map(({ name }) => name)).toEqual([]);
 });

@@ -1,24 +1,24 @@
 /**
- * One random model, examined in several ways that must agree: by the interpreter, by the interpreter as the formatter
- * writes the model, and by the compiled engine.
+ * Checks one random model with several evaluators that must agree: the interpreter, the interpreter on the formatted
+ * text, and the compiled engine.
  */
 import { type Findings, formatted, interpret, type Limits, modelIn } from "./examine.ts";
 import type { Sample } from "./statistics.ts";
 
 export interface Comparison {
   readonly sample: Sample;
-  /** Who disagreed about what; nothing when all agree. */
+  /** Empty if all evaluators agree. */
   readonly disagreements: readonly Disagreement[];
 }
 
 export interface Disagreement {
-  /** "formatted", or an engine's name. */
+  /** The name of the evaluator: "formatted", or an engine configuration. */
   readonly who: string;
-  /** One line for each figure that differs. */
+  /** One line per result field that differs. */
   readonly lines: readonly string[];
 }
 
-/** Examines the model in `text`; what it throws is an internal error, and a finding as well. */
+/** Checks the model in `text`. An exception is an internal error, and counts as a disagreement. */
 export type Examiner = (text: string, limits: Limits) => Promise<Findings>;
 
 export const interpreted: Examiner = (text, limits) => interpret(modelIn(text), limits);
@@ -47,7 +47,7 @@ async function attempted(examine: Examiner, text: string, limits: Limits): Promi
   }
 }
 
-/** What differs, one line each. A search that ran out of time can't be compared. */
+/** Lists the differences, one per line. Searches that timed out are not compared. */
 export function differences(expected: Findings, found: Findings | Error): string[] {
   if (found instanceof Error) return [`${found.name}: ${found.message.split("\n").slice(0, 3).join("; ")}`];
   if (expected.isCutShort || found.isCutShort) return [];

@@ -1,61 +1,61 @@
 /**
- * Where random models get their chances from: a generator asks for numbers one after the other, and the same seed gives the
- * same answers. The numbers come from fast-check, without its bias towards small and extreme values, which would make most
- * models trivial.
+ * The source of randomness for the model generators; the same seed gives the same sequence. The numbers come from
+ * fast-check, without its bias towards small and extreme values, which would make most models trivial.
  */
 import fc from "fast-check";
 
 export class Dice {
   readonly #below: (most: number) => number;
-  /** In a swarm: by maker, what its weight is multiplied by. */
+  /** In swarm mode, the weight multiplier of each generator. */
   #tastes: Map<string, number> | undefined;
-  /** How many makers are at work. */
+  /** Nesting depth of `made` calls. */
   #depth = 0;
 
-  /** `below(n)` gives one of 0..n-1, all equally likely. */
+  /** `below(n)` returns a uniformly distributed integer in 0..n-1. */
   constructor(below: (most: number) => number) {
     this.#below = below;
   }
 
-  /** One of low..high; of very many, one near their ends. */
+  /** An integer in low..high. For a huge range, it is close to one of the ends. */
   between(low: number, high: number): number {
     if (high - low < 2 ** 31 - 1) return low + this.#below(high - low + 1);
     return this.chance(50) ? low + this.#below(1000) : high - this.#below(1000);
   }
 
-  /** True in so many cases out of a hundred. */
+  /** True with the given probability. */
   chance(percent: number): boolean {
     return this.#below(100) < percent;
   }
 
   one<T>(list: readonly T[]): T {
     const item = list[this.#below(list.length)];
-    if (item === undefined) throw new Error("there is nothing to choose from");
+    if (item === undefined) throw new Error("cannot choose from an empty list");
     return item;
   }
 
-  /** Every item with its own chance. */
+  /** Keeps each item independently with the given probability. */
   some<T>(list: readonly T[], percent: number): T[] {
     return list.filter(() => this.chance(percent));
   }
 
   /**
-   * From now on some makers are all but left out and some preferred, the same ones each time: what needs much of one thing and none of
-   * another is seldom drawn from a fixed mix (Groce and others, "Swarm testing", 2012).
+   * Turns on swarm testing (Groce et al., "Swarm testing", 2012): for the rest of this model, some generators are
+   * nearly disabled and others are favoured. A fixed mix rarely produces cases that need a lot of one feature and none
+   * of another.
    */
   swarm(): void {
     this.#tastes = new Map();
   }
 
   #taste(maker: string): number {
-    // One that is preferred may call itself for ever.
+    // A favoured recursive generator might never terminate, so deep calls use the plain weights.
     if (!this.#tastes || this.#depth > 6) return 1;
     const taste = this.#tastes.get(maker) ?? this.one([1, 30, 30, 150]);
     this.#tastes.set(maker, taste);
     return taste;
   }
 
-  /** One of the makers, by weight; when it makes nothing, another one. The last resort is `otherwise`. */
+  /** Calls a generator chosen by weight. If it returns undefined, tries another, and finally `otherwise`. */
   made<T>(makers: readonly (readonly [weight: number, make: () => T | undefined])[], otherwise: () => T): T {
     let rest = makers
       .map(([weight, make], at) => [weight * this.#taste(`${at} of ${makers.length}`), make] as const)
@@ -76,7 +76,10 @@ export class Dice {
   }
 }
 
-/** Models are made small by their own means, so nothing is remembered for shrinking, which takes `fc.gen` most of its time. */
+/**
+ * An arbitrary without shrinking. Models have their own shrinkers, and `fc.gen` spends most of its time recording
+ * shrink data.
+ */
 class Rolls extends fc.Arbitrary<Dice> {
   generate(random: fc.Random): fc.Value<Dice> {
     const own = random.clone();
@@ -92,10 +95,10 @@ class Rolls extends fc.Arbitrary<Dice> {
   }
 }
 
-/** Whatever `make` makes of random numbers. */
+/** Wraps a generator as a fast-check arbitrary. */
 export const madeWithDice = <T>(make: (dice: Dice) => T): fc.Arbitrary<T> => new Rolls().map(make);
 
-/** Number `run` of what `make` makes of `seed`. */
+/** The value that `make` generates for the given seed and run number. */
 export function rolled<T>(make: (dice: Dice) => T, seed: number, run: number): T {
   return fc.sample(madeWithDice(make), { seed: (Math.imul(seed, 1_000_003) + run) | 0, numRuns: 1 })[0] as T;
 }

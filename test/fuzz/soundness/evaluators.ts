@@ -1,4 +1,7 @@
-/** Who is compared with the interpreter: the engine in its several ways, and the interpreter on what the formatter wrote. */
+/**
+ * The evaluators that are compared with the interpreter: several engine configurations, and the interpreter on
+ * formatted text.
+ */
 
 import { type CompiledRequest, compileAndSearch } from "../../../src/checker/checker/compiled.ts";
 import type { StartWorker } from "../../../src/checker/explore/index.ts";
@@ -23,16 +26,16 @@ const compiled =
     return findingsOf(outcome, machine);
   };
 
-/** The engine in one thread, and the formatter. */
+/** The single-threaded engine and the formatter. */
 export const evaluators: Readonly<Record<string, Examiner>> = {
   engine: compiled({}),
   formatted: interpretedFormatted,
 };
 
-/** Comparing whole states, and with other keys for the fingerprints. */
+/** The engine with exact state comparison and a different fingerprint seed. */
 export const exact: Readonly<Record<string, Examiner>> = { exact: compiled({ exact: true, seed: 2 }) };
 
-/** With several workers, from small levels on; `end` removes what they were made of. */
+/** The engine with three workers, which take over even small frontiers. Call `end` to delete the worker bundle. */
 export async function withWorkers(): Promise<{
   readonly workers: Readonly<Record<string, Examiner>>;
   readonly startWorker: StartWorker;

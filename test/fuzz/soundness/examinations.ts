@@ -1,4 +1,4 @@
-/** The ways in which random models are looked at, each with an oracle of its own; `npm run soundness` goes through all. */
+/** The fuzzers ("examinations") that `npm run soundness` runs. Each pairs a model generator with an oracle. */
 
 import fc from "fast-check";
 import { lookAtLadder } from "../../unit/apps/cli/random-ladders.ts";
@@ -28,15 +28,15 @@ import { shrink } from "./shrink.ts";
 import { modelOf } from "./whole-model.ts";
 
 export interface Finding {
-  /** One line for each thing that is not as it should be. */
+  /** One line per discrepancy. */
   readonly differences: readonly string[];
-  /** The text of a model that shows it, made as small as the seconds allow. */
+  /** Returns a model that reproduces the finding, shrunk for at most `seconds`. */
   readonly shrunk: (seconds: number) => Promise<string>;
 }
 
 export interface Examination {
   readonly name: string;
-  /** Of a hundred seconds. */
+  /** Percentage of the CPU time. */
   readonly share: number;
   readonly look: (seed: number, run: number, print?: boolean) => Promise<Finding | undefined>;
 }
@@ -44,7 +44,7 @@ export interface Examination {
 const limits: Limits = { maxStates: 1000, maxTime: 10 };
 const now = () => performance.now();
 
-/** Made when threads are wanted for the first time. */
+/** Created on first use. */
 let team: Awaited<ReturnType<typeof withWorkers>> | undefined;
 export const endWorkers = (): void => team?.end();
 
@@ -57,7 +57,7 @@ async function lookAtEvaluators(seed: number, run: number, print = false): Promi
   const { disagreements } = await compare(text, limitsOf(run, limits), others);
   const [first] = disagreements;
   if (!first) return undefined;
-  // The same figure stays wrong, or the same error is thrown: another mistake on the way would only distract.
+  // Shrinking must preserve the same differing field or exception, so that it does not drift to another bug.
   const wrongs = new Set(first.lines.map(figureOf));
   const keeps = async (candidate: string) => {
     const expected = await interpreted(candidate, limitsOf(run, limits));
@@ -73,7 +73,7 @@ async function lookAtEvaluators(seed: number, run: number, print = false): Promi
 
 const figureOf = (line: string): string => line.replace(/\d+/g, "#").replace(/: interpreter .*/s, "");
 
-/** Of a text, made small while the differences stay there. */
+/** Builds a finding whose model is shrunk while at least one of `differences` persists. */
 function ofText(
   text: string,
   differences: readonly string[],
@@ -88,7 +88,9 @@ function ofText(
   };
 }
 
-/** The first states only, but each step of them bit for bit: far more models than whole searches allow. */
+/**
+ * Compares every step of the first few states bit for bit. This covers far more models than complete searches could.
+ */
 async function lookAtSteps(seed: number, run: number, print = false): Promise<Finding | undefined> {
   const text = modelOf(seed, run);
   if (print) console.log(text);
@@ -101,7 +103,7 @@ function ofEngine(text: string, states: number): readonly string[] {
   return difference ? [`engine: ${difference}`] : [];
 }
 
-/** The judges throw where they differ. */
+/** `judge` throws if the monitor and the history checker disagree. */
 async function lookAtHistories(seed: number, run: number): Promise<undefined> {
   const judges = new Judges(subjects[run % subjects.length]!);
   for (let at = 0; at < 10; at++) judges.judge(1000 * seed + 10 * run + at);
@@ -146,13 +148,15 @@ async function lookAtLoops(seed: number, run: number, print = false): Promise<Fi
     judgements(candidate)
       .filter((judgement) => judgement.said !== judgement.true)
       .map(({ said }): string =>
-        said ? "all orders do the same, and the loop is refused" : "orders differ, and nobody says so",
+        said
+          ? "the loop is rejected although all orders give the same result"
+          : "the result depends on the order, but no error is reported",
       )
       .concat(run % 3 === 0 ? ofEngine(candidate, 16) : []);
   return ofText(text, await look(text), look);
 }
 
-/** `docs/soundness.md` says what each is about. */
+/** See docs/soundness.md for what each one tests. */
 export const examinations: readonly Examination[] = [
   { name: "walks", share: 24, look: lookAtWalk },
   { name: "twins", share: 12, look: lookAtTwin },

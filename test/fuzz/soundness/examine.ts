@@ -1,4 +1,4 @@
-/** From the text of a model to what the explorer finds with an evaluator: everything that two evaluators must agree on. */
+/** Compiles a model from text, searches it, and extracts the results on which two evaluators must agree. */
 
 import { type Diagnostic, positionAt, spanText } from "../../../src/base/source/index.ts";
 import { type Job, selectJobs } from "../../../src/checker/checker/selection.ts";
@@ -15,7 +15,7 @@ import {
 import { configurations, type Library, link, lower, type Model } from "../../../src/language/ir/index.ts";
 import { parse, print } from "../../../src/language/syntax/index.ts";
 
-/** Everything that must be equal. */
+/** The results of a search that must be equal for all evaluators. */
 export interface Findings {
   readonly states: number;
   readonly transitions: number;
@@ -24,24 +24,24 @@ export interface Findings {
   readonly constrained: number;
   /** holds, property, unreached, deadlock, error, assertion, or the limit that ended the search. */
   readonly verdict: string;
-  /** Time was up: what was found until then depends on the machine. */
+  /** The search timed out, so its results depend on the speed of the machine. */
   readonly isCutShort: boolean;
-  /** Which property, or the rule that was broken. */
+  /** The violated property, or the rule id and message of the model error. */
   readonly about: string;
-  /** The states of the counterexample by their keys, each with the step that led to it. */
+  /** The state keys of the counterexample, each with the step that led to it. */
   readonly trace: readonly string[];
-  /** What became of each property. */
+  /** The verdict of each property. */
   readonly properties: string;
-  /** All violations, for a search that goes on. */
+  /** All violations, if the search continues after the first. */
   readonly all: string;
 }
 
-/** The text is no model: the diagnostics, one on a line. */
+/** Thrown if a text is not a valid model. The message has one diagnostic per line. */
 export class NotAModel extends Error {}
 
 const path = "random.spec";
 
-/** What the command makes of the model with this name, when nothing else is asked for. */
+/** The job that the CLI would run for the named model with default options. */
 export function jobIn(text: string, model: string): Job {
   const file = parse({ path, text });
   const { value, diagnostics } = selectJobs(path, libraryOf(file), { all: false, only: [], settings: [], model });
@@ -62,7 +62,7 @@ function refusal(diagnostics: readonly Diagnostic[]): NotAModel {
   return new NotAModel(lines.join("\n"));
 }
 
-/** The only model in `text`. */
+/** Compiles the only model in `text`. */
 export function modelIn(text: string): Model {
   const file = parse({ path, text });
   const program = link(path, libraryOf(file));
@@ -77,7 +77,7 @@ export function modelIn(text: string): Model {
   return model.value;
 }
 
-/** The same text as the formatter writes it. */
+/** Formats `text` as `check fmt` would. */
 export function formatted(text: string): string {
   const { value, diagnostics } = parse({ path, text });
   if (!value || diagnostics.length > 0) throw new NotAModel(diagnostics.map(({ message }) => message).join("\n"));
@@ -86,13 +86,13 @@ export function formatted(text: string): string {
 
 export interface Limits {
   readonly maxStates: number;
-  /** Seconds; a model that takes longer is left out by whoever compares. */
+  /** In seconds. Searches that take longer are not compared. */
   readonly maxTime?: number;
   readonly maxDepth?: number;
   readonly continueAfterViolation?: boolean;
 }
 
-/** A few of the models are searched in other ways, by their numbers: to a depth, or on behind the first violation. */
+/** Varies the search by run number: some runs have a depth limit, and some continue after the first violation. */
 export const limitsOf = (run: number, limits: Limits): Limits => ({
   ...limits,
   ...(run % 8 === 3 ? { maxDepth: 4 + (run % 3) } : {}),
@@ -105,7 +105,7 @@ export async function interpret(model: Model, limits: Limits): Promise<Findings>
   return findingsOf(outcome, machine);
 }
 
-/** What a search of a machine comes to. */
+/** The outcome of searching a machine. */
 export type Found = Outcome<State, Step, Label, Failure>;
 
 export function findingsOf(outcome: Found, machine: Machine): Findings {

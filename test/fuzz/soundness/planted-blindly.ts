@@ -16,8 +16,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
-        "...room(context, plan, up, false),",
-        '...room(context, { ...plan, of: { kind: "process", kinds: [kind] } }, up, false),',
+        "...concurrencyLimit(context, plan, up, false),",
+        '...concurrencyLimit(context, { ...plan, of: { kind: "process", kinds: [kind] } }, up, false),',
       ],
     ],
   },
@@ -46,8 +46,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
-        "return disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)]);",
-        "return until(yes, conjunction([right.left, right.right]));",
+        "return disjunction([until(trueFormula, conjunction([right.left, right.right])), eventuallyAlways(right.right)]);",
+        "return until(trueFormula, conjunction([right.left, right.right]));",
       ],
     ],
   },
@@ -154,7 +154,7 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/engine/actions/sending.ts",
-        "i32.add(local.get(left), takesRoom(item))",
+        "i32.add(local.get(left), needsSlot(item))",
         "i32.add(local.get(left), i32.const(1))",
       ],
     ],
@@ -184,8 +184,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
-        "disjunction([until(yes, conjunction([right.left, right.right])), lasting(right.right)])",
-        "until(yes, conjunction([right.left, right.right]))",
+        "disjunction([until(trueFormula, conjunction([right.left, right.right])), eventuallyAlways(right.right)])",
+        "until(trueFormula, conjunction([right.left, right.right]))",
       ],
     ],
   },
@@ -338,8 +338,8 @@ export const plantedBlindly = [
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
-        'if (right.kind === "release") return release(no, right.right);',
-        'if (right.kind === "release") return release(no, right.left);',
+        'if (right.kind === "release") return release(falseFormula, right.right);',
+        'if (right.kind === "release") return release(falseFormula, right.left);',
       ],
     ],
   },

@@ -25,8 +25,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/engine/compile.ts",
-        "return living.has(action.kind) && !forged;",
-        "return living.has(action.kind);",
+        "return progressKinds.has(action.kind) && !forged;",
+        "return progressKinds.has(action.kind);",
       ],
     ],
   },
@@ -45,7 +45,7 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/explore/liveness/abstract-engine.ts",
-        "        for (const at of probe.label()?.fair ?? []) this.#known.at(-1)?.enabled.add(at);\n",
+        "        for (const at of probe.label()?.fair ?? []) this.#fairnessByImage.at(-1)?.enabled.add(at);\n",
         "",
       ],
     ],
@@ -65,8 +65,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/explore/compiled/search.ts",
-        "      this.#findings.check(state, undefined, !known.has(key), 1, arrival);\n      const inside = this.#machine.inside(state);",
-        '      const inside = this.#machine.inside(state);\n      if ("failure" in inside || inside.value) this.#findings.check(state, undefined, !known.has(key), 1, arrival);',
+        "      this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);\n      const inside = this.#machine.inside(state);",
+        '      const inside = this.#machine.inside(state);\n      if ("failure" in inside || inside.value) this.#findings.check(state, undefined, !initialKeys.has(key), 1, arrival);',
       ],
     ],
   },
@@ -85,8 +85,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
-        "return disjunction([conjunction([first, given(yes)]), given(no)]);",
-        "return conjunction([first, given(yes)]);",
+        "return disjunction([conjunction([first, given(trueFormula)]), given(falseFormula)]);",
+        "return conjunction([first, given(trueFormula)]);",
       ],
     ],
   },
@@ -156,8 +156,8 @@ export const plantedLast = [
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
-        "candidate.process === kind && ownKinds.has(candidate.kind)",
-        "candidate.process === kind && isOwed(candidate)",
+        "candidate.process === kind && userActionKinds.has(candidate.kind)",
+        "candidate.process === kind && canBeFair(candidate)",
       ],
     ],
   },
@@ -176,8 +176,8 @@ export const plantedLast = [
     edits: [
       [
         "src/checker/explore/liveness/abstract-engine.ts",
-        "return [...(this.#known[before]!.taken.get(after) ?? [])];",
-        "return this.#known[before]!.taken.has(after) ? this.enabled(before) : [];",
+        "return [...(this.#fairnessByImage[before]!.taken.get(after) ?? [])];",
+        "return this.#fairnessByImage[before]!.taken.has(after) ? this.enabled(before) : [];",
       ],
     ],
   },

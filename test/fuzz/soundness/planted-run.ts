@@ -1,6 +1,6 @@
 /**
- * `npm run soundness -- --planted`: each known mistake is put into a copy of the sources, and the search for wrong verdicts is run
- * there until it finds something. An edit that no longer fits the sources is an error: the mistake would not be there.
+ * `npm run soundness -- --planted`: applies each planted bug to a copy of the sources and fuzzes the copy until the bug
+ * is detected. An edit that no longer applies is an error, because the bug would not be planted.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -9,17 +9,19 @@ import { join, resolve } from "node:path";
 import { buildSync } from "esbuild";
 import { type Planted, planted } from "./planted.ts";
 
-/** `wanted`: a part of their names, or all. `more`: options of each search. */
+/**
+ * Fuzzes each planted bug whose name contains `wanted` (or "all"), passing `more` as options. Returns the exit code.
+ */
 export function tryPlanted(wanted: string, minutes: number, more: readonly string[]): number {
   const chosen = planted.filter(({ name }) => wanted === "all" || name.includes(wanted));
   if (chosen.length === 0) {
-    console.error(`No such mistake. There are: ${planted.map(({ name }) => name).join(", ")}`);
+    console.error(`No such planted bug. Choose one of: ${planted.map(({ name }) => name).join(", ")}`);
     return 2;
   }
   const root = resolve(".");
   const misfits = chosen.flatMap((one) => (edited(root, one) === undefined ? [one] : []));
   for (const { name, edits } of misfits)
-    console.error(`${name}: can't be put back any more, ${edits.map(([file]) => file).join(" or ")} has changed`);
+    console.error(`${name}: no longer applies, because ${edits.map(([file]) => file).join(" or ")} has changed`);
   if (misfits.length > 0) return 1;
   let missed = 0;
   for (const one of chosen) {
@@ -31,7 +33,7 @@ export function tryPlanted(wanted: string, minutes: number, more: readonly strin
   return missed > 0 ? 1 : 0;
 }
 
-/** The files with the mistake in them, by name; undefined when some text is not there, or is there twice. */
+/** The edited files by path, or undefined if a snippet does not occur exactly once. */
 export function edited(root: string, { edits }: Planted): ReadonlyMap<string, string> | undefined {
   const files = new Map<string, string>();
   for (const [file, before, after] of edits) {
@@ -70,7 +72,7 @@ function lookFor(root: string, one: Planted, minutes: number, more: readonly str
     });
     const [, seconds = String(60 * minutes), name, first = stderr] =
       /^(\d+) s: (\w+), model \d+.*\n {2}(.*)$/m.exec(stdout) ?? [];
-    for (const line of stdout.match(/^also without it.*/gm) ?? []) console.log(line);
+    for (const line of stdout.match(/^also fails in the baseline.*/gm) ?? []) console.log(line);
     if (status !== 1 || name === undefined) return { found: false, seconds, first: first.slice(0, 160) };
     return { found: true, seconds, first: `${name}: ${first.slice(0, 160)}` };
   } finally {

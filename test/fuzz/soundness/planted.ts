@@ -46,8 +46,8 @@ export const planted: readonly Planted[] = [
       ],
       [
         "src/checker/engine/compile.ts",
-        "when(i32.eqz(isSame(routine, plan, next, past)), call(tell, i32.const(position))),",
-        "call(tell, i32.const(position + 0 * Number(isSame(routine, plan, next, past) === undefined))),",
+        "when(i32.eqz(isSame(routine, plan, next, past)), call(callback, i32.const(position))),",
+        "call(callback, i32.const(position + 0 * Number(isSame(routine, plan, next, past) === undefined))),",
       ],
       ["src/checker/engine/compile.ts", "i32.eqz(sameCells(stepping,", "i32.or(i32.const(1), sameCells(stepping,"],
     ],
@@ -57,8 +57,8 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/language/ir/properties/temporal.ts",
-        "const then = paused === at ? at : ",
-        "const then = paused !== undefined ? at : ",
+        "const then = whenStuttering === at ? at : ",
+        "const then = whenStuttering !== undefined ? at : ",
       ],
     ],
   },
@@ -67,8 +67,8 @@ export const planted: readonly Planted[] = [
     edits: [
       [
         "src/checker/interpreter/initial.ts",
-        "if (states.length === 0 && failures.length === 0) failures.push(obstacle.failure());",
-        "if (states.length < 0) failures.push(obstacle.failure());",
+        "if (states.length === 0 && failures.length === 0) failures.push(rejections.failure());",
+        "if (states.length < 0) failures.push(rejections.failure());",
       ],
     ],
   },
@@ -96,7 +96,7 @@ export const planted: readonly Planted[] = [
   {
     name: "a crash leaves a process paused",
     edits: [
-      ["src/language/ir/environment/fault-actions.ts", "set(false), ...wake(paused, kind, span),", "set(false),"],
+      ["src/language/ir/environment/fault-actions.ts", "set(false), ...clearPaused(paused, kind, span),", "set(false),"],
     ],
   },
   {
@@ -155,7 +155,7 @@ export const planted: readonly Planted[] = [
   },
   {
     name: "among orbits, no way round exchanges members",
-    edits: [["src/checker/explore/liveness/fairness/threads.ts", "else if (names[place] !== name)", "else if (false)"]],
+    edits: [["src/checker/explore/liveness/fairness/threads.ts", "else if (names[slot] !== name)", "else if (false)"]],
   },
   {
     name: "among orbits, a step to the same one is a pause",

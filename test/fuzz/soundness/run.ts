@@ -1,6 +1,6 @@
 /**
- * `npm run soundness`: makes random models, has the checker judge them, and holds its verdicts against oracles that share nothing
- * with it. What is judged differently is made small and printed, with what to run again; the exit code is 1 then.
+ * `npm run soundness`: generates random models, checks them, and compares the verdicts with independent oracles. Each
+ * discrepancy is shrunk and printed with the command that reproduces it, and makes the exit code 1.
  */
 import { spawnSync } from "node:child_process";
 import { scriptOptions } from "../../script-options.ts";
@@ -8,28 +8,28 @@ import { type Examination, endWorkers, examinations, type Finding } from "./exam
 import { tryPlanted } from "./planted-run.ts";
 
 const values = scriptOptions("soundness", {
-  /** Of processor time. */
+  /** CPU time limit. */
   minutes: { type: "string", default: "10" },
-  /** It ends sooner when so many were looked at. */
+  /** Maximum number of models. */
   models: { type: "string" },
-  /** Which models; new ones each day. */
+  /** Seed of the generators. The default changes daily. */
   seed: { type: "string", default: String(Math.floor(Date.now() / 86_400_000)) },
-  /** The name of one of the examinations. */
+  /** Runs only the examination with this name. */
   only: { type: "string" },
-  /** The number of one model, which is looked at alone and printed. */
+  /** Prints and checks only the model with this number. */
   run: { type: "string" },
-  /** How many end the search. */
+  /** Stops after this many distinct findings. */
   mistakes: { type: "string", default: "5" },
-  /** Differences with this text are known, and nothing is said of them. */
+  /** Ignores differences that contain this text. */
   known: { type: "string" },
-  /** Seconds for making each model smaller. */
+  /** Seconds to spend on shrinking each model. */
   shrink: { type: "string", default: "30" },
-  /** Known mistakes with this in their names, or `all`, are put into a copy of the checker, one at a time. */
+  /** Plants each bug whose name contains this text (or `all`) in a copy of the checker, and fuzzes that copy. */
   planted: { type: "string" },
-  /** The folder of another checker: what that one gets wrong, too, is mentioned and does not count. */
+  /** The folder of a baseline checkout. Findings that also occur there are mentioned but not counted. */
   beside: { type: "string" },
 });
-/** Where `npm run soundness` puts this program. */
+/** The bundle that `npm run soundness` builds from this file. */
 const built = "node_modules/.cache/soundness.mjs";
 const number = (text: string, name: string): number => {
   const value = Number(text);
@@ -44,7 +44,9 @@ const mistakes = number(values.mistakes, "mistakes");
 const seconds = number(values.shrink, "shrink");
 const chosen = examinations.filter(({ name }) => values.only === undefined || values.only === name);
 if (chosen.length === 0) {
-  console.error(`There is no \`${values.only}\` to look at, but ${examinations.map(({ name }) => name).join(", ")}.`);
+  console.error(
+    `Unknown examination \`${values.only}\`. Choose one of: ${examinations.map(({ name }) => name).join(", ")}.`,
+  );
   process.exit(2);
 }
 
@@ -58,13 +60,13 @@ else if (values.run !== undefined) process.exitCode = await again(chosen[0]!, nu
 else process.exitCode = await lookAround();
 endWorkers();
 
-/** Processor time of this process, in seconds. */
+/** CPU time used by this process, in seconds. */
 function spent(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
 
-/** What is thrown is a finding as well. */
+/** Runs one case. An exception also counts as a finding. */
 async function attempt({ look }: Examination, run: number, print = false): Promise<Finding | undefined> {
   try {
     const finding = await look(seed, run, print);
@@ -78,7 +80,7 @@ async function attempt({ look }: Examination, run: number, print = false): Promi
 
 async function again(examination: Examination, run: number): Promise<number> {
   const finding = await attempt(examination, run, true);
-  console.log(finding ? finding.differences.join("\n") : "judged alike");
+  console.log(finding ? finding.differences.join("\n") : "no differences");
   return finding ? 1 : 0;
 }
 
@@ -86,9 +88,9 @@ async function lookAround(): Promise<number> {
   const used = new Map(chosen.map((examination) => [examination, { seconds: 0, runs: 0 }]));
   const known = new Set<string>();
   let said = spent();
-  console.log(`seed ${seed}, ${minutes} minutes of processor time`);
+  console.log(`seed ${seed}, ${minutes} minutes of CPU time`);
   for (let count = 0; count < models && spent() < minutes * 60 && known.size < mistakes; count++) {
-    // Whoever is furthest behind its share.
+    // Pick the examination that is furthest behind its share of the time.
     const [next, figures] = [...used].reduce((best, one) =>
       one[1].seconds / one[0].share < best[1].seconds / best[0].share ? one : best,
     );
@@ -102,7 +104,7 @@ async function lookAround(): Promise<number> {
     console.log(progress(used));
   }
   console.log(progress(used));
-  if (known.size > 0) console.log(`${known.size} mistakes`);
+  if (known.size > 0) console.log(`${known.size} findings`);
   return known.size > 0 ? 1 : 0;
 }
 
@@ -110,7 +112,7 @@ function progress(used: ReadonlyMap<Examination, { readonly runs: number }>): st
   return `${Math.round(spent())} s: ${[...used].map(([{ name }, { runs }]) => `${runs} ${name}`).join(", ")}`;
 }
 
-/** Each kind of difference is told once. */
+/** Prints a finding, unless a similar one was already printed. */
 async function tell(
   { name }: Examination,
   run: number,
@@ -124,7 +126,7 @@ async function tell(
     values.beside &&
     spawnSync(process.execPath, [built, ...again], { cwd: values.beside, stdio: "ignore" }).status !== 0
   ) {
-    console.log(`also without it: ${again.join(" ")}`);
+    console.log(`also fails in the baseline: ${again.join(" ")}`);
     return;
   }
   known.add(kind);

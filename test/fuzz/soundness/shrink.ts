@@ -1,11 +1,11 @@
 /**
- * Makes a model smaller while something about it stays as it is. Works on the text by the spans of the syntax tree: leaves
- * out declarations, code and statements, replaces expressions by their parts or by literals. What no longer is a model does
- * not keep the property, so nothing here has to know about types.
+ * Shrinks a model while a predicate keeps holding. It edits the text using the spans of the syntax tree: it deletes
+ * declarations and statements, and replaces expressions with their operands or with literals. The predicate rejects
+ * invalid models, so the shrinker needs no type information.
  */
 import { parse } from "../../../src/language/syntax/index.ts";
 
-/** Whether the text still shows what it is about. */
+/** Whether the text still reproduces the finding. */
 export type Keeps = (text: string) => Promise<boolean>;
 
 interface Cut {
@@ -46,7 +46,7 @@ interface Node {
 
 const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null;
 
-/** Everything that could be left out or replaced, the largest first. */
+/** All candidate edits, with the largest reduction first. */
 function cutsOf(text: string): readonly Cut[] {
   const { value, diagnostics } = parse({ path: "random.spec", text });
   if (!value || diagnostics.length > 0) return [];
@@ -68,7 +68,7 @@ function cutsOf(text: string): readonly Cut[] {
   );
 }
 
-/** The node left out, or replaced by one of its parts or by a literal. */
+/** The edits that delete the node or its guard, or replace it with a child or a literal. */
 function replacements(node: Node, text: string): Cut[] {
   const { start, end } = node.span as { start: number; end: number };
   const cut = (by: string): Cut => ({ start, end, by });

@@ -1,4 +1,4 @@
-/** What the random models of a run were like: a comparison of trivial models compares nothing. */
+/** Statistics of the generated models, used to verify that they are not trivial. */
 import type { Findings } from "./examine.ts";
 
 export interface Sample {
@@ -12,7 +12,7 @@ export interface Statistics {
   readonly medianStates: number;
   /** Share of the models with messages and faults. */
   readonly distributed: number;
-  /** Share of the models in which something was violated; among them, those with a model error. */
+  /** Share of the models with a violation. `errors` is the share with a model error, which `violated` includes. */
   readonly violated: number;
   readonly errors: number;
   readonly verdicts: ReadonlyMap<string, number>;

@@ -1,4 +1,6 @@
-/** The text of a twin written in other ways that mean the same: as a variant of a model that says something else, or in symbols. */
+/**
+ * Rewrites a generated model in equivalent forms: as a variant of a different base model, or with Unicode operators.
+ */
 
 import { braced } from "../reference/statements.ts";
 import type { Dice } from "../soundness/dice.ts";
@@ -33,7 +35,7 @@ export function disguised(dice: Dice, text: string): string {
   return dice.chance(70) ? whole : whole.replace(/\w+|[<=>!]+/g, (word) => symbols[word] ?? word);
 }
 
-/** What a base may say in place of a declaration that begins so. */
+/** For each declaration pattern, a decoy that the base model declares instead and the variant replaces. */
 const decoys: readonly (readonly [RegExp, string])[] = [
   [/^(?:urgent )?(action \w+).*/, "$1 { }"],
   [/^(on (?:round \d|\w+)).*/, "$1 { require False }"],
@@ -44,10 +46,10 @@ const decoys: readonly (readonly [RegExp, string])[] = [
   [/^network.*?( carries.*)?$/, "network fifo capacity 5$1"],
 ];
 
-/** Declarations as those of a base, and the edits that make them of it. */
+/** Splits declarations into a base model and the variant edits that restore them. */
 function parted(dice: Dice, lines: readonly string[], name: string, isTask = false) {
   const [base, edits]: [string[], string[]] = [[], []];
-  // Handlers of one message have the same decoy, and are replaced together.
+  // All handlers of a message have the same decoy and are replaced together.
   const replaced = new Map<string, boolean>();
   for (const declaration of lines.join("\n").split(/\n(?=\w)/)) {
     const [head = "", ...rest] = declaration.split("\n");

@@ -1,11 +1,14 @@
-/** Scenarios of a twin, with whether they pass: some steps, named more or less exactly, and an expectation. */
+/**
+ * Generates `run` scenarios for a reference model, and predicts whether they pass. Each has a few steps, named with
+ * varying precision, and an expectation.
+ */
 import type { Label } from "../reference/actions.ts";
 import { truth } from "../reference/expressions.ts";
 import type { Twin } from "../reference/model.ts";
 import { keyOf, type Notes, placeIn } from "../reference/state.ts";
 import { scopeOf } from "../reference/world.ts";
 
-/** All lines that mean this step, among others. */
+/** All scenario lines that match this step. A line may match other steps too. */
 function linesFor({ name, kind, self, envelope, forged, values }: Label): readonly string[] {
   if (envelope) {
     const { message, from, to, fields } = envelope;

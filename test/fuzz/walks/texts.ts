@@ -1,11 +1,11 @@
-/** States and steps of a twin and of the interpreter, as texts that are equal where they are the same. */
+/** Converts states and steps of the reference model and of the interpreter to a common text form for comparison. */
 import type * as checker from "../../../src/checker/interpreter/index.ts";
 import type { Model, Type, Variable } from "../../../src/language/ir/index.ts";
 import type { Label } from "../reference/actions.ts";
 import { arranged } from "../reference/networks.ts";
 import { bagOf, type State, type Value } from "../reference/state.ts";
 
-/** Budgets show in what can still happen. */
+/** Omits fault budgets, which are compared indirectly through the enabled steps. */
 export function stateText({ at, networks }: State): string {
   const names = Object.keys(at).filter((name) => !name.startsWith("!used"));
   const flying = networks
@@ -22,7 +22,7 @@ export const labelText = ({
 }: Pick<Label, "name" | "self" | "forged"> & { readonly envelope?: { readonly from: string } }): string =>
   `${self ?? ""}.${name.split(".").at(-1)}${envelope ? ` from ${envelope.from}` : ""}${forged ? " forged" : ""}`;
 
-/** As a twin has it. */
+/** Converts an interpreter state to the representation of the reference model. */
 export function plainState({ variables, networks }: Model, state: checker.State): State {
   const at: Record<string, Value> = {};
   for (const variable of variables)

@@ -1,6 +1,7 @@
 /**
- * Random walks through twins that are far too large to search. In each state, twin, interpreter and engine have to agree on every
- * step, every value and every claim: a mistake shows where it is made, whether or not it would change a verdict.
+ * Random walks through models that are too large to search. In each state, the reference model, the interpreter and the
+ * engine must agree on every step, value and property. A bug is detected where it occurs, even if it would not change a
+ * verdict.
  */
 
 import { runScenario } from "../../../src/checker/counterexample/index.ts";
@@ -19,7 +20,7 @@ import { labelText, plainState, stateText } from "./texts.ts";
 
 const maxStates = 40;
 const maxSteps = 400;
-/** From one state. */
+/** Maximum number of steps from one state. */
 const maxBranches = 120;
 
 const newNotes = (): Notes => ({ orderShows: false, budget: { left: 500 } });
@@ -45,7 +46,7 @@ export async function lookAtWalk(seed: number, run: number, print = false) {
   return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
 }
 
-/** The same thing, as the twin has it and as the checker does. */
+/** A state or label of the reference model, paired with the checker's equivalent. */
 type States = readonly [State, checker.State];
 type Labels = readonly [Label, checker.Label];
 
@@ -86,7 +87,7 @@ class Walk {
       if (!found) this.#steps += maxBranches;
       const steps = found ?? [];
       if (this.#lines.length > 0) return [...this.#lines, `in ${stateText(from[0])}`];
-      // Each action is as likely as another, however many steps it has.
+      // Choose uniformly among actions, regardless of how many steps each has.
       const onward = [...new Set(steps.map(({ name }) => name))]
         .map((name) => dice.one(steps.filter((step) => step.name === name)).to)
         .filter(isNew);
@@ -106,7 +107,7 @@ class Walk {
     if (wanted !== found) this.#lines.push(`${what}: ${wanted} by definition, ${found} found`);
   }
 
-  /** Those with equal texts; what is left over is a difference. */
+  /** Pairs up the items that have equal texts, and records the rest as differences. */
   #paired<A, B>(
     what: string,
     wanted: readonly A[],
@@ -131,7 +132,7 @@ class Walk {
     this.#steps += all.length;
     if (all.length > maxBranches) return [];
     this.#visited.set(machine.key(here[1]), here[1]);
-    // Twins that are searched say what becomes of an order that shows.
+    // Order dependence is covered by the examinations that search exhaustively.
     if (notes.orderShows) return [];
     const { steps, cuts, failures, deadlocked } = machine.expand(here[1]);
     const own = (label: Label) => `${labelText(label)}(${Object.values(label.values)})`;
@@ -166,7 +167,7 @@ class Walk {
     });
   }
 
-  /** Claims of these kinds, judged as if there were nothing but this initial state, or nothing but this step. */
+  /** Compares the properties of the given kinds on a graph that has only this initial state, or only this step. */
   #judge(kinds: readonly string[], [state, same]: States, step?: { readonly label: Label; readonly to: States }): void {
     const { claims, abstractions } = this.#model;
     const node = { state, depth: 1, isInside: true, edges: [], cuts: [], failures: [] };
@@ -197,12 +198,12 @@ class Walk {
     }
   }
 
-  /** A condition is known by its strength and by the steps that it counts, of all that were seen. */
+  /** Compares the fairness conditions, identifying each by its strength and by the observed steps that it covers. */
   #compareFairness(): void {
     const counted = (strength: string, fits: (labels: Labels) => boolean) => {
       const steps = this.#labels.flatMap((labels, at) => (fits(labels) ? [at] : []));
       if (steps.length === 0) return [];
-      // What is strongly fair is weakly fair.
+      // Strong fairness implies weak fairness.
       return ["weak", strength].map((word) => `${word} ${labelText(this.#labels[steps[0]!]![0])}, steps ${steps}`);
     };
     const wanted = allFair(this.#model.fair, this.#model.twin.hand).flatMap(({ strength, fits }) =>

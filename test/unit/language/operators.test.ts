@@ -1,6 +1,6 @@
 /**
- * Every operator of the syntax is known wherever the type checker can't ask for it: to the models on which both evaluators are
- * compared, to the random models, to the editors, and to the reference.
+ * Checks that every operator is covered in the places that the type checker cannot enforce: the differential test
+ * models, the random model generators, the editor grammar and the language reference.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -11,16 +11,16 @@ import { textOf, twinOf } from "../../fuzz/reference/twin-model.ts";
 import { modelOf } from "../../fuzz/soundness/whole-model.ts";
 import { constructs } from "../checker/engine/constructs.ts";
 
-/** Speak about behaviours: no evaluator gives them a value in a state. */
+/** Temporal operators, which have no value in a single state. */
 const ofBehaviours: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
 
 const executed = operators.map(({ name }) => name);
 const ofStates = executed.filter((name) => !ofBehaviours.has(name));
 
-/** Random models hold an operator sooner or later. */
+/** Every operator must appear within this many random models. */
 const maxModels = 400;
 
-/** The operators in expressions of the model: `=` in `state x = 1` is none. */
+/** The operators used in the model's expressions. The `=` in `state x = 1` does not count. */
 function operatorsIn(text: string): ReadonlySet<OperatorName> {
   const found = new Set<OperatorName>();
   const visit = (part: unknown): void => {
@@ -35,7 +35,7 @@ function operatorsIn(text: string): ReadonlySet<OperatorName> {
   return found;
 }
 
-/** Those of `wanted` that none of the texts has; no more texts are made than are needed. */
+/** The operators in `wanted` that appear in none of the texts. Stops generating texts once all are found. */
 function missing(wanted: readonly OperatorName[], textNumber: (number: number) => string | undefined): OperatorName[] {
   let left = [...wanted];
   for (let number = 0; left.length > 0; number++) {
@@ -63,7 +63,7 @@ describe("every operator", () => {
     ).toEqual([]);
   });
 
-  it("is in the random models of test/fuzz/reference, which know its meaning", () => {
+  it("is in the random models of test/fuzz/reference, which implement it independently", () => {
     expect(
       missing(
         executed,
@@ -72,7 +72,7 @@ describe("every operator", () => {
     ).toEqual([]);
   });
 
-  it("has a colour in editors, in every spelling", () => {
+  it("is highlighted in editors, in every spelling", () => {
     const spellings = operators.flatMap(({ ascii, unicode }) => [ascii, ...unicode]);
     const unknown = spellings.filter((sign) => !scopeOf(`x ${sign} y`, sign)?.startsWith("keyword.operator"));
     expect(unknown).toEqual([]);
@@ -90,7 +90,7 @@ describe("the reference", () => {
     expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((sign) => !rows.has(sign))).toEqual([]);
   });
 
-  it("says how tightly every infix operator binds", () => {
+  it("gives the precedence of every infix operator", () => {
     const infix = operators.filter(({ level }) => level !== undefined);
     const [, order = ""] = /from lowest to highest: (.*?)\.\s/s.exec(section) ?? [];
     const levels = order.split(/\s·\s/).map(codeIn);
@@ -101,7 +101,7 @@ describe("the reference", () => {
     );
   });
 
-  it("says which words are reserved", () => {
+  it("lists the operators that are reserved words", () => {
     const [, list = ""] = /The reserved words are (`[^`]+`)/.exec(section) ?? [];
     const words = operators.map(({ ascii }) => ascii).filter((ascii) => /^[a-z]+$/.test(ascii));
     expect(words.filter((word) => !codeIn(list).includes(word))).toEqual([]);

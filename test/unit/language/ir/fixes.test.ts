@@ -1,4 +1,4 @@
-/** The fixes of diagnostics: with them alone, a text with a slip becomes the one that was meant. */
+/** Tests automatic fixes: applying them to a text with typos must restore the intended text. */
 import { expect, it } from "vitest";
 import { jobsOf } from "../../../../src/api/internal/jobs.ts";
 import { applyEdits } from "../../../../src/base/source/index.ts";
@@ -52,7 +52,7 @@ it.each([
   ["forall p in Node: p.count", "all p in Node: p.cont"],
   ["Most = 3, crash.total = 0 } checks Small", "Mots = 3, crsh.total = 0 } checks Smal"],
   ["n1.work", "n1.wrk"],
-])("%j comes of %j", (meant, written) => {
+])("%j is restored from %j", (meant, written) => {
   let text = right.replace(meant, written);
   expect(text).not.toBe(right);
   for (let round = 0; round < 6 && text !== right; round++)
@@ -60,7 +60,7 @@ it.each([
   expect(text).toBe(right);
 });
 
-it("offers none that would change the meaning", () => {
+it("offers no fix that would change the meaning", () => {
   expect(mistakesOf(right.replace("mod", "^")).map(({ fix }) => fix)).toEqual([undefined]);
 });
 
@@ -68,6 +68,6 @@ it.each([
   ["Some(other)", "Some(n[1])", "`Node[i]`"],
   ["process", "ordered process", "n[1..3] ordered"],
   ["count += 1", "count.add(1)", "no methods"],
-])("says what to write where %j has become %j", (meant, written, hint) => {
+])("gives a hint when %j is written as %j", (meant, written, hint) => {
   expect(mistakesOf(right.replace(meant, written))[0]?.hint).toContain(hint);
 });

@@ -1,4 +1,4 @@
-/** The hints for a missing `Some(…)` and for a private field: a model that follows them has no error left. */
+/** Tests the hints for a missing `Some(…)` and for a private field. Following a hint must give a valid model. */
 import { expect, it } from "vitest";
 import { applyEdits, type Diagnostic } from "../../../../src/base/source/index.ts";
 import { diagnose } from "./program.ts";
@@ -35,7 +35,7 @@ it.each([
 ])("a missing Some: %s%s", (declarations, statements, advice) => {
   const text = model(declarations, statements);
   const [first] = diagnose(text);
-  expect(first?.hint).toBe(`an option is expected here: write \`${advice}\``);
+  expect(first?.hint).toBe(`an option is expected here; write \`${advice}\``);
   expect(diagnose(applyEdits(text, (first as Pick<Diagnostic, "fix">).fix?.edits ?? []))).toEqual([]);
 });
 

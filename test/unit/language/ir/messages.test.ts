@@ -12,22 +12,22 @@ const task = "process P as p[1..2] { task t { step s { } }";
 it.each([
   [
     "define d = match x { Some(Inside(Write, _)): 1, Some(Out): 2, Some(Over): 3, None: 4 }",
-    "missing: `Some(Inside(Read, _))`",
+    "missing `Some(Inside(Read, _))`",
   ],
-  ["define d = match x { Some(_): 1, Some(Out): 2, None: 3 }", "nothing is left for this arm"],
+  ["define d = match x { Some(_): 1, Some(Out): 2, None: 3 }", "unreachable `match` arm"],
   ["define d = match x { Some(Inside(Wrte, n)): n, _: 0 }", "Mode has no case `Wrte`; did you mean `Write`?"],
-  ["define d = match x { Some(Inside(_, N)): N, _: 0 }", "begins with a small letter"],
+  ["define d = match x { Some(Inside(_, N)): N, _: 0 }", "start its name with a lowercase letter"],
   ["define d = turn.mod_", "did you mean `mode`?"],
   ["define d = turn.n", "`n` has different types in the cases of Turn"],
-  ["action a { turn.mode := Read }", "it can only be read"],
-  ["action a { q := q + 3 }", "one item is `[3]`"],
+  ["action a { turn.mode := Read }", "cannot assign to `mode`, because it is a field of a case"],
+  ["action a { q := q + 3 }", "write `[3]` for a sequence of one element"],
   ["define d = { [Read]: 1 }", "the map has no value for Write"],
-  ["define d = { [Read]: 1, [Read]: 1 }", "the key Read comes twice"],
+  ["define d = { [Read]: 1, [Read]: 1 }", "duplicate key Read"],
   ["define d = { [m]: 1 }", "the map has too few keys"],
-  ["state v: Map<1..2, Bool> = { [1]: True, [3]: True }", "`3` is no key of this map"],
-  ["process P as p { on restart bound True { } } fault crash", "`on restart` has no bound"],
+  ["state v: Map<1..2, Bool> = { [1]: True, [3]: True }", "`3` is not a key of this map"],
+  ["process P as p { on restart bound True { } } fault crash", "`on restart` cannot have a bound"],
   [`${task} action a(o in P) when o at s { } }`, "`shared task t`"],
-  ["action a when enabled(a) { }", "depends on whether it is"],
+  ["action a when enabled(a) { }", "whether this action is enabled depends on itself"],
 ])("%s", (text, said) => {
   expect(diagnose(frame + text).map(({ message, hint }) => `${message}; ${hint}`)).toEqual([
     expect.stringContaining(said),
@@ -35,10 +35,10 @@ it.each([
 });
 
 it.each([
-  ["m := turn.mode", /^missing .*turn is Out: it has no mode$/],
-  ["require indexOf(q, 3) = 1", /^missing .*ask `3 ∈ q` first$/],
+  ["m := turn.mode", /^missing .*turn is Out, which has no field mode$/],
+  ["require indexOf(q, 3) = 1", /^missing .*check `3 ∈ q` first$/],
   ["q := q + [3]", /^capacity /],
-  ["require bitOr(1 - len(q), 1) = 1", /^range .*bitOr takes integers from 0 up$/],
+  ["require bitOr(1 - len(q), 1) = 1", /^range .*bitOr requires non-negative integers$/],
   ["require { [m]: 1, [Read]: 1 }[m] = 1", /^partial-map .*no value for Write$/],
 ])("%s fails when it runs", async (text, said) => {
   expect(await verdict(`${frame} action a { ${text} }`)).toMatch(said);

@@ -283,24 +283,24 @@ describe("mistakes in meaning", () => {
     const [second] = diagnose(`model M\nstate count: 0..3 = 0\ninvariant A: count = True`);
     expect(second).toMatchObject({
       rule: "type-mismatch",
-      expected: "two of one type; left: an integer",
+      expected: "the same type on both sides; left: an integer",
       found: "right: Bool",
     });
   });
 
   it.each([
-    ["a field is of a process", "invariant A: term = 0", "`term` is a field of Node: write `p.term` for some p of it"],
+    ["a field is of a process", "invariant A: term = 0", "`term` is a field of Node; write `p.term`, where p is a process of that type"],
     [
       "a field is of one process",
       "invariant A: Node.term = 0",
-      "a field belongs to one process: `∀ p ∈ Node: p.term …`",
+      "access the field of a single process: `∀ p ∈ Node: p.term …`",
     ],
-    ["nothing is shadowed", "define d(n1: Int) = n1", "choose another name: nothing is shadowed"],
+    ["nothing is shadowed", "define d(n1: Int) = n1", "shadowing is not allowed; choose another name"],
     ["another letter is not meant", "invariant A: x = 0", undefined],
     [
       "types of other languages",
       "state s: string = None",
-      "there are no strings: name the values in a type, `type Phase = Idle | Busy`",
+      "the language has no strings; list the values in a type: `type Phase = Idle | Busy`",
     ],
     [
       "functions of other languages",
@@ -308,7 +308,7 @@ describe("mistakes in meaning", () => {
       "write `len(S)`, or `count(x in S where …)`",
     ],
     ["functions that there were", "invariant A: pending(ops, Node)", "write `not idle(ops, c)`"],
-    ["levels of consistency", "invariant A: causal(ops)", 'this is a theory now: `use "lockstep/causality"`'],
+    ["levels of consistency", "invariant A: causal(ops)", "this is now a theory: `use \"lockstep/causality\"`"],
   ])("%s", (_, line, hint) => {
     const text = `model M\nprocess Node as n[1..2] { durable term: 0..1 = 0 }\nstate Term: 0..1 = 0\n${line}`;
     expect(diagnose(text)[0]?.hint).toBe(hint);

@@ -1,6 +1,6 @@
 /**
- * The type checker sees to it that `partsOf` knows every kind of expression, and not that it names every part of each. So
- * here are all expressions of models that use the whole language, found by looking at every object in them.
+ * The type checker ensures that `partsOf` handles every kind of expression, but not that it returns every
+ * subexpression. This test finds the subexpressions by reflection, in models that use the whole language.
  */
 import { expect, it } from "vitest";
 import { type Expr, partsOf } from "../../../../src/language/ir/index.ts";
@@ -9,7 +9,7 @@ import { modelOf } from "./program.ts";
 
 const isExpression = (value: object): value is Expr => "kind" in value && "type" in value && "span" in value;
 
-/** What hangs on an expression without being part of it. */
+/** Properties of an expression that do not hold subexpressions. */
 const apart = new Set(["type", "of", "span", "local", "variable", "define", "message", "actions"]);
 
 function expressionsIn(value: unknown): readonly Expr[] {
@@ -20,7 +20,7 @@ function expressionsIn(value: unknown): readonly Expr[] {
 const insideOf = (value: object): readonly Expr[] =>
   Object.entries(value).flatMap(([name, part]) => (apart.has(name) ? [] : expressionsIn(part)));
 
-it("lists every part of every expression, and nothing else", () => {
+it("partsOf returns exactly the subexpressions of every expression", () => {
   const kinds = new Set<string>();
   const wrong = new Set<string>();
   const seen = new Set<object>();
@@ -36,6 +36,6 @@ it("lists every part of every expression, and nothing else", () => {
   };
   for (const [, text] of constructs) visit(modelOf(text));
   expect([...wrong]).toEqual([]);
-  // All but `temporal` and `taken`, which no finished model has in it.
+  // All kinds except `temporal` and `taken`, which never occur in a fully lowered model.
   expect(kinds.size).toBe(41);
 });

@@ -1,4 +1,7 @@
-/** Random lists of nested patterns, against trying each pattern on each value: what is refused, and which arm counts. */
+/**
+ * Checks random lists of nested patterns against brute-force matching: which lists are rejected, and which arm is
+ * taken.
+ */
 import { expect, it } from "vitest";
 import { type Dice, rolled } from "../../../fuzz/soundness/dice.ts";
 import { isFull } from "../../../sample.ts";
@@ -17,7 +20,9 @@ const text = ([name, ...parts]: Term): string => (parts.length > 0 ? `${name}(${
 const fits = ([name, ...parts]: Term, [found, ...inner]: Term): boolean =>
   !/^[A-Z]/.test(name) || (name === found && parts.every((part, at) => fits(part, inner[at]!)));
 
-/** A value with names for some of its parts: as an expression, it is the value that it has matched. */
+/**
+ * Replaces some parts of a value with variables. Read as an expression, the pattern rebuilds the value that it matched.
+ */
 const blurred = (dice: Dice, [name, ...parts]: Term, path: string): Term => [
   name,
   ...parts.map((part, at): Term => (dice.chance(25) ? [`${path}${at}`] : blurred(dice, part, `${path}${at}`))),
@@ -28,7 +33,7 @@ const somePatterns = (dice: Dice): readonly Term[] => [
   ...dice.one<Term[]>([[["_"]], [["None"], ["Some", ["rest"]]], [["None"]]]),
 ];
 
-it("the first pattern that fits counts", async () => {
+it("the first matching pattern wins", async () => {
   for (let run = 0; run < (isFull ? 120 : 6); run++) {
     const patterns = rolled(somePatterns, 1, run);
     const firsts = values.map((value) => patterns.findIndex((pattern) => fits(pattern, value)));
@@ -40,10 +45,10 @@ it("the first pattern that fits counts", async () => {
         assert match x { ${arms.map((arm) => arm.join(": "))} } = meant, "expression"
         match x { ${arms.map(([one, result]) => `${one} { x := None assert ${result} = old(meant), "statement" }`).join(" ")} }
       }`;
-    const needless = patterns.filter((_one, at) => !firsts.includes(at)).map(() => "nothing");
-    const told = [...(firsts.includes(-1) ? ["missing"] : []), ...needless];
+    const needless = patterns.filter((_one, at) => !firsts.includes(at)).map(() => "unreachable");
+    const told = [...(firsts.includes(-1) ? ["non-exhaustive"] : []), ...needless];
     expect(
-      diagnose(model).map(({ message }) => message.slice(0, 7)),
+      diagnose(model).map(({ message }) => message.split(" ")[0]),
       model,
     ).toEqual([...told, ...told]);
     if (told.length > 0) continue;
@@ -52,7 +57,7 @@ it("the first pattern that fits counts", async () => {
   }
 });
 
-it("compiles arms that a plain None never takes", () => {
+it("compiles arms that a constant None can never match", () => {
   const model = `${types} state m: Mode = Read
     action look { let x: Option<Turn> = None match x { Some(In(v, None)) { m := v } Some(t) { m := t.mode } None { } }
       if x is Some { m := x.value.mode } }`;

@@ -1,4 +1,4 @@
-/** Text to typed models for tests, without files: what is wrong with it, or the models that it holds. */
+/** Test helpers that compile model text in memory and return its diagnostics or its typed model. */
 
 import { type Diagnostic, positionAt } from "../../../../src/base/source/index.ts";
 import { configurations, link, lower, type Model } from "../../../../src/language/ir/index.ts";
@@ -33,16 +33,14 @@ function lowerAll(text: string, settings?: readonly Setting[]): { readonly model
   return { models, told };
 }
 
-/** Everything that is wrong with `text`. */
+/** All diagnostics for `text`. */
 export const diagnose = (text: string): Told[] => lowerAll(text).told;
 
-/** The last model of `text`, which must be right. */
+/** The last model in `text`. Throws if there are any diagnostics. */
 export function modelOf(text: string): Model {
   const { models, told } = lowerAll(text);
   const model = models.at(-1);
   if (!model || told.length > 0)
-    throw new Error(
-      `the text is wrong: ${JSON.stringify(told, (key, value) => (key === "span" ? undefined : value), 2)}`,
-    );
+    throw new Error(`invalid model: ${JSON.stringify(told, (key, value) => (key === "span" ? undefined : value), 2)}`);
   return model;
 }

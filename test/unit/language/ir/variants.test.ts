@@ -255,7 +255,7 @@ remove Fw because "it is old"
 process Portr { }`,
       "b.spec:4 Door has no `Fw` to remove | did you mean `Few`?",
       "b.spec:3 Door's Porter has no `letInn` to replace | did you mean `letIn`?",
-      "b.spec:5 Door has no process `Portr` to open again | did you mean `Porter`?",
+      "b.spec:5 Door has no process `Portr` to reopen | did you mean `Porter`?",
     ],
     "a change that is not marked": [
       `model Other from Door
@@ -264,27 +264,27 @@ process Porter {
   on Knock { }
 }
 process Guest as h[1..3] { }`,
-      "b.spec:4 Door's Porter has `letIn` already | write `replace` to change it | a.spec:12 here",
-      "b.spec:5 Door's Porter has `on Knock` already | write `replace` to change it | a.spec:10 here",
-      "b.spec:7 Door has `Guest` already | `process Guest { … }`, without `as`, opens it again; `replace` puts another one in its place | a.spec:15 here",
+      "b.spec:4 Door's Porter already declares `letIn` | write `replace` to change it | a.spec:12 declared here",
+      "b.spec:5 Door's Porter already declares `on Knock` | write `replace` to change it | a.spec:10 declared here",
+      "b.spec:7 Door already declares `Guest` | write `process Guest { … }` without `as` to reopen it, or use `replace` to redefine it | a.spec:15 declared here",
     ],
     "something of a process outside of it": [
       "model Other from Door\nreplace define isFull = True",
-      "b.spec:3 Door has no `isFull` to replace | it is in Porter: write `process Porter { … }` around the change",
+      "b.spec:3 Door has no `isFull` to replace | it is declared in Porter; wrap the change in `process Porter { … }`",
     ],
     "something changed twice": [
       'model Other from Door\nreplace param Most = 1\nremove Most because "it is enough"',
-      "b.spec:4 `Most` is changed twice | b.spec:3 first here",
+      "b.spec:4 `Most` is changed twice | b.spec:3 first changed here",
     ],
     "what is not inherited, or has no name": [
       "model Other from Door\nreplace check default { } expect holds\nreplace fair weak Guest",
-      "b.spec:3 there is no check to replace | write it without `replace`: those of Door are not inherited",
-      "b.spec:4 `fair` has no name by which it could be replaced | leave out `replace`: it is added to those of the base",
+      "b.spec:3 there is no check to replace | remove `replace`; the checks and runs of Door are not inherited",
+      "b.spec:4 `fair` declarations have no name, so they cannot be replaced | remove `replace` to add it to the declarations of the base",
     ],
-    "a base that is not there": ["model Other from Dor", "b.spec:2 there is no model `Dor` | did you mean `Door`?"],
+    "a base that is not there": ["model Other from Dor", "b.spec:2 unknown model `Dor` | did you mean `Door`?"],
     "a base that is a theory": [
       "theory Calm\nmodel Other from Calm",
-      "b.spec:3 `Calm` is a theory, and only models have variants | a model says `satisfies Calm`",
+      "b.spec:3 `Calm` is a theory, but only a model can be the base of a variant | write `satisfies Calm` in the model instead",
     ],
     "a circle": ["model Other from Third\nmodel Third from Other", "b.spec:3 `Other` is a variant of itself"],
   };
@@ -306,7 +306,7 @@ process Porter {
     const { program, told } = linked({ "a.spec": base, "b.spec": variant });
     expect(complaints(told)).toEqual([]);
     const warnings = program.variants.get("Other")?.warnings ?? [];
-    expect(complaints(warnings)).toEqual(["b.spec:6 this is what Door says too; nothing is changed"]);
+    expect(complaints(warnings)).toEqual(["b.spec:6 this replacement is identical to the declaration in Door, so it changes nothing"]);
   });
 });
 
@@ -318,11 +318,11 @@ describe("text of the base that no longer fits", () => {
     ],
     "because something is not there any more": [
       'process Porter { remove letIn because "nobody gets in" }',
-      "a.spec:10 there is no procedure `letIn` | declare it with `procedure` | b.spec:3 `letIn` is removed here",
+      "a.spec:10 unknown procedure `letIn` | declare it with `procedure` | b.spec:3 `letIn` is removed here",
     ],
     "because a name has another meaning now": [
       "process Porter { define guest = 1 }",
-      "a.spec:10 `guest` already is a definition | choose another name: nothing is shadowed | b.spec:3 `guest` is new here",
+      "a.spec:10 `guest` is already a definition | shadowing is not allowed; choose another name | b.spec:3 `guest` is added here",
     ],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, expected]) => {

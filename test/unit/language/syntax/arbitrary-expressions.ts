@@ -1,6 +1,6 @@
 /**
- * Random expressions and types. Raw trees come without parentheses; `parenthesise` puts them where the grammar's precedence needs
- * them, so that the text of a tree reads as that tree again.
+ * Generates random expressions and types. Raw trees have no parentheses; `parenthesise` adds those that precedence
+ * requires, so that a printed tree parses back to the same tree.
  */
 import fc from "fast-check";
 import type { Span } from "../../../../src/base/source/index.ts";
@@ -20,8 +20,8 @@ import type {
 
 export const nowhere: Span = { source: { path: "", text: "" }, start: 0, end: 0 };
 
-// Names, some of which are words of the grammar elsewhere. Those that mean something at the start of a statement or a step
-// are not among them: there the grammar takes them for what they mean.
+// Names, including some contextual keywords. Keywords that start a statement or a step are excluded, because the parser
+// would treat them as keywords there.
 const plainNames = [
   "x",
   "y",
@@ -40,7 +40,7 @@ const plainNames = [
 ];
 export const nameText = fc.constantFrom(...plainNames);
 export const name: fc.Arbitrary<Name> = nameText.map((text) => ({ text, span: nowhere }));
-/** After `.` and as a field: any word. */
+/** Any word, including a reserved one, is allowed after `.` and as a field name. */
 export const word: fc.Arbitrary<Name> = fc
   .constantFrom(...plainNames, "from", "to", "if", "is", "match", "in", "and")
   .map((text) => ({ text, span: nowhere }));
@@ -69,17 +69,19 @@ function levelOf(e: Expression): number {
   return atom;
 }
 
-/** Expressions that take everything behind them. */
+/** Whether the expression extends as far to the right as possible. */
 const isOpen = (e: Expression) =>
   e.kind === "quantifier" || e.kind === "if" || e.kind === "choose" || (e.kind === "junction" && e.leading);
 
-/** `e` where the grammar wants something that binds at least as tightly as `least`; `last` if nothing follows it there. */
+/**
+ * Parenthesizes `e` for a position that requires precedence `least` or higher. `last` means that nothing follows it.
+ */
 export function parenthesise(e: Expression, least: number, last: boolean): Expression {
   const needed = isOpen(e) ? !last || least > negation : levelOf(e) < least;
   return needed ? { kind: "paren", inner: parenthesise(e, 0, true), span: nowhere } : parenthesiseInside(e, last);
 }
 
-/** `a => b => c`. */
+/** Whether `e` and its right operand form a chain such as `a => b => c`. */
 const chains = (e: Expression, right: Expression) =>
   e.kind === "binary" &&
   right.kind === "binary" &&
@@ -278,12 +280,12 @@ function makeMessage(sub: fc.Arbitrary<Expression>): fc.Arbitrary<MessageValue> 
   });
 }
 
-/** Any expression, parenthesised for a place of its own. */
+/** Any expression, parenthesized for use at the top level. */
 export const expression: fc.Arbitrary<Expression> = any.map(top);
 export const binders = fc.array(makeBinder(any), { minLength: 1, maxLength: 2 });
 export const settings = makeSettings(any);
 export const messageValue = makeMessage(any);
-/** An expression that starts with a name and is not opened up: a place, a receiver. */
+/** A name, optionally with an index or a field, for use as an assignment target or a receiver. */
 export const place: fc.Arbitrary<Expression> = fc.oneof(
   variable,
   fc
@@ -299,7 +301,7 @@ export const call: fc.Arbitrary<Expression> = fc
 
 // ------------------------------------------------------------------------------------------------------------- types
 
-/** What a size or a bound can start with: the grammar tells it from a type by what follows its first operand. */
+/** A size or a range bound. The parser distinguishes it from a type by the token after its first operand. */
 const bound = fc.oneof(
   integer,
   fc.tuple(fc.oneof(variable, integer), fc.constantFrom("+" as const, "-" as const, "*" as const), leaf).map(

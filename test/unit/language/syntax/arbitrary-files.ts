@@ -1,4 +1,4 @@
-/** Random files: statements, declarations and units around random expressions and types. */
+/** Generates random files: statements, declarations and units built from random expressions and types. */
 import fc from "fast-check";
 import type {
   Block,

@@ -1,4 +1,4 @@
-/** What the tests of the syntax share: sources, trees without places, and how often to try. */
+/** Helpers for the syntax tests: example sources, tree comparison that ignores locations, and run counts. */
 import { readdirSync, readFileSync } from "node:fs";
 import { positionAt, type Source } from "../../../../src/base/source/index.ts";
 import { type File, parse } from "../../../../src/language/syntax/index.ts";
@@ -13,7 +13,7 @@ export const examples = readdirSync(folder)
   .filter((name) => name.endsWith(".spec"))
   .map((name) => ({ name, text: readFileSync(new URL(name, folder), "utf8") }));
 
-/** `node` without what the source's layout decides: spans, comments, and absent against undefined. */
+/** Copies `node` without spans, comments and undefined properties. */
 export function withoutPlaces(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(withoutPlaces);
   if (typeof node !== "object" || node === null) return node;
@@ -27,14 +27,14 @@ export function withoutPlaces(node: unknown): unknown {
 export const commentsOf = (file: File): string[] =>
   file.comments.map(({ doc, text }) => `${doc ? "///" : "//"}${text}`);
 
-/** The tree of a text that must have no mistake. */
+/** Parses `text`, and throws if it has any diagnostics. */
 export function parseCleanly(text: string): File {
   const { value, diagnostics } = parse(source(text));
   if (!value || diagnostics.length > 0) throw new Error(`${complaintsOf(text).join("\n")}\n${text}`);
   return value;
 }
 
-/** Each mistake in `text` on one line: place, rule, message, and what else there is to say. */
+/** Formats each diagnostic of `text` as one line: location, rule, message and details. */
 export function complaintsOf(text: string): string[] {
   return parse(source(text)).diagnostics.map(({ span, rule, message, expected, found, hint }) => {
     const at = span ? positionAt(span.source, span.start) : { line: 0, column: 0 };

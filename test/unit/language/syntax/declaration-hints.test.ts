@@ -1,4 +1,4 @@
-/** Hints for several storage words and for variants written in place: following each gives a model without mistakes. */
+/** Tests the hints for repeated storage keywords and inline variant types. Following a hint must give a valid model. */
 import { describe, expect, it } from "vitest";
 import { applyEdits, type Diagnostic, spanText } from "../../../../src/base/source/index.ts";
 import { link, lower } from "../../../../src/language/ir/index.ts";
@@ -14,7 +14,7 @@ const words = ["state", "ghost", "shared", "durable", "volatile"];
 const pairs = words.flatMap((one) => words.map((other) => `${one} ${other}`));
 const inProcess = (field: string) => `model M\nprocess P as p { ${field} }`;
 
-describe("several storage words", () => {
+describe("several storage keywords", () => {
   const texts = [
     ...[...pairs, "durable volatile shared"].flatMap((head) => [
       inProcess(`${head} x: Bool = False`),
@@ -25,30 +25,30 @@ describe("several storage words", () => {
     ),
   ];
 
-  it("get one diagnostic, whose fix is the hint and repairs the model", () => {
+  it("get one diagnostic, whose fix matches the hint and repairs the model", () => {
     for (const text of texts) {
       const mistakes = mistakesOf(text);
       expect(
         mistakes.map(({ message }) => message),
         text,
-      ).toEqual(["a field has only one storage word"]);
+      ).toEqual(["a field can have only one storage keyword"]);
       const { edits } = mistakes[0]!.fix!;
       expect(mistakes[0]!.hint, text).toContain(`write \`${edits[0]!.text} x\``);
       expect(mistakesOf(applyEdits(text, edits)), text).toEqual([]);
     }
   });
 
-  it("say how to clear a shared field after a crash", () => {
+  it("get a hint on how to clear a shared field after a crash", () => {
     expect(mistakesOf(inProcess("volatile shared entry: Bool = False"))[0]?.hint).toBe(
       "write `shared entry`: a shared field survives a crash; to clear it, add `on restart { entry := … }`",
     );
   });
 
-  it("say where `timer` stands", () => {
+  it("get a hint on where `timer` goes", () => {
     expect(mistakesOf(inProcess("timer volatile t: 0..2"))[0]?.hint).toContain("`volatile timer t: 0..3`");
   });
 
-  it("are still names before the colon", () => {
+  it("are allowed if the last one is the field name", () => {
     expect(mistakesOf(inProcess("volatile shared: Bool = False durable timer state: 0..2"))).toEqual([]);
   });
 });
@@ -69,10 +69,10 @@ describe("a variant written inside another type", () => {
     "param mode: Visible | Hidden = Hidden",
     "action a { let mode: Visible | Hidden = Hidden }",
     "object O { state v: Bool = True op read(): Visible | Hidden { return Hidden } }",
-  ])("is told to get a name: %s", (declaration) => {
+  ])("gets a hint to declare a named type: %s", (declaration) => {
     const text = `model M\n${declaration}`;
     const { diagnostics } = parse({ path: "m.spec", text });
-    expect(diagnostics.map(({ message }) => message)).toEqual(["a variant needs a name to be used here"]);
+    expect(diagnostics.map(({ message }) => message)).toEqual(["an inline variant is not allowed here"]);
     const { span, hint } = diagnostics[0]!;
     const named = `type Name = ${spanText(span!)}`;
     expect(hint).toBe(`declare \`${named}\`, and write \`Name\` here`);

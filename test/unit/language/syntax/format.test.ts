@@ -1,4 +1,4 @@
-/** What the canonical form looks like, case by case: each text and what `fmt` makes of it. */
+/** Tests the formatter's canonical form with pairs of input and expected output. */
 import { describe, expect, it } from "vitest";
 import { print } from "../../../../src/language/syntax/index.ts";
 import { parseCleanly } from "./compare.ts";
@@ -7,58 +7,62 @@ const format = (text: string) => print(parseCleanly(text));
 
 describe("format", () => {
   it.each([
-    ["spaces and line ends", "model   M param N=3\n\n\n\nparam K   =   4", "model M\nparam N = 3\n\nparam K = 4\n"],
-    ["ranges are closed up", "model M type T = 0 .. N - 1", "model M\ntype T = 0..N-1\n"],
-    ["a short block stays on its line", "model M action a { x:=1;y:=2 }", "model M\naction a { x := 1; y := 2 }\n"],
     [
-      "a block on several lines stays so, without semicolons",
+      "normalizes spaces and blank lines",
+      "model   M param N=3\n\n\n\nparam K   =   4",
+      "model M\nparam N = 3\n\nparam K = 4\n",
+    ],
+    ["removes spaces from ranges", "model M type T = 0 .. N - 1", "model M\ntype T = 0..N-1\n"],
+    ["keeps a short block on one line", "model M action a { x:=1;y:=2 }", "model M\naction a { x := 1; y := 2 }\n"],
+    [
+      "keeps a multi-line block multi-line, without semicolons",
       "model M\naction a {\n  x := 1; y := 2 }",
       "model M\naction a {\n  x := 1\n  y := 2\n}\n",
     ],
     [
-      "empty braces",
+      "prints empty braces as `{ }`",
       "model M\ncheck default {} expect holds\naction a {\n}",
       "model M\ncheck default { } expect holds\naction a { }\n",
     ],
     [
-      "comments keep their place",
+      "keeps comments in position",
       "// before\nmodel M // here\n// above\nparam N = 3 // behind\n\n// apart\n\n/// doc\ntype T = A // last\n// end",
       "// before\nmodel M  // here\n// above\nparam N = 3  // behind\n\n// apart\n\n/// doc\ntype T = A  // last\n// end\n",
     ],
     [
-      "comments in a list break it",
+      "breaks a list that contains comments",
       "model M\nassume x = { a: 1, // one\n b: 2 }",
       "model M\nassume\n  x\n    = {\n        a: 1,  // one\n        b: 2\n      }\n",
     ],
     [
-      "what was opened with a new line stays open",
+      "keeps a list expanded if a newline follows its opening bracket",
       "model M\nparam p = {\n a: 1, b: 2,\n}",
       "model M\nparam p = {\n  a: 1,\n  b: 2\n}\n",
     ],
     [
-      "leading bullets stay a list when they were one",
+      "keeps a bulleted list on separate lines",
       "model M\ninvariant I:\n ∨ a\n ∨ b",
       "model M\ninvariant I:\n  ∨ a\n  ∨ b\n",
     ],
-    ["leading bullets on one line stay there", "model M\ninvariant I: ∨ a ∨ b", "model M\ninvariant I: ∨ a ∨ b\n"],
+    ["keeps a one-line bulleted list on one line", "model M\ninvariant I: ∨ a ∨ b", "model M\ninvariant I: ∨ a ∨ b\n"],
     [
-      "steps of a scenario stay on their lines",
+      "keeps the line breaks between scenario steps",
       "model M\nrun r { s1.go; tick\n crash s1 with { x: 1 }; expect disabled s1.go }",
       "model M\nrun r {\n  s1.go; tick\n  crash s1 with { x: 1 }; expect disabled s1.go\n}\n",
     ],
-    ["a comma before a closing brace goes", "model M\nassume {a, b,} = [c,]", "model M\nassume {a, b} = [c]\n"],
+    ["removes trailing commas", "model M\nassume {a, b,} = [c,]", "model M\nassume {a, b} = [c]\n"],
     [
-      "else keeps its place",
+      "keeps `else` on its original line",
       "model M action a {\n if x { y := 1 }\n else if z { y := 2 } else { y := 3 }\n}",
       "model M\naction a {\n  if x { y := 1 }\n  else if z { y := 2 } else { y := 3 }\n}\n",
     ],
     [
-      "documentation of everything that can have it",
+      "keeps doc comments at every level",
       "///a\nmodel M\n/// b\n///\n///   c\nprocess P as p {\n/// d\ntask t {\n/// e\nstep s { } } }",
       "/// a\nmodel M\n/// b\n///\n///   c\nprocess P as p {\n  /// d\n  task t {\n    /// e\n    step s { }\n  }\n}\n",
     ],
     [
-      "a variant in the order in which it was written",
+      "keeps the edits of a variant in source order",
       `model B // b
 from A cites "C"
 // changed
@@ -106,7 +110,7 @@ invariant Long:
     );
   });
 
-  it("converts spellings when it is told to", () => {
+  it("converts between ASCII and Unicode operators on request", () => {
     const file = parseCleanly("model M\nassume ∀ x ∈ S: x ≠ 1 ∧ not (a => b) or □ ◇ p ⇝ q\n");
     expect(print(file, { spelling: "ascii" })).toBe(
       "model M\nassume forall x in S: x != 1 and not (a => b) or always eventually p leadsto q\n",

@@ -1,6 +1,6 @@
 /**
- * Random formulas with lists in them, and random layouts of their text, as people write them: lists behind `:` or on lines
- * of their own, operators at either end of a line, brackets that close anywhere, comments in between.
+ * Generates random formulas with bulleted lists, and random layouts for them: lists after `:` or on their own lines,
+ * operators at either end of a line, closing brackets anywhere, and interspersed comments.
  */
 import type { Expression } from "../../../../src/language/syntax/tree.ts";
 import { Dice } from "../../../fuzz/soundness/dice.ts";
@@ -8,7 +8,7 @@ import { nowhere, parenthesise } from "./arbitrary-expressions.ts";
 
 type Junction = Extract<Expression, { kind: "junction" }>;
 
-/** Chances that repeat: thousands of formulas need a faster source than fast-check's. */
+/** A seeded generator (Mulberry32). fast-check's is too slow for thousands of formulas. */
 export function seeded(seed: number): Dice {
   let state = seed >>> 0;
   return new Dice((most) => {
@@ -25,7 +25,7 @@ const binder = { name: { text: "x", span }, symbol: "∈", domain: named("S") };
 
 function raw(dice: Dice, depth: number): Expression {
   const sub = () => raw(dice, depth - 1);
-  /** Where nothing outside can follow. */
+  /** A subexpression in a delimited position, which needs no outer parentheses. */
   const whole = () => parenthesise(sub(), 0, true);
   const several = (least: number, make = sub) => Array.from({ length: dice.between(least, 3) }, make);
   const leaf = () => named(dice.one(["a", "b", "c", "done", "名字"]));
@@ -74,10 +74,10 @@ function raw(dice: Dice, depth: number): Expression {
   );
 }
 
-/** Any formula, with parentheses where it needs them. */
+/** A random formula with the parentheses that it needs. */
 export const formula = (dice: Dice): Expression => parenthesise(raw(dice, dice.between(1, 4)), 0, true);
 
-/** The list around a place, unless brackets lie between, and how far right of its sign everything has to stand. */
+/** The enclosing bulleted list (unless brackets intervene), and the minimum column for its contents. */
 interface Around {
   readonly list?: Junction["operator"];
   readonly floor: number;
@@ -95,7 +95,7 @@ class Page {
     return this.text.length - this.text.lastIndexOf("\n") - 1;
   }
 
-  /** Perhaps a new line, which starts in `column` or somewhat further right. */
+  /** Randomly starts a new line at `column` or slightly to its right. Returns whether it did. */
   #breaks(column: number, chance = 25, further = 4): boolean {
     if (!this.#dice.chance(chance)) return false;
     this.#line(column + this.#dice.between(0, further));
@@ -114,7 +114,7 @@ class Page {
   }
 
   #bullets({ symbol, operator, items }: Junction, around: Around): void {
-    // Two lists with the same sign less than three columns apart are one where a line moves by two.
+    // Keep nested lists at least three columns apart. Otherwise, moving a line by two columns could merge them.
     this.#breaks(around.floor + 2, 30);
     const { column } = this;
     items.forEach((item, index) => {
@@ -125,9 +125,9 @@ class Page {
     });
   }
 
-  /** `sign`, at the end of its line, within one, or at the start of one no further left than `start`. */
+  /** Writes an operator at the end of a line, within it, or at the start of a new line in column `start` or later. */
   #sign(sign: string, start: number, around: Around, operator?: string): void {
-    // `∨` stands no further right than an `∧` that it continues.
+    // An `∨` must not be indented further than an `∧` that it continues.
     const free = operator === undefined || operator !== around.list;
     if (free && this.#breaks(start, 25, operator === "or" ? 0 : 4)) this.#put(sign, " ");
     else {
@@ -136,7 +136,10 @@ class Page {
     }
   }
 
-  /** Inside brackets columns start anew; what follows them has to stand right of the list around again. */
+  /**
+   * Writes a bracketed list. Indentation is free inside it, but what follows must be right of the enclosing bullet
+   * again.
+   */
   #inside(open: string, items: readonly Expression[], close: string, around: Around, heads?: readonly string[]): void {
     this.#put(open);
     items.forEach((item, index) => {
@@ -196,7 +199,7 @@ class Page {
   }
 }
 
-/** A model with `e` as its invariant, laid out by chance. */
+/** A model with `e` as its invariant, in a random layout. */
 export function layOut(dice: Dice, e: Expression): string {
   const page = new Page(dice);
   page.text = dice.chance(30) ? "model M\ninvariant I: " : `model M\ninvariant I:\n${" ".repeat(dice.between(0, 8))}`;

@@ -1,6 +1,7 @@
 /**
- * Lists of `∧` and `∨` group by column: a formula means what its layout shows, still does when it is formatted or moved as
- * a whole, and a line that slips by a column or two gets an error or a deprecation warning unless nothing changes.
+ * Tests that bulleted `∧` and `∨` lists group by column. A formula means what its layout shows, also after formatting
+ * or reindenting. Moving one line by a column or two either keeps the meaning or causes an error or a deprecation
+ * warning.
  */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, it } from "vitest";
@@ -18,7 +19,10 @@ const formulaIn = (file: File | undefined): Expression | undefined => {
 };
 const formulaOf = (text: string) => formulaIn(parse(source(text)).value);
 
-/** What a formula means: without parentheses, spellings and the difference between `a ∧ b` and a list of both. */
+/**
+ * Normalizes a formula by dropping parentheses, operator spellings and the difference between `a ∧ b` and a bulleted
+ * list.
+ */
 function meaning(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(meaning);
   if (typeof node !== "object" || node === null) return node;
@@ -35,13 +39,13 @@ function meaning(node: unknown): unknown {
   return Object.fromEntries(parts.map(([key, value]) => [key, meaning(value)]));
 }
 
-/** Fails with the text that was misread; vitest's own comparison takes longer than all the parsing. */
+/** Asserts deep equality. Calls `expect` only on a mismatch, because it is slower than all the parsing. */
 function demandSame(found: unknown, meant: unknown, seed: number, text: string): void {
   if (!isDeepStrictEqual(found, meant)) expect(found, `${seed}: ${text}`).toEqual(meant);
 }
 
 describe("random formulas with lists", () => {
-  it(`are read as they are laid out, ${count} of them, also after fmt`, () => {
+  it(`parse according to their layout, before and after formatting (${count} formulas)`, () => {
     for (let seed = 0; seed < count; seed++) {
       const dice = seeded(seed);
       const meant = formula(dice);
@@ -57,20 +61,20 @@ describe("random formulas with lists", () => {
     }
   });
 
-  it("mean the same when they are moved as a whole", () => {
+  it("keep their meaning when they are reindented as a whole", () => {
     for (let seed = 0; seed < count; seed++) {
       const dice = seeded(seed);
       const meant = formula(dice);
       const by = dice.one(["  ", "       ", "\t", "\t\t"]);
       const [head, behind, text] = layOut(dice, meant).split(/(?<=I:)(\n|)/, 3);
-      // A first line behind `:` keeps its column.
+      // A first line that follows `:` keeps its column.
       const start = behind === "" ? " ".repeat("invariant I:".length) : "";
       const moved = `${head}\n${by}${start}${text?.replaceAll("\n", `\n${by}`)}`;
       demandSame(withoutPlaces(formulaOf(moved)), withoutPlaces(meant), seed, moved);
     }
   });
 
-  it("mean the same or are reported when one line moves by one or two columns", () => {
+  it("keep their meaning or get a diagnostic when one line moves by one or two columns", () => {
     const seen = { same: 0, refused: 0, unread: 0 };
     for (let seed = 0; seed < count; seed++) {
       const dice = seeded(seed);
@@ -78,7 +82,7 @@ describe("random formulas with lists", () => {
       const isPrinted = !dice.chance(50);
       const laidOut = layOut(dice, meant);
       const tree = parse(source(laidOut));
-      // Now and then a random layout is one that is refused as it stands: there is nothing to move.
+      // A few random layouts already have a diagnostic. Skip those.
       if (tree.diagnostics.length > 0 || !tree.value || tree.value.deprecations) {
         seen.unread++;
         continue;
@@ -103,7 +107,7 @@ describe("random formulas with lists", () => {
   });
 });
 
-/** The formula of `text`, whose lines stand below each other as they do here, or what is said about it. */
+/** Parses a formula indented as in this file. Returns its fully parenthesized form, or its diagnostics. */
 function reading(text: string): string {
   const lines = text.split("\n").map((line) => line.replace(/^ {6}/, ""));
   const whole = `model M\ninvariant I:${lines.join("\n")}\n`;
@@ -113,7 +117,7 @@ function reading(text: string): string {
   if (warning?.span) {
     const { line, column } = positionAt(warning.span.source, warning.span.start);
     const read = /as `(.*)`\. /.exec(warning.hint ?? "")?.[1];
-    // What `fmt` writes has that meaning by today's rules.
+    // Under the current rules, the formatted text must have the meaning that the warning states.
     const formatted = parseCleanly(print(parseCleanly(whole)));
     expect(formatted.deprecations).toBeUndefined();
     expect(meaning(formulaIn(formatted))).toEqual(meaning(formulaOf(`model M\ninvariant I: ${read}`)));
@@ -244,13 +248,13 @@ describe("a list", () => {
       `
       ∧ ∀ x ∈ S: p(x)
        ∧ q`,
-      "4:2 this `∧` is not in the column of its list | read as ∀ x ∈ S: p(x) ∧ q",
+      "4:2 this `∧` is not aligned with the bullets of its list | read as ∀ x ∈ S: p(x) ∧ q",
     ],
     [
-      "pasted behind a colon",
+      "pasted after a colon",
       ` ∧ a
          ∧ b`,
-      "3:4 this `∧` stands in column 4, the list's in column 14 | read as a ∧ b",
+      "3:4 this `∧` is in column 4, but the bullets of the list are in column 14 | read as a ∧ b",
     ],
     [
       "with another operator below",
@@ -258,66 +262,66 @@ describe("a list", () => {
       ∧ a
       ∧ b
       ⇒ c`,
-      "5:1 `⇒` follows the list above | read as a ∧ b ⇒ c",
+      "5:1 `⇒` cannot directly follow a bulleted list | read as a ∧ b ⇒ c",
     ],
     [
-      "that is none",
+      "whose first item has no bullet",
       `
       a ∨ b
       ∧ c`,
-      "4:1 `∧` begins a line, but continues only `b` | read as a ∨ (b ∧ c)",
+      "4:1 `∧` at the start of this line applies only to `b` | read as a ∨ (b ∧ c)",
     ],
     [
       "below a quantifier",
       `
       ∀ x ∈ S: p(x)
       ∧ q`,
-      "4:1 `∧` begins a line, but continues only `p(x)` | read as ∀ x ∈ S: p(x) ∧ q",
+      "4:1 `∧` at the start of this line applies only to `p(x)` | read as ∀ x ∈ S: p(x) ∧ q",
     ],
     [
-      "below a choice",
+      "below a `choose`",
       `
       a = choose x in S where p(x)
       ∧ q`,
-      "4:1 `∧` begins a line, but continues only `p(x)` | read as a = choose x in S where p(x) ∧ q",
+      "4:1 `∧` at the start of this line applies only to `p(x)` | read as a = choose x in S where p(x) ∧ q",
     ],
     [
-      "of which one operator seems to continue a part",
+      "with an operator that appears to continue only the last item",
       `
       a
       ∧ b
         ∨ c`,
-      "5:3 `∨` begins a line, but continues more than the line above | read as (a ∧ b) ∨ c",
+      "5:3 `∨` at the start of this line applies to more than the line above | read as (a ∧ b) ∨ c",
     ],
     [
-      "with an item that stands left of it",
+      "with an item that continues to the left of its bullet",
       `
         ∧ a =
       b
         ∧ c`,
-      "4:1 this belongs to the item of the `∧` above, but does not stand right of that `∧` | read as a = b ∧ c",
+      "4:1 this continues the `∧` item above, but is not indented past its `∧` | read as a = b ∧ c",
     ],
     [
-      "with half an item",
+      "with an incomplete item",
       `
       ∧ a ⇒
       ∧ b`,
-      "3:3 this list is not laid out in columns | read as a ⇒ b",
+      "3:3 the bullets of this list are not aligned | read as a ⇒ b",
     ],
     [
       "indented with spaces and tabs",
       `
           ∧ a
       \t∧ b`,
-      "4:2 how this line stands to the `∧` above depends on how wide a tab is | read as a ∧ b",
+      "4:2 the alignment of this line with the `∧` above depends on the tab width | read as a ∧ b",
     ],
   ])("%s is deprecated", (_, text, complaint) => {
     expect(reading(text)).toBe(complaint);
   });
 });
 
-describe("`⇒ ⇔ ⇝ until` have no order among each other", () => {
-  const message = "side by side need parentheses: languages differ in which comes first";
+describe("`⇒`, `⇔`, `⇝` and `until` have no relative precedence", () => {
+  const message = "requires parentheses, because their precedence differs between languages";
 
   it.each([
     ["a ⇒ b ⇝ c", "(a ⇒ b) ⇝ c"],
@@ -327,7 +331,7 @@ describe("`⇒ ⇔ ⇝ until` have no order among each other", () => {
     expect(reading(` ${text}`)).toContain(`${message} | read as ${read}`);
   });
 
-  it("is refused where they never had one", () => {
+  it("a combination that was never accepted is an error", () => {
     const [complaint, ...others] = complaintsOf("model M\nassume a ⇝ b until c");
     expect(others).toEqual([]);
     expect(complaint).toContain(message);
@@ -335,11 +339,11 @@ describe("`⇒ ⇔ ⇝ until` have no order among each other", () => {
   });
 });
 
-it("a list that neither today's nor the earlier rules read is refused", () => {
-  expect(reading(" ¬∧ a\n   ∧ b")).toMatch(/^3:4 misleading-layout: this `∧` stands in column 4/);
+it("a list that is invalid under both the current and the legacy rules is an error", () => {
+  expect(reading(" ¬∧ a\n   ∧ b")).toMatch(/^3:4 misleading-layout: this `∧` is in column 4/);
 });
 
-it("a deprecated expression does not change how the next one is read", () => {
+it("a deprecated expression does not affect how the next one is parsed", () => {
   const file = parseCleanly("model M\ninvariant I:\n  ∧ a ⇒ b\n  ∧ c\nassume a ⇒ b ⇔ c");
   expect(file.deprecations).toHaveLength(1);
   expect(meaning(formulaIn(file))).toEqual(meaning(formulaOf("model M\ninvariant I: (a ⇒ b) ∧ c")));

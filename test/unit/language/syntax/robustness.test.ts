@@ -1,4 +1,4 @@
-/** Whatever it is given, the parser gives back a tree or diagnostics, soon, and throws nothing. */
+/** Tests that the parser returns a tree or diagnostics for any input, quickly and without throwing. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Diagnostic, rules } from "../../../../src/base/source/index.ts";
@@ -6,7 +6,7 @@ import { parse, print } from "../../../../src/language/syntax/index.ts";
 import { isFull } from "../../../sample.ts";
 import { examples, runs, source } from "./compare.ts";
 
-/** Parses, and checks that the answer is one that a report can be made of. */
+/** Parses `text` and checks that the diagnostics are well formed. */
 function survive(text: string): readonly Diagnostic[] {
   const { value, diagnostics } = parse(source(text));
   expect(value !== undefined || diagnostics.length > 0).toBe(true);
@@ -22,37 +22,37 @@ function survive(text: string): readonly Diagnostic[] {
 
 const repeated = (piece: string, times: number) => piece.repeat(times);
 
-describe("too much of something", () => {
+describe("extreme input", () => {
   it.each([
     ["parentheses", `model M\nassume ${repeated("(", 10_000)}1${repeated(")", 10_000)}`],
     ["parentheses that are not closed", `model M\nassume ${repeated("(", 10_000)}`],
     ["brackets that don't match", `model M\nassume ${repeated("( ] ", 100_000)}`],
     ["closing braces", `model M\n${repeated("} ", 100_000)}`],
     ["negations", `model M\nassume ${repeated("not ", 10_000)}a`],
-    ["conditions in each other", `model M\nassume ${repeated("if a then b else ", 10_000)}c`],
-    ["quantifiers in each other", `model M\nassume ${repeated("∀ x ∈ S: ", 10_000)}c`],
+    ["nested conditionals", `model M\nassume ${repeated("if a then b else ", 10_000)}c`],
+    ["nested quantifiers", `model M\nassume ${repeated("∀ x ∈ S: ", 10_000)}c`],
     ["terms", `model M\nassume 1${repeated(" + 1", 10_000)} = 1`],
     ["suffixes", `model M\nassume a${repeated(".b", 10_000)}`],
-    ["types in each other", `model M\ntype T = ${repeated("Set<", 10_000)}Bool${repeated(">", 10_000)}`],
+    ["nested types", `model M\ntype T = ${repeated("Set<", 10_000)}Bool${repeated(">", 10_000)}`],
     ["else if", `model M\naction a { ${repeated("if x { } else ", 10_000)} { } }`],
-    ["blocks in each other", `model M\naction a { ${repeated("if x { ", 10_000)}${repeated("}", 10_000)} }`],
-    ["record types in each other", `model M\ntype T = ${repeated("{a: ", 10_000)}Bool${repeated("}", 10_000)}`],
+    ["nested blocks", `model M\naction a { ${repeated("if x { ", 10_000)}${repeated("}", 10_000)} }`],
+    ["nested record types", `model M\ntype T = ${repeated("{a: ", 10_000)}Bool${repeated("}", 10_000)}`],
     ["temporal operators", `model M\nproperty P: ${repeated("always ", 10_000)}a`],
-    ["a string without an end, on one huge line", `model M\nuse "${repeated("a", 1_000_000)}`],
+    ["an unterminated string on one huge line", `model M\nuse "${repeated("a", 1_000_000)}`],
     ["implications", `model M\nassume a${repeated(" => a", 10_000)}`],
   ])("%s", (_, text) => {
     expect(survive(text).length).toBeGreaterThan(0);
   });
 
-  it("mistakes: fifty are enough", () => {
+  it("at most 50 errors are reported", () => {
     expect(survive(`model M\n${repeated("state x: = 1\n", 5_000)}`)).toHaveLength(50);
   });
 
-  it("text: ten megabytes are refused", () => {
+  it("a 10 MB file is rejected", () => {
     expect(survive(repeated("model M // very long\n", 500_000)).map(({ rule }) => rule)).toEqual(["file-size"]);
   });
 
-  it("declarations: a long file is read in reasonable time", () => {
+  it("a file with 5,000 declarations is parsed", () => {
     expect(survive(`model M\n${repeated("define f(x: T) = { a: x.b, c: [1, 2, x] }\n", 5_000)}`)).toEqual([]);
   });
 });
@@ -79,7 +79,7 @@ describe("random texts", () => {
   });
 });
 
-/** The pieces that mutations move about: words, signs, and the space between them. */
+/** Splits a text into the pieces that mutations operate on: words, symbols and whitespace. */
 const piecesOf = (text: string) =>
   text.match(/[\p{L}_][\p{L}\p{N}_]*|\d+|"[^"\n]*"|\/\/.*|\s+|[:+-]=|\.\.|[^\s]/gu) ?? [];
 
@@ -126,7 +126,7 @@ describe("mutated examples", () => {
     );
   });
 
-  it("with one token less say little: what follows from a mistake is not reported", () => {
+  it("with one token deleted get few follow-on errors", () => {
     let reported = 0;
     const tried = isFull ? 100 : 30;
     for (let count = 0; count < tried; count++) {

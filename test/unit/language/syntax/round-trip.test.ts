@@ -1,4 +1,4 @@
-/** Printing and parsing undo each other: for the examples and the language's listings, and for random trees. */
+/** Tests that printing and parsing are inverses, on the example models and on random trees. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parse, print } from "../../../../src/language/syntax/index.ts";
@@ -13,7 +13,7 @@ describe.each(examples.filter((_, at) => isSampled(at, 3)))("$name", ({ text }) 
   it("prints to a text with the same tree", () => {
     expect(withoutPlaces(parseCleanly(printed))).toEqual(withoutPlaces(tree));
   });
-  it("prints the same twice", () => {
+  it("is formatted idempotently", () => {
     expect(print(parseCleanly(printed))).toBe(printed);
   });
   it("keeps every comment, in order", () => {
@@ -29,7 +29,7 @@ describe.each(examples.filter((_, at) => isSampled(at, 3)))("$name", ({ text }) 
 });
 
 describe("random trees", () => {
-  it("print to a text with the same tree, and print the same twice", () => {
+  it("parse back to the same tree, and are formatted idempotently", () => {
     fc.assert(
       fc.property(file, fc.constantFrom(undefined, "ascii" as const, "unicode" as const), (tree, spelling) => {
         const printed = print(tree);
@@ -48,10 +48,10 @@ describe("random trees", () => {
 });
 
 describe("comments anywhere", () => {
-  /** The offsets between the tokens of a text without comments and strings: at its spaces. */
+  /** The offsets of all whitespace runs in `text`. */
   const gaps = (text: string) => [...text.matchAll(/\s+/g)].map(({ index }) => index);
 
-  it("are kept, and stay where they are once printed", () => {
+  it("are preserved, and do not move when formatted again", () => {
     const places = fc.array(fc.tuple(fc.nat(), fc.constantFrom(" // note", "\n// own line\n", "\n\n// apart\n\n")), {
       minLength: 1,
       maxLength: 4,
@@ -67,7 +67,7 @@ describe("comments anywhere", () => {
         let commented = bare;
         for (const [choice, comment] of [...inserted].sort(([a], [b]) => (b % free.length) - (a % free.length))) {
           const at = free[choice % free.length] ?? 0;
-          // What stood behind the comment stays in its column: lines that suggest another grouping are refused.
+          // Keep the text after the comment in its column, because misleading indentation is an error.
           const column = at - commented.lastIndexOf("\n", at - 1) - 1;
           commented = `${commented.slice(0, at)}${comment}\n${" ".repeat(column)}${commented.slice(at)}`;
         }

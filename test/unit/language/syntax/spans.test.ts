@@ -1,4 +1,4 @@
-/** Spans say where things stand: the text that an expression's span covers reads as that expression. */
+/** Tests source spans: the text covered by an expression's span must parse to that expression. */
 import { expect, it } from "vitest";
 import { type Span, spanText } from "../../../../src/base/source/index.ts";
 import type { Declaration } from "../../../../src/language/syntax/tree.ts";
@@ -8,7 +8,7 @@ interface Placed {
   readonly span: Span;
 }
 
-/** Every object in `node` that has a span, with what holds it. */
+/** Collects every object in `node` that has a span, with the name of the property that holds it. */
 function placesIn(node: unknown, found: { node: Placed; key: string }[] = [], key = ""): typeof found {
   if (Array.isArray(node)) for (const item of node) placesIn(item, found, key);
   else if (typeof node === "object" && node !== null) {
@@ -23,14 +23,14 @@ const expressionKinds =
 const conditionOf = (declaration: Declaration | undefined) =>
   declaration?.kind === "assume" ? declaration.condition : undefined;
 
-it.each(examples)("of $name", ({ text }) => {
+it.each(examples)("the spans in $name cover their nodes", ({ text }) => {
   const tree = parseCleanly(text);
   let checked = 0;
   for (const { node, key } of placesIn(tree)) {
     const covered = spanText(node.span);
     expect(covered).toBe(covered.trim());
     if ("text" in node && key !== "comments") expect(covered).toBe(node.text);
-    // `range`, `subject` and the like hold expressions; statements share some kinds with them but are objects of blocks.
+    // Skip statements, which share some kind names with expressions.
     if (!("kind" in node) || typeof node.kind !== "string" || !expressionKinds.test(node.kind) || key === "statements")
       continue;
     if ("storage" in node) continue;

@@ -1,4 +1,4 @@
-/** Histories where other constructs hide them: in the mapping of a refinement, and in the handler of a handshake. */
+/** Tests histories that are used indirectly: in a refinement mapping, and in the handler of a handshake. */
 import { expect, it } from "vitest";
 import { main } from "../../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../../apps/cli/fake-host.ts";
@@ -21,11 +21,11 @@ async function printed(text: string): Promise<string> {
   return host.written.map((one) => one.text).join("");
 }
 
-it("an answer that comes by a handshake is on the card", async () => {
+it("a response delivered by a handshake appears in the counterexample", async () => {
   expect(await printed(`${forgetful}invariant One: linearizable(ops)`)).toContain("no order explains read() → 1");
 });
 
-it("a history that only a mapping asks about has its monitor", async () => {
+it("a history used only by a refinement mapping gets a monitor", async () => {
   const constant = "model Constant state fine: Bool in Bool terminal when True\n";
   const text = `${constant}${forgetful}refines Constant with { fine = linearizable(ops) }`;
   expect(await printed(text)).toContain("refinement Constant violated");

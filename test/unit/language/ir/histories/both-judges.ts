@@ -1,6 +1,6 @@
 /**
- * A random history before two judges: the monitor of a model, which follows it step by step, and `check history`, which reads it
- * as a log. Operations take effect on a real object, some are never answered, and some answers are made up.
+ * Checks a random history in two ways: with a model's linearizability monitor, step by step, and with `check history`,
+ * as a log. Operations run on a real object, but some never get a response and some responses are made up.
  */
 
 import type { Json } from "../../../../../src/base/log/index.ts";
@@ -75,14 +75,17 @@ export class Judges {
   readonly #runner: ReturnType<typeof createObjectRunner>;
 
   constructor(subject: Subject, room?: typeof ir) {
-    // Eight items that were added at once can stand in many orders.
+    // Eight concurrently added items can be ordered in many ways.
     const settings = [subject.settings ?? [], "ways = 1000"].flat().join(", ");
     this.#machine = createMachine(modelFrom(freeClients({ ...subject, settings }, 3), room));
     this.#specification = specificationOf(subject.object, [declarationOf(subject)]).value!;
     this.#runner = createObjectRunner(this.#machine.model.histories[0]!.object);
   }
 
-  /** Whether the history of this seed is linearizable. Throws unless both say so, or blame the same answer. */
+  /**
+   * Returns whether the history for this seed is linearizable. Throws unless both checkers agree, including on the
+   * first invalid response.
+   */
   judge(seed: number, withCard = false): boolean {
     const machine = this.#machine;
     const runner = this.#runner;
@@ -119,7 +122,7 @@ export class Judges {
         holds = take(operation.name, client, given);
       } else if (!own.effect) {
         const after = runner.perform(own.operation, own.given, fields);
-        // Now and then an update is lost, or what can't be done is said to be.
+        // Occasionally lose an update, or report success for an impossible operation.
         if ("fields" in after && !random.chance(0.1)) fields = after.fields;
         if ("fields" in after || random.chance(0.1)) own.effect = "fields" in after ? after : {};
       } else {
@@ -135,7 +138,9 @@ export class Judges {
       : undefined;
     const isCardRight = !withCard || (holds ? card === undefined : card?.why.includes(`–${steps.length}):`));
     if (isCardRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
-    throw new Error(`seed ${seed}: the monitor says ${holds}, the card ${card?.why}, of ${JSON.stringify(lines)}`);
+    throw new Error(
+      `seed ${seed}: monitor result ${holds}, explanation ${card?.why}, history ${JSON.stringify(lines)}`,
+    );
   }
 
   #accepts(lines: readonly Json[]): boolean {

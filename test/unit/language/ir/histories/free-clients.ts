@@ -1,4 +1,7 @@
-/** Models in which clients may ask anything of an object and be told anything: their behaviours are all its histories. */
+/**
+ * Builds models whose clients can invoke any operation and receive any response, so that their behaviours are all
+ * possible histories of an object.
+ */
 
 import { type Diagnostic, spanText } from "../../../../../src/base/source/index.ts";
 import * as ir from "../../../../../src/language/ir/index.ts";
@@ -9,9 +12,9 @@ import { packageFiles } from "../../../conformance/histories/objects.ts";
 export interface Subject {
   readonly object: string;
   readonly file: string;
-  /** What its `with` says, so that eight operations fit. */
+  /** The object's `with` settings, chosen so that eight operations fit. */
   readonly settings?: string;
-  /** Types of the file that the clients need. */
+  /** Type declarations from the object's file that the clients need. */
   readonly types?: string;
 }
 
@@ -45,7 +48,10 @@ export const subjects: readonly Subject[] = [
 export const declarationOf = ({ object, file }: Subject): ir.DeclaredObject =>
   ir.objectsIn(createLibrary(packageFiles).open(file)?.units ?? []).find(({ node }) => node.name.text === object)!;
 
-/** For each operation `f`, a client has the actions `f` and `fEnds`, whose parameters are the arguments and the answer. */
+/**
+ * For each operation `f`, a client has an action `f` that takes the arguments and an action `fEnds` that takes the
+ * response.
+ */
 export function freeClients(
   subject: Subject,
   clients: number,
@@ -70,7 +76,7 @@ export function freeClients(
     invariant Linear: linearizable(ops)`;
 }
 
-/** `room`: `ir`, or a copy with a mistake in it. */
+/** Lowers a model using the given IR module: the real one, or a copy with a planted bug. */
 export function lowered(text: string, room: typeof ir = ir): { value?: ir.Model; diagnostics: readonly Diagnostic[] } {
   const { value: file, diagnostics } = parse({ path: "test.spec", text });
   if (diagnostics.length > 0) return { diagnostics };

@@ -1,4 +1,4 @@
-/** What is wrong with an object or a history is told before anything runs. */
+/** Tests the compile-time errors in object and history declarations. */
 import { expect, it } from "vitest";
 import { lowered } from "./free-clients.ts";
 
@@ -10,21 +10,24 @@ const register = "type Value = 0..1 history ops: Register by C";
 it.each([
   ["history ops: Registr by C", "did you mean `Register`"],
   ["history ops: Register by C", "declare `type Value = …`"],
-  ["history ops: Register by D", "no process or type `D`"],
-  ["history ops: Queue by C with { Value = Bool }", "too many histories of `Queue`"],
-  [`${register} with { Capacity = 2 }`, "Register has no `Capacity`"],
+  ["history ops: Register by D", "unknown process or type `D`"],
+  ["history ops: Queue by C with { Value = Bool }", "`Queue` has too many possible states"],
+  [`${register} with { Capacity = 2 }`, "Register has no setting `Capacity`"],
   [`${register} history ops: Register by C`, "declared twice"],
   [`${register} action a(c in C) { invoke ops.put(1) by c }`, "no operation `put`"],
   [`${register} action a(c in C) { invoke ops.write(True) by c }`, "wrong type"],
-  [`${register} action a(c in C) { invoke ops.read() by c; respond ops with 1 by c }`, "the answer has the wrong type"],
-  [`${register} action a { respond ops }`, "say whose operation"],
-  [`${register} action a when linearizable(ops) { }`, "only properties and ghosts"],
-  [`${register} invariant A: monotonicReads()`, "a theory now"],
-  [cell("op f(): Bool { if v = 0 { return True } }"), "may end without a result"],
-  [cell("op f() { pick n in 0..1; v := n }"), "can't do this"],
-  [cell("op f() { for c in C { v := 1 } }"), "needs an order"],
-  [cell("op f() { for n in 1..20 { if v = 0 { v := 1 } } }"), "more than 256 paths"],
-  [`define d = x ${cell("op f(): Bool { return d }")}`, "can't look at the model"],
+  [
+    `${register} action a(c in C) { invoke ops.read() by c; respond ops with 1 by c }`,
+    "the response has the wrong type",
+  ],
+  [`${register} action a { respond ops }`, "name the client with `by c`"],
+  [`${register} action a when linearizable(ops) { }`, "only in properties and ghosts"],
+  [`${register} invariant A: monotonicReads()`, "now a theory"],
+  [cell("op f(): Bool { if v = 0 { return True } }"), "may end without returning a value"],
+  [cell("op f() { pick n in 0..1; v := n }"), "not allowed in an operation"],
+  [cell("op f() { for c in C { v := 1 } }"), "cannot iterate over unordered members"],
+  [cell("op f() { for n in 1..20 { if v = 0 { v := 1 } } }"), "more than 256 execution paths"],
+  [`define d = x ${cell("op f(): Bool { return d }")}`, "only its own fields, not the state of the model"],
 ])("%s", (text, words) => {
   const told = lowered(`${uses} ${text}`).diagnostics.map(({ message, hint }) => `${message} ${hint}`);
   expect(told).toEqual([expect.stringContaining(words)]);

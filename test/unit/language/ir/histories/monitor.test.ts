@@ -1,4 +1,7 @@
-/** `linearizable(ops)` says what `check history` says, in both evaluators; and the comparison shows mistakes planted in it. */
+/**
+ * Tests that `linearizable(ops)` agrees with `check history`, that both evaluators agree on it, and that the comparison
+ * detects bugs planted in the monitor.
+ */
 
 import { describe, expect, it } from "vitest";
 import type * as ir from "../../../../../src/language/ir/index.ts";
@@ -11,16 +14,16 @@ import { freeClients, modelFrom, subjects } from "./free-clients.ts";
 
 describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject) => {
   const seeds = isFull ? (subject.file.startsWith("spec") ? 1000 : 200) : 3;
-  it(`has the verdicts of \`check history\` on ${seeds} random histories`, () => {
+  it(`agrees with \`check history\` on ${seeds} random histories`, () => {
     const judges = new Judges(subject);
     let right = 0;
     for (let seed = 1; seed <= seeds; seed++) if (judges.judge(seed, seed % 50 === 1)) right++;
-    // Neither nearly all right nor nearly all wrong, or the comparison says little.
+    // The comparison is meaningful only if both verdicts are common.
     if (isFull) expect(Math.min(right, seeds - right)).toBeGreaterThan(seeds / 8);
   });
 
-  it.runIf(isFull)("is the same in the engine", () => {
-    // So small that ranges and capacities are passed.
+  it.runIf(isFull || subject.object === "Register")("gives the same results in the engine", () => {
+    // Use small ranges and capacities, so that they are exceeded.
     const text = freeClients(subject, 2, "type Count = 0..2 type Token = 0..1").replace(/\b8\b/g, "1");
     const small =
       subject.object === "Registers" ? text.replace("Length = 2", "Length = 1").replace(", 2>", ", 1>") : text;
@@ -28,7 +31,7 @@ describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject)
   });
 });
 
-it.runIf(isFull)("is the same in the engine where ways are too many to be numbered", () => {
+it.runIf(isFull)("the engine agrees when there are too many candidates to enumerate", () => {
   const text = `use "lockstep/objects/register" model Wide
     history ops: Register by Client with { Value = 0..999 }
     process Client as c[1..4] {
@@ -39,7 +42,7 @@ it.runIf(isFull)("is the same in the engine where ways are too many to be number
   expect(compare(modelFrom(text), 300).difference).toBeUndefined();
 });
 
-it.runIf(isFull)("is renamed with clients and values", async () => {
+it.runIf(isFull)("symmetry reduction permutes the clients and values in the monitor", async () => {
   const text = `use "lockstep/objects/queue" model Atomic
     type Value = symmetric v[1..2]
     history ops: Queue by Client with { Capacity = 2 }
@@ -57,33 +60,38 @@ it.runIf(isFull)("is renamed with clients and values", async () => {
 
 const mistakes: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [
   ["one call too few takes effect", "monitor", "length: cardinality(clients)", "length: cardinality(clients) - 1"],
-  ["a call takes effect twice", "monitor", "terms.is(effectIn(one, anybody), 0)", "literalOf(true, span)"],
-  ["an answer needs no effect", "monitor", "caseIndex > 0", "true"],
-  ["any result will do", "monitor", 'comparison("=", result, answer, span)', "literalOf(true, span)"],
-  ["an effect outlives its answer", "monitor", "client, notYet)", "client, effectIn(one, client))"],
-  ["a call stays open", "monitor", "assignFor(open, client, closed, place),", ""],
+  ["a call takes effect twice", "monitor", "terms.is(effectIn(one, anyClient), 0)", "literalOf(true, span)"],
+  ["a call can return without taking effect", "monitor", "caseIndex > 0", "true"],
+  ["any result is accepted", "monitor", 'comparison("=", result, response, span)', "literalOf(true, span)"],
+  ["an effect persists after its response", "monitor", "client, notYet)", "client, effectIn(one, client))"],
+  ["a call stays pending after its response", "monitor", "assignFor(open, client, closed, location),", ""],
   ["a call changes nothing", "monitor", 'terms.field(after, "holds")', 'terms.field(one, "holds")'],
-  ["open calls have to take effect", "monitor", 'terms.sets("union", name, deeper)', "deeper"],
-  ["ways are dropped that follow from no kept one", "monitor", "next(all)", "next(closure)"],
-  ["`return` goes on", "perform", "return this.done(values);", "return rest(values);"],
-  ["`require` is passed over", "perform", "rest(values), this.impossible)", "rest(values), rest(values))"],
+  ["pending calls must take effect", "monitor", 'terms.sets("union", name, deeper)', "deeper"],
+  ["candidates are dropped although no remaining one implies them", "monitor", "next(all)", "next(closure)"],
+  ["execution continues after `return`", "perform", "return this.#done(values);", "return rest(values);"],
+  ["`require` is ignored", "perform", "rest(values), this.#impossible)", "rest(values), rest(values))"],
   [
-    "a range that is left is an error",
+    "leaving a range is a model error",
     "perform",
     'if (value.kind !== "checked") return rest(value);',
     "return rest(value);",
   ],
-  ["a loop lacks its last turn", "perform", "turn > max", "turn >= max"],
-  ["a turn forgets the one before", "perform", "from(turn + 1, changed)", "from(turn + 1, values)"],
+  ["a loop skips its last iteration", "perform", "iteration > max", "iteration >= max"],
   [
-    "the branches of an `if` are exchanged",
+    "an iteration discards the changes of the previous one",
+    "perform",
+    "from(iteration + 1, changed)",
+    "from(iteration + 1, values)",
+  ],
+  [
+    "the branches of an `if` are swapped",
     "perform",
     "{ condition, then, otherwise }",
     "{ condition, then: otherwise, otherwise: then }",
   ],
 ];
 
-describe.runIf(isFull)("a random history shows it when", () => {
+describe.runIf(isFull)("random histories detect the planted bug", () => {
   it.each(mistakes)("%s", async (_what, file, replace, by) => {
     const room = await plantIn<typeof ir>("language/ir", { file: `histories/${file}.ts`, replace, by });
     const all = subjects
