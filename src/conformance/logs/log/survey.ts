@@ -338,16 +338,11 @@ class Surveyor {
     for (const [name, node] of this.#nodes) {
       const declared = end[name] ?? 0;
       const read = node.events.size;
+      const claim = `\`end\` says that ${name} logged ${declared} ${declared === 1 ? "event" : "events"}`;
       if (declared !== read && this.#damage.count === 0)
-        this.#reportMissing(
-          this.#number,
-          `\`end\` says that ${name} logged ${declared} events, but the log contains ${read}`,
-        );
+        this.#reportMissing(this.#number, `${claim}, but the log contains ${read}`);
       else if (declared > node.known.last && !node.openGap)
-        this.#reportMissing(
-          this.#number,
-          `\`end\` says that ${name} logged ${declared} events, but its last event in the log is number ${node.events.last}`,
-        );
+        this.#reportMissing(this.#number, `${claim}, but its last event in the log is number ${node.events.last}`);
     }
   }
 

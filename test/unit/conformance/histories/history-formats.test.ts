@@ -110,8 +110,8 @@ describe("a damaged file", () => {
   ])("with %s is undecided in every output", async (_, text) => {
     const run = await runHistory(text, ["--svg", "h.svg", "--junit", "h.xml"]);
     expect(run.exit).toBe(151);
-    expect(run.output).toMatch(/^\? h is undecided/);
-    expect(run.files.get("h.svg")).toContain("h is not decided");
+    expect(run.output).toMatch(/^\? linearizability of h as a register is undecided/);
+    expect(run.files.get("h.svg")).toContain("h was not shown to be linearizable");
     const cases = readXml(String(run.files.get("h.xml"))).children.flatMap(({ children }) => children);
     expect(cases.filter(({ name, children }) => name === "testcase" && children.length === 0)).toEqual([]);
     expect(JSON.parse((await runHistory(text, ["--json"])).output).results[0].verdict).toBe("unknown");
@@ -170,6 +170,27 @@ describe("integers beyond 2^53", () => {
     ],
   ])("%s", async (_, text, exit, options) => {
     expect((await runHistory(text, options, { files: { "t.spec": spec } })).exit).toBe(exit);
+  });
+
+  // The history code recognizes an overflow by the text of the interpreter's message.
+  it("that an operation computes are an error, not a linearizability violation", async () => {
+    const text = op("times", "4000000000") + op("times", "4000000000");
+    const run = (...more: string[]) => runHistory(text, ["--object", "t.spec", ...more], { files: { "t.spec": spec } });
+    const { exit, text: printed } = await run();
+    expect(exit).toBe(151);
+    expect(printed).not.toContain("not linearizable");
+    const { results, checks, diagnostics } = JSON.parse((await run("--json")).output);
+    expect(results).toEqual([]);
+    expect(checks).not.toContainEqual(expect.objectContaining({ verdict: "violated" }));
+    expect(diagnostics).toMatchObject([
+      { rule: "history-operation", message: expect.stringMatching(/integer overflow: .* up to 9007199254740991$/) },
+    ]);
+  });
+
+  it("are not blamed for a violation among small integers", async () => {
+    const text = op("times", "4000000000") + op("read", "nil", "3");
+    const run = await runHistory(text, ["--object", "t.spec"], { files: { "t.spec": spec } });
+    expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("not linearizable") });
   });
 
   it("keep their digits in JSON and in the hint", async () => {

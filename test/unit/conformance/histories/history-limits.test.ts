@@ -30,14 +30,14 @@ function ending(nth: number, ended: "time" | "interrupted", after = false): Part
 const limit = ["--max-time", "10"];
 
 describe.each([
-  ["time", 3, "the limit on time was reached"],
+  ["time", 3, "the time limit was reached"],
   ["interrupted", 130, "interrupted"],
 ] as const)("%s", (ended, exit, reason) => {
   it.each([
     [1, `${reason} while reading`],
     [2, `${reason} while preparing`],
     [3, `${reason} while preparing`],
-    [4, `undecided as a register: ${reason}`],
+    [4, `as a register is undecided: ${reason}`],
   ])("in work unit %i leaves the history undecided", async (nth, said) => {
     const run = await runHistory(good, limit, { host: ending(nth, ended) });
     expect(run).toMatchObject({ exit, text: expect.stringContaining(said) });
@@ -58,7 +58,7 @@ describe.each([
 
   it.each([6, 7])("in work unit %i, while the explanation is being refined, keeps the explanation", async (nth) => {
     const run = await runHistory(stale, limit, { host: ending(nth, ended) });
-    expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("no order explains it") });
+    expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("lines 5–6, cannot be linearized") });
   });
 });
 

@@ -75,12 +75,20 @@ describe("results", () => {
     ["a value with an unknown field", calls(write("1"), read('{"value":1,"stale":true}')), "--ignore-field"],
     ["the same, ignored", calls(write("1"), read('{"value":1,"stale":true}')), 0, "--ignore-field stale"],
     ["a value that was not found", calls(read('{"found":false,"value":0}')), 0],
-    ["an error instead of a value", calls(write('"a"'), read('{"kind":"error","message":"x"}')), "unlike the values"],
-    ["a keyword instead of a number", op("write", "1") + op("read", "nil", ":timeout"), "unlike the values"],
-    ["a status instead of a string", op("enqueue", '"a"') + op("dequeue", "nil", '"empty"'), "unlike the values"],
+    [
+      "an error instead of a value",
+      calls(write('"a"'), read('{"kind":"error","message":"x"}')),
+      "does not resemble the values",
+    ],
+    ["a keyword instead of a number", op("write", "1") + op("read", "nil", ":timeout"), "does not resemble the values"],
+    [
+      "a status instead of a string",
+      op("enqueue", '"a"') + op("dequeue", "nil", '"empty"'),
+      "does not resemble the values",
+    ],
     ["a value that looks like a status", op("enqueue", '"empty"') + op("dequeue", "nil", '"empty"'), 0],
-    ["a number as a string", calls(write("1"), read('"1"')), "unlike the values"],
-    ["a list instead of a number", calls(write("1"), read("[1]")), "unlike the values"],
+    ["a number as a string", calls(write("1"), read('"1"')), "does not resemble the values"],
+    ["a list instead of a number", calls(write("1"), read("[1]")), "does not resemble the values"],
     ["records as values", calls(write('{"kind":"a","value":1}'), read('{"kind":"a","value":1}')), 0],
     ["stale records", calls(write('{"value":1}'), write('{"value":2}'), read('{"value":1}')), 12],
     ["a value that was never written", calls(write("1"), read("2")), 12],
@@ -97,7 +105,7 @@ describe("arguments", () => {
 
   checkAll([
     ["an amount", calls(['{"kind":"increment","delta":3}'], read("3")), 0],
-    ["an unknown amount", calls(['{"kind":"increment","n":3}'], read("1")), "no use for the argument `n`"],
+    ["an unknown amount", calls(['{"kind":"increment","n":3}'], read("1")), "does not take the argument `n`"],
     ["an unused argument", files, "--key-field file"],
     ["the same, used as the key", files, 12, "--key-field file"],
     ["the same, ignored", files, 0, "--ignore-field file"],
@@ -137,7 +145,7 @@ describe("independent keys", () => {
     ["the same, read as values", writes + op("read", "nil", "[:a 1]"), 12, "--no-keyed"],
     ["with a violation under both interpretations", writes + op("read", "nil", "[:a 2]"), 12],
     ["turned off", writes + op("read", "[:a nil]", "[:a 1]"), "--keyed", "--no-keyed"],
-    ["that differ between invocation and completion", writes + op("read", "[:a nil]", "[:b 2]"), "another key"],
+    ["that differ between invocation and completion", writes + op("read", "[:a nil]", "[:b 2]"), "a different key"],
   ]);
 });
 
@@ -180,8 +188,8 @@ describe("timestamps", () => {
       12,
       "--order time",
     ],
-    ["that some events lack", byClient() + op("write", "2"), "lacks a timestamp"],
-    ["that run backwards", timed("write", "1", "1", 0, "5", "4"), "ends before it begins"],
+    ["that some events lack", byClient() + op("write", "2"), "this operation has no timestamp"],
+    ["that run backwards", timed("write", "1", "1", 0, "5", "4"), "completes before it is invoked"],
     [
       "that are indexes",
       timed("read", "nil", "nil", 1, "2", "3", "index") + timed("write", "1", "1", 0, "0", "1", "index"),
@@ -211,7 +219,7 @@ describe("workloads", () => {
     [
       "a transaction that differs between invocation and completion",
       txn("[[:w :x 1]]", "[[:w :x 2]]"),
-      "other micro-operations",
+      "different micro-operations",
     ],
     ["list-append", appends + txn("[[:r 2 nil] [:r 3 nil] [:r 4 nil]]", "[[:r 2 [9]] [:r 3 nil] [:r 4 []]]"), 0],
     ["list-append out of order", appends + txn("[[:r 1 nil]]", "[[:r 1 [6 5]]]"), 12],

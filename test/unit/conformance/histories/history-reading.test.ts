@@ -181,9 +181,13 @@ describe("a damaged history", () => {
       8,
       8,
     ]);
-    expect(place(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual(["an operation has a name, `f`", 8, 8]);
+    expect(place(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual([
+      "an operation must have a name, `f`",
+      8,
+      8,
+    ]);
     expect(place(read(`${whole}\n{"process": 1, "f": "read"}`))).toEqual([
-      "`type` is `invoke`, `ok`, `fail` or `info`",
+      "`type` must be `invoke`, `ok`, `fail` or `info`",
       8,
       8,
     ]);
@@ -192,7 +196,7 @@ describe("a damaged history", () => {
       2,
       2,
     ]);
-    expect(place(read(`{:type :ok, :process 1\n :f :read`))).toEqual(["`{` has no `}`", 1, 1]);
+    expect(place(read(`{:type :ok, :process 1\n :f :read`))).toEqual(["`{` has no matching `}`", 1, 1]);
     expect(place(read("{:type :invoke, :process 1, :f :read}\n\n{:type :ok ")).slice(1)).toEqual([3, 3]);
     expect(read('[{"type": "invoke", "process": 1, "f": "read"},').diagnostics[0]?.message).toMatch(/not closed/);
   });

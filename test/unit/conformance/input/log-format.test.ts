@@ -109,24 +109,26 @@ describe("other output", () => {
 
   it("that quotes or resembles an event is an error, not a violation", () => {
     for (const other of [`DEBUG sending ${json(passed)}`, '{"level":"debug","msg":"retry","node":"a","i":1}'])
-      expect(judge([header, other, passed, got, end])).toContain("error: this line was read as an event");
+      expect(judge([header, other, passed, got, end])).toContain(
+        "error: the log contradicts itself, possibly because this line was read as an event",
+      );
   });
 });
 
 describe("a damaged event is an error", () => {
   const { set, msg, action, i, ...rest } = got;
   it.each<[object | string, string]>([
-    [{ ...rest, i, action, msg, sets: set }, "there is no field `sets`: did you mean `set`?"],
-    [{ ...rest, i, action, msg, state: set }, "there is no field `state`: did you mean `set`?"],
-    [{ ...rest, i, set, msg, actoin: action }, "there is no field `actoin`: did you mean `action`?"],
-    [{ ...rest, i, set, message: msg }, "there is no field `message`: did you mean `msg`?"],
-    [{ ...rest, i, set, received: baton }, "there is no field `received`: did you mean `msg`?"],
-    [{ ...got, msg: { recieved: baton } }, "there is no field `recieved`: did you mean `received`?"],
+    [{ ...rest, i, action, msg, sets: set }, "unknown field `sets`: did you mean `set`?"],
+    [{ ...rest, i, action, msg, state: set }, "unknown field `state`: did you mean `set`?"],
+    [{ ...rest, i, set, msg, actoin: action }, "unknown field `actoin`: did you mean `action`?"],
+    [{ ...rest, i, set, message: msg }, "unknown field `message`: did you mean `msg`?"],
+    [{ ...rest, i, set, received: baton }, "unknown field `received`: did you mean `msg`?"],
+    [{ ...got, msg: { recieved: baton } }, "unknown field `recieved`: did you mean `received`?"],
     [{ ...got, msg: { in: baton } }, "a message in `msg` must be under `received` or `sent`"],
-    [{ ...rest, action, level: "info" }, "this line (`action`) has no field `i`"],
-    [{ Node: "b", I: 1, Action: action, level: "info" }, "there is no field `Node`: did you mean `node`?"],
-    [{ falt: "crash", node: "b", i: 1 }, "there is no field `falt`: did you mean `fault`?"],
-    [{ falt: "heal", level: "info" }, "there is no field `falt`: did you mean `fault`?"],
+    [{ ...rest, action, level: "info" }, "this `action` line is missing the field `i`"],
+    [{ Node: "b", I: 1, Action: action, level: "info" }, "unknown field `Node`: did you mean `node`?"],
+    [{ falt: "crash", node: "b", i: 1 }, "unknown field `falt`: did you mean `fault`?"],
+    [{ falt: "heal", level: "info" }, "unknown field `falt`: did you mean `fault`?"],
     [withLogger('"set":{"got":false}')(got), "the field `set` occurs twice, with different values"],
     ["level=info node=b i=1 action=x", "this line is not JSON"],
     ["{'node': 'b', 'i': 1}", "this line is not JSON"],
@@ -137,12 +139,12 @@ describe("a damaged event is an error", () => {
 
   it("including when its vector clock is under another name", () => {
     const lines = [{ ...header, order: ["vc"] }, { ...passed, clock: { a: 1 } }, { end: { a: 1 } }];
-    expect(judge(lines)).toBe("error: there is no field `clock`: did you mean `vc`?");
+    expect(judge(lines)).toBe("error: unknown field `clock`: did you mean `vc`?");
   });
 
   it("but other unknown fields are only noted in the result", () => {
     const { notes } = surveyOf([header, { ...passed, seq: 4, level: "info" }, got, end]);
-    expect(notes).toEqual(["ignored fields that the log format does not have: `seq`"]);
+    expect(notes).toEqual(["ignored fields that are not part of the log format: `seq`"]);
   });
 });
 
@@ -195,12 +197,12 @@ describe("order", () => {
       (line: object, second: number) => ({ ...line, time: second }),
       (line: object, second: number) => `[pod/p/c] 2025-03-01T08:00:0${second}Z ${json(line)}`,
     ]) {
-      expect(notesOf(write, [0, 2, 1, 3])).toContain("the logger's time contradicts the order of lines at line 3");
+      expect(notesOf(write, [0, 2, 1, 3])).toContain("the logger's time contradicts the line order at line 3");
       expect(notesOf(write, [0, 1, 2, 3])).toBe("");
     }
   });
 
   it("of lines gets a note if the events' timestamps contradict it", () => {
-    expect(surveyOf(timed("[3,4]", "[1,2]").with(0, header)).notes[0]).toContain("contradicts the order of lines");
+    expect(surveyOf(timed("[3,4]", "[1,2]").with(0, header)).notes[0]).toContain("contradicts the line order");
   });
 });

@@ -37,15 +37,15 @@ it("merges prefixed and indented files by exact timestamps, and reports skipped 
 it("reports that it omits a truncated last line", async () => {
   expect(await merge(`${header}\n${late}\n{"node":"a","i":2,"ac`)).toMatchObject({
     exit: 0,
-    said: expect.stringContaining("a: line 3 was cut off, and is left out"),
+    said: expect.stringContaining("a: skipped line 3, which is truncated"),
   });
 });
 
 it.each([
-  [[header, late, '{"end":{"a":2}}'], "`end` counts 2 events of a, and the file has 1"],
-  [[header, '{"end":{}}', late], "there is a line after `end`"],
-  [[header, late, header], "a second header"],
-  [[header, late.replace('"i":1', '"i":"1"')], "`i` must be a number from 1"],
+  [[header, late, '{"end":{"a":2}}'], "`end` counts 2 events of a, but the file has 1"],
+  [[header, '{"end":{}}', late], "unexpected line after `end`"],
+  [[header, late, header], "unexpected second header"],
+  [[header, late.replace('"i":1', '"i":"1"')], "`i` must be a positive integer"],
   [[header, `{"a":${"[".repeat(1000)}`], "nested deeper than the limit"],
 ])("rejects a damaged file %#", async (lines, message) => {
   expect(await merge(`${lines.join("\n")}\n`)).toMatchObject({ exit: 151, said: expect.stringContaining(message) });

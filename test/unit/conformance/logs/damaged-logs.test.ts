@@ -37,18 +37,22 @@ describe("the header", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["an empty file", [], "the log is empty: it has no header"],
     ["no header", whole.slice(1), "the first line must be the header"],
-    ["text that is not a log", ["hello", "world"], "the log has no header and no events: all 2 lines are other output"],
-    ["another model", whole.with(0, header.replace('"Counter"', '"Raft"')), "the log is about a model `Raft`"],
+    [
+      "text that is not a log",
+      ["hello", "world"],
+      "the log has no header and no events: all 2 lines are unrelated output",
+    ],
+    ["another model", whole.with(0, header.replace('"Counter"', '"Raft"')), "the log was recorded for model `Raft`"],
     [
       "a constant that the model does not have",
       whole.with(0, header.replace('"Step":1', '"Stepp":1')),
-      "the log's constant `Stepp` is no parameter of the model",
+      "the log's constant `Stepp` is not a parameter of the model",
     ],
-    ["other nodes", whole.with(0, header.replace('"c2"]', '"c3"]')), "the header knows no node `c2`"],
+    ["other nodes", whole.with(0, header.replace('"c2"]', '"c3"]')), "the node `c2` is not listed in the header"],
     [
       "a missing field",
       whole.with(0, header.replace('"nodes":["c1","c2"],', "")),
-      "this line (`trace`) has no field `nodes`",
+      "this `trace` line is missing the field `nodes`",
     ],
     ["another version", whole.with(0, header.replace("lockstep/1", "lockstep/9")), 'has the format "lockstep/9"'],
   ];
@@ -66,18 +70,22 @@ describe("the header", () => {
 describe("the lines", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["a line that is not JSON", whole.with(2, "{"), "3: this line is not JSON"],
-    ["other output instead of an event", whole.with(2, '{"hello":1}'), "5: c2 has logged 1 events, and there are 0"],
+    [
+      "other output instead of an event",
+      whole.with(2, '{"hello":1}'),
+      "5: `end` says that c2 logged 1 event, but the log contains 0",
+    ],
     [
       "an event without a number",
       whole.with(2, whole[2]?.replace('"i":1,', "") ?? ""),
-      "3: this line (`action`) has no field `i`",
+      "3: this `action` line is missing the field `i`",
     ],
     [
       "an event number that is a string",
       whole.with(2, whole[2]?.replace('"i":1,', '"i":"1",') ?? ""),
-      "3: `i` must be a number from 1",
+      "3: `i` must be a positive integer",
     ],
-    ["an unknown node", whole.with(2, event("c7", 1)), "3: the header knows no node `c7`"],
+    ["an unknown node", whole.with(2, event("c7", 1)), "3: the node `c7` is not listed in the header"],
     ["a missing event", whole.toSpliced(1, 1), "–: event 1 of c1 is missing"],
     [
       "a huge event number",
@@ -87,21 +95,25 @@ describe("the lines", () => {
     [
       "a duplicate event",
       whole.toSpliced(2, 0, whole[1] ?? ""),
-      "3: event 1 of c1 is there twice; this line is left out",
+      "3: event 1 of c1 appears twice; this line is ignored",
     ],
     [
       "events out of order",
       [whole[0], whole[3], whole[2], whole[1], whole[4]].map(String),
-      "4: event 1 of c1 comes after event 2: put in its place",
+      "4: event 1 of c1 appears after event 2; it is checked in numerical order",
     ],
-    ["a second header", whole.toSpliced(2, 0, header), "3: a second header"],
-    ["a line after `end`", [...whole, event("c2", 2)], "6: there is a line after `end`, which is line 5"],
-    ["no `end` line", whole.slice(0, -1), "–: line 4 is the last, and it is no `end`: the log was cut off"],
-    ["wrong counts in `end`", whole.with(4, '{"end":{"c1":3,"c2":1}}'), "5: c1 has logged 3 events, and there are 2"],
+    ["a second header", whole.toSpliced(2, 0, header), "3: the log has a second header"],
+    ["a line after `end`", [...whole, event("c2", 2)], "6: unexpected line after the `end` at line 5"],
+    ["no `end` line", whole.slice(0, -1), "–: the log was cut off: its last line, 4, is not an `end` line"],
+    [
+      "wrong counts in `end`",
+      whole.with(4, '{"end":{"c1":3,"c2":1}}'),
+      "5: `end` says that c1 logged 3 events, but the log contains 2",
+    ],
     [
       "a clock whose own entry is wrong",
       whole.with(1, whole[1]?.replace('"vc":{"c1":1', '"vc":{"c1":2') ?? ""),
-      "2: the clock's own entry is 2, and must be i, which is 1",
+      "2: the node's own entry in the vector clock is 2, but must equal `i`, which is 1",
     ],
     [
       "a clock that goes backwards",
@@ -109,12 +121,12 @@ describe("the lines", () => {
         .with(2, event("c2", 1, ',"c1":1'))
         .toSpliced(4, 0, event("c2", 2))
         .with(5, '{"end":{"c1":2,"c2":2}}'),
-      "5: the clock goes back: c1 was 1, and is 0",
+      "5: the vector clock goes backwards: the entry for c1 drops from 1 to 0",
     ],
     [
       "a clock that refers to a nonexistent event",
       whole.with(3, event("c1", 2, ',"c2":9')),
-      "4: this clock knows of event 9 of c2, which has only 1",
+      "4: this vector clock refers to event 9 of c2, which has only 1",
     ],
   ];
   it.each(cases)("%s", (_name, lines, message) => {
@@ -148,7 +160,7 @@ describe("the lines", () => {
     expect(judge(bytes)).toEqual([
       "accepted",
       "4: this line is not JSON: the log was cut off in the middle of it",
-      "–: line 4 is the last, and it is no `end`: the log was cut off",
+      "–: the log was cut off: its last line, 4, is not an `end` line",
     ]);
   });
 

@@ -39,7 +39,7 @@ describe("invariants", () => {
   it("are not requested in the states that --work skips", async () => {
     const { code, checks, text } = await runConform(counter(brief), ups(200), ["--work", "0"]);
     expect([code, checks["invariant Brief"]]).toEqual([0, "not requested"]);
-    expect(text).toContain("not requested: the states that --work left out, of 201: Brief (200)");
+    expect(text).toContain("not requested: states skipped by --work, out of 201: Brief (200)");
   });
 
   it("are evaluated in the last state under any --work", async () => {
@@ -55,7 +55,7 @@ describe("invariants", () => {
     const { code, checks, text } = await runConform(model, ups(1), ["--work", "100"]);
     expect(code).toBe(3);
     expect(checks).toMatchObject({ "invariant Huge": "undecided", "invariant Sane": "holds" });
-    expect(text).toContain("undecided: Huge: given up");
+    expect(text).toContain("undecided: Huge: abandoned");
 
     const outcome = hold(model, ups(1), { limits: { workPerState: 1000 } });
     const endings = outcome.kind === "held" && outcome.conformance.path.invariants.map(({ ending }) => ending?.kind);
@@ -82,7 +82,7 @@ describe("the checks that a log cannot decide", () => {
     const { code, checks, text } = await runConform(model, ups(2));
     expect(code).toBe(0);
     expect(checks).toMatchObject({ "reachable Full": "not requested", "property Ends": "not requested" });
-    expect(text).toContain("not requested, as one finite run cannot decide them: Full, Ends");
+    expect(text).toContain("not requested, because a single finite run cannot decide them: Full, Ends");
   });
 
   it("include conformance, if the event that would explain the rest is damaged", async () => {

@@ -75,7 +75,7 @@ describe("a received message that is not in flight", () => {
 
   it("is compared with the closest message in flight", () => {
     const text = told(lease, grant({ request: 1, lease: 7 }));
-    expect(text).toContain("The model can take this step, with differences:");
+    expect(text).toContain("The model can take this step, but the values differ:");
     expect(text).toContain("log    Granted {request: 1, lease: 7} from server to c1");
     expect(text).toContain("model  Granted {request: 1, lease: 1} from server to c1");
     expect(text).not.toContain("no Granted to c1");
@@ -88,14 +88,14 @@ describe("a received message that is not in flight", () => {
       { node: "c1", action: "on Granted", msg: granted({ request: 2, lease: 1 }) },
     ]);
     const text = told(lease, behind);
-    expect(text).toContain("There is no Granted {request: 2, lease: 1} from server to c1. The nearest:");
+    expect(text).toContain("The model has no Granted {request: 2, lease: 1} from server to c1. Closest matches:");
     expect(text).toContain("Granted {request: 1, lease: 1} from server to c1");
-    expect(text).toContain("c1: on Granted is refused: msg.request = request is false");
+    expect(text).toContain("c1: on Granted is not enabled: msg.request = request is false");
   });
 
   it("is reported as missing when no message of that type is in flight", () => {
     const none = log(header("Lease", nodes), [{ node: "c1", action: "on Granted", msg: granted({ request: 1 }) }]);
-    expect(told(lease, none)).toContain("c1: on Granted is refused: no Granted to c1");
+    expect(told(lease, none)).toContain("c1: on Granted is not enabled: no Granted to c1");
   });
 
   it("is reported as such when the vector clock includes no event that sent it", () => {
@@ -104,7 +104,7 @@ describe("a received message that is not in flight", () => {
       { node: "server", action: "on Ask", vc: { server: 1, c1: 1 } },
       { node: "c1", action: "on Granted", msg: granted({ request: 1, lease: 1 }), vc: { c1: 2 } },
     ]);
-    expect(told(lease, clocks)).toContain("knows of no event that sent it");
+    expect(told(lease, clocks)).toContain("includes no event that sent the message");
   });
 });
 
@@ -188,7 +188,7 @@ terminal when True
 
   it("is an error if the model has no initial state", () => {
     expect(told(model("durable y: 0..Most = Start"), lines(-5))).toBe(
-      "Tiny has no initial state with the log's constants, Start = -5: y becomes -5, outside 0..3",
+      "Tiny has no initial state with the log's constants (Start = -5): y becomes -5, outside 0..3",
     );
   });
 });
@@ -237,12 +237,12 @@ terminal when True
       ]);
     expect(verdictOf(hold(steps, event({ less: 1 }, 2)))).toBe("accepted");
     expect(verdictOf(hold(steps, event({ twice: true }, 4)))).toBe("rejected");
-    expect(told(steps, event({ often: true }, 4))).toContain("`often` is no parameter of any action of P");
+    expect(told(steps, event({ often: true }, 4))).toContain("`often` is not a parameter of any action of P");
   });
 
   it("are not read as events when they have an unknown field", () => {
     const wrong = run({ actoin: "release" });
-    expect(told(lease, wrong)).toContain("as far as it can be read");
+    expect(told(lease, wrong)).toContain("in its readable part");
   });
 });
 
@@ -270,6 +270,6 @@ terminal when True
   it("may not hide a crash of another node, because the header says that crashes are logged", () => {
     const other = run(up("p1", 1), gap, up("p1", 3), up("p2", 1), up("p2", 2, 1));
     expect(verdictOf(hold(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
-    expect(told(model, other, { limits: { gap: 2 } })).not.toContain("without a line in the log");
+    expect(told(model, other, { limits: { gap: 2 } })).not.toContain("without being logged");
   });
 });

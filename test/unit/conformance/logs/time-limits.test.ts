@@ -75,8 +75,9 @@ describe("a time limit", () => {
     expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([3, 12]);
     expect(withoutRepeats(runs.map(({ result }) => result.explained))).toEqual([0, 1, 2]);
     for (const { text, result } of runs.slice(0, -1)) {
-      expect(text).toMatch(/\d+ seconds were over (while|during)/);
-      if (result.verdict === "unknown") expect(text).toMatch(/explained \d of 4 events|events? was checked/);
+      expect(text).toMatch(/the time limit of \d+ s was reached (while|during)/);
+      if (result.verdict === "unknown")
+        expect(text).toMatch(/explained \d of 4 events|no events were checked|0 of 4 events checked/);
     }
   });
 

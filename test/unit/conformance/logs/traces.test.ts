@@ -71,7 +71,7 @@ describe("a run of Raft is accepted", () => {
     // The search limit is reached first, so the result is undecided.
     const few = held(raft, lines, { settings: "restart.total = 1", limits: { places: 3000 } });
     expect(few.result.verdict).toBe("unknown");
-    expect(few.result.limits.join()).toContain("restart may happen once without a line in the log");
+    expect(few.result.limits.join()).toContain("restart may happen at most once without being logged");
   });
 
   it("but unlogged faults are not assumed for a type of fault that is always logged", () => {
@@ -92,8 +92,8 @@ describe("a run of Raft is accepted", () => {
     const conformance = held(raft, lines, { limits: { places: 100 } });
     const text = conformanceText({ path: "run.jsonl", conformance, mapping: {} }, createPaint(false), 200);
     expect(conformance.result.verdict).toBe("unknown");
-    expect(text).toContain(
-      "the search would be smaller if the log told what orders events of different nodes (vector clocks, or times); or the messages that events receive and send; or a variable (--advise names the best)",
+    expect(text.replace(/\s+/g, " ")).toContain(
+      "the search would be smaller if the log included the order of events across nodes (vector clocks or timestamps); or the messages that each event receives and sends; or a variable (--advise suggests the best one)",
     );
   });
 
@@ -206,7 +206,9 @@ describe("a rejection", () => {
       (line): TraceLine => (isEvent(line) && line.action === "timeout" ? { ...line, action: "tiemout" } : line),
     );
     const [prefix] = held(raft, renamed).rejection?.prefixes ?? [];
-    expect(prefix?.blocked.map(({ problem }) => problem)).toContain("`tiemout` is no action of Server in the model");
+    expect(prefix?.blocked.map(({ problem }) => problem)).toContain(
+      "`tiemout` is not an action of Server in the model",
+    );
   });
 });
 

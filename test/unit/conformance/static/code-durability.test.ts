@@ -2,7 +2,7 @@
  * Tests the persist-before-send analysis, one language construct at a time, on snippets that respect or violate the
  * order. Most snippets are the body of a method of a class in which `x` and `z` are durable and `y` is not.
  */
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { causes, judge, judgePoints } from "./code-snippets.ts";
 
 const before = ["sent-before-durable"];
@@ -298,9 +298,12 @@ describe("a trace point's name", () => {
   ])("%s", (call) => expect(known(call)).toEqual([]));
 
   it.each<readonly [string, string]>([
-    [`trace(node)`, "the name of this trace point can't be read off"],
-    [`trace(node, "hello")`, "the name of this trace point can't be read off"],
+    [`trace(node)`, "the name of this trace point cannot be determined statically"],
+    [`trace(node, "hello")`, "the name of this trace point cannot be determined statically"],
     [`trace("hello", { act: 1 })`, "Tiny has no action `hello`"],
-    [`trace({ node, action: "act", args: { by: 1 } })`, "this trace point does not have the arguments of `act`"],
+    [
+      `trace({ node, action: "act", args: { by: 1 } })`,
+      "the arguments of this trace point do not match the parameters of `act`",
+    ],
   ])("not: %s", (call, message) => expect(known(call).join()).toContain(message));
 });

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
 import { readSarif } from "../../output/report/sarif-essentials.ts";
@@ -74,9 +74,9 @@ describe("a user's project", () => {
     const { code, output } = await check(filesIn(project), ...theirs);
     expect(output).toBe(
       [
-        `✓ ${project} conforms to OneVote, as far as can be read off`,
+        `✓ ${project} conforms to OneVote, as far as static analysis can tell`,
         "  3 files · 4 actions · 4 trace points · 2 sends · 1 write",
-        "  durable before sent: term, votedFor",
+        "  persistence checked for: term, votedFor",
         "",
       ].join("\n"),
     );
@@ -174,7 +174,7 @@ describe("a user's project", () => {
     const { code, output } = await check(files, ...theirs);
     expect(code).toBe(12);
     expect(output).toContain(
-      `voter.ts:69:17 error[sent-before-durable] \`Granted\` may leave before \`term\` and \`vote\` (the`,
+      `voter.ts:69:17 error[sent-before-durable] \`Granted\` may be sent before \`term\` and \`vote\` (the`,
     );
     expect(output).toMatch(
       /voter\.ts:47:15: calls onAsk\n(.*\n)*.*voter\.ts:60:7: `term` changes\n(.*\n)*.*voter\.ts:66:7: `vote`/,
@@ -186,11 +186,13 @@ describe("a user's project", () => {
     const without = theirs.filter((word) => word !== "--variable" && word !== "votedFor=vote");
     const { code, output } = await check(filesIn(project), ...without);
     expect(code).toBe(3);
-    expect(output).toContain("undecided: votedFor is durable before sent: no code changes it");
+    expect(output).toContain(
+      "undecided: votedFor is persisted before sending: no code modifies a variable with this name",
+    );
     expect((await check(filesIn(project), ...without, "--unchecked", "votedFor")).code).toBe(0);
     const silent = await check(filesIn(project), ...theirs.map((word) => (word === "network.post" ? "emit" : word)));
     expect(silent.code).toBe(3);
-    expect(silent.output).toContain("undecided: durable before sent: no code sends anything");
+    expect(silent.output).toContain("undecided: state is persisted before sending: no send calls were found");
   });
 
   it("allows an untraced action, and a change whose comment gives a reason", async () => {
@@ -202,7 +204,7 @@ describe("a user's project", () => {
       "    // not durable: only a test\n    this.vote = this.name;\n",
     );
     const { output } = await check(excused, ...theirs);
-    expect(output).toContain("not durable, as the code says at examples/vote/voter.ts:30: only a test");
+    expect(output).toContain("marked as not durable at examples/vote/voter.ts:30: only a test");
   });
 
   it("writes JUnit and SARIF reports", async () => {
@@ -237,10 +239,10 @@ describe("invalid input", () => {
   const args = (...words: readonly string[]) => [...words, "--model", model];
   it.each<readonly [string, readonly string[], number, string]>([
     ["no model", [project], 151, "required option"],
-    ["a missing model file", [project, "--model", "no.spec"], 151, "there is no file `no.spec`"],
+    ["a missing model file", [project, "--model", "no.spec"], 151, "no such file: `no.spec`"],
     ["a model with errors", [project, "--model", "broken.spec"], 150, "broken.spec:2:"],
     ["a theory", [project, "--model", "theory.spec"], 151, "no model"],
-    ["no such folder", args("nowhere"), 151, "there is no file or folder `nowhere`"],
+    ["no such folder", args("nowhere"), 151, "no such file or folder: `nowhere`"],
     ["a folder without code", args("empty"), 151, "no TypeScript or JavaScript"],
     ["code with syntax errors", args("broken.ts"), 150, "broken.ts:1:"],
     ["a binary file", args("binary.ts"), 151, "not text"],
@@ -250,7 +252,7 @@ describe("invalid input", () => {
       151,
       "no durable variable `vote`",
     ],
-    ["a malformed variable", args(project, "--variable", "vote"), 151, "takes MODEL=CODE"],
+    ["a malformed variable", args(project, "--variable", "vote"), 151, "expected MODEL=CODE"],
     ["a malformed setting", args(project, "--set", "Voters"), 151, "takes NAME=VALUE"],
     ["an unknown option", args(project, "--persists", "save"), 151, "--persist"],
   ])("%s", async (_what, words, code, message) => {
