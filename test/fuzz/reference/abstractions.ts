@@ -1,4 +1,7 @@
-/** Theories that a twin satisfies and models that it refines: claims about what a mapping makes of its states. */
+/**
+ * Generates `satisfies` and `refines` clauses for a reference model, with the theory or abstract model and the expected
+ * verdicts.
+ */
 import { action } from "./actions.ts";
 import type { Claim, Found } from "./claims.ts";
 import type { Graph } from "./explore.ts";
@@ -18,15 +21,15 @@ import {
 } from "./world.ts";
 
 export interface Abstraction extends Switch {
-  /** Units of their own, behind the model. */
+  /** The lines of the theory or abstract model, written after the main model. */
   readonly units: () => readonly string[];
-  /** What the model says about them. */
+  /** The lines of the `satisfies` or `refines` clause. */
   readonly clause: () => readonly string[];
   readonly claims: readonly Pick<Claim, "name" | "judge">[];
 }
 
 const notes = (): Notes => ({ orderShows: false, budget: { left: 300 } });
-/** A world that knows nothing of the model's. */
+/** An empty set of declarations, for generating a separate unit. */
 export const blank = ({ world }: Hand): World => ({
   ...world,
   kinds: [],
@@ -44,7 +47,7 @@ export const blank = ({ world }: Hand): World => ({
 });
 const verdict = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 
-/** Two axioms about a set and a number, which are something else in the model. */
+/** A theory with a state axiom and a step axiom about a set and a number, and a mapping from the model to them. */
 export function satisfied(hand: Hand): Abstraction {
   const { dice, world, fresh } = hand;
   const { sort } = dice.one(world.kinds);
@@ -100,13 +103,13 @@ export function satisfied(hand: Hand): Abstraction {
   });
 }
 
-/** Of every step that changes something. */
+/** Whether `isFine` holds for every step that changes the state. */
 const ofSteps = ({ nodes }: Graph, isFine: (from: State, to: State) => boolean): boolean =>
   nodes.every(({ state, edges }) =>
     edges.every(({ to }) => nodes[to]!.state === state || isFine(state, nodes[to]!.state)),
   );
 
-/** A small machine with one or two variables, and what these are in the model. */
+/** A small abstract model with one or two variables, and a refinement mapping to it. */
 export function refined(hand: Hand): Abstraction {
   const { dice, fresh } = hand;
   const name = fresh("Abstract");
@@ -114,7 +117,7 @@ export function refined(hand: Hand): Abstraction {
   const own: Hand = { ...hand, world };
   const variables = Array.from({ length: dice.between(1, 2) }, () => {
     const high = dice.between(1, 3);
-    // Mostly anywhere: who starts wrongly is refuted before a step is taken.
+    // Usually allow any initial value. Otherwise, the refinement would often fail before the first step.
     return { name: fresh("y"), high, start: dice.chance(25) ? dice.between(0, high) : undefined };
   });
   world.state.push(
@@ -133,7 +136,7 @@ export function refined(hand: Hand): Abstraction {
   });
   const more = action(own, undefined, false);
   const mapping = variables.map(({ high }) => stored(hand, scopeOf(hand, "formula"), 0, high, 2));
-  // Each member of some kind has a lamp besides, which it may light at any time.
+  // Optionally give each member of one process type a flag `lit`, which it may set at any time.
   const kind = dice.one(hand.world.kinds);
   const lit = dice.chance(50) ? truth(hand, scopeOf(hand, "formula", kind), 0) : undefined;
   const { members, single, first, ordered } = kind.sort;

@@ -1,4 +1,4 @@
-/** What processes and the model itself do: actions, handlers, steps of tasks. */
+/** Generates actions, message handlers and task steps, each with its text and its successor function. */
 
 import { aboutSender, couldHappen, separated } from "./environment-questions.ts";
 import { domain, truth } from "./expressions.ts";
@@ -51,9 +51,9 @@ export type StepKind =
   | "pause"
   | "resume";
 
-/** What is known of a step besides where it leads. */
+/** Describes a step, apart from its target state. */
 export interface Label {
-  /** `Node.act1`, `act2`, `Node.on M3`, `tick`. */
+  /** For example `Node.act1`, `act2`, `Node.on M3` or `tick`. */
   readonly name: string;
   readonly kind: StepKind;
   readonly self?: string;
@@ -62,7 +62,7 @@ export interface Label {
   readonly forged?: boolean;
 }
 
-/** How one branch ends: in a state, cut, or with an error. */
+/** The outcome of one branch: a successor state, a cut by a bound, or an error. */
 export type Step =
   | { readonly label: Label; readonly kind: "to"; readonly to: State }
   | { readonly label: Label; readonly kind: "cut" | "failed" };
@@ -72,15 +72,15 @@ export interface Act extends Switch {
   readonly short: string;
   readonly owner: Kind | undefined;
   readonly isUrgent: boolean;
-  /** With every value that each could have. */
+  /** Each parameter with all values of its type. */
   readonly parameters: readonly { readonly name: string; readonly values: readonly Value[] }[];
   readonly lines: () => readonly string[];
   readonly steps: (state: State, notes: Notes) => readonly Step[];
-  /** Of a handler of handshakes: how it ends a step that has begun in `before`. */
+  /** For a handshake handler: completes a step that began in `before`. */
   readonly takes?: (state: State, notes: Notes, before: State) => readonly Step[];
 }
 
-/** What code does, and not the environment. */
+/** Whether the step runs model code, as opposed to being an environment step. */
 export const isOfCode = ({ kind }: Label): boolean => kind === "action" || kind === "step" || kind === "handler";
 
 export const isActive = ({ at }: State, member: string): boolean =>
@@ -94,7 +94,7 @@ export const endingsOf = (run: Run, place: Place, label: Label): readonly Step[]
 
 interface Guarded extends Switch, Expr {}
 
-/** Each part of a guard can be left out. */
+/** Generates the conjuncts of a guard. The shrinker can remove each one. */
 function guards(hand: Hand, scope: Scope): readonly Guarded[] {
   const { dice } = hand;
   return Array.from({ length: dice.one([0, 1, 1, 1, 2]) }, () => {
@@ -117,7 +117,10 @@ const allow = (parts: readonly Guarded[], place: Place): boolean =>
 
 const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => owner?.sort.members ?? [undefined];
 
-/** With a `body`, that is what matters, and little keeps it from running. With `first`, its guard begins so. */
+/**
+ * Generates an action. If `body` is given, the action is rarely guarded, so that the body runs. `first` is the first
+ * conjunct of the guard.
+ */
 export function action(
   hand: Hand,
   owner: Kind | undefined,
@@ -177,7 +180,7 @@ export function action(
   });
 }
 
-/** What is done with a message: by one handler, or by two with the same condition or opposite ones. */
+/** Generates one handler for a message, or two whose conditions are equal or opposite. */
 export function handlers(hand: Hand, message: Message, owner: Kind): readonly Act[] {
   const { dice, world } = hand;
   const isStep = !isHandshake(world, message);
@@ -242,7 +245,7 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
   return acts;
 }
 
-/** What can arrive in a state: what was sent, and whatever byzantine senders make up. */
+/** The messages that can be delivered in a state: those in flight, and any that Byzantine senders can forge. */
 function deliveries(
   world: World,
   message: Message,
@@ -275,7 +278,7 @@ function deliveries(
   ];
 }
 
-/** A task that was declared with its steps, now with their code. */
+/** Generates the code for the steps of a previously declared task. */
 export function task(
   hand: Hand,
   owner: Kind,

@@ -1,4 +1,4 @@
-/** What a twin claims, and what must become of each claim by the definitions of `docs/language.md`. */
+/** Generates properties ("claims") and computes their expected verdicts from the definitions in docs/language.md. */
 
 import { decideSlowly, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/slow.ts";
 import { isLostSomewhere } from "../../unit/checker/explore/liveness/slow-beginnings.ts";
@@ -14,7 +14,7 @@ import { type Hand, local, memberOf, piece, type Switch, scopeOf, withKnown } fr
 
 export type Found = "holds" | "violated" | "unreached" | "unknown";
 
-/** What the claims are judged on. */
+/** The state graph and fairness conditions on which properties are evaluated. */
 export interface Judged {
   readonly graph: Graph;
   readonly fairness: readonly Condition[];
@@ -24,11 +24,11 @@ export interface Judged {
 export interface Claim extends Switch {
   readonly name: string;
   readonly text: string;
-  /** Needs the graph of steps. */
+  /** Whether the property needs the transition graph. */
   readonly isTemporal: boolean;
-  /** What may be said about it; undefined where that would take too long to find out. */
+  /** The acceptable verdicts, or undefined if computing them would take too long. */
   readonly judge: (judged: Judged) => readonly Found[] | undefined;
-  /** Of an invariant. */
+  /** For an invariant: whether a state violates it. */
   readonly isFalseOf?: (state: State) => boolean;
 }
 
@@ -38,7 +38,7 @@ const isTrue = (formula: Expr, state: State): boolean => Boolean(formula.of(at(s
 
 const ofAll = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 
-/** A condition that is more often true than not. */
+/** A condition that is usually true. */
 function likely(hand: Hand, mode: "formula" | "step"): Expr {
   const parts = Array.from({ length: hand.isRoomy ? 1 : hand.dice.one([1, 1, 2, 3]) }, () =>
     truth(hand, scopeOf(hand, mode), 2),
@@ -49,7 +49,10 @@ function likely(hand: Hand, mode: "formula" | "step"): Expr {
   };
 }
 
-/** That something of faults, timers or messages is never so of so many members: how soon it is, tells much. */
+/**
+ * An invariant that the number of members satisfying a fault, timer or message predicate is never a given value. The
+ * depth of its first violation is a sensitive test.
+ */
 function ofSurroundings(hand: Hand): readonly Expr[] {
   const [kind, name] = [hand.dice.one(hand.world.kinds), hand.fresh("x")];
   const { members } = kind.sort;
@@ -82,7 +85,7 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
     claim("step invariant", fresh("Step"), formula.text, false, ({ graph: { nodes } }) =>
       ofAll(
         nodes.every(({ state, edges }) =>
-          // What changes nothing is a pause, and every model may pause.
+          // Stuttering steps are always allowed.
           edges.every(({ to }) => nodes[to]!.state === state || Boolean(formula.of(at(nodes[to]!.state, state)))),
         ),
       ),
@@ -111,7 +114,10 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
   return claims;
 }
 
-/** That each action is taken at last, or again and again: random formulas seldom depend on what exactly is fair, and these do. */
+/**
+ * Properties that each action is taken eventually, or infinitely often. Unlike most random formulas, these depend on
+ * the exact fairness conditions.
+ */
 export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
   const actions = new Map(acts.filter(({ name, takes }) => name !== "round" && !takes).map((act) => [act.name, act]));
   return [...actions.values()].map(({ name: action, short, owner }) => {
@@ -133,14 +139,17 @@ export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
   });
 }
 
-/** A behaviour that is fair and false of the formula, or a beginning that refutes it whatever comes after. */
+/**
+ * The acceptable verdicts of a temporal property. It is violated by a fair behaviour that falsifies it, or by a finite
+ * prefix that no continuation can satisfy.
+ */
 export function decide(
   judged: Judged,
   { text, formula: make }: Written,
   isPossible: boolean,
 ): readonly Found[] | undefined {
   const { graph } = judged;
-  // What is never enabled asks nothing; but outside the constraints, anything may be.
+  // Drop conditions that are never enabled, unless steps were cut: outside the constraints, any of them may be enabled.
   const fairness = judged.fairness.filter(
     ({ fits }) => graph.cut > 0 || graph.nodes.some(({ edges }) => edges.some(({ label }) => fits(label))),
   );
@@ -172,7 +181,7 @@ export function decide(
   if (found === "violated" || !isCut) return [found];
   const isLost = isLostSomewhere(walkable, formula as Parameters<typeof isLostSomewhere>[1]);
   if (isLost === "too large") return undefined;
-  // The checker may know besides that a predicate is a constant, or the same as another one or its negation, and so of events.
+  // The checker may also know that a predicate or event is constant, or equal to another one or to its negation.
   const { places } = walkable;
   const columns = subjects.atoms.map((_atom, atom) =>
     places.map(({ truth: row }) => row[atom] === places[0]!.truth[atom]).join(),
@@ -184,7 +193,10 @@ export function decide(
   return isLost ? ["violated"] : mayKnow ? ["holds", "violated"] : ["holds"];
 }
 
-/** States outside the constraint are there, too, but nobody knows what follows them: a behaviour can only stay there. */
+/**
+ * Converts the graph for the brute-force temporal checker. States outside the constraints are included, but their
+ * successors are unknown, so a behaviour can only stay there.
+ */
 function walk({ graph, fairness, steps }: Judged, { atoms, events }: Subjects): Walkable {
   const fair = (label: Parameters<Condition["fits"]>[0]) =>
     fairness.reduce((bits, { fits }, number) => (fits(label) ? bits | (1 << number) : bits), 0);
@@ -198,7 +210,7 @@ function walk({ graph, fairness, steps }: Judged, { atoms, events }: Subjects): 
       const staying = [pause];
       for (const step of steps(node))
         if (step.kind === "to" && keyOf(step.to) === own) staying.push({ ...pause, events: eventsOf(step.label) });
-        // Of a step that fails out there, nobody knows what it would have been: anything may be enabled.
+        // The effect of a step that fails outside the constraints is unknown, so any condition may be enabled.
         else enabled |= step.kind === "failed" ? -1 : fair(step.label);
       return { truth: truths, steps: staying, enabled, enabledInside: 0, isInside: false };
     }
@@ -241,7 +253,7 @@ function canAlwaysReach({ graph: { nodes, cut }, steps }: Judged, goal: Expr, ot
     }
   const left = [...nodes.keys()].filter((number) => !reaching.has(number) && !isTrue(other, nodes[number]!.state));
   if (left.some((number) => !open.has(number))) return ["violated"];
-  // A goal that is false by its constants is not behind a bound either, and the checker knows that.
+  // The checker may detect that the goal is constantly false, and so cannot be beyond a bound either.
   const orFalse: Found[] = reaching.size === 0 ? ["violated"] : [];
   if (left.some((number) => nodes[number]!.isInside)) return ["unknown", ...orFalse];
   if (left.length > 0) return ["unknown", "holds", ...orFalse];

@@ -1,4 +1,7 @@
-/** The declarations of a twin: sorts, types, processes with fields, timers and tasks, messages, networks and faults. */
+/**
+ * Generates the declarations of a reference model: sorts, types, processes (with fields, timers and tasks), messages,
+ * networks and faults.
+ */
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
 import {
   everybody,
@@ -12,14 +15,14 @@ import {
   type Network,
 } from "./world.ts";
 
-/** What kind of model it becomes; drawn first, so that the mix over many of them is known. */
+/** The features that a model will use. They are chosen first, so that their distribution is known. */
 export interface Profile {
   readonly messages: boolean;
   readonly rounds: boolean;
   readonly faults: boolean;
   readonly timers: boolean;
   readonly tasks: boolean;
-  /** Hardly any data, so that there is room for the states of networks, timers and faults. */
+  /** The model has almost no data, which leaves more of the state limit for networks, timers and faults. */
   readonly lean: boolean;
 }
 
@@ -85,7 +88,7 @@ export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void
   if (dice.chance(35)) world.types.push(variant(hand));
 }
 
-/** Some cases carry something, and the widest one stands anywhere. */
+/** A variant type in which some cases have fields. The widest case can be at any position. */
 function variant({ dice, world, fresh }: Hand): Type {
   const carried = (): Type =>
     dice.one<() => Type>([
@@ -119,7 +122,7 @@ export const sortText = ({ name, members, ordered, first }: Sort): string => {
   return `type ${name} = ${ordered ? "" : "symmetric "}${prefix}[${first}..${first + members.length - 1}]${ordered ? " ordered" : ""}`;
 };
 
-/** A type with few values: a state has many of them. */
+/** A type with a limited number of values, to keep the state space small. */
 export function someType({ dice, world }: Hand, most: number): Type {
   const members = (): Type => ({
     kind: "member",
@@ -151,7 +154,7 @@ export function someType({ dice, world }: Hand, most: number): Type {
   );
 }
 
-/** A parameter whose value the configuration changes. */
+/** Sometimes declares a parameter whose value the configuration overrides. */
 export function declareParameters({ dice, world, fresh }: Hand): void {
   if (!dice.chance(20)) return;
   const value = dice.between(0, 2);
@@ -162,7 +165,7 @@ export function declareParameters({ dice, world, fresh }: Hand): void {
 const budgetsOf = ({ atOnce, total }: Fault) =>
   Object.entries({ atOnce, total }).flatMap(([name, most]) => (most === undefined ? [] : [[name, most] as const]));
 
-/** Everything that a configuration says; the declarations say something else. */
+/** The configuration, which overrides the decoy values in the declarations. */
 export function settingsText({ world }: Hand): readonly string[] {
   const values = world.constants.map(({ text, type }) => `${text} = ${(type as { readonly low: number }).low}`);
   const totals = world.faults.flatMap((fault) =>
@@ -186,7 +189,7 @@ export function declareFields(hand: Hand, { lean }: Profile): void {
   }
   for (let left = dice.between(1, 2); left > 0; left--)
     world.state.push(field(dice.chance(88) ? "state" : "ghost", 16));
-  // Somebody is remembered, and there is a number to count up to them.
+  // An optional member and a counter, for loops that record the n-th member.
   if (dice.chance(35))
     world.state.push(
       { name: fresh("f"), type: { kind: "option", item: memberOf(dice.one(world.kinds)) }, storage: "state" },
@@ -201,7 +204,7 @@ export function declareFields(hand: Hand, { lean }: Profile): void {
   }
 }
 
-/** What need not be said. */
+/** The default capacity, which is omitted from the text. */
 const usualCapacity = 8;
 
 const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
@@ -226,13 +229,13 @@ const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
   };
 };
 
-/** At least one, in the order of their declarations. */
+/** At least one process type, in declaration order. */
 function someKinds({ dice, world }: Hand): readonly Kind[] {
   const one = dice.one(world.kinds);
   return world.kinds.filter((kind) => kind === one || dice.chance(30));
 }
 
-/** Messages without fields leave out the ends that go without saying. */
+/** For messages without fields, `to` is omitted, and so is `from` if any process type can send. */
 export function messageText({ world }: Hand, { name, fields, from, to }: Message): string {
   const content = Object.entries(fields).map(([field, type]) => `${field}: ${write(type)}`);
   const list = (kinds: readonly Kind[]) =>
@@ -296,7 +299,7 @@ export function declareFaults(hand: Hand, { faults }: Profile): void {
   )) {
     const onMessages = kind === "loss" || kind === "duplication";
     const few = world.messages.length > 1 && dice.chance(30);
-    // On a set, what was sent stays sent: nothing can be lost there, and the checker says so.
+    // The checker rejects loss and duplication on a `set` network, so generate them there only occasionally.
     const lasting = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "set");
     if (onMessages && lasting.length < world.messages.length && (hand.isRoomy || !dice.chance(40))) continue;
     const of = dice.chance(55) ? someKinds(hand) : [...world.kinds];

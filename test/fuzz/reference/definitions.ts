@@ -1,4 +1,4 @@
-/** Defines and procedures, of the model and of processes, and their uses. All give their parameters the same names. */
+/** Generates global and per-process defines and procedures, and calls to them. All use the same parameter names. */
 import { number, truth, value } from "./expressions.ts";
 import type { Part } from "./model.ts";
 import { expr } from "./operations.ts";
@@ -24,7 +24,7 @@ function signature(hand: Hand, owner: Kind | undefined, count: number) {
   };
 }
 
-/** True at once, and seems to take long: the engine remembers what a define with this in it has said. */
+/** True on the first iteration but statically expensive, which makes the engine memoize a define that contains it. */
 const laborious = "(exists w1, w2 in 0..150: w1 = w2)";
 
 export function define(hand: Hand, owner: Kind | undefined): Part {
@@ -52,7 +52,7 @@ function argumentsFor(hand: Hand, scope: Scope, parameters: readonly Type[], dep
   };
 }
 
-/** Code asks its own process, formulas ask anybody. */
+/** A use of a define. Code uses only the defines of its own process; formulas use those of any process. */
 export function defined(hand: Hand, scope: Scope, depth: number, wanted: (type: Type) => boolean): Expr | undefined {
   const { dice, world } = hand;
   const others = scope.mode === "code" ? [] : people(hand, scope);
@@ -74,7 +74,7 @@ export function defined(hand: Hand, scope: Scope, depth: number, wanted: (type: 
   );
 }
 
-/** Its arguments are values of the moment in which it is called, and `return` ends no more than the procedure. */
+/** Generates a procedure. Arguments are passed by value, and `return` leaves only the procedure. */
 export function procedure(hand: Hand, owner: Kind | undefined): Part {
   const { dice, world, fresh } = hand;
   const name = fresh("do", owner?.sort.name);

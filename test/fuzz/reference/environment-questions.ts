@@ -1,4 +1,7 @@
-/** What conditions can ask about the surroundings: who is up, what was sent, whose timer runs, what could happen. */
+/**
+ * Generates predicates about the environment: process status, partitions, timers, tasks, sent messages and enabled
+ * actions.
+ */
 
 import { value } from "./expressions.ts";
 import { expr } from "./operations.ts";
@@ -9,7 +12,7 @@ import { type Hand, hasFault, type Kind, type Known, type Message, memberOf, typ
 
 const hidden = (place: Place, member: Value, name: string): Value => place.state.at[`${member}!${name}`] ?? null;
 
-/** Whether a partition separates the two; nobody outside of `of` is ever separated. */
+/** Whether a partition separates the two members. Members of types not in `of` are never separated. */
 export function separated(of: readonly Kind[], side: Value, one: string, other: string): boolean {
   const concerned = (member: string) => of.some(({ sort }) => sort.members.includes(member));
   return concerned(one) && concerned(other) && includes(side, one) !== includes(side, other);
@@ -47,7 +50,7 @@ const statuses = {
   correct: (place: Place, member: Value): boolean => !statuses.byzantine(place, member),
 };
 
-/** Asked of one, or of all of its kind. */
+/** A status test, written as `up(p)` or as `p in up(Node)`. */
 function status({ dice, world }: Hand, word: keyof typeof statuses, one: Known): Expr {
   const text = dice.chance(70)
     ? `${word}(${one.text})`
@@ -55,7 +58,7 @@ function status({ dice, world }: Hand, word: keyof typeof statuses, one: Known):
   return expr(text, (place) => statuses[word](place, one.of(place)));
 }
 
-/** What can be asked of a sender that may be of several kinds. */
+/** The predicates available on a sender whose process type is not unique. */
 export const aboutSender = (name: string, { from }: Message): readonly Known[] =>
   [
     ...(["up", "paused", "byzantine"] as const).map((word) =>
@@ -77,7 +80,7 @@ function partitions({ dice, world }: Hand, one: Known, other: Known): Expr | und
   ])();
 }
 
-/** Code sees its own timers only. */
+/** A timer predicate. Code can read only its own timers. */
 function timers({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefined {
   const inCode = scope.mode === "code";
   const kind = inCode ? scope.self : kindOf(world, one.type);
@@ -103,7 +106,10 @@ function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefine
   );
 }
 
-/** What was sent on a set stays sent; a byzantine process may claim to have sent anything, but that is not in flight. */
+/**
+ * A `sent` or `inFlight` predicate. Any message that a Byzantine process can forge counts as sent, but not as in
+ * flight.
+ */
 function inNetwork(hand: Hand, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
   const { dice, world } = hand;
   const kept = world.messages.filter(
@@ -135,7 +141,7 @@ function inNetwork(hand: Hand, scope: Scope, word: "sent" | "inFlight"): Expr | 
   });
 }
 
-/** Of an action that is written already, so that none asks about itself. */
+/** An `enabled` predicate. It refers only to previously generated actions, so it cannot be circular. */
 export function couldHappen(hand: Hand, scope: Scope): Expr | undefined {
   const { dice, world } = hand;
   if (world.actions.length === 0) return undefined;

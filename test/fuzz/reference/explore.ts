@@ -1,4 +1,6 @@
-/** All states of a twin, breadth first, with the figures that a checker gives: plain, and nothing is clever. */
+/**
+ * A deliberately naive breadth-first search of a reference model, which computes the same statistics as the checker.
+ */
 import type { Label } from "./actions.ts";
 import type { Twin } from "./model.ts";
 import { keyOf, type Notes, type State } from "./state.ts";
@@ -10,11 +12,11 @@ export interface Edge {
 
 export interface Node {
   readonly state: State;
-  /** The initial states have 1. */
+  /** Initial states have depth 1. */
   readonly depth: number;
   readonly isInside: boolean;
   edges: readonly Edge[];
-  /** Steps that a bound cuts. */
+  /** Steps that are cut by a bound. */
   cuts: readonly Label[];
   /** Labels of branches that end in a model error or a failed assertion. */
   failures: readonly Label[];
@@ -23,7 +25,7 @@ export interface Node {
 export interface Graph {
   readonly nodes: readonly Node[];
   readonly starts: readonly number[];
-  /** Figures as they are shown: states inside the constraints, steps, levels, and what was cut. */
+  /** Statistics as the checker reports them. `states` counts only states inside the constraints. */
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
@@ -31,7 +33,7 @@ export interface Graph {
   readonly notes: Notes;
 }
 
-/** Undefined when there are more than `most` states or far more steps. */
+/** Returns undefined if the state limit is exceeded, or the number of transitions exceeds 12 times that limit. */
 export function explore(twin: Twin, inside: (state: State) => boolean, most: number): Graph | undefined {
   const notes: Notes = { orderShows: false, budget: { left: 60 * most } };
   const nodes: Node[] = [];

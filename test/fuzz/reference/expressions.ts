@@ -1,4 +1,4 @@
-/** Random expressions with their values: conditions, numbers, and values of any type. */
+/** Generates random expressions of every type, each with its text and an evaluation function. */
 import { defined } from "./definitions.ts";
 import { environment } from "./environment-questions.ts";
 import { asList, asNumber, calculated, chosen, expr, joined, negated, past } from "./operations.ts";
@@ -7,10 +7,10 @@ import { bagOf, combined, type Expr, includes, named, type Place, same, setOf, t
 import { caseOf, contentOf, int, isAlike, range, type Sort, type Type } from "./types.ts";
 import { type Hand, local, type Scope, withKnown } from "./world.ts";
 
-/** A set to range over, of a few items. */
+/** A small set to quantify or iterate over. */
 export interface Domain extends Expr {
   readonly item: Type;
-  /** Whose items have no order. */
+  /** Whether the items are symmetric members, which have no order. */
   readonly unordered: boolean;
 }
 
@@ -76,7 +76,7 @@ export function domain(hand: Hand, scope: Scope, depth: number): Domain {
   );
 }
 
-/** Something that is true or false. */
+/** A Boolean expression. */
 export function truth(hand: Hand, scope: Scope, depth: number): Expr {
   const { dice, condition } = hand;
   if (condition) return condition(scope);
@@ -101,7 +101,7 @@ export function truth(hand: Hand, scope: Scope, depth: number): Expr {
   );
 }
 
-/** Which case of a variant it is, or whether there is something. */
+/** An `is` test on a variant or an option. */
 function isCase(hand: Hand, scope: Scope): Expr | undefined {
   const subject = read(hand, scope, ({ kind }) => kind === "cases" || kind === "option");
   if (!subject) return undefined;
@@ -110,7 +110,7 @@ function isCase(hand: Hand, scope: Scope): Expr | undefined {
   return expr(`(${subject.text} is ${one.name})`, (place) => contentOf(one, subject.of(place)) !== undefined);
 }
 
-/** A number for each case, of what it carries. */
+/** A `match` on a variant that computes an integer from the fields of each case. */
 function byCase(hand: Hand, scope: Scope): Expr | undefined {
   const subject = read(hand, scope, ({ kind }) => kind === "cases");
   if (subject?.type.kind !== "cases") return undefined;
@@ -125,11 +125,11 @@ function byCase(hand: Hand, scope: Scope): Expr | undefined {
       const content = contentOf(one, subject.of(place));
       if (content) return of.of(names.reduce((at, [field, { text }]) => named(at, text, content[field]!), place));
     }
-    throw new Error("no case fits");
+    throw new Error("no case matches");
   });
 }
 
-/** What a name is bound for, as well as can be: the best of a few. */
+/** Calls `make` up to four times, until the result mentions `name`. */
 export function about<T extends { readonly text: string }>(name: string, make: () => T): T {
   const mentions = ({ text }: T) => new RegExp(`\\b${name}\\b`).test(text);
   let made = make();
@@ -209,7 +209,7 @@ function quantified(hand: Hand, scope: Scope, depth: number): Expr {
   });
 }
 
-/** Any integer; what is stored is brought into its range by `stored`. */
+/** An integer expression of any range. Use `stored` for a value that must fit a range. */
 export function number(hand: Hand, scope: Scope, depth: number): Expr {
   const { dice } = hand;
   const inner = () => number(hand, scope, depth - 1);
@@ -267,7 +267,7 @@ function counted(hand: Hand, scope: Scope, depth: number): Expr {
   );
 }
 
-/** A value of this type: read, or made. Undefined where it can't be written: nobody may name members without an order. */
+/** An expression of the given type, or undefined if none can be written (unordered members cannot be named). */
 export function value(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undefined {
   const { dice } = hand;
   const known = () => read(hand, scope, (other) => isAlike(type, other));
@@ -285,7 +285,7 @@ export function value(hand: Hand, scope: Scope, type: Type, depth: number): Expr
   );
 }
 
-/** An integer of this range. */
+/** An integer expression whose value is in low..high. */
 export function stored(hand: Hand, scope: Scope, low: number, high: number, depth: number): Expr {
   const { dice } = hand;
   const literal = dice.between(low, high);
@@ -304,7 +304,7 @@ export function stored(hand: Hand, scope: Scope, low: number, high: number, dept
   );
 }
 
-/** A set that can be read, together with another one. */
+/** The union, intersection or difference of a readable set and another one. */
 function withAnother(hand: Hand, scope: Scope, type: Type & { kind: "set" }, depth: number): Expr | undefined {
   const left = read(hand, scope, (other) => isAlike(type, other));
   const right = left && value(hand, scope, type, depth);

@@ -1,4 +1,4 @@
-/** What a twin says is fair: each declaration with the conditions that it stands for. */
+/** Generates `fair` declarations, each with the fairness conditions that it expands to. */
 import { type Act, isOfCode, type Label } from "./actions.ts";
 import { isHandshake } from "./networks.ts";
 import { combined, same, setOf } from "./state.ts";
@@ -12,11 +12,11 @@ export interface Condition {
 export interface Fair extends Switch {
   readonly text: string;
   readonly conditions: readonly Condition[];
-  /** Waiting for what ends a fault is no deadlock then. */
+  /** The recovery step that this declaration makes fair. A state that waits for it is then not a deadlock. */
   readonly ends: "restart" | "heal" | undefined;
 }
 
-/** Nobody owes what a byzantine process does. */
+/** Fairness never covers forged messages. */
 const isOwn = (label: Label): boolean => isOfCode(label) && !label.forged;
 
 function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["strength"]): Fair | undefined {
@@ -52,7 +52,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
         acts.length > 0 ? 8 : 0,
         () => {
           const { name, short, owner } = dice.one(acts);
-          // By its bare name, it is that of every kind which has one.
+          // An unqualified name refers to the action of that name in every process type.
           const alike = acts.filter((act) => act.short === short);
           if (owner && !short.startsWith("on ") && dice.chance(40))
             return fair(
@@ -145,7 +145,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
   );
 }
 
-/** `for each x`: one condition for every value that the parameter can have, in an action or in a group of two. */
+/** `for each x`: one condition per parameter value, for an action or a group of two. */
 function fairToEach(hand: Hand, act: Act, other: Act): Fair {
   const { dice } = hand;
   const strength = dice.one(["weak", "strong"] as const);
@@ -174,7 +174,7 @@ function fairToEach(hand: Hand, act: Act, other: Act): Fair {
   });
 }
 
-/** What is declared fair, beside time. Some declarations have two targets, and some depend on a parameter. */
+/** Generates the fairness declarations. Some have two targets, and some depend on a parameter. */
 export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[] {
   const { dice } = hand;
   const acts = all.filter(({ name }) => name !== "round");
@@ -198,7 +198,7 @@ export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[
   });
 }
 
-/** Time passes where it can. */
+/** `tick` is weakly fair by default. */
 const fairTime: Condition = { strength: "weak", fits: ({ kind }) => kind === "tick" };
 
 export const allFair = (declared: readonly Fair[], { world }: Hand): readonly Condition[] => [

@@ -1,4 +1,4 @@
-/** The surroundings as they are told in `docs/language.md`: faults, what ends them, and time. */
+/** Reference semantics of the environment, following docs/language.md: faults, recovery and time. */
 import type { Act, Label, Step, StepKind } from "./actions.ts";
 import { befallen, doubled, without } from "./networks.ts";
 import {
@@ -15,7 +15,9 @@ import {
 } from "./state.ts";
 import { everybody, type Fault, type Kind, type World } from "./world.ts";
 
-/** Volatile fields, timers and tasks start anew; more than one way where a field may start with several values. */
+/**
+ * Resets a member's volatile fields, timers and tasks. Returns several states if a field has several initial values.
+ */
 export type Restore = (state: State, member: string) => readonly State[];
 
 export interface Surroundings {
@@ -34,7 +36,7 @@ const step = (name: string, kind: StepKind, to: State, more: Partial<Label> = {}
 
 const budgetOf = ({ kind }: Fault): string => `!used ${kind}`;
 
-/** One more, if there is one left. */
+/** Uses up `by` units of a fault's budget, or returns undefined if too few are left. */
 function spent(fault: Fault, state: State, by = 1): State | undefined {
   if (fault.total === undefined) return state;
   const used = (state.at[budgetOf(fault)] as number) + by;
@@ -117,13 +119,13 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
   }
 }
 
-/** A message in flight disappears or comes twice. */
+/** The steps that lose or duplicate an in-flight message. */
 function disturbed(world: World, fault: Fault, state: State): readonly Step[] {
   return world.networks.flatMap((network, number) =>
     befallen(state.networks[number]!).flatMap((position): readonly Step[] => {
       const envelope = state.networks[number]![position]!;
       if (!fault.messages.some(({ name }) => name === envelope.message)) return [];
-      // What was sent on a set stays sent.
+      // A `set` network keeps every sent message.
       const to =
         network.discipline === "set"
           ? state
@@ -136,7 +138,10 @@ function disturbed(world: World, fault: Fault, state: State): readonly Step[] {
   );
 }
 
-/** Time passes for all timers that run, unless something urgent comes first; some clocks may be late. */
+/**
+ * The `tick` and `drift` steps. All running timers count down, except those of drifting members. An enabled urgent
+ * action blocks both.
+ */
 export function timeSteps({ world, acts }: Surroundings, state: State, notes: Notes): readonly Step[] {
   const timers = (member: string) =>
     world.kinds
@@ -168,7 +173,9 @@ export function timeSteps({ world, acts }: Surroundings, state: State, notes: No
 export const isHurried = (acts: readonly Act[], state: State, notes: Notes): boolean =>
   acts.some((act) => act.on && act.isUrgent && trying(act, state, notes).some(({ kind }) => kind !== "failed"));
 
-/** The steps that an action would have, asked by something else. */
+/**
+ * The steps of an action, for evaluating `enabled` or urgency. Throws `Undecided` if they depend on an iteration order.
+ */
 export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
   const own: Notes = { orderShows: false, budget: notes.budget ?? { left: 300 } };
   const steps = act.steps(state, own);
@@ -176,7 +183,7 @@ export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
   return steps;
 }
 
-/** The hidden variables with which a model starts; several where byzantine processes are chosen. */
+/** The initial values of the hidden variables, with one alternative per choice of Byzantine processes. */
 export function hiddenStarts({ faults, kinds }: World): readonly { readonly [name: string]: Value }[] {
   const of = (kind: Fault["kind"]) => everybody(faults.find((fault) => fault.kind === kind)?.of ?? []);
   const marks = [

@@ -1,4 +1,7 @@
-/** Random formulas about behaviours, with the shape that `test/unit/checker/explore/liveness/slow.ts` decides; what they are about is decided here. */
+/**
+ * Generates random temporal formulas in the form that the brute-force checker of the liveness tests decides, together
+ * with their atoms and events.
+ */
 
 import { isOfCode, type Label } from "./actions.ts";
 import { about, truth } from "./expressions.ts";
@@ -15,19 +18,19 @@ export type Formula =
   | { readonly kind: "and" | "or"; readonly operands: readonly Formula[] }
   | { readonly kind: "until"; readonly left: Formula; readonly right: Formula };
 
-/** What the formulas of a twin are about. */
+/** The state predicates and events that formulas refer to by index. */
 export interface Subjects {
   readonly atoms: ((state: State) => boolean)[];
   readonly events: ((label: Label) => boolean)[];
-  /** The states from which a way leads to such a one. */
+  /** The states from which a goal state is reachable. */
   readonly reaching: (isGoal: (state: State) => boolean) => ReadonlySet<State>;
 }
 
-/** As it is written; what it is for given values of the names that are bound around it. */
+/** A formula's text, and a function that builds it for given values of the enclosing bound variables. */
 export interface Written {
   readonly text: string;
   readonly formula: (place: Place, subjects: Subjects) => Formula;
-  /** How many temporal operators there will be. */
+  /** The number of temporal operators after quantifiers are expanded. */
   readonly size: number;
 }
 
@@ -52,7 +55,7 @@ const wrapped = (word: string, kind: "always" | "eventually", { text, formula, s
   formula: (place, subjects) => ({ kind, operand: formula(place, subjects) }),
 });
 
-/** `canReach`, or that it is not so; its goal may have another one in it. */
+/** `canReach` or its negation. The goal may contain a nested `canReach`. */
 function reach(hand: Hand, scope: Scope): Written {
   const { dice } = hand;
   const [goal, isSo] = [atom(truth(hand, scope, 0)), dice.chance(50)];
@@ -69,7 +72,7 @@ function reach(hand: Hand, scope: Scope): Written {
   };
 }
 
-/** What is said of the value that something has at this moment. */
+/** Instantiates a formula with the current value of `given`, splitting into cases if it depends on the state. */
 function ofValue(given: Known, place: Place, subjects: Subjects, said: (value: Value) => Formula): Formula {
   if (given.text === "self" || given.text in place.names) return said(given.of(place));
   return or(
@@ -79,7 +82,7 @@ function ofValue(given: Known, place: Place, subjects: Subjects, said: (value: V
   );
 }
 
-/** Steps of one action or of two, of anybody or of somebody who is known. */
+/** `taken` for one or two actions, performed by any member or by a specific one. */
 function taken(hand: Hand, scope: Scope): Written | undefined {
   const { dice, world } = hand;
   if (world.actions.length === 0) return undefined;
@@ -107,7 +110,7 @@ function taken(hand: Hand, scope: Scope): Written | undefined {
   };
 }
 
-/** A formula in a define, which has a member as its parameter or as `self`. */
+/** A temporal formula wrapped in a define that takes a member as its parameter or as `self`. */
 function abbreviated(hand: Hand, scope: Scope): Written | undefined {
   const { dice, world, fresh } = hand;
   const known = people(hand, scope);
@@ -147,7 +150,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
     formula: (place, subjects) => make(left.formula(place, subjects), right.formula(place, subjects)),
   });
   const until = (left: Formula, right: Formula): Formula => ({ kind: "until", left, right });
-  /** What a loop alone decides, in any combination: the checker takes that apart, and builds no automaton for it. */
+  /** Boolean combinations of `□◇` and `◇□`, which the checker decides without building an automaton. */
   const ofLoops = (parts: number): Written => {
     if (parts > 1) {
       const left = dice.between(1, parts - 1);
@@ -231,7 +234,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
       [
         3,
         () => {
-          // A pause where the left side is false must not make a difference: it holds where the action is taken, too.
+          // For stuttering invariance, the left side must also hold in the state where the action is taken.
           const event = taken(hand, scope);
           if (!event) return undefined;
           const [left, other] = [state(), state()];
@@ -254,7 +257,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
     () => wrapped("always", "always", state()),
   );
 
-  /** Of each member by itself: a name keeps its value for ever. */
+  /** A temporal formula quantified over the members of a process type. The bound variable is rigid. */
   function ofEach(around: Scope, left: number): Written | undefined {
     const kind = dice.one(world.kinds);
     const name = fresh("x");
@@ -264,12 +267,12 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
     const body = about(name, () => (dice.chance(40) ? never() : behaviour(hand, inside, Math.min(left, 1) - 1)));
     const { members } = kind.sort;
     if (body.size * members.length > 6) return undefined;
-    // A set that depends on the state is that of the moment.
+    // A state-dependent domain is evaluated in the current state.
     const item = fresh("x");
     const isIn = dice.chance(30) ? atom(truth(hand, withKnown(around, local(item, memberOf(kind))), 0)) : undefined;
     const domain = isIn ? `{ ${item} for ${item} in ${kind.sort.name} where ${isIn.text} }` : kind.sort.name;
     const word = isAll ? "forall" : "exists";
-    // Two quantifiers of a kind are one with two names.
+    // Merge two nested quantifiers of the same kind into one with two variables.
     const rest = body.text.startsWith(`(${word} `) ? `,${body.text.slice(word.length + 1)}` : `: ${body.text})`;
     return {
       text: `(${word} ${name} in ${domain}${rest}`,

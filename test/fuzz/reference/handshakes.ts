@@ -1,4 +1,4 @@
-/** Networks of `capacity 0`: a step that sends on one, followed at once by the delivery, with no state in between. */
+/** Reference semantics of `capacity 0` networks: a send and its delivery form one atomic step. */
 import type { Act, Step } from "./actions.ts";
 import { offered } from "./networks.ts";
 import type { World } from "./world.ts";

@@ -1,6 +1,6 @@
 /**
- * `for`: items one after the other. Members without an order must not show one; here that is decided by the definition: after
- * some of them have had their turn, any two of the others can change places.
+ * Generates `for` loops. A loop over unordered members must not depend on their order. This is checked directly: after
+ * any subset of the iterations has run, any two of the others must commute.
  */
 import { domain, truth } from "./expressions.ts";
 import { reads } from "./reads.ts";
@@ -9,7 +9,10 @@ import { block, braced, doing, type Made, textOf } from "./statements.ts";
 import type { Sort } from "./types.ts";
 import { type Field, type Hand, local, type Scope, withKnown } from "./world.ts";
 
-/** Notes whether the order of the rows shows on the way, and whether it does in the end. */
+/**
+ * Records in `place.notes` whether the order of the iterations affects an intermediate state, and whether it affects
+ * the final state.
+ */
 export function lookAtOrders(rows: readonly Run[], place: Place, isPlain: boolean): void {
   const { notes } = place;
   if (rows.length < 2 || notes.orderIsWrong || !orderShows(rows, place)) return;
@@ -26,7 +29,7 @@ const ordersOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
     ? [[]]
     : items.flatMap((item, at) => ordersOf(items.toSpliced(at, 1)).map((order) => [item, ...order]));
 
-/** Whether two items that have not had their turn yet can be told apart by who comes first. */
+/** Whether two iterations fail to commute after some subset of the others has run. */
 export function orderShows(rows: readonly Run[], place: Place): boolean {
   const endings = (runs: readonly Run[], from: Place) =>
     [...new Set(inOrder(runs)(from).map(({ state, flow }) => JSON.stringify([state, flow])))].sort().join("\n");
@@ -57,7 +60,7 @@ export function loop(hand: Hand, scope: Scope, depth: number): Made {
   return {
     lines: () => braced(`for ${name} in ${from.text}${where ? ` where ${where.text}` : ""}`, lines()),
     run: (place) => {
-      // Whose turn it is, is decided before the first one has it.
+      // `where` is evaluated for all items before the first iteration.
       const rows = (from.of(place) as readonly Value[])
         .filter((item) => !where || Boolean(where.of(named(place, name, item))))
         .map(
@@ -79,7 +82,7 @@ interface Counter {
   readonly put: (place: Place, to: number) => Place;
 }
 
-/** Numbers from 0 that code can count with: state, and fields of its process. */
+/** The integer variables with minimum 0 that code can use as counters: global state and its own fields. */
 function counters({ world }: Hand, { self }: Scope): readonly Counter[] {
   const counter =
     (nameIn: (place: Place, name: string) => string) =>
@@ -101,14 +104,14 @@ function counters({ world }: Hand, { self }: Scope): readonly Counter[] {
 }
 
 /**
- * Whoever has the turn of a certain number is remembered: with two members that shows at once, with three it does not for the
- * second one, if nobody tries more than there and back.
+ * A loop that records the n-th member. Trying only the forward and reverse orders misses this dependence for the second
+ * of three members.
  */
 export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
   const { dice, world, fresh } = hand;
   const chosen = world.state.filter(({ type }) => type.kind === "option" && type.item.kind === "member");
   if (chosen.length === 0) return undefined;
-  const { name: place, type } = dice.one(chosen);
+  const { name: target, type } = dice.one(chosen);
   const { sort } = (type as { readonly item: { readonly sort: Sort } }).item;
   const sets = reads(hand, scope).filter(
     ({ type: of }) => of.kind === "set" && of.item.kind === "member" && of.item.sort === sort,
@@ -127,7 +130,7 @@ export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
         `for ${name} in ${from.text}`,
         braced(`if ${counter.text} < ${counter.high}`, [
           `${counter.text} += 1`,
-          ...braced(`if ${counter.text} = ${wanted}`, [`${place} := Some(${name})`]),
+          ...braced(`if ${counter.text} = ${wanted}`, [`${target} := Some(${name})`]),
         ]),
       ),
     ],
@@ -139,7 +142,7 @@ export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
         at.notes.orderIsWrong = true;
       }
       const found = members[wanted - 1];
-      return [found === undefined ? at : storing(at, place, found)];
+      return [found === undefined ? at : storing(at, target, found)];
     },
   };
 }
@@ -147,7 +150,7 @@ export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
 const inserted = (place: Place, set: string, item: Value): Place =>
   storing(place, set, setOf([...(place.state.at[set] as readonly Value[]), item]));
 
-/** Code whose order does not show, or only with three members and more: who is the second one, say. */
+/** A loop body that is order-independent, or whose dependence may show only with three or more members. */
 function tame(hand: Hand, scope: Scope, name: string): Omit<Made, "scope"> | undefined {
   const { dice, world } = hand;
   const item = scope.known.find(({ text }) => text === name)!;
@@ -171,17 +174,17 @@ function tame(hand: Hand, scope: Scope, name: string): Omit<Made, "scope"> | und
       [
         counts.length > 0 && chosen.length > 0 ? 6 : 0,
         () => {
-          const [counter, place] = [dice.one(counts), dice.one(chosen)];
+          const [counter, target] = [dice.one(counts), dice.one(chosen)];
           const { high } = counter;
           const wanted = dice.between(1, high);
           return {
             lines: () => [
               ...braced(`if ${counter.text} < ${high}`, [`${counter.text} += 1`]),
-              ...braced(`if ${counter.text} = ${wanted}`, [`${place.name} := Some(${name})`]),
+              ...braced(`if ${counter.text} = ${wanted}`, [`${target.name} := Some(${name})`]),
             ],
             run: (at) => {
               const after = counter.of(at) < high ? counter.put(at, counter.of(at) + 1) : at;
-              return [counter.of(after) === wanted ? storing(after, place.name, item.of(after)) : after];
+              return [counter.of(after) === wanted ? storing(after, target.name, item.of(after)) : after];
             },
           };
         },
@@ -189,7 +192,7 @@ function tame(hand: Hand, scope: Scope, name: string): Omit<Made, "scope"> | und
       [
         counts.length > 0 && sets.length > 0 ? 4 : 0,
         () => {
-          // The first few get in.
+          // Insert only the first few members.
           const [counter, { name: set }] = [dice.one(counts), dice.one(sets)];
           const most = dice.between(1, counter.high);
           return {

@@ -1,6 +1,7 @@
 /**
- * Twins that are nothing but a small graph: one variable says where they are, and each action is a table of steps. Code seldom has
- * cycles inside of cycles, or actions that are enabled now and then, which is where fairness and formulas differ; tables have.
+ * Generates "mazes": reference models that are just a small graph. One variable holds the current node, and each action
+ * is a table of edges. Unlike random code, these often have nested cycles and intermittently enabled actions, which
+ * exercise fairness and temporal formulas.
  */
 
 import { type Dice, rolled } from "../soundness/dice.ts";
@@ -17,7 +18,7 @@ import type { TwinModel } from "./twin-model.ts";
 import { range } from "./types.ts";
 import { abbreviationsOf, type Hand, type Kind, newHand, piece, type Scope, type Switch } from "./world.ts";
 
-/** Number `run` of the mazes of `seed`. */
+/** The maze for the given seed and run number. */
 export const mazeOf = (seed: number, run: number): TwinModel => rolled(makeMaze, seed, run);
 
 const stateAt = (spot: number): State => ({ at: { spot }, networks: [] });
@@ -25,7 +26,7 @@ const spotOf = ({ at }: State) => at.spot as number;
 const listed = (rows: readonly (readonly (number | string)[])[]) =>
   `{${rows.map((row) => `(${row.join(", ")})`).join(", ")}}`;
 
-/** Where a model has no such steps of the environment, the names are free. */
+/** Includes names of environment steps, which actions may use if the model has no such steps. */
 const names = ["tick", "heal", "restart", "resume", "round", "walk", "jump", "slide"];
 
 function makeMaze(dice: Dice): TwinModel {
@@ -52,7 +53,7 @@ function makeMaze(dice: Dice): TwinModel {
   const condition = (scope: Scope): Expr => {
     if (dice.chance(12)) return couldHappen(hand, scope)!;
     const [some, isIn] = [someSpots(dice.one([10, 40])), dice.chance(50)];
-    // Each name that is bound shifts it in a way of its own.
+    // Each bound variable shifts the value by a different multiple.
     const known = dice.some(scope.known.slice(world.constants.length), 75);
     const sum = ["spot", ...known.map(({ text }, at) => `${at + 1} * index(${text})`)].join(" + ");
     const word = some.length > 1 ? `${isIn ? "in" : "notin"} {${some.join(", ")}}` : `${isIn ? "=" : "!="} ${some[0]}`;
@@ -66,7 +67,8 @@ function makeMaze(dice: Dice): TwinModel {
     };
   };
   const claiming: Hand = { ...hand, condition };
-  // With one way on from each spot, and fairness to all, there are few behaviours: then a verdict says much about a formula.
+  // With one successor per node and all actions fair, there are few behaviours, so the verdict is a precise test of the
+  // formula.
   const isNarrow = dice.chance(40);
   const ways = spots.flatMap((from) =>
     (isNarrow ? [from < spots.at(-1)! ? from + 1 : dice.one(spots)] : spots).map((goal) => ({ from, goal })),
@@ -83,7 +85,7 @@ function makeMaze(dice: Dice): TwinModel {
     conditions: [{ strength: "weak", fits: () => true }],
     ends: undefined,
   });
-  // Conditions that ask nothing, so that those behind them are not in the first word of a set of bits.
+  // Vacuous fairness conditions, which push the real ones beyond the first word of the bit set.
   const idle = `action idle(count in 1..${dice.one([1, 1, 30, 62])}) when False { } fair ${dice.one(["weak", "strong"])} idle for each count`;
   const starts = isNarrow ? [0] : someSpots(dice.one([10, 50]));
   const linesOf = (owner: Kind | undefined) =>
@@ -121,7 +123,7 @@ function makeMaze(dice: Dice): TwinModel {
   };
 }
 
-/** `bound`: where it is not cut. */
+/** An action defined by a random table of edges. It is cut in the nodes that are not in `bound`. */
 function table(
   hand: Hand,
   short: string,
@@ -159,7 +161,7 @@ function table(
   });
 }
 
-/** A theory that speaks of behaviours, satisfied in two ways. */
+/** A theory with a temporal axiom, which the model satisfies under two mappings. */
 function lively(hand: Hand): Abstraction {
   const { dice } = hand;
   const condition = (): Expr => {
@@ -182,7 +184,10 @@ function lively(hand: Hand): Abstraction {
   });
 }
 
-/** A maze of three areas that has nearly all steps, of which some are fair: together, to each member, or to each goal. */
+/**
+ * An abstract maze with three areas and most of the possible steps. Some steps are fair: jointly, per member or per
+ * goal.
+ */
 function coarser(hand: Hand, spots: readonly number[]): Abstraction {
   const { dice, fresh } = hand;
   const [name, last] = [fresh("Areas"), fresh("Last")];
@@ -191,13 +196,14 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
   const owed = [1, 2].map(() => [dice.one(pairs), ...dice.some(pairs, 10)]);
   const moves = [dice.one(pairs), ...dice.some(pairs, 90)];
   const barred = dice.one([0, 3, 3, 3, 3, 3]);
-  // What is owed from there is cut by a bound: it is enabled, and never taken.
+  // Fair steps from this area are cut by a bound, so they are enabled but never taken.
   const cut = dice.one([0, 1, 3, 3]);
   const uncut = (some: typeof pairs) => some.filter(([from]) => from !== cut);
   const stays = range(0, 2).map((area) => [area, area] as const);
   const allowed = [...uncut(owed.flat()), ...stays, ...moves.filter(([from]) => from !== barred)];
   const lastStart = dice.one([0, 1, 2, 2, 2]);
-  // The mapping says what the parameter is; or else that of the same name here does; or else its declaration.
+  // The parameter's value comes from the mapping, else from the concrete parameter of the same name, else from its
+  // declaration.
   const said = dice.one(["mapping", "here", "there"]);
   const saying = (where: string) => (said === where ? lastStart : (lastStart + 1) % 3);
   const strength = dice.one(["weak", "strong"]);
@@ -243,7 +249,7 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
       "action rest { }",
       `process Node as n[1..2] ordered { action owed(goal in 0..2) when (area, goal, index(self)) in ${listed(rows)} bound goal = area or area != ${cut} { area := goal } }`,
       `fair ${strength} ${target}`,
-      // These play no part.
+      // Refinement must ignore the abstract model's constraints, invariants and configurations.
       `constraint area = 0 invariant Low: area = 0 check default { ${last} = ${saying("nowhere")} } expect holds`,
     ],
     clause: () => [

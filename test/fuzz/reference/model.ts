@@ -1,4 +1,4 @@
-/** A whole twin: what it declares, where it starts, and what can happen in a state. */
+/** Generates the behaviour of a reference model (a "twin"): its declarations, initial states and successor function. */
 
 import type { Dice } from "../soundness/dice.ts";
 import { type Act, action, handlers, type Step, task } from "./actions.ts";
@@ -46,12 +46,12 @@ export interface Part extends Switch {
 
 export interface Twin {
   readonly hand: Hand;
-  /** Without what it claims. */
+  /** The model's text, without its properties. */
   readonly lines: () => readonly string[];
   readonly acts: readonly Act[];
   readonly starts: () => readonly State[];
   readonly steps: (state: State, notes: Notes) => readonly Step[];
-  /** A timer runs and something urgent comes first. */
+  /** Whether an enabled urgent action prevents time from passing. */
   readonly isHurried: (state: State, notes: Notes) => boolean;
 }
 
@@ -138,14 +138,16 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
   };
 }
 
-/** Behaviours without a traitor hide what becomes of those with one. */
+/** Requires at least one Byzantine process, because behaviours without one can mask the results of the others. */
 const somebodyLies = (hand: Hand): Expr & Switch =>
   piece(hand, {
     text: hand.world.kinds.map(({ sort }) => `byzantine(${sort.name}) != {}`).join(" or "),
     of: ({ state }) => (state.at["!byzantine"] as readonly Value[]).length > 0,
   });
 
-/** Counts far, so that there are many states: tables grow, levels are long, and orbits are looked for. */
+/**
+ * A counter that multiplies the number of states, so that tables grow, levels get long and symmetry reduction starts.
+ */
 function counter(hand: Hand): { readonly field: string; readonly act: Act } {
   const [name, short, most] = [hand.fresh("f"), hand.fresh("act"), hand.dice.between(30, 120)];
   const count = ({ at }: State) => at[name] as number;
@@ -165,7 +167,7 @@ function counter(hand: Hand): { readonly field: string; readonly act: Act } {
   };
 }
 
-/** Actions that only send, or set a timer: random code seldom gives networks, clocks and faults something to do. */
+/** Actions that only send or set a timer. Random code rarely exercises networks, clocks and faults. */
 function stirring(hand: Hand, kind: Kind): readonly Act[] {
   const sends = hand.world.messages.some(({ from }) => from.includes(kind));
   return [...(sends ? [sending, sending] : []), ...kind.timers.map(() => timing)].map((make) =>
@@ -176,7 +178,7 @@ function stirring(hand: Hand, kind: Kind): readonly Act[] {
   );
 }
 
-/** Many actions that each wait for one value of a variable: the engine looks at those only whose value it has. */
+/** Many actions that are each guarded by one value of a variable, to trigger the engine's dispatch on that value. */
 function stateMachine(hand: Hand, kind: Kind): readonly Act[] {
   const { dice } = hand;
   const where = read(hand, scopeOf(hand, "code", kind), (type) => type.kind === "int");

@@ -1,4 +1,4 @@
-/** Messages in flight: what sending does to a network, and what can be received, lost or doubled. */
+/** Reference semantics of networks: sending, delivery, loss and duplication. */
 import { bagOf, combined, type Envelope, includes, type Place, type State, subsetsOf, type Value } from "./state.ts";
 import { valuesOf } from "./types.ts";
 import type { Message, Network, World } from "./world.ts";
@@ -12,7 +12,7 @@ const changed = ({ at, networks }: State, number: number, envelopes: readonly En
   networks: networks.map((other, position) => (position === number ? envelopes : other)),
 });
 
-/** The same messages in flight are the same state, whatever came first; but for those of one channel of a fifo. */
+/** Puts in-flight messages in canonical order. Only the order within a FIFO channel is preserved. */
 export function arranged(
   { discipline }: Pick<Network, "discipline">,
   envelopes: readonly Envelope[],
@@ -22,7 +22,7 @@ export function arranged(
   return channels.flatMap((channel) => envelopes.filter((envelope) => channelOf(envelope) === channel));
 }
 
-/** How many more like this one fit. */
+/** The remaining capacity for messages like this one. */
 function roomFor(network: Network, inFlight: readonly Envelope[], envelope: Envelope): number {
   if (network.capacity === undefined) return Number.POSITIVE_INFINITY;
   const isAlike = (other: Envelope) =>
@@ -32,11 +32,11 @@ function roomFor(network: Network, inFlight: readonly Envelope[], envelope: Enve
 
 export const isHandshake = ({ networks }: World, { network }: Message): boolean => networks[network]!.capacity === 0;
 
-/** The handshake of a step that has not ended yet. */
+/** The pending handshake message of a step in progress. */
 export const offered = ({ networks }: World, state: State): Envelope | undefined =>
   state.networks.filter((_envelopes, at) => networks[at]!.capacity === 0).flat()[0];
 
-/** Sends one envelope to each; the ways differ where only some of them fit and the rest is dropped. */
+/** Sends the message to each receiver. There are several outcomes if only some copies fit and the rest are dropped. */
 export function send(
   world: World,
   place: Place,
@@ -60,7 +60,8 @@ export function send(
   if (network.capacity === 0)
     return [arriving.length > 0 && offered(world, place.state) ? { ...place, flow: "failed" } : sending(arriving)];
   if (network.discipline === "synchronous") {
-    // One of a kind for each receiver; sending the same once more changes nothing.
+    // A channel holds one message of each type per round. Repeating it has no effect, and sending a different one is an
+    // error.
     const others = (envelope: Envelope) =>
       inFlight.filter((other) => other.message === message.name && channelOf(other) === channelOf(envelope));
     const isOther = (envelope: Envelope) => others(envelope).some((other) => textOf(other) !== textOf(envelope));
@@ -86,7 +87,7 @@ export function send(
   }
 }
 
-/** What could be received next: of a fifo, the first of each channel. */
+/** The deliverable messages. In a FIFO network, only the first of each channel is deliverable. */
 export const heads = ({ discipline }: Network, inFlight: readonly Envelope[]): readonly Envelope[] =>
   distinct(
     discipline === "fifo"
@@ -100,7 +101,7 @@ const distinct = (envelopes: readonly Envelope[]): readonly Envelope[] => [
   ...new Map(envelopes.map((envelope) => [textOf(envelope), envelope])).values(),
 ];
 
-/** Positions of messages whose loss or doubling makes a difference: of equal ones side by side, the first. */
+/** The positions at which loss or duplication gives distinct results: the first of each run of equal messages. */
 export const befallen = (inFlight: readonly Envelope[]): readonly number[] =>
   [...inFlight.keys()].filter((at) => at === 0 || textOf(inFlight[at - 1]!) !== textOf(inFlight[at]!));
 
@@ -108,14 +109,14 @@ export function without(state: State, number: number, position: number): State {
   return changed(state, number, state.networks[number]!.toSpliced(position, 1));
 }
 
-/** Received: a set keeps what was sent. */
+/** Removes a delivered message, except from a `set` network. */
 export function received({ networks }: World, state: State, number: number, envelope: Envelope): State {
   if (networks[number]!.discipline === "set") return state;
   const position = state.networks[number]!.findIndex((other) => textOf(other) === textOf(envelope));
   return without(state, number, position);
 }
 
-/** Doubled, one behind the other; undefined when not even the fault's allowance leaves room. */
+/** Inserts a copy next to the message. Returns undefined if the capacity plus the fault's allowance is used up. */
 export function doubled(
   network: Network,
   state: State,
@@ -132,7 +133,7 @@ export function doubled(
 
 export const emptied = (state: State, number: number): State => changed(state, number, []);
 
-/** Everything that somebody could put into a message. */
+/** All possible field values of a message. */
 export function contentsOf({ fields }: Message): readonly Envelope["fields"][] {
   const names = Object.keys(fields);
   return combined(names.map((name) => valuesOf(fields[name]!))).map((row) =>

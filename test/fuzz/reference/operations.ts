@@ -1,4 +1,4 @@
-/** What operators make of expressions: their text, and their value. */
+/** Operators on expressions. Each builds both the text and the evaluation function. */
 import type { Expr, Place, Value } from "./state.ts";
 import type { Hand } from "./world.ts";
 
@@ -8,7 +8,7 @@ export const asList = (part: Expr, place: Place): readonly Value[] => part.of(pl
 
 export const negated = (part: Expr): Expr => expr(`(not ${part.text})`, (place) => !part.of(place));
 
-/** The value before the step. */
+/** Wraps an expression in `old(…)`, unless it already uses `old` or `enabled`. */
 export const past = (part: Expr): Expr =>
   /old\(|enabled\(|was\d/.test(part.text)
     ? part

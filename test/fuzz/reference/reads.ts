@@ -1,4 +1,4 @@
-/** What a piece of a twin can read: names, fields of processes that have a name, and parts of what these hold. */
+/** Lists the expressions that are readable in a scope: variables, fields of named processes, and their components. */
 import type { Value } from "./state.ts";
 import { int, type Type } from "./types.ts";
 import type { Hand, Kind, Known, Scope, World } from "./world.ts";
@@ -29,7 +29,7 @@ export const fieldOf = (person: Known, name: string, type: Type): Known => ({
   of: (place) => place.state.at[`${person.of(place)}.${name}`]!,
 });
 
-/** Members of ordered kinds, and processes of which there is one. */
+/** The members that can be named: those of ordered types, and singleton processes. */
 export const namedMembers = ({ kinds, sorts }: World): readonly Known[] =>
   [...kinds.map(({ sort }) => sort), ...sorts].flatMap((sort) =>
     sort.ordered || sort.single
@@ -59,12 +59,12 @@ function partsOf({ world }: Hand, scope: Scope, whole: Known): readonly Known[] 
   return [];
 }
 
-/** One of those that `wanted` likes. */
+/** A random readable expression whose type satisfies `wanted`. */
 export function read(hand: Hand, scope: Scope, wanted: (type: Type) => boolean): Known | undefined {
   const found = reads(hand, scope).filter(({ type }) => wanted(type));
   return found.length === 0 ? undefined : hand.dice.one(found);
 }
 
-/** Everybody whose state can be asked about: `up(p)`. */
+/** The process-valued expressions in scope, for use in predicates such as `up(p)`. */
 export const people = (hand: Hand, scope: Scope): readonly Known[] =>
   [...scope.known, ...namedMembers(hand.world)].filter(({ type }) => kindOf(hand.world, type) !== undefined);

@@ -1,4 +1,7 @@
-/** A synchronous round: all who take part act at once, on what was sent to them in the round before. */
+/**
+ * Reference semantics of synchronous rounds: all active processes run in one step, on the messages of the previous
+ * round.
+ */
 
 import { type Act, endingsOf, isActive } from "./actions.ts";
 import { truth } from "./expressions.ts";
@@ -34,7 +37,7 @@ import {
 export interface RoundHandler extends Switch {
   readonly owner: Kind;
   readonly lines: () => readonly string[];
-  /** In which round; in every one without. */
+  /** The round in which the handler runs, or undefined for every round. */
   readonly index: number | undefined;
   readonly guard: Expr | undefined;
   readonly code: readonly Statement[];
@@ -127,7 +130,7 @@ export function roundAct(hand: Hand, handlers: readonly RoundHandler[]): Act {
   };
 }
 
-/** What one process does: everything whose guard holds in the state before. */
+/** One process's part of a round: it runs every handler whose guard holds in the state before the round. */
 function partOf(world: World, before: State, member: string, handlers: readonly RoundHandler[]): Run {
   const text = handlers.flatMap(({ lines }) => lines()).join("\n");
   const read = world.messages.filter(({ name }) => text.includes(`inbox(${name})`));
@@ -147,7 +150,9 @@ function partOf(world: World, before: State, member: string, handlers: readonly 
   };
 }
 
-/** What may be found there: whatever a byzantine sender makes up, for each receiver on its own. */
+/**
+ * The possible inboxes of a receiver. A Byzantine sender can send anything, or nothing, to each receiver independently.
+ */
 function inboxesOf(world: World, message: Message, { at, networks }: State, to: string): readonly Value[] {
   const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
   const traitors = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];

@@ -1,4 +1,4 @@
-/** `send`, `broadcast` and `reply`. */
+/** Generates `send`, `broadcast` and `reply` statements. */
 import { domain, value } from "./expressions.ts";
 import { isHandshake, send } from "./networks.ts";
 import type { Expr, Place, Value } from "./state.ts";

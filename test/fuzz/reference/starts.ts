@@ -1,18 +1,21 @@
-/** Where a twin starts, and what starts anew after a crash. An initial value may read what has one before it. */
+/**
+ * Generates initial values, and resets volatile state after a crash. An initial value may read variables that are
+ * initialized earlier.
+ */
 import { truth, value } from "./expressions.ts";
 import { hiddenStarts } from "./faults.ts";
 import { having, named, type Place, placeIn, type State, same, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
 import { type Field, type Hand, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
 
-/** How a field starts: with one of these values. */
+/** The possible initial values of a field. */
 interface Start {
   readonly owner: Kind | undefined;
   readonly text: string;
   readonly values: (place: Place) => readonly Value[];
 }
 
-/** In the order in which they are computed. */
+/** In initialization order. */
 export type Starts = ReadonlyMap<Field, Start>;
 
 const ranks = { state: 0, durable: 1, shared: 1, volatile: 2, ghost: 3 };
@@ -80,7 +83,10 @@ export function allStarts(world: World, starts: Starts): readonly State[] {
   return states;
 }
 
-/** Volatile fields start anew, each in all its ways; timers stop, and tasks stand at their first step. */
+/**
+ * The states after a reset: volatile fields take any initial value, volatile timers stop, and tasks return to their
+ * first step.
+ */
 export function restored(world: World, starts: Starts, state: State, member: string): readonly State[] {
   const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
   const still = kind.timers

@@ -1,9 +1,10 @@
 /**
- * A model written twice at once: as text, and as a few functions that say what the text means. The functions know nothing of
- * `src/`: values are plain, a step is a function from a state to the ways in which it can end, and a state is compared as text.
+ * Values, states and execution primitives of the reference models. Each model is generated twice: as text, and as
+ * functions that give its meaning. The functions use nothing from `src/`. Values are plain JSON, code maps a state to
+ * its possible outcomes, and states are compared as strings.
  */
 
-/** A member is its name, `None` is null, a set and a bag are sorted lists, a map or a record is an object. */
+/** A member is its name, `None` is null, sets and bags are sorted arrays, and maps and records are objects. */
 export type Value = null | boolean | number | string | readonly Value[] | { readonly [name: string]: Value };
 
 export interface Envelope {
@@ -13,7 +14,9 @@ export interface Envelope {
   readonly fields: { readonly [name: string]: Value };
 }
 
-/** Variables by name: `x` of the model, `n1.x` of a process; what is hidden has a `!` in it. */
+/**
+ * `at` maps variable names to values: `x` for a global and `n1.x` for a field. Names of hidden variables contain `!`.
+ */
 export interface State {
   readonly at: { readonly [name: string]: Value };
   readonly networks: readonly (readonly Envelope[])[];
@@ -21,17 +24,24 @@ export interface State {
 
 export const keyOf = (state: State): string => JSON.stringify(state);
 
-/** What is noticed on the way. */
+/** Observations collected during execution. */
 export interface Notes {
-  /** Of a loop over members that have none. */
+  /** A loop over unordered members has iterations that do not commute. */
   orderShows: boolean;
-  /** Of one that ends otherwise in some order, and has few enough items for the checker to see that: a model error. */
+  /**
+   * Such a loop's final state depends on the order, and it is small enough that the checker must report a model error.
+   */
   orderIsWrong?: boolean;
-  /** How many more statements may run: nested loops with choices in them can take minutes for one state. */
+  /**
+   * The number of statements that may still run. Nested loops with choices can otherwise take minutes for one state.
+   */
   readonly budget?: { left: number };
 }
 
-/** The budget is used up; or something asks whether a loop whose order shows could run, which no page answers. */
+/**
+ * Thrown if the budget is used up, or if `enabled` is applied to an order-dependent loop, which the language leaves
+ * unspecified.
+ */
 export class Undecided extends Error {}
 
 export function ifDecided<T>(work: () => T): T | undefined {
@@ -49,13 +59,16 @@ function spending(run: Run, place: Place): readonly Place[] {
   return run(place);
 }
 
-/** next: goes on; return: ends a procedure; cut: by a bound; failed: a model error or an assertion. */
+/**
+ * next: continue; return: leave the procedure; moved: after `goto`; cut: by a bound; failed: a model error or failed
+ * assertion.
+ */
 export type Flow = "next" | "return" | "moved" | "cut" | "failed";
 
-/** Where a piece of code is: the state as it has made it, and the names that it knows. */
+/** The execution context of code: the current state, the local variables and the control flow status. */
 export interface Place {
   readonly state: State;
-  /** Before the step. */
+  /** The state before the step. */
   readonly before: State;
   readonly self?: string;
   readonly names: { readonly [name: string]: Value };
@@ -63,10 +76,10 @@ export interface Place {
   readonly notes: Notes;
 }
 
-/** Code: every way in which it can end; none where it is blocked. */
+/** Executes code and returns all possible outcomes, or none if it is blocked. */
 export type Run = (place: Place) => readonly Place[];
 
-/** An expression as it is written, and its value. */
+/** An expression's text and its evaluation function. */
 export interface Expr {
   readonly text: string;
   readonly of: (place: Place) => Value;
@@ -81,7 +94,7 @@ export const placeIn = (state: State, notes: Notes, self?: string, before = stat
   notes,
 });
 
-/** One piece of code after the other. */
+/** Sequential composition. */
 export const inOrder =
   (runs: readonly Run[]): Run =>
   (place) =>
@@ -109,14 +122,14 @@ const textOf = (value: Value): string => JSON.stringify(value);
 
 export const same = (left: Value, right: Value): boolean => left === right || textOf(left) === textOf(right);
 
-/** Numbers as numbers, names by what they begin with and then by their number. */
+/** Orders numbers numerically, and other values by the length of their JSON text and then lexicographically. */
 const inValueOrder = (left: Value, right: Value): number => {
   if (typeof left === "number" && typeof right === "number") return left - right;
   const [one, other] = [textOf(left), textOf(right)];
   return one.length - other.length || (one < other ? -1 : one > other ? 1 : 0);
 };
 
-/** Without repeats, in an order that depends on what is in it alone. */
+/** Removes duplicates and sorts into canonical order. */
 export function setOf(items: readonly Value[]): readonly Value[] {
   const known = new Map(items.map((item) => [textOf(item), item]));
   return [...known.values()].sort(inValueOrder);
@@ -127,7 +140,7 @@ export const bagOf = (items: readonly Value[]): readonly Value[] => [...items].s
 export const includes = (set: Value, item: Value): boolean =>
   (set as readonly Value[]).some((other) => same(other, item));
 
-/** Every list with one item of each. */
+/** The Cartesian product. */
 export const combined = <T>(lists: readonly (readonly T[])[]): readonly (readonly T[])[] =>
   lists.reduce<readonly (readonly T[])[]>(
     (rows, list) => rows.flatMap((row) => list.map((item) => [...row, item])),

@@ -1,4 +1,4 @@
-/** Random code with what it does. Each statement can be switched off, which makes a model smaller. */
+/** Generates random statements, each with its text and its semantics. The shrinker can switch off each statement. */
 import { calling } from "./definitions.ts";
 import { domain, number, stored, truth, value } from "./expressions.ts";
 import { loop, theOneInTheMiddle } from "./loops.ts";
@@ -13,7 +13,7 @@ export interface Statement extends Switch {
   readonly run: Run;
 }
 
-/** What a generator makes: a statement, and what can be mentioned after it. */
+/** A generated statement, and the scope after it. */
 export interface Made {
   readonly lines: () => readonly string[];
   readonly run: Run;
@@ -46,7 +46,7 @@ export function block(hand: Hand, scope: Scope, length: number, depth: number): 
 }
 
 const plain = (line: string, run: Run): Made => ({ lines: () => [line], run });
-/** One way on. */
+/** Code with exactly one outcome. */
 const onward =
   (change: (place: Place) => Place): Run =>
   (place) => [change(place)];
@@ -95,11 +95,11 @@ interface Target {
   readonly type: Type;
   readonly read: Expr["of"];
   readonly write: (place: Place, to: Value) => Place;
-  /** Code may fill it, but not look at it. */
+  /** Code may write a ghost but not read it. */
   readonly isGhost?: boolean;
 }
 
-/** What can be changed here, and its parts. */
+/** The assignable variables in scope, and their components. */
 function targets(hand: Hand, scope: Scope): readonly Target[] {
   const { world } = hand;
   const at = (text: string, type: Type, name: (place: Place) => string): Target => ({
@@ -175,7 +175,7 @@ function change(hand: Hand, scope: Scope, depth: number): Made | undefined {
       run: onward((place) => (list(place).length < most ? inserted(place) : place)),
     };
   }
-  // A ghost may be computed from everything.
+  // The value of a ghost may read any state.
   const to = value(hand, target.isGhost ? { ...scope, mode: "step" } : scope, type, depth);
   return (
     to &&
@@ -186,7 +186,7 @@ function change(hand: Hand, scope: Scope, depth: number): Made | undefined {
   );
 }
 
-/** One more or less, mostly where there is room. */
+/** An increment or decrement, usually guarded against leaving the range. */
 function counting(
   { dice, isRoomy }: Hand,
   { text, read: now, write: put }: Target,
@@ -244,7 +244,7 @@ function matching(hand: Hand, scope: Scope, depth: number): Made | undefined {
   };
 }
 
-/** One arm has names for what its case carries; the others may be one. */
+/** A `match` with one arm that binds the fields of a case, and a wildcard arm. */
 function matchingCases(
   hand: Hand,
   scope: Scope,
@@ -268,7 +268,7 @@ function matchingCases(
   };
 }
 
-/** One name or two, the second of a set that may depend on the first. */
+/** A `pick` of one or two variables. The second domain may depend on the first variable. */
 function picking(hand: Hand, scope: Scope, depth: number): Made {
   const { dice } = hand;
   let inside = scope;
@@ -299,7 +299,10 @@ function naming(hand: Hand, scope: Scope): Made {
   };
 }
 
-/** Changes a variable and then stores in it what is known: that has to be as it was, even if it was read from there. */
+/**
+ * Overwrites a variable and then assigns `known` to it. This checks that `known` was copied, even if it was read from
+ * that variable.
+ */
 export function restoring(hand: Hand, scope: Scope, known: Known): readonly Statement[] {
   const target = targets(hand, scope).find(({ type }) => type === known.type);
   const other = value(hand, { ...scope, known: [] }, known.type, 0);
@@ -331,7 +334,7 @@ export function timing(hand: Hand, scope: Scope): Made | undefined {
   ]);
 }
 
-/** `goto`, which ends the step. */
+/** A conditional `goto`, which ends the step. */
 function moving({ dice }: Hand, { steps }: Scope, condition: Expr): Made | undefined {
   if (!steps) return undefined;
   const to = dice.one(steps.names);

@@ -1,4 +1,4 @@
-/** A twin with its claims: the text that is checked, and what must be found. */
+/** A complete reference model with its properties: the text to check, and the expected results. */
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, refined, satisfied } from "./abstractions.ts";
 import type { Label, StepKind } from "./actions.ts";
@@ -48,14 +48,15 @@ export function makeModel(dice: Dice, isRoomy = false): TwinModel {
             twin.acts.filter(({ takes }) => !takes),
           )
         : [],
-    // What nobody owes is no way on: without an excuse, that shows as a deadlock.
+    // A forged message does not prevent a deadlock. Use fewer `terminal` clauses with Byzantine faults, so that this is
+    // tested.
     terminal: formulas(hasFault(hand.world, "byzantine") ? 10 : 40),
     abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(hand)),
     constraints: formulas(isAboutBehaviours ? 20 : 10),
   };
 }
 
-/** Number `run` of the twins of `seed`. */
+/** The reference model for the given seed and run number. */
 export const twinOf = (seed: number, run: number): TwinModel => rolled(makeModel, seed, run);
 
 export function textOf({ twin, claims, fair, terminal, constraints, abstractions }: TwinModel): string {
@@ -72,20 +73,20 @@ export function textOf({ twin, claims, fair, terminal, constraints, abstractions
   ].join("\n")}\n`;
 }
 
-/** What the definitions say. */
+/** The results according to the reference semantics. */
 export interface Expected {
   readonly graph: Graph;
   readonly isEmpty: boolean;
   readonly fails: boolean;
   readonly deadlocks: boolean;
   readonly standsStill: boolean;
-  /** By name; anything where it would take too long to find out. */
+  /** The acceptable verdicts by property name. Any verdict is accepted if computing it would take too long. */
   readonly properties: ReadonlyMap<string, readonly Found[]>;
-  /** Of violated invariants: the depth of the first state that they are false of. */
+  /** For each violated invariant, the depth of the first state that violates it. */
   readonly shortest: ReadonlyMap<string, number>;
 }
 
-/** Undefined when there are too many states, or they take too long. */
+/** Returns undefined if the model has too many states or takes too long. */
 export const expected = (model: TwinModel, maxStates: number): Expected | undefined =>
   ifDecided(() => byDefinition(model, maxStates));
 
@@ -96,7 +97,7 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
     formulas.filter(({ on }) => on).map(({ of }) => of(placeIn(state, notes)));
   const graph = explore(twin, (state) => truths(constraints, state).every(Boolean), maxStates);
   if (!graph) return undefined;
-  // Outside the constraints nobody is told that an order shows, and what is enabled there is as unclear.
+  // Outside the constraints, order dependence is not reported, and it makes enabledness ambiguous. Skip such models.
   for (const { state, isInside } of graph.nodes) if (!isInside) twin.steps(state, notes);
   if (notes.orderShows) return undefined;
   const inside = graph.nodes.filter(({ isInside }) => isInside);
@@ -129,7 +130,7 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
   };
 }
 
-/** Whose steps keep a state from being the end. */
+/** The kinds of step that rule out a deadlock. */
 const living: ReadonlySet<StepKind> = new Set(["action", "step", "handler", "round", "resume", "tick"] as const);
 
 export const owedIn =
@@ -143,7 +144,7 @@ const labelsOf = ({ edges, cuts, failures }: Node): readonly Label[] => [
   ...failures,
 ];
 
-/** Whether time can get stuck for ever: a timer runs, and something urgent comes first whatever the system does. */
+/** Detects a timelock: a timer is running, and an urgent action stays enabled whatever the system does. */
 function standsStill(
   { nodes }: Graph,
   isOwed: (label: Label) => boolean,

@@ -1,20 +1,20 @@
-/** The types of twins: how they are written, and the values that they have. */
+/** The types of reference models: their syntax and their values. */
 import { bagOf, combined, setOf, subsetsOf, type Value } from "./state.ts";
 
-/** Processes of a kind, or values that have names only. */
+/** A set of named members: a process type, or a type of opaque values. */
 export interface Sort {
   readonly name: string;
   readonly members: readonly string[];
   /** Members may be named, compared and numbered. */
   readonly ordered: boolean;
-  /** One process, which has a name of its own. */
+  /** A singleton process, which is named without an index. */
   readonly single: boolean;
   readonly process: boolean;
   /** The number of the first member. */
   readonly first: number;
 }
 
-/** A case of a variant, with what it carries. */
+/** A case of a variant, with its fields. */
 export interface Case {
   readonly name: string;
   readonly fields: { readonly [name: string]: Type };
@@ -95,7 +95,7 @@ export function valuesOf(type: Type): readonly Value[] {
   }
 }
 
-/** Everything that some fields can hold. */
+/** All combinations of values for the given fields. */
 export function contentsOf(fields: Case["fields"]): readonly { readonly [name: string]: Value }[] {
   const names = Object.keys(fields);
   return combined(names.map((name) => valuesOf(fields[name]!))).map((row) =>
@@ -103,11 +103,11 @@ export function contentsOf(fields: Case["fields"]): readonly { readonly [name: s
   );
 }
 
-/** A case that carries nothing is its name. */
+/** Builds a variant value. A case without fields is represented by its name. */
 export const caseOf = ({ name, fields }: Case, content: { readonly [name: string]: Value }): Value =>
   Object.keys(fields).length === 0 ? name : { [name]: content };
 
-/** What a value of this case carries; undefined when it is another case. */
+/** The fields of a value of this case, or undefined if the value is of another case. */
 export function contentOf({ name }: Case, value: Value): { readonly [name: string]: Value } | undefined {
   if (value === name) return {};
   const content =

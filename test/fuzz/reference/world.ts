@@ -1,4 +1,7 @@
-/** What a twin has declared so far, and what a piece of its text can mention. Nothing is ever shadowed. */
+/**
+ * The generator's context: the declarations so far, and the scope of the code being generated. Names are never
+ * shadowed.
+ */
 import type { Dice } from "../soundness/dice.ts";
 import type { Expr, Place, Value } from "./state.ts";
 import type { Sort, Type } from "./types.ts";
@@ -24,7 +27,7 @@ export interface Message {
   readonly fields: { readonly [name: string]: Type };
   readonly from: readonly Kind[];
   readonly to: readonly Kind[];
-  /** Its place among the networks. */
+  /** Index into the list of networks. */
   readonly network: number;
 }
 
@@ -44,24 +47,24 @@ export interface Fault {
   readonly atOnce: number | undefined;
   readonly total: number | undefined;
   readonly restarts: boolean;
-  /** The only byzantine process. */
+  /** The Byzantine process, if it is fixed. */
   readonly who: string | undefined;
-  /** The configuration gives its budgets, and the declaration others. */
+  /** The configuration sets the budgets, overriding different ones in the declaration. */
   readonly isSet: boolean;
 }
 
-/** Something with a value that can be read by writing its text. */
+/** A typed expression that is readable in the current scope. */
 export interface Known extends Expr {
   readonly type: Type;
 }
 
-/** A name for a value, with parameters. */
+/** A `define` declaration. */
 export interface Define {
   readonly name: string;
   readonly owner: Kind | undefined;
   readonly parameters: readonly Type[];
   readonly result: Type;
-  /** It says `old`. */
+  /** Whether it uses `old`. */
   readonly isPast: boolean;
   readonly of: (place: Place, given: readonly Value[]) => Value;
 }
@@ -73,9 +76,9 @@ export interface Procedure {
   readonly run: (place: Place, given: readonly Value[]) => readonly Place[];
 }
 
-/** Whoever can be asked whether an action could be taken. */
+/** An action that `enabled` can refer to. */
 export interface Askable {
-  /** `act1`, `Node.act2`: how formulas name it. */
+  /** Its name in formulas, such as `act1` or `Node.act2`. */
   readonly name: string;
   readonly short: string;
   readonly owner: Kind | undefined;
@@ -93,48 +96,52 @@ export interface World {
   readonly procedures: Procedure[];
   readonly actions: Askable[];
   readonly constants: Known[];
-  /** Defines that are parts of formulas about behaviours. */
+  /** Defines that hold parts of temporal formulas. */
   readonly abbreviations: { readonly owner: Kind | undefined; readonly text: string }[];
   /** The number of the last round. */
   rounds: number | undefined;
-  /** A counter that only makes more states. */
+  /** A counter whose only purpose is to add states. */
   wide: { readonly name: string; readonly most: number } | undefined;
-  /** An action has the name of something that the environment does: which of them is meant need not be guessed. */
+  /** An action has the name of an environment step, so the checker may reject the model as ambiguous. */
   isAmbiguous: boolean;
-  /** Set when the twin is whole: whether some branch of the action completes in a state, for somebody or for one. */
+  /**
+   * Whether some branch of the action completes, for the given member or for any. Assigned once the model is complete.
+   */
   enabled: (name: string, self: string | undefined, place: Place) => boolean;
 }
 
-/** Something that can be left out to make a model smaller. */
+/** A part of the model that the shrinker can switch off. */
 export interface Switch {
   on: boolean;
 }
 
-/** What every generator is given. */
+/** The context passed to every generator. */
 export interface Hand {
   readonly dice: Dice;
   readonly world: World;
   readonly switches: Switch[];
-  /** A new name. With an `owner` it is new only there: other owners give the same name to other things. */
+  /** Returns a fresh name. With an `owner`, it is unique only within that owner, so different owners reuse names. */
   readonly fresh: (prefix: string, owner?: string) => string;
-  /** Nobody will visit all states, so there may be any number. */
+  /** The model is for random walks, not exhaustive search, so its state space may be large. */
   readonly isRoomy: boolean;
-  /** Where conditions are not made of expressions. */
+  /** Overrides the generator of Boolean expressions. */
   readonly condition?: (scope: Scope) => Expr;
 }
 
 export interface Scope {
-  /** code: own fields, state, shared fields of others; formula: everything; step: everything, now and before. */
+  /**
+   * What is readable. code: own fields, global state and shared fields; formula: everything; step: also `old` values.
+   */
   readonly mode: "code" | "formula" | "step";
   readonly self: Kind | undefined;
   readonly known: readonly Known[];
-  /** In a handler: who sent the message. */
+  /** In a handler: the possible process types of the sender. */
   readonly sender?: readonly Kind[];
   /** In a round: messages whose inbox may be read. */
   readonly inboxes?: readonly Message[];
   /** Whether a handshake may be sent here. */
   readonly offers?: boolean;
-  /** Whether `return` ends something here. */
+  /** Whether `return` is allowed here. */
   readonly returns?: boolean;
   readonly steps?: { readonly task: string; readonly names: readonly string[] };
 }
@@ -172,7 +179,7 @@ export const withKnown = (scope: Scope, ...known: readonly Known[]): Scope => ({
   known: [...scope.known, ...known],
 });
 
-/** A name that is bound where the code runs. */
+/** A local variable. */
 export const local = (name: string, type: Type): Known => ({
   text: name,
   type,
@@ -195,7 +202,7 @@ export const everybody = (of: readonly Kind[]): readonly string[] => of.flatMap(
 export const abbreviationsOf = ({ abbreviations }: World, kind?: Kind): readonly string[] =>
   abbreviations.filter(({ owner }) => owner === kind).map(({ text }) => text);
 
-/** A switch that the shrinker knows about. */
+/** Creates a switchable part and registers it with the shrinker. */
 export function piece<T extends Switch>(hand: Hand, of: Omit<T, "on">): T {
   const made = { ...of, on: true } as T;
   hand.switches.push(made);
