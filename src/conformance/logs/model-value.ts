@@ -181,7 +181,5 @@ const isRecord = (given: unknown): given is { readonly [name: string]: unknown }
 
 export function throwTypeMismatch(given: unknown, expected: string): never {
   const text = given === undefined ? "nothing" : showJson(given);
-  throw new ConversionError(
-    `found ${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`,
-  );
+  throw new ConversionError(`${text.length > 60 ? `${text.slice(0, 59)}…` : text} where the model expects ${expected}`);
 }

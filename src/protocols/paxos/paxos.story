@@ -1,5 +1,5 @@
-# Several nodes choose one value, and the code that does it beside its model. Here two of them are acceptors, and each is a
-# proposer, too. One of them learns what is chosen.
+# Compares the Paxos implementation with its model. Two nodes act as both acceptor and proposer, and one of them is also
+# a learner.
 
 $ check lockstep paxos --fault restart.total=0
 | ✓ paxos conforms to Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
@@ -7,8 +7,8 @@ $ check lockstep paxos --fault restart.total=0
 |   298 product states · 899 steps of the code · 0.0 s
 exit 0
 
-# How do they come to a decision? A model whose learners never learn can't follow the last step, and its card is the way there: a
-# number, for which a majority gives its promise; a value, which a majority accepts; and somebody who hears of it.
+# A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a
+# majority promises a ballot, a majority accepts a value, and a learner learns it.
 
 -- nobody-learns.spec --
 use "models/paxos.spec"
@@ -57,8 +57,8 @@ $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default -
 |   127 product states · 275 steps of the code · 0.0 s
 exit 12
 
-# A model with a mistake that people make: a proposer asks for promises, and then proposes what it wants itself, whatever it has
-# heard. The code proposes the value that may be chosen already.
+# A model with a common bug: after collecting promises, the proposer ignores them and proposes its own value. The code
+# proposes the value that may already have been chosen.
 
 -- stubborn.spec --
 use "models/paxos.spec"

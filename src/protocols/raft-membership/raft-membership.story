@@ -1,4 +1,4 @@
-# A verdict says when `within` has narrowed its search.
+# The verdict says when `within` has restricted the search.
 
 $ check lockstep raft-membership --set MaxLog=1
 | ✓ raft-membership conforms to RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,

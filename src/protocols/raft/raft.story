@@ -1,5 +1,5 @@
-# Raft's code beside its model: an election, an entry that is replicated, a server that fails. Whatever happens, the code does
-# only what the model can.
+# Compares the Raft implementation with its model, covering an election, the replication of an entry and a server crash.
+# The code conforms.
 
 $ check lockstep raft --set MaxElections=1
 | ✓ raft conforms to Raft for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
@@ -8,8 +8,8 @@ $ check lockstep raft --set MaxElections=1
 |   298 product states · 368 steps of the code · 0.0 s
 exit 0
 
-# What does it do? A model that can't follow shows the way to what it lacks. Here is one whose candidates never become leaders.
-# The card is an election: the first server has waited to the end, asks for a vote, and gets it.
+# A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the
+# counterexample is an election: the first server times out, requests a vote and receives it.
 
 -- nobody-leads.spec --
 use "models/raft.spec"
@@ -48,8 +48,8 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |   57 product states · 44 steps of the code · 0.0 s
 exit 12
 
-# A leader that never commits. The card is the life of an entry: a client's command, which the leader sends to its follower, and
-# takes for committed when it hears that the follower has it, too.
+# In this model the leader never commits. The counterexample follows one entry: the leader receives a client's command,
+# sends it to the follower, and commits it when the follower acknowledges it.
 
 -- nothing-is-committed.spec --
 use "models/raft.spec"
@@ -104,8 +104,8 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |   380 product states · 393 steps of the code · 0.0 s
 exit 12
 
-# A model with a mistake that people make: a server that fails forgets for whom it has voted, and may vote twice in a term. The
-# code has written it down.
+# A model with a common bug: a server forgets its vote when it crashes, so it can vote twice in a term. The code
+# persists the vote.
 
 -- forgotten-vote.spec --
 use "models/raft.spec"

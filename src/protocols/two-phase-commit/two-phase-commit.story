@@ -1,13 +1,12 @@
-# Code and model side by side. The code of two-phase commit does only what its model can, also when processes crash in the
-# middle of a step.
+# The two-phase commit implementation conforms to its model, even when processes crash in the middle of a step.
 
 $ check lockstep two-phase-commit --set Managers=1
 | ✓ two-phase-commit conforms to TwoPhase (recovers) for Managers=1, crash ≤ 2
 |   100 product states · 220 steps of the code · 0.0 s
 exit 0
 
-# A model of somebody who thinks that a coordinator never gives up. The code does: its patience ends. The card shows the
-# step, the model's guard that is in the way with its values, and which of the two to change; the way is saved as a test.
+# In this model the coordinator never gives up, but in the code it times out. The report shows the step, the guard that
+# blocks it with its values, and what to change in the code or the model. The trace is saved as a test.
 
 -- patient.spec --
 model TwoPhase
@@ -117,7 +116,7 @@ $ cat again.test.ts
 |   }));
 exit 0
 
-# A model in which votes are not durable. It differs from the code after a crash in the middle of a step.
+# In this model votes are not durable. It diverges from the code after a crash in the middle of a step.
 
 -- forgetful.spec --
 model TwoPhase
@@ -175,7 +174,7 @@ $ check lockstep two-phase-commit --model forgetful.spec --config default
 |   4 product states · 2 steps of the code · 0.0 s
 exit 12
 
-# A variable that the code does not have.
+# The model has a variable that the code lacks.
 
 -- timed.spec --
 model TwoPhase
@@ -207,7 +206,7 @@ $ check lockstep two-phase-commit --model timed.spec --config default
 |   0 product states · 0 steps of the code · 0.0 s
 exit 12
 
-# Other ways not to get an answer.
+# Other runs that end without a verdict.
 
 $ check lockstep two-phase-commit --config partitioned
 | ✓ two-phase-commit conforms to TwoPhase (partitioned) for Managers=3, partition

@@ -46,7 +46,7 @@ export function interpretedObject(
       return { problem: `${formatDatum(refused)} is too large: ${exactRange}`, isInResult: !parameter };
     if (parameter)
       return {
-        problem: `the parameter \`${parameter.name}\` of \`${operation.name}\` has type ${showType(parameter.type)}, so it cannot be ${formatDatum(call.given[wrong]!)}`,
+        problem: `the parameter \`${parameter.name}\` of \`${operation.name}\` cannot be ${formatDatum(call.given[wrong]!)}; expected ${showType(parameter.type)}`,
       };
     const perform = (state: Datum) => runner.perform(operation, given as Value[], states.get(state)!);
     return {
@@ -78,7 +78,7 @@ export function interpretedObject(
     Object.hasOwn(overrides, name) ? values.value(type, overrides[name]!) : null,
   );
   const wrong = object.fields[instead.indexOf(undefined)];
-  if (wrong) return `\`${wrong.name}\` has type ${showType(wrong.type)}`;
+  if (wrong) return `\`${wrong.name}\` has the wrong type; expected ${showType(wrong.type)}`;
   if ("refusal" in runner.initial) return runner.initial.refusal;
   const initial = stateOf(runner.initial.fields.map((value, at) => instead[at] ?? value));
   return { initial, describe, overflow: () => overflow, meaning: (operation) => meanings.get(calls.get(operation)!)! };
