@@ -10,7 +10,7 @@ import type { Sort } from "./types.ts";
 import { type Field, type Hand, local, type Scope, withKnown } from "./world.ts";
 
 /**
- * Records in `place.notes` whether the order of the iterations affects an intermediate state, and whether it affects
+ * Records in the notes whether the order of the iterations affects an intermediate state, and whether it affects
  * the final state.
  */
 export function lookAtOrders(rows: readonly Run[], place: Place, isPlain: boolean): void {

@@ -1,4 +1,6 @@
-/** The code of a random model: defines, procedures, actions, handlers, rounds, tasks; and how its fields start. */
+/**
+ * Generates the code of a random model: field initializers, defines, procedures, actions, handlers, rounds and tasks.
+ */
 import { condition } from "./conditions.ts";
 import type { Profile } from "./declarations.ts";
 import { domain } from "./domains.ts";
@@ -18,7 +20,10 @@ import {
   withKnown,
 } from "./world.ts";
 
-/** `state x: T = e`. At most about `choices` ways to start; fewer are left when some are used. */
+/**
+ * Writes `state x: T = e`. A nondeterministic initializer uses up part of `budget.choices`, which roughly limits the
+ * number of initial states.
+ */
 export function writeField(hand: Hand, field: Field, self: Kind | undefined, budget: { choices: number }): string {
   const { dice } = hand;
   const { name, shape, storage } = field;
@@ -39,12 +44,12 @@ export function writeField(hand: Hand, field: Field, self: Kind | undefined, bud
     return `${head} in {${start}, ${other}}`;
   }
   if (start !== undefined) return `${head} = ${start}`;
-  // Members without an order can't be named: the field may hold none of them, too.
+  // Unordered members cannot be named, so fall back to any value of the type.
   return all === undefined ? `${head} = ${unnamed(shape)}` : `${head} in ${all}`;
 }
 
 const unnamed = (shape: Shape): string => {
-  throw new Error(`nothing to start ${write(shape)} with`);
+  throw new Error(`no initial value for ${write(shape)}`);
 };
 
 /** Whether a field of this type can be given an initial value. */
@@ -55,7 +60,7 @@ export function canStart(hand: Hand, shape: Shape, self: Kind | undefined): bool
   return domainName(shape) !== undefined && count(shape) ** (self?.members.names.length ?? 1) <= 9;
 }
 
-/** The shapes that a define or a procedure may be given. */
+/** The types that a parameter of a define or procedure may have. */
 const passable = ({ world }: Hand): Shape[] => [
   { kind: "bool" },
   { kind: "int", low: 0, high: 2 },
@@ -69,7 +74,7 @@ const someParameters = ({ dice, world }: Hand, types: readonly Shape[]): Known[]
 const declared = (parameters: readonly Known[]): string =>
   parameters.map(({ text, shape }) => `${text}: ${write(shape)}`).join(", ");
 
-/** `define name(parameters) = e`, about self when it is declared in a process. */
+/** Writes `define name(parameters) = e`. Inside a process, it may refer to `self`. */
 export function declareDefine(hand: Hand, self: Kind | undefined): string {
   const { dice, world } = hand;
   const name = world.fresh("d");
@@ -108,7 +113,7 @@ export function declareDefine(hand: Hand, self: Kind | undefined): string {
   return `${head}${made.declared ? `: ${write(made.result)}` : ""} = ${made.body}`;
 }
 
-/** Whether the text mentions `old`, itself or through another define. */
+/** Whether the text uses `old`, directly or through another define. */
 function isPast({ world }: Hand, self: Kind | undefined, body: string): boolean {
   if (/\bold\(/.test(body)) return true;
   return [...world.defines, ...(self?.defines ?? [])].some(
@@ -146,7 +151,7 @@ export function declareAction(hand: Hand, self: Kind | undefined, profile: Profi
   return lines;
 }
 
-/** True more often than not. */
+/** A condition that is usually true. */
 export const likely = (hand: Hand, scope: Scope): string =>
   `(${condition(hand, scope, 1)} or ${condition(hand, scope, 1)})`;
 
@@ -158,7 +163,7 @@ export function guardOf(hand: Hand, scope: Scope): string {
   return ` when ${condition(hand, scope, 2)}`;
 }
 
-/** Handlers of one message in one kind of process. */
+/** The handlers of one message in one process type. */
 export function declareHandlers(hand: Hand, self: Kind, message: Message): Lines {
   const { dice, world } = hand;
   const sender = world.fresh("x");
@@ -174,7 +179,7 @@ export function declareHandlers(hand: Hand, self: Kind, message: Message): Lines
   return [...braced(`${head} when ${guard}`, body()), ...braced(`${head} when not ${guard}`, body())];
 }
 
-/** What a process does in the rounds: one handler for all of them, or one for each. */
+/** The round handlers of a process: a single one for all rounds, or one per round. */
 export function declareRounds(hand: Hand, self: Kind): Lines {
   const { dice, world } = hand;
   const last = world.rounds ?? 0;

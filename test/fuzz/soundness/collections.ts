@@ -1,4 +1,4 @@
-/** Random sets and sequences: literals, what can be computed from others, comprehensions. */
+/** Generates random set and sequence expressions: literals, operations and comprehensions. */
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
@@ -51,7 +51,7 @@ export function madeSet(hand: Hand, shape: Extract<Shape, { kind: "set" }>, scop
       ? undefined
       : `${{ crash: "up", pause: "paused", byzantine: "byzantine" }[dice.one(asked)]}(${name})`;
   };
-  // The operands' types come from themselves: `{{a}}` is no set of bags there.
+  // Operands are typed without context, so `{{a}}` would not be a set of bags there.
   const operations = depth > 0 && !hasBag(item) ? 1 : 0;
   return dice.made<string>(
     [
@@ -70,7 +70,7 @@ export function madeSet(hand: Hand, shape: Extract<Shape, { kind: "set" }>, scop
   );
 }
 
-/** Literals, slices, comprehensions. */
+/** A sequence expression, such as a literal, slice or comprehension. */
 export function madeSequence(hand: Hand, shape: Extract<Shape, { kind: "seq" }>, scope: Scope, depth: number): string {
   const { dice, world } = hand;
   const less = Math.max(0, depth - 1);

@@ -1,4 +1,4 @@
-/** Random formulas. */
+/** Generates random Boolean expressions. */
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { type Hand, kindOf, read } from "./reads.ts";
@@ -33,7 +33,7 @@ export function condition(hand: Hand, scope: Scope, depth: number): string {
   );
 }
 
-/** Two collections together, looked at as a whole. */
+/** A test on the union, intersection or difference of two collections. */
 function combined(hand: Hand, scope: Scope, depth: number): string | undefined {
   const { dice } = hand;
   const left = read(hand, scope, ({ kind }) => kind === "set" || kind === "bag");
@@ -59,13 +59,13 @@ function compared(hand: Hand, scope: Scope, depth: number): string {
   return `(${integer(hand, scope, depth).text} ${operator} ${integer(hand, scope, depth).text})`;
 }
 
-/** Something that can be read, compared with a value of its type. */
+/** Compares a readable expression with a value of its type. */
 function equation(hand: Hand, scope: Scope, depth: number): string | undefined {
   const left = read(hand, scope, ({ kind }) => kind !== "bool");
   const right = left && value(hand, left.shape, scope, depth);
   if (right === undefined) return undefined;
   const operator = hand.dice.one(["=", "=", "!="]);
-  // A literal on the left has the type that it has by itself.
+  // A literal on the left is typed without context, so only simple types can be swapped.
   const plain = left?.shape.kind === "int" || left?.shape.kind === "members" || left?.shape.kind === "variant";
   return !plain || hand.dice.chance(60)
     ? `(${left?.text} ${operator} ${right})`
@@ -90,7 +90,7 @@ function membership(hand: Hand, scope: Scope, depth: number): string | undefined
       }
     }
     if (collection.shape.kind === "set" && dice.chance(15)) return `isQuorum(${collection.text})`;
-    // Here a bag's literal would be taken for a set's.
+    // A bag literal would be typed as a set here.
     const { item: wanted } = collection.shape;
     const item = spell(wanted).includes("Bag<")
       ? read(hand, scope, (shape) => fits(wanted, shape))?.text
@@ -103,7 +103,7 @@ function membership(hand: Hand, scope: Scope, depth: number): string | undefined
   return one === undefined || two === undefined ? undefined : `(${left?.text} ${operator} {${one}, ${two}})`;
 }
 
-/** `x is A`, `p at step`, timers. */
+/** A case test (`x is A`), a task position (`p at step`) or a timer predicate. */
 function tested(hand: Hand, scope: Scope): string | undefined {
   const { dice, world } = hand;
   const formula = scope.mode === "property" || scope.mode === "step";
@@ -137,7 +137,7 @@ function tested(hand: Hand, scope: Scope): string | undefined {
   );
 }
 
-/** What the environment knows: who is up, what was sent or is in flight, which action is enabled. */
+/** An environment predicate: process status, sent and in-flight messages, idle clients or enabled actions. */
 function environment(hand: Hand, scope: Scope): string | undefined {
   const { dice, world } = hand;
   if (scope.mode === "initial") return undefined;
@@ -179,7 +179,7 @@ function environment(hand: Hand, scope: Scope): string | undefined {
   );
 }
 
-/** `M { f: e } from p to q`, with some of the parts left out. */
+/** `M { f: e } from p to q`, with some parts omitted. */
 function messagePattern(hand: Hand, scope: Scope, message: Message): string {
   const { dice } = hand;
   const fields = dice.some(message.fields, 60).flatMap(({ name, shape }) => {

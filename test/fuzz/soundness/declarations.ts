@@ -1,9 +1,9 @@
-/** The declarations of a random model: its parameters, types, processes and their fields and timers. */
+/** Generates the declarations of a random model: parameters, types, processes, fields and timers. */
 import type { Hand } from "./reads.ts";
 import { count, int, type Members, type Part, type Shape, spell, writeCases } from "./shapes.ts";
 import type { Field, Storage } from "./world.ts";
 
-/** What kind of model it becomes; drawn first, so that the mix over many models is known. */
+/** The features that a model will use. They are chosen first, so that their distribution is known. */
 export interface Profile {
   readonly messages: boolean;
   readonly faults: boolean;
@@ -16,7 +16,7 @@ export interface Profile {
 const bigNames = ["Node", "Server", "Client"];
 const aliases = ["n", "s", "c"];
 
-/** `type … = …`, and parameters. */
+/** Declares parameters and named types. */
 export function declareTypes(hand: Hand): string[] {
   const { dice, world } = hand;
   const lines: string[] = [];
@@ -39,7 +39,7 @@ export function declareTypes(hand: Hand): string[] {
       ],
       () => undefined,
     );
-    // Types of their own can't be declared a second time under another name.
+    // Variant and member types cannot be redeclared under another name.
     if (!declared || ((declared.kind === "variant" || declared.kind === "members") && declared.name !== name)) continue;
     lines.push(`type ${name} = ${definition(hand, declared)}`);
     world.types.push(declared);
@@ -124,7 +124,9 @@ export function randomShape(hand: Hand, most: number, wanted?: "record"): Shape 
   );
 }
 
-/** A type with many values, of which few will be met: several bits or cells for each, sets beyond a machine word. */
+/**
+ * A type with many values, few of which will occur. It exercises multi-cell values and sets wider than a machine word.
+ */
 export function wideShape({ dice, world }: Hand): Shape {
   const wide = (): Shape =>
     dice.chance(75)
@@ -159,7 +161,7 @@ export function wideShape({ dice, world }: Hand): Shape {
   );
 }
 
-/** The kinds of processes: who there is, and their fields. Their code comes later. */
+/** Declares the process types and their members. Their fields and code are added later. */
 export function declareKinds(hand: Hand): void {
   const { dice, world } = hand;
   const kinds = dice.made<number>(

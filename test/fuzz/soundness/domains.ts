@@ -1,4 +1,4 @@
-/** What the names of quantifiers, comprehensions, loops, picks and parameters range over in random models. */
+/** Generates the domains of quantifiers, comprehensions, loops, picks and action parameters. */
 import { condition } from "./conditions.ts";
 import { domainName, type Hand, read } from "./reads.ts";
 import { count, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
@@ -8,13 +8,13 @@ import { type Scope, withKnown } from "./world.ts";
 export interface Domain {
   readonly text: string;
   readonly item: Shape;
-  /** At most so many items. */
+  /** The maximum number of items. */
   readonly most: number;
 }
 
 /**
- * Something to range over, of at most about `most` items, whose type needs no context. "set": no sequences and bags;
- * "ordered": nothing whose items have no order.
+ * A small domain whose type needs no context. "set" excludes sequences and bags, and "ordered" excludes unordered
+ * items.
  */
 export function domain(
   hand: Hand,

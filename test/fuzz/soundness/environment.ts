@@ -1,10 +1,10 @@
-/** What surrounds the processes of a random model: messages and the networks that carry them, and faults. */
+/** Generates the environment of a random model: messages, networks and faults. */
 import { type Profile, randomShape, wideShape } from "./declarations.ts";
 import type { Hand } from "./reads.ts";
 import { count, write } from "./shapes.ts";
 import type { Kind, Message, Network } from "./world.ts";
 
-/** Messages with the networks that carry them. */
+/** Declares the messages and their networks. */
 export function declareMessages(hand: Hand, profile: Profile): string[] {
   const { dice, world } = hand;
   if (!profile.messages) return [];
@@ -19,7 +19,7 @@ export function declareMessages(hand: Hand, profile: Profile): string[] {
     world.messages.push(...messages);
     lines.push(...messages.map(writeMessage), `${text}${carries}`.replace("ROUNDS", String(world.rounds)));
   }
-  // Networks are declared behind the messages, one without `carries` takes the rest.
+  // Declare networks after messages. A network without `carries` takes the remaining messages.
   return [
     ...lines.filter((line) => line.startsWith("message")),
     ...lines.filter((line) => !line.startsWith("message")),
@@ -57,7 +57,7 @@ function writeMessage({ name, fields, from, to }: Message): string {
   return `message ${name}${content === "" ? "" : ` { ${content} }`} from ${ends(from)} to ${ends(to)}`;
 }
 
-/** Whoever forges a message may put anything into it: that must not be too much. */
+/** A forged message can have any contents, so only messages with few values may be forged. */
 const isForgeable = ({ fields }: Message): boolean => fields.reduce((all, { shape }) => all * count(shape), 1) <= 24;
 
 export function declareFaults(hand: Hand, profile: Profile): string[] {
@@ -82,7 +82,7 @@ function settings(hand: Hand, fault: string): string {
   const given: string[] = [];
   const kind = dice.one(world.kinds).members;
   if (fault === "loss" || fault === "duplication") {
-    // What was sent on a set stays sent.
+    // A `set` network cannot lose or duplicate messages.
     const losable = world.messages.filter(({ network }) => network.discipline !== "set");
     if (dice.chance(40) || losable.length < world.messages.length) given.push(`of: ${dice.one(losable).name}`);
   } else if (dice.chance(40)) given.push(`of: ${kind.name}`);

@@ -1,6 +1,6 @@
 /**
- * What a random model claims. Random formulas are false somewhere nearly always, and then a search ends at once; so most
- * claims are built to hold (whatever their parts say), and some to be false in few states only.
+ * Generates the properties of a random model. A random formula is nearly always false somewhere, which ends the search
+ * early. So most properties are tautologies or are false in only a few states.
  */
 import { condition } from "./conditions.ts";
 import { type Hand, read } from "./reads.ts";
@@ -22,7 +22,7 @@ export function declareClaims(hand: Hand): string[] {
   return lines;
 }
 
-/** A theory, and what its symbols are in the model: the axioms are claims about whatever these say. */
+/** Sometimes declares a theory, and a mapping from the model to its symbols. */
 export function declareTheory(hand: Hand): { readonly theory: string[]; readonly satisfies: string[] } {
   const { dice, world } = hand;
   if (!dice.chance(15)) return { theory: [], satisfies: [] };
@@ -56,7 +56,7 @@ export function declareTheory(hand: Hand): { readonly theory: string[]; readonly
 
 type Claim = (hand: Hand, scope: Scope) => string;
 
-/** A claim about the whole state, or about each process. */
+/** A property of the whole state, possibly quantified over processes. */
 function about(hand: Hand, mode: "property" | "step", claim: Claim): string {
   const { dice, world } = hand;
   const scope = formulaOf(world, mode);
@@ -66,7 +66,7 @@ function about(hand: Hand, mode: "property" | "step", claim: Claim): string {
   return `${binders}${claim(hand, withKnown(scope, ...bound))}`;
 }
 
-/** True by its form. */
+/** A tautology. */
 const valid: Claim = (hand, scope) => {
   const { dice } = hand;
   const formula = condition(hand, scope, 3);
@@ -78,10 +78,10 @@ const valid: Claim = (hand, scope) => {
   ])();
 };
 
-/** A condition on initial states that leaves some. */
+/** A condition that most initial states satisfy. */
 export const mostStates = (hand: Hand): string => about(hand, "property", rarelyFalse);
 
-/** False only where several things come together. */
+/** False only if several equations hold at once. */
 const rarelyFalse: Claim = (hand, scope) => {
   const { dice } = hand;
   const atoms = Array.from({ length: dice.between(3, 5) }, () => equation(hand, scope));
@@ -92,7 +92,7 @@ function equation(hand: Hand, scope: Scope): string {
   const { dice } = hand;
   const left = read(hand, scope, (shape) => shape.kind !== "int" || shape.low < shape.high);
   if (!left || dice.chance(15)) return condition(hand, scope, 1);
-  // A value that mentions nothing else, most of the time: what can be read is often equal to what can be read.
+  // Prefer a constant, because two variables are often equal.
   const plain: Scope = { mode: "initial", known: [] };
   const right =
     left.shape.kind === "bool"

@@ -1,4 +1,4 @@
-/** Random integer expressions, with bounds of the values that they can have. */
+/** Generates random integer expressions, with bounds on their values. */
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { type Hand, read } from "./reads.ts";
@@ -12,9 +12,9 @@ export interface Interval {
   readonly high: number;
 }
 
-/** Beyond it a number is a model error. */
+/** Larger numbers are model errors. */
 const largest = Number.MAX_SAFE_INTEGER;
-/** Around the ends of 32 bits, and beyond them. */
+/** Values near and beyond the 32-bit limits. */
 const large = [2147483647, 2147483648, -2147483649, 4294967296, 5000000000, 94906267, -3000000000];
 
 const isInteger = (shape: Shape): boolean => shape.kind === "int";
@@ -151,7 +151,7 @@ function position(hand: Hand, scope: Scope): Interval | undefined {
   );
 }
 
-/** Sizes of collections, numbers of members. */
+/** The size, sum, minimum or maximum of a collection, or the index of a member. */
 function measured(hand: Hand, scope: Scope): Interval | undefined {
   const { dice, world } = hand;
   return dice.made<Interval | undefined>(
@@ -192,7 +192,7 @@ function measured(hand: Hand, scope: Scope): Interval | undefined {
   );
 }
 
-/** Counts and sums over what some names range over. */
+/** A `count` or `sum` over a domain. */
 function counted(hand: Hand, scope: Scope, depth: number): Interval | undefined {
   const { dice, world } = hand;
   const from = domain(hand, scope, depth, 8, "any");

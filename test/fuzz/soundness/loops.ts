@@ -1,4 +1,4 @@
-/** Random loops. Over members without an order, the order in which a loop runs must not matter. */
+/** Generates random loops. A loop over unordered members must not depend on their order. */
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { type Hand, kindOf } from "./reads.ts";
@@ -8,14 +8,14 @@ import { block, braced, type Lines } from "./statements.ts";
 import { value } from "./values.ts";
 import { type Known, type Scope, withKnown } from "./world.ts";
 
-/** A loop: in its order over what has one, and otherwise with a body that commutes (a risky model's may not). */
+/** A loop over unordered members gets a body that commutes, except in risky models. Other loops get any body. */
 export function loop(hand: Hand, scope: Scope, depth: number): Lines | undefined {
   const { dice, world } = hand;
   const from = domain(hand, scope, 1, 4, "any");
   const item: Known = { text: world.fresh("x"), shape: from.item };
   const head = `for ${item.text} in ${from.text}`;
   if (interchangeable(from.item) && !(world.risky && dice.chance(60))) {
-    // The filter mentions nothing that the loop changes.
+    // The filter reads nothing that the loop modifies.
     const where = dice.chance(30) ? ` where ${condition(hand, { mode: "initial", known: [item] }, 1)}` : "";
     const line = commutingStatement(hand, scope, item);
     return line === undefined ? undefined : braced(`${head}${where}`, line);
@@ -25,7 +25,7 @@ export function loop(hand: Hand, scope: Scope, depth: number): Lines | undefined
   return braced(`${head}${where}`, block(hand, inside, dice.between(1, 2), Math.min(1, depth - 1)));
 }
 
-/** One statement about the loop's own item, which may be done in any order. */
+/** A statement about the loop's item that commutes with the other iterations. */
 function commutingStatement(hand: Hand, scope: Scope, item: Known): Lines | undefined {
   const { dice, world } = hand;
   const rounds = scope.inboxes !== undefined;

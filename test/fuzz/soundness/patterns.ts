@@ -1,4 +1,4 @@
-/** Random patterns of a `match`, nested ones too: together they leave nothing out, and something is left for each. */
+/** Generates random, possibly nested `match` patterns that are exhaustive and all reachable. */
 import type { Hand } from "./reads.ts";
 import type { Part, Shape } from "./shapes.ts";
 import type { Known } from "./world.ts";

@@ -1,4 +1,7 @@
-/** What code may change: its own fields, state, shared fields of others and ghosts; and the parts of these. */
+/**
+ * Generates assignment targets: own fields, global state, shared fields of other processes, ghosts, and their
+ * components.
+ */
 import { type Hand, kindOf } from "./reads.ts";
 import type { Shape } from "./shapes.ts";
 import { value } from "./values.ts";
@@ -8,16 +11,16 @@ export interface Place {
   readonly text: string;
   readonly shape: Shape;
   readonly ghost: boolean;
-  /** What must hold for the place to be there. */
+  /** The condition under which the target exists. */
   readonly test?: string;
 }
 
-/** One of the places that can be changed here. */
+/** A random target that is assignable in this scope. */
 export function places(hand: Hand, scope: Scope): Place | undefined {
   const { dice, world } = hand;
   const roots: Place[] = [];
   const rounds = scope.inboxes !== undefined && !world.risky;
-  // In a round all act at once: nobody may see what another one changes.
+  // All processes run a round at once, so none may write what another can read.
   for (const { name, shape, storage } of scope.self?.fields ?? []) {
     if (!rounds || (storage !== "shared" && storage !== "ghost"))
       roots.push({ text: name, shape, ghost: storage === "ghost" });
@@ -25,7 +28,7 @@ export function places(hand: Hand, scope: Scope): Place | undefined {
   if (!rounds) {
     for (const { name, shape, storage } of world.state) roots.push({ text: name, shape, ghost: storage === "ghost" });
     for (const { text, shape } of scope.known) {
-      // Owners of places are written as a single name.
+      // The owner of a target must be a plain name.
       const kind = text === "self" || text.includes(".") ? undefined : kindOf(world, shape);
       for (const field of kind?.fields ?? []) {
         if (field.storage === "shared" || field.storage === "ghost")
@@ -37,7 +40,7 @@ export function places(hand: Hand, scope: Scope): Place | undefined {
   return partOf(hand, scope, dice.one(roots));
 }
 
-/** The place itself, or a part of it. */
+/** The target itself, or one of its components. */
 function partOf(hand: Hand, scope: Scope, place: Place): Place | undefined {
   const { dice, world } = hand;
   const { shape, text } = place;

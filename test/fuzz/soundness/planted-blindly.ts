@@ -1,8 +1,8 @@
-/** Mistakes that were planted by somebody who did not know what is searched for, and how: ten at a time. */
+/** Bugs that were planted without knowledge of the fuzzers, in batches of ten. */
 
 export const plantedBlindly = [
   {
-    name: "time passes only while each kind of timer runs somewhere",
+    name: "time passes only while every timer is running in some member",
     edits: [
       [
         "src/language/ir/environment/ticks.ts",
@@ -12,7 +12,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "`atOnce` of a crash is counted for each kind of process by itself",
+    name: "`atOnce` of a crash is counted separately for each process type",
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
@@ -22,7 +22,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "on a fifo, what one process sends to different receivers waits in one queue",
+    name: "FIFO messages from one sender to different receivers share a queue",
     edits: [
       [
         "src/checker/engine/actions/instances.ts",
@@ -32,7 +32,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "strong fairness gives up a whole component where the condition is enabled somewhere",
+    name: "strong fairness rejects a whole component if the condition is enabled anywhere in it",
     edits: [
       [
         "src/checker/explore/liveness/fairness/fairness-checker.ts",
@@ -42,7 +42,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "□ (a until b) no longer asks that b comes at last",
+    name: "`□ (a until b)` does not require b to happen eventually",
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
@@ -52,7 +52,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "members inside of messages keep their names when symmetry renames the others",
+    name: "symmetry: members inside messages are not permuted",
     edits: [
       [
         "src/checker/engine/symmetry/images.ts",
@@ -62,7 +62,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "what a refinement may do next is remembered by the abstract state before the step only",
+    name: "the refinement cache is keyed by the abstract source state only",
     edits: [
       ["src/checker/engine/refinement.ts", "hash(routine, before, 2 * wordCount)", "hash(routine, before, wordCount)"],
       [
@@ -83,7 +83,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "half of the members are a quorum, too, where a model starts",
+    name: "interpreter (initial states): exactly half of the members are a quorum",
     edits: [
       [
         "src/checker/interpreter/expressions/builtins.ts",
@@ -93,7 +93,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "the least difference of two ranges is thought to be that of their least values",
+    name: "the lower bound of a difference is computed from both lower bounds",
     edits: [
       [
         "src/language/ir/expressions/operators.ts",
@@ -102,9 +102,9 @@ export const plantedBlindly = [
       ],
     ],
   },
-  // The second ten.
+  // The second batch.
   {
-    name: "a drift uses up one of its budget, however many processes miss the tick",
+    name: "a drift uses one unit of its budget, however many processes miss the tick",
     edits: [
       [
         "src/language/ir/environment/ticks.ts",
@@ -114,7 +114,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "rows of a loop that insert into a collection commute with rows that remove from it",
+    name: "loop iterations that insert into a collection commute with those that remove from it",
     edits: [
       [
         "src/language/ir/analysis/independence.ts",
@@ -124,7 +124,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "fairness of the delivery of a message is owed to each receiver separately",
+    name: "fair delivery of a message applies to each receiver separately",
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
@@ -134,7 +134,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "all members of a process start with the same value where a field starts as any value of a type",
+    name: "all members get the same value if a field starts as any value of a type",
     edits: [
       [
         "src/checker/interpreter/initial.ts",
@@ -144,13 +144,13 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a remainder is never larger than the largest dividend, even where the dividend may be negative",
+    name: "a remainder is bounded by the largest dividend, even if the dividend can be negative",
     edits: [
       ["src/checker/engine/values/arithmetic.ts", "int(0, a.low >= 0 ? Math.min", "int(0, a.high >= 0 ? Math.min"],
     ],
   },
   {
-    name: "a message that is in a set network already competes for room when a send overflows and drops",
+    name: "a message already in a set network competes for capacity under `overflow drop`",
     edits: [
       [
         "src/checker/engine/actions/sending.ts",
@@ -160,7 +160,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "whether a message was sent depends on the channels of its first sender only, so a remembered answer stays good when another one sends",
+    name: "the memo key of `sent` covers only the channels of the first sender",
     edits: [
       [
         "src/checker/engine/code/reads.ts",
@@ -170,7 +170,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a fair behaviour cannot stay in any part of a component in which two conditions of strong fairness fail",
+    name: "a component in which two strong fairness conditions fail is rejected whole",
     edits: [
       [
         "src/checker/explore/liveness/fairness/fairness-checker.ts",
@@ -180,7 +180,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "`always (a until b)` fails only where neither side holds, not by b staying away for ever",
+    name: "`always (a until b)` fails only where neither side holds, not when b never happens",
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
@@ -190,7 +190,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "what is strongly fair in the abstract model is met by being disabled again and again",
+    name: "strong fairness of the abstract model is satisfied by being disabled infinitely often",
     edits: [
       [
         "src/checker/checker/abstract-fairness.ts",
@@ -199,9 +199,9 @@ export const plantedBlindly = [
       ],
     ],
   },
-  // The third ten.
+  // The third batch.
   {
-    name: "a restart that is a fault of its own runs `on restart` before the volatile fields start anew",
+    name: "the `restart` fault runs `on restart` before volatile fields are reset",
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
@@ -211,15 +211,15 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "fairness to a group of actions of several kinds of processes is owed to each kind by itself",
+    name: "fairness to a group of actions of several process types applies to each type separately",
     edits: [["src/language/ir/properties/fairness.ts", "kinds.length === 1 || target.grouped", "kinds.length === 1"]],
   },
   {
-    name: "a drift need not wait for urgent actions",
+    name: "a drift does not wait for urgent actions",
     edits: [["src/language/ir/environment/ticks.ts", "conditions: waits,", "conditions: [],"]],
   },
   {
-    name: "only the first `initially` clause can refuse an initial state",
+    name: "only the first `initially` clause can reject an initial state",
     edits: [
       [
         "src/checker/interpreter/initial.ts",
@@ -229,7 +229,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "an argument of a procedure follows later changes of the variable that was passed",
+    name: "procedure arguments are passed by reference",
     edits: [
       [
         "src/checker/engine/actions/statements.ts",
@@ -243,11 +243,11 @@ export const plantedBlindly = [
     edits: [["src/checker/engine/actions/enabled.ts", "cut: yes,", "cut: [],"]],
   },
   {
-    name: "the least and the greatest item of a small set of integers are counted from zero, wherever their range begins",
+    name: "min and max of a small integer set ignore the lower bound of its range",
     edits: [["src/checker/engine/expressions/builtins.ts", "i32.add(ordinal, i32.const(item.low))", "ordinal"]],
   },
   {
-    name: "of two alternatives that something lasts for ever, only the first can come true",
+    name: "in a disjunction of two `◇□` formulas, only the first can be satisfied",
     edits: [
       [
         "src/checker/explore/liveness/formulas/cases.ts",
@@ -257,7 +257,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a goal is within reach wherever a bound cuts a way on",
+    name: "a goal counts as reachable wherever a bound cuts a path",
     edits: [
       [
         "src/checker/explore/liveness/formulas/reach.ts",
@@ -267,7 +267,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "time can stand still only in a model that has a property of behaviours",
+    name: "timelocks are detected only in models with a temporal property",
     edits: [
       [
         "src/checker/checker/needs-graph.ts",
@@ -276,9 +276,9 @@ export const plantedBlindly = [
       ],
     ],
   },
-  // The fourth ten.
+  // The fourth batch.
   {
-    name: "a process that comes back keeps the volatile values that were computed when it crashed",
+    name: "a restarted process keeps the volatile values that were computed at the crash",
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
@@ -288,7 +288,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a crash stops durable timers, too",
+    name: "a crash also stops durable timers",
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
@@ -298,11 +298,11 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "fairness for each of two parameters tells only the values of the last one apart",
+    name: "`for each` with two parameters distinguishes only the values of the last one",
     edits: [["src/language/ir/properties/fairness.ts", "[...pattern.where, { local: locals", "[{ local: locals"]],
   },
   {
-    name: "of several initial states, only the first has to be one at which the abstract model starts",
+    name: "refinement checks only the first initial state against the abstract initial states",
     edits: [
       [
         "src/checker/interpreter/refinement.ts",
@@ -312,15 +312,15 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "actions of the same name share the compiled code that says whether they are enabled",
+    name: "actions with the same name share their compiled `enabled` code",
     edits: [["src/checker/engine/actions/enabled.ts", "action.id}`", "action.name}`"]],
   },
   {
-    name: "taking an item of several cells out of a list clears only the first cell of the place that is freed",
+    name: "removing a multi-cell item from a list clears only the first cell of the freed slot",
     edits: [["src/checker/engine/values/lists.ts", "offset: at.offset + 4 }, cells),", "offset: at.offset + 4 }, 1),"]],
   },
   {
-    name: "among orbits, eventually is thought to distribute over what is said of all members, as always does",
+    name: "symmetry: `eventually` distributes over `forall`, as `always` does",
     edits: [
       [
         "src/language/ir/analysis/tracked-members.ts",
@@ -330,11 +330,11 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a witness of an exists over a temporal formula may also be a value outside of its set",
+    name: "the witness of an `exists` over a temporal formula can be outside its domain",
     edits: [["src/language/ir/properties/temporal.ts", ": conjunction([inside, formula]);", ": formula;"]],
   },
   {
-    name: "`eventually (a until b)` is taken for `eventually a` in place of `eventually b`",
+    name: "`eventually (a until b)` is simplified to `eventually a` instead of `eventually b`",
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
@@ -344,7 +344,7 @@ export const plantedBlindly = [
     ],
   },
   {
-    name: "a parameter of the same name wins over what the mapping of a refinement says",
+    name: "a parameter of the same name overrides the refinement mapping",
     edits: [
       [
         "src/language/ir/properties/refinement.ts",

@@ -1,4 +1,4 @@
-/** The fifth and the sixth ten of those in `planted-blindly.ts`. */
+/** The fifth and sixth batches of planted bugs; see `planted-blindly.ts`. */
 export const plantedLast = [
   {
     name: "a paused process still takes part in synchronous rounds",
@@ -11,7 +11,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "time that nobody declared fair is strongly fair, not weakly",
+    name: "the default fairness of `tick` is strong instead of weak",
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
@@ -21,7 +21,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "a forged message that could be received hides a deadlock",
+    name: "a deliverable forged message hides a deadlock",
     edits: [
       [
         "src/checker/engine/compile.ts",
@@ -31,7 +31,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "the fingerprint of an orbit forgets the order of the messages in a fifo",
+    name: "symmetry: the orbit fingerprint ignores the order of FIFO messages",
     edits: [
       [
         "src/checker/engine/symmetry/parts.ts",
@@ -41,7 +41,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "a fair action of the abstract model is not owed where its bound cuts it",
+    name: "a fair abstract action counts as disabled where its bound cuts it",
     edits: [
       [
         "src/checker/explore/liveness/abstract-engine.ts",
@@ -51,7 +51,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "what a property said is remembered by the variables it names, even where it asks what is enabled",
+    name: "a property that uses `enabled` is memoized by the variables that it names",
     edits: [
       [
         "src/checker/engine/memo/properties.ts",
@@ -71,7 +71,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "messages of several cells are sorted by their first cell only, so one bag of messages is several states",
+    name: "multi-cell messages are sorted by their first cell only, so equal bags are distinct states",
     edits: [
       [
         "src/checker/engine/network/changes.ts",
@@ -81,7 +81,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "a temporal part nested inside what recurs or lasts is required to be true: the case in which it is false is forgotten",
+    name: "the case split on a temporal subformula inside `□◇` or `◇□` omits the false case",
     edits: [
       [
         "src/checker/explore/liveness/formulas/formula.ts",
@@ -91,7 +91,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "in the interpreter, which computes initial states, a union of bags keeps the larger multiplicity in place of the sum",
+    name: "interpreter (initial states): bag union takes the larger multiplicity instead of the sum",
     edits: [
       [
         "src/checker/interpreter/expressions/operators.ts",
@@ -101,7 +101,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "on a fifo, `capacity N each` is counted for each kind of message, not for the whole channel",
+    name: "FIFO `capacity N each` is counted per message type instead of per channel",
     edits: [
       [
         "src/checker/engine/network/changes.ts",
@@ -111,7 +111,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "the guard of a round's handler sees what earlier handlers of the same round have changed",
+    name: "a round handler's guard sees changes made by earlier handlers of the same round",
     edits: [
       [
         "src/checker/engine/actions/rounds.ts",
@@ -121,7 +121,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "the `where` of a loop is asked of each item when its turn comes, not of all before the first",
+    name: "a loop's `where` is evaluated at each iteration instead of before the first",
     edits: [
       ["src/checker/engine/actions/statements.ts", "if (!where && binders.every(", "if (binders.every("],
       [
@@ -132,7 +132,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "the timers of a process stand still while it is paused",
+    name: "the timers of a paused process stop",
     edits: [
       [
         "src/language/ir/environment/ticks.ts",
@@ -152,7 +152,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "fairness to a whole process also owes its restart and its resumption",
+    name: "fairness to a whole process also covers its restart and resume steps",
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
@@ -162,7 +162,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "among orbits, alternatives about different members count as clauses of their own, so too few members are followed",
+    name: "symmetry: disjuncts about different members count as separate clauses, so too few members are tracked",
     edits: [
       [
         "src/language/ir/analysis/tracked-members.ts",
@@ -172,7 +172,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "a step of one fair action of the abstract model counts for all that are fair and enabled there",
+    name: "a step of one fair abstract action counts for all that are fair and enabled",
     edits: [
       [
         "src/checker/explore/liveness/abstract-engine.ts",
@@ -182,7 +182,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "of `a recurs or b lasts`, a is met only by steps that change something, not by staying where it is true",
+    name: "in `□◇a ∨ ◇□b`, stuttering in a state where a holds does not satisfy a",
     edits: [
       [
         "src/checker/explore/liveness/fairness/fairness-checker.ts",
@@ -197,7 +197,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "in the interpreter, which computes initial states, a sum over assignments counts equal summands once",
+    name: "interpreter (initial states): `sum` counts equal terms once",
     edits: [
       [
         "src/checker/interpreter/expressions/bind.ts",
@@ -207,7 +207,7 @@ export const plantedLast = [
     ],
   },
   {
-    name: "the guard of who takes a handshake is asked in the state before the sender's code ran",
+    name: "a handshake receiver's guard is evaluated in the state before the sender's code ran",
     edits: [
       [
         "src/checker/engine/actions/handshake.ts",

@@ -1,16 +1,16 @@
-/** Mistakes that give wrong verdicts, as small edits of the sources: what the search for wrong verdicts has to find. */
+/** Planted bugs that cause wrong verdicts, written as small source edits. The fuzzers must detect all of them. */
 import { plantedBlindly } from "./planted-blindly.ts";
 import { plantedLast } from "./planted-last.ts";
 
 export interface Planted {
   readonly name: string;
-  /** Each text is in its file once, and becomes the other one. */
+  /** `before` must occur exactly once in the file, and is replaced by `after`. */
   readonly edits: readonly (readonly [file: string, before: string, after: string])[];
 }
 
 export const planted: readonly Planted[] = [
   {
-    name: "members without an order: there and back is all orders",
+    name: "loops over unordered members are tried only forwards and backwards",
     edits: [
       [
         "src/checker/interpreter/actions/commute.ts",
@@ -21,7 +21,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "a beginning refutes nothing where steps are cut",
+    name: "finite prefixes do not refute temporal properties when steps are cut",
     edits: [
       [
         "src/checker/checker/temporal.ts",
@@ -31,13 +31,13 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "a set forgets what is lost",
+    name: "loss and duplication on a set network are silently accepted",
     edits: [
       ["src/language/ir/environment/environment.ts", "if (kept.length === 0) return;", "if (kept.length >= 0) return;"],
     ],
   },
   {
-    name: "a step that changes nothing breaks step invariants",
+    name: "step invariants are checked on stuttering steps",
     edits: [
       [
         "src/checker/interpreter/create-machine.ts",
@@ -53,7 +53,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "what holds until a step is taken need not hold where it is taken",
+    name: "in `a until taken(b)`, a need not hold in the state where b is taken",
     edits: [
       [
         "src/language/ir/properties/temporal.ts",
@@ -63,7 +63,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "of a model that starts nowhere, everything holds",
+    name: "a model without initial states satisfies every property",
     edits: [
       [
         "src/checker/interpreter/initial.ts",
@@ -73,18 +73,18 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "what is fair is the environment's, whatever the model's own action is called",
+    name: "`fair` refers to the environment step even if the model has an action of that name",
     edits: [["src/language/ir/properties/fairness.ts", "const environment = action || ", "const environment = "]],
   },
   {
-    name: "byzantine processes owe messages",
+    name: "forged messages count for fairness",
     edits: [
       ["src/checker/interpreter/create-machine.ts", "!(honest && label.forged) &&", "(honest || !honest) &&"],
       ["src/language/ir/analysis/step-classes.ts", "own.filter(({ pattern }) => !pattern.honest)", "own"],
     ],
   },
   {
-    name: "drift is not counted",
+    name: "drift ignores its budget",
     edits: [
       [
         "src/language/ir/environment/ticks.ts",
@@ -100,7 +100,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "a restart runs no code",
+    name: "a restart does not run `on restart`",
     edits: [
       [
         "src/language/ir/environment/fault-actions.ts",
@@ -110,7 +110,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "a partition keeps out whom it does not concern",
+    name: "a partition also cuts off receivers that it does not cover",
     edits: [
       [
         "src/language/ir/code/actions.ts",
@@ -120,7 +120,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "fair to one value is fair to each",
+    name: "`for each` is fair to the first value only",
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
@@ -130,7 +130,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "fair to one process is fair to each",
+    name: "fairness to one member of a process counts for all members",
     edits: [
       [
         "src/language/ir/properties/fairness.ts",
@@ -140,7 +140,7 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "a fifo doubles messages at its end",
+    name: "a FIFO network appends duplicates at the end of the channel",
     edits: [
       [
         "src/checker/interpreter/states/network.ts",
@@ -150,19 +150,19 @@ export const planted: readonly Planted[] = [
     ],
   },
   {
-    name: "among orbits, what is fair to one member stays with its place",
+    name: "symmetry: per-member fairness conditions do not follow the permutation",
     edits: [["src/checker/explore/liveness/fairness/threads.ts", "(images?.[at] ?? at)", "at"]],
   },
   {
-    name: "among orbits, no way round exchanges members",
+    name: "symmetry: cycles that permute members are not recognized",
     edits: [["src/checker/explore/liveness/fairness/threads.ts", "else if (names[slot] !== name)", "else if (false)"]],
   },
   {
-    name: "among orbits, a step to the same one is a pause",
+    name: "symmetry: a step within an orbit counts as stuttering",
     edits: [["src/checker/explore/liveness/graph/graph.ts", "!== state || (orbits?", "!== state || false && (orbits?"]],
   },
   {
-    name: "among orbits, a refinement sees the step to the representative",
+    name: "symmetry: refinement sees the step to the orbit representative",
     edits: [["src/checker/explore/liveness/refined-graph.ts", "(graph.orbits && abstract", "(graph.none && abstract"]],
   },
   ...plantedBlindly,

@@ -1,14 +1,14 @@
 /**
- * What a piece of text can read where it stands: names in scope, fields of processes that it can name, and their parts.
- * Everything that is read here exists in every state; what may be missing (a place of a sequence, an option's value) is
- * read behind a test by whoever needs it.
+ * Lists the expressions that are readable in a scope: variables, fields of named processes, and their components. All
+ * of them are defined in every state. Callers must guard partial reads, such as a sequence element or an option's
+ * value.
  */
 import type { Dice } from "./dice.ts";
 import { type Members, type Shape, write } from "./shapes.ts";
 import { value } from "./values.ts";
 import type { Field, Kind, Known, Scope, World } from "./world.ts";
 
-/** What every generator of text is given. */
+/** The context passed to every generator. */
 export interface Hand {
   readonly dice: Dice;
   readonly world: World;
@@ -16,13 +16,13 @@ export interface Hand {
 
 interface Read {
   readonly shape: Shape;
-  /** Undefined when a key for it can't be had here. */
+  /** Returns undefined if no key can be generated in this scope. */
   readonly text: () => string | undefined;
 }
 
 const deepest = 3;
 
-/** One of the things that can be read here and that `wanted` likes. */
+/** A random readable expression whose type satisfies `wanted`. */
 export function read(hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean): Known | undefined {
   let candidates = reads(hand, scope).filter(({ shape }) => wanted(shape));
   while (candidates.length > 0) {
@@ -42,7 +42,7 @@ function reads(hand: Hand, scope: Scope): Read[] {
   return roots.flatMap(({ text, shape }) => partsOf(hand, scope, { shape, text: () => text }, deepest));
 }
 
-/** `p.field` for every process p that has a name here: all of its fields in formulas, the shared ones in code. */
+/** `p.field` for every process `p` that can be named: all fields in formulas, and only shared fields in code. */
 function ownedFields(world: World, scope: Scope): Known[] {
   if (scope.mode === "initial") return [];
   const named = [...scope.known.filter(({ text }) => text !== "self"), ...literals(world)];
@@ -54,7 +54,7 @@ function ownedFields(world: World, scope: Scope): Known[] {
   });
 }
 
-/** Single processes and members of ordered kinds may be named everywhere. */
+/** Singleton processes and members of ordered types can be named anywhere. */
 function literals(world: World): Known[] {
   return world.kinds.flatMap(({ members }) =>
     members.ordered || members.single ? members.names.map((text) => ({ text, shape: members as Shape })) : [],
@@ -67,7 +67,7 @@ export function kindOf(world: World, shape: Shape): Kind | undefined {
     : undefined;
 }
 
-/** `inbox(M)` is a map from the possible senders to options of its fields. */
+/** `inbox(M)` maps each possible sender to an option of the message's fields. */
 function inboxes(scope: Scope): Known[] {
   if (scope.past) return [];
   return (scope.inboxes ?? []).map((message) => ({
@@ -80,7 +80,7 @@ function inboxes(scope: Scope): Known[] {
   }));
 }
 
-/** A process of one of several kinds. */
+/** The union of several process types. */
 export function together(kinds: readonly Kind[]): Members {
   const [only] = kinds;
   if (only && kinds.length === 1) return only.members;
@@ -97,7 +97,7 @@ export function together(kinds: readonly Kind[]): Members {
 
 function partsOf(hand: Hand, scope: Scope, whole: Read, depth: number): Read[] {
   if (depth === 0) return [whole];
-  // A key may be read from a map, too, but not for ever.
+  // A key may itself be a map lookup, so limit the nesting.
   const deep = (scope.keys ?? 0) >= 2;
   const keyed: Scope = { ...scope, keys: (scope.keys ?? 0) + 1 };
   const inside = (shape: Shape, suffix: () => string | undefined): Read[] =>
@@ -135,7 +135,7 @@ function partsOf(hand: Hand, scope: Scope, whole: Read, depth: number): Read[] {
 
 const bracketed = (text: string | undefined): string | undefined => (text === undefined ? undefined : `[${text}]`);
 
-/** How the type is said where a set of all its values is meant, if it has a name. */
+/** The expression for the set of all values of a type, if it has one. */
 export function domainName(shape: Shape): string | undefined {
   if (shape.kind === "members" && !shape.name.includes("|")) return shape.name;
   if (shape.kind === "bool" || shape.kind === "int") return write(shape);

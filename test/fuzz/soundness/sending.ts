@@ -1,4 +1,4 @@
-/** Random sends: to one process, to a set, to all, to whoever asked. */
+/** Generates random sends: to one process, to a set, as a broadcast or as a reply. */
 import { condition } from "./conditions.ts";
 import { type Hand, read } from "./reads.ts";
 import { value } from "./values.ts";
@@ -14,7 +14,7 @@ export function sending(hand: Hand, scope: Scope): readonly string[] | undefined
       from.includes(self) &&
       (rounds || network.discipline !== "synchronous" || world.risky) &&
       (!rounds || network.discipline === "synchronous") &&
-      // In a loop without an order, a network that drops would show the order.
+      // In an unordered loop, a network that drops messages would make the order matter.
       !scope.once?.has(name) &&
       (!scope.commuting || network.discipline === "set"),
   );
@@ -58,7 +58,7 @@ function receiver(hand: Hand, scope: Scope, { to }: Message): string | undefined
   );
 }
 
-/** The name of the only member. */
+/** A member that can be named, if there is one. */
 function single({ dice }: Hand, kinds: Message["to"]): string | undefined {
   const named = kinds.flatMap(({ members }) => (members.single || members.ordered ? members.names : []));
   return named.length === 0 ? undefined : dice.one(named);

@@ -1,6 +1,6 @@
 /**
- * The types of random models, as far as generating well-typed text needs them: how a type is written, how many values it
- * has, and which values fit where. Written independently of the checker's own types, which are what is tested.
+ * The generator's own representation of types: their syntax, cardinality and subtyping. It is independent of the
+ * checker's types, which are under test.
  */
 
 export type Shape = (
@@ -16,7 +16,7 @@ export type Shape = (
   | { readonly kind: "bag"; readonly item: Shape; readonly max: number }
   | Members
 ) & {
-  /** The name that this type is declared under. */
+  /** The declared name of the type. */
   readonly alias?: string;
 };
 
@@ -30,13 +30,13 @@ export interface Part {
   readonly shape: Shape;
 }
 
-/** A process kind or a symmetric type; several kinds at once for a sender of which only that much is known. */
+/** A process type or a symmetric type. For a message sender, it can be a union of process types. */
 export interface Members {
   readonly kind: "members";
   readonly name: string;
   readonly names: readonly string[];
   readonly ordered: boolean;
-  /** A single process: its member may be named although there is nothing to order. */
+  /** A singleton process, whose member can be named although it is not ordered. */
   readonly single: boolean;
   readonly process: boolean;
   /** The number of the first member. */
@@ -130,7 +130,7 @@ export function sizeAtMost(shape: Shape): number {
   return shape.kind === "seq" || shape.kind === "bag" ? shape.max : 0;
 }
 
-/** How many values a type has. */
+/** The number of values of a type. */
 export function count(shape: Shape): number {
   const product = (shapes: readonly Shape[]) => shapes.reduce((all, item) => all * count(item), 1);
   switch (shape.kind) {
@@ -173,7 +173,7 @@ function chosen(of: number, size: number): number {
   return Math.max(0, ways);
 }
 
-/** Whether values mention members that only their names tell apart: such values have no order. */
+/** Whether values of the type contain symmetric members, and so have no order. */
 export function interchangeable(shape: Shape): boolean {
   switch (shape.kind) {
     case "members":

@@ -1,6 +1,6 @@
 /**
- * Random code: blocks of actions, handlers, steps, rounds and procedures. What is stored fits, what is counted stays in its
- * range and what is appended has room, except in risky models.
+ * Generates random code for actions, handlers, steps, rounds and procedures. Except in risky models, it never exceeds a
+ * range or a capacity.
  */
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
@@ -21,7 +21,7 @@ const indent = (lines: Lines): string[] => lines.map((line) => `  ${line}`);
 export const braced = (head: string, lines: Lines): string[] =>
   lines.length === 0 ? [`${head} { }`] : [`${head} {`, ...indent(lines), "}"];
 
-/** `length` statements; names that one introduces are in scope in those after it. */
+/** Up to `length` statements. Names that a statement declares are in scope in the later ones. */
 export function block(hand: Hand, scope: Scope, length: number, depth: number): Lines {
   const lines: string[] = [];
   let at = scope;
@@ -38,7 +38,7 @@ export function block(hand: Hand, scope: Scope, length: number, depth: number): 
 interface Made {
   readonly lines: Lines;
   readonly scope?: Scope;
-  /** Nothing can follow. */
+  /** No statement can follow this one. */
   readonly ends?: boolean;
 }
 
@@ -71,11 +71,11 @@ function statement(hand: Hand, scope: Scope, depth: number): Made | undefined {
   );
 }
 
-/** Mostly true. */
+/** A condition that is usually true. */
 const assertion = (hand: Hand, scope: Scope): string =>
   `(${condition(hand, scope, 1)} or ${condition(hand, scope, 1)} or ${condition(hand, scope, 1)})`;
 
-/** One place gets another value. */
+/** Modifies one assignment target. */
 function change(hand: Hand, scope: Scope, depth: number): Lines | undefined {
   const place = places(hand, scope);
   if (!place) return undefined;
@@ -88,7 +88,7 @@ function changed(hand: Hand, scope: Scope, place: Place, depth: number): Lines |
   const { dice, world } = hand;
   const { text, shape } = place;
   const careless = world.risky && dice.chance(15);
-  // Code must not test a ghost: what is counted there is brought into the range as a value.
+  // Code cannot test a ghost, so a ghost is assigned an in-range value instead of being incremented under a guard.
   const testing = !place.ghost;
   if (shape.kind === "int" && testing && dice.chance(35)) {
     const by = dice.chance(75) ? 1 : dice.between(1, 2);
@@ -127,7 +127,7 @@ function matched(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Line
   return braced(`match ${subject.text}`, arms);
 }
 
-/** `let`. */
+/** A `let` statement. */
 function naming(hand: Hand, scope: Scope): Made | undefined {
   const { dice, world } = hand;
   const name = world.fresh("x");
@@ -140,7 +140,7 @@ function naming(hand: Hand, scope: Scope): Made | undefined {
   if (!source) return undefined;
   if (dice.chance(50))
     return { lines: [`let ${name} = ${source.text}`], scope: withKnown(scope, { ...source, text: name }) };
-  // A process of one of several kinds has a type that can't be written.
+  // A union of process types cannot be written as a type annotation.
   if (write(source.shape).includes(" | ")) return undefined;
   const text = value(hand, source.shape, scope, 2);
   if (text === undefined) return undefined;
@@ -148,7 +148,7 @@ function naming(hand: Hand, scope: Scope): Made | undefined {
   return { lines: [`let ${name}: ${write(source.shape)} = ${text}`], scope: scopeAfter };
 }
 
-/** `pick`, to the end of the block or with a block of its own. */
+/** A `pick`, scoped to the rest of the block or to its own block. */
 function picking(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Made {
   const { dice, world } = hand;
   const from = domain(hand, scope, 1, 3, "any");
@@ -176,7 +176,7 @@ function timing(hand: Hand, scope: Scope, self: Kind): Lines | undefined {
   return [dice.chance(50) ? `start ${name}` : `start ${name} at ${stored(hand, 0, most, scope, 1)}`];
 }
 
-/** Operations of the history, by self. */
+/** An `invoke` or `respond` by `self`. */
 function operation(hand: Hand, scope: Scope): Lines | undefined {
   const { world, dice } = hand;
   const { history } = world;

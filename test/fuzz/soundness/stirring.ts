@@ -1,6 +1,6 @@
 /**
- * Actions that keep a random model moving. Random code alone mostly assigns what is there already; an action made for one
- * field gives it another value whenever it may, and one made for a message sends it, so that there is something to explore.
+ * Generates driver actions that enlarge the state space. Random code mostly assigns values that are already there, so
+ * each driver action changes one field or sends one message.
  */
 import { domain } from "./domains.ts";
 import type { Hand } from "./reads.ts";
@@ -10,7 +10,7 @@ import { block, braced, type Lines } from "./statements.ts";
 import { value } from "./values.ts";
 import { codeOf, type Field, type Kind, type Known, type Scope, withKnown } from "./world.ts";
 
-/** Actions for about `percent` of the fields and messages of `self`, or of the model. */
+/** Driver actions for about `percent` percent of the fields and messages of `self`, or of the global state. */
 export function declareStirring(
   hand: Hand,
   self: Kind | undefined,
@@ -49,7 +49,7 @@ function action({ world }: Hand, self: Kind | undefined, parameters: string, gua
   return braced(`action ${name}${parameters}${guard}`, body);
 }
 
-/** Values that could go into a place of this type. */
+/** A domain whose values preferably fit this type or its items. */
 function wantedDomain(hand: Hand, scope: Scope, shape: Shape) {
   const item =
     shape.kind === "set" || shape.kind === "seq" || shape.kind === "bag" || shape.kind === "option"
@@ -62,7 +62,7 @@ function wantedDomain(hand: Hand, scope: Scope, shape: Shape) {
   return domain(hand, scope, 0, 3, "any");
 }
 
-/** Statements after which the place has another value, most of the time. */
+/** Statements that usually give the target a different value. */
 function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known | undefined): Lines | undefined {
   const { dice } = hand;
   const item = (wanted: Shape) => (given && fits(wanted, given.shape) ? given.text : value(hand, wanted, scope, 1));
@@ -79,7 +79,7 @@ function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known 
     case "set": {
       const one = item(shape.item);
       if (one === undefined) return undefined;
-      // A bag's literal on the left of `in` would be taken for a set's.
+      // A bag literal on the left of `in` would be typed as a set.
       if (spell(shape.item).includes("Bag<"))
         return shape.max === undefined ? [`insert ${one} into ${text}`] : undefined;
       const full = shape.max === undefined ? "" : ` or len(${text}) >= ${shape.max}`;
@@ -126,7 +126,7 @@ function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known 
   }
 }
 
-/** An action that sends a message of self's. */
+/** An action in which `self` sends a message. */
 function post(hand: Hand, self: Kind, guard: (scope: Scope) => string): Lines {
   const scope = codeOf(hand.world, self);
   const line = sending(hand, scope);

@@ -1,6 +1,6 @@
 /**
- * Random expressions whose value always lies in a wanted type. The type flows in from where the text will stand, so `{}`,
- * `[]`, `None` and bags may be written; nothing is missing, out of range or too large, except in risky models.
+ * Generates random expressions of a given type. The type is known from context, so `{}`, `[]`, `None` and bag literals
+ * are allowed. Except in risky models, an expression is never undefined, out of range or too large.
  */
 import { madeSequence, madeSet } from "./collections.ts";
 import { condition } from "./conditions.ts";
@@ -11,7 +11,7 @@ import { domainName, type Hand, kindOf, read } from "./reads.ts";
 import { fits, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
 import { type Scope, withKnown } from "./world.ts";
 
-/** An expression of `shape`; undefined where there is no way to name such a value. */
+/** An expression of type `shape`, or undefined if no such value can be written. */
 export function value(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
   const { dice } = hand;
   const known = () => read(hand, scope, (found) => fits(shape, found))?.text;
@@ -30,7 +30,7 @@ export function value(hand: Hand, shape: Shape, scope: Scope, depth: number): st
   );
 }
 
-/** Ways to come to a value of any type. */
+/** Expression forms that work for any type. */
 function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
   const { dice, world } = hand;
   const inner = (at = scope) => value(hand, shape, at, depth);
@@ -62,7 +62,7 @@ function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string
   );
 }
 
-/** `match e { … }` over a variant or an option that can be read. */
+/** `match e { … }` over a readable variant or option. */
 export function matching(hand: Hand, scope: Scope, arm: (scope: Scope) => string | undefined): string | undefined {
   const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
   if (!subject) return undefined;
@@ -71,7 +71,7 @@ export function matching(hand: Hand, scope: Scope, arm: (scope: Scope) => string
   return `(match ${subject.text} { ${arms.map(([pattern, body]) => `${pattern}: ${body}`).join(", ")} })`;
 }
 
-/** What an option holds, behind a test. */
+/** A guarded read of an option's value. */
 function held(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
   const option = read(hand, scope, (found) => found.kind === "option" && fits(shape, found.item));
   if (!option) return undefined;
@@ -79,7 +79,7 @@ function held(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string
   return `(if ${option.text} is Some then ${option.text}.value else ${otherwise})`;
 }
 
-/** A field of a case, behind a test. */
+/** A guarded read of a field of a variant case. */
 function carried(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
   const whole = read(hand, scope, ({ kind }) => kind === "variant");
   if (whole?.shape.kind !== "variant") return undefined;
@@ -92,7 +92,7 @@ function carried(hand: Hand, shape: Shape, scope: Scope, otherwise: string): str
     : `(if ${whole.text} is ${name} then ${text} else ${otherwise})`;
 }
 
-/** A place of a sequence, behind a test. */
+/** A guarded read of a sequence element. */
 function placed(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
   const { dice, world } = hand;
   const list = read(hand, scope, (found) => found.kind === "seq" && found.max > 0 && fits(shape, found.item));
@@ -103,18 +103,18 @@ function placed(hand: Hand, shape: Shape, scope: Scope, otherwise: string): stri
   return `(if len(${list.text}) >= ${at} then ${item} else ${otherwise})`;
 }
 
-/** Whether `old` has a meaning here, and is not in force already. */
+/** Whether `old` is allowed here. It cannot be nested. */
 export const looksBack = ({ past: inside, mode }: Scope): boolean =>
   !inside && mode !== "property" && mode !== "initial";
 
-/** What something was before the step. */
+/** An `old(…)` expression. */
 export function past(hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean): string | undefined {
   if (!looksBack(scope)) return undefined;
   const before = read(hand, { ...scope, past: true }, wanted);
   return before && `old(${before.text})`;
 }
 
-/** A define with arguments: of the model, of self, or of another process in formulas. */
+/** A call to a define: a global one, one of `self`, or in formulas one of another process. */
 export function defined(
   hand: Hand,
   scope: Scope,
@@ -139,7 +139,7 @@ export function defined(
   return values.length === 0 ? `${prefix}${define.name}` : `${prefix}${define.name}(${values.join(", ")})`;
 }
 
-/** An integer that may be stored in low..high: brought into the range if need be. */
+/** An integer expression that fits low..high, clamped or wrapped if necessary. */
 export function stored(hand: Hand, low: number, high: number, scope: Scope, depth: number): string {
   const { dice, world } = hand;
   const found = integer(hand, scope, depth);
@@ -155,7 +155,7 @@ export function stored(hand: Hand, low: number, high: number, scope: Scope, dept
   ])();
 }
 
-/** A literal, constructor or comprehension of the type itself. */
+/** A literal, constructor or comprehension of the type. */
 function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
   const { dice, world } = hand;
   const less = Math.max(0, depth - 1);
@@ -186,7 +186,7 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
         () => undefined,
       );
     case "record": {
-      // `{ }` is the empty set: a record without fields can't be written.
+      // `{ }` is the empty set, so a record without fields cannot be written.
       if (shape.fields.length === 0) return undefined;
       const texts = all(shape.fields.map((field) => field.shape));
       const base = depth > 0 && dice.chance(35) ? read(hand, scope, (found) => fits(shape, found)) : undefined;

@@ -1,4 +1,4 @@
-/** Whole random models, as the text of a `.spec` file: well typed, finite, and deterministic for a seed. */
+/** Generates the text of a complete random model: well typed, finite, and determined by the seed. */
 import {
   canStart,
   declareAction,
@@ -19,7 +19,7 @@ import { braced } from "./statements.ts";
 import { declareStirring } from "./stirring.ts";
 import { emptyWorld, type Kind } from "./world.ts";
 
-/** Model number `run` of the models of `seed`. */
+/** The model for the given seed and run number. */
 export const modelOf = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
 function writeModel(dice: Dice): string {
@@ -112,7 +112,7 @@ function writeProcess(hand: Hand, kind: Kind, profile: Profile, budget: { choice
   return braced(`process ${members.name} as ${alias}${range}${members.ordered ? " ordered" : ""}`, lines);
 }
 
-/** What is done at a restart. */
+/** The body of `on restart`. */
 function restart({ dice }: Hand, { fields }: Kind): string[] {
   const counters = fields.filter(({ shape, storage }) => shape.kind === "int" && storage !== "ghost");
   return dice

@@ -1,6 +1,6 @@
 /**
- * What a random model has declared so far, and what a piece of its text may mention. Every name of a model is fresh, so
- * that nothing is ever shadowed.
+ * The generator's context: the declarations so far, and the scope of the code being generated. All names are fresh, so
+ * none is shadowed.
  */
 import type { Members, Shape } from "./shapes.ts";
 
@@ -18,7 +18,7 @@ export interface Kind {
   readonly fields: Field[];
   readonly timers: { readonly name: string; readonly most: number; readonly storage: Storage }[];
   readonly defines: Define[];
-  /** Steps of the kind's tasks. */
+  /** The steps of this process type's tasks. */
   readonly steps: string[];
 }
 
@@ -26,7 +26,7 @@ export interface Define {
   readonly name: string;
   readonly parameters: readonly Shape[];
   readonly result: Shape;
-  /** Mentions `old`: has a meaning in steps only. */
+  /** Uses `old`, so it is valid only in steps. */
   readonly past: boolean;
 }
 
@@ -50,11 +50,11 @@ export interface Network {
   readonly capacity: number | undefined;
 }
 
-/** What becomes of the model as a whole. */
+/** The declarations of the model being generated. */
 export interface World {
-  /** Text that may end in a model error is written now and then; otherwise never. */
+  /** Whether the generator may occasionally write code that causes a model error. */
   readonly risky: boolean;
-  /** Types that are declared: for fields, parameters and domains. */
+  /** The declared types, for use in fields, parameters and domains. */
   readonly types: Shape[];
   readonly kinds: Kind[];
   readonly state: Field[];
@@ -66,11 +66,11 @@ export interface World {
   readonly faults: Set<string>;
   /** The number of the last round, with a synchronous network. */
   rounds: number | undefined;
-  /** Actions that formulas may ask about: `enabled(Node.act1)`. */
+  /** Actions that formulas may refer to, as in `enabled(Node.act1)`. */
   readonly actions: { readonly owner: Kind | undefined; readonly name: string }[];
-  /** A history of operations, and whose. */
+  /** The operation history and its client type. */
   history: { readonly name: string; readonly by: Kind } | undefined;
-  /** `prefix1`, `prefix2`, …: never used before. */
+  /** Returns an unused name: `prefix1`, `prefix2`, … */
   fresh(prefix: string): string;
 }
 
@@ -93,42 +93,45 @@ export function emptyWorld(risky: boolean): World {
   };
 }
 
-/** Something that can be read by writing `text`. */
+/** A typed expression that is readable in the current scope. */
 export interface Known {
   readonly text: string;
   readonly shape: Shape;
 }
 
 /**
- * The place of a text. code: of a process or the model, reads own fields, state, shared fields; property and ghost: read
- * everything; step: a formula about two states; initial: an initialiser.
+ * The context of the text being generated. Its mode is one of:
+ * - code: reads own fields, global state and shared fields;
+ * - property, ghost: read everything;
+ * - step: a formula over two states;
+ * - initial: an initializer.
  */
 export interface Scope {
   readonly mode: "code" | "property" | "ghost" | "step" | "initial";
   readonly self?: Kind;
-  /** Locals, message fields, own fields, state: whatever can be read by its name. */
+  /** Everything that is readable by name: locals, message fields, own fields and global state. */
   readonly known: readonly Known[];
-  /** Inside `old`: no further one. */
+  /** Inside `old`, which cannot be nested. */
   readonly past?: boolean;
-  /** How many keys of maps this text is inside of. */
+  /** The nesting depth of map keys. */
   readonly keys?: number;
-  /** In a handler: who sent the message, for `reply`. */
+  /** In a handler: the possible process types of the sender, for `reply`. */
   readonly sender?: readonly Kind[];
   /** In a round: messages whose inbox may be read; only own fields may change. */
   readonly inboxes?: readonly Message[];
-  /** In a step of a task: where `goto` may go. */
+  /** In a task step: the valid `goto` targets. */
   readonly steps?: readonly string[];
-  /** In a round: messages that were sent already, because nobody is sent two of a kind. */
+  /** In a round: the message types already sent. Each may be sent to a receiver only once. */
   readonly once?: Set<string>;
-  /** In a loop over members without an order: what is done must commute. */
+  /** In a loop over unordered members, where statements must commute. */
   readonly commuting?: boolean;
-  /** `return` ends a procedure or an action here. */
+  /** Whether `return` is allowed here. */
   readonly returns?: boolean;
 }
 
 export const withKnown = (scope: Scope, ...known: Known[]): Scope => ({ ...scope, known: [...scope.known, ...known] });
 
-/** The scope of code of `self` (of the model without). */
+/** The scope of code in `self`, or of global code if `self` is undefined. */
 export function codeOf(world: World, self: Kind | undefined): Scope {
   const own = self ? self.fields.filter(({ storage }) => storage !== "ghost") : [];
   const state = world.state.filter(({ storage }) => storage === "state");
@@ -145,7 +148,7 @@ export function formulaOf(world: World, mode: "property" | "step"): Scope {
   return { mode, known };
 }
 
-/** The same place, for what is stored in a ghost: it may read everything. */
+/** The same scope, extended for the value of a ghost assignment, which may read everything. */
 export function ghostly(world: World, scope: Scope): Scope {
   const ghosts = [...world.state, ...(scope.self?.fields ?? [])].filter(({ storage }) => storage === "ghost");
   return { ...withKnown(scope, ...ghosts.map(({ name, shape }) => ({ text: name, shape }))), mode: "ghost" };

@@ -1,7 +1,12 @@
-/** What the language does with containers, whatever their items are: expressions and statements, each with what it comes to. */
+/**
+ * Reference semantics of container expressions and statements, for any item type. Each rule has a text and a result.
+ */
 import { arranged, compared, placeOf, type Tree, type Trees } from "./shapes.ts";
 
-/** A `map` has the keys 1 and 2, a `record` the items a and b, and a `tagged` is `Two(item, item) | Nothing | Just(item)`. */
+/**
+ * A `map` has the keys 1 and 2, a `record` has the fields a and b, and a `tagged` is
+ * `Two(item, item) | Nothing | Just(item)`.
+ */
 interface Values {
   readonly item: Tree;
   readonly int: number;
@@ -20,9 +25,9 @@ export type Sort = keyof Values;
 export interface Rule {
   readonly gives: Sort;
   readonly takes: readonly Sort[];
-  /** $1, $2, … are the operands; @ is a name that nothing else has. */
+  /** $1, $2, … are the operands, and @ is a fresh name. */
   readonly text: string;
-  /** Undefined: a model error. */
+  /** Returns undefined for a model error. */
   readonly value: (...operands: Tree[]) => Tree | boolean | undefined;
 }
 
@@ -47,7 +52,7 @@ const exact = (result: number) => (Number.isSafeInteger(result) ? result : undef
 const rest = (a: number, b: number) => (a % b < 0 ? (a % b) + Math.abs(b) : a % b);
 const large = ["large", "large"] as const;
 
-/** What goes through all values of the type of items, which has so many. */
+/** Rules that iterate over the whole item type, which has `size` values. */
 export const overType = (size: number): readonly Rule[] => [
   rule("large", "len(Item)", [], () => size),
   rule("large", "count(@ in Item where @ notin $1)", ["Set"], (a) => size - a.length),
@@ -128,7 +133,7 @@ export const expressions: readonly Rule[] = [
   rule("option", "if $1 then None else Some($2)", ["bool", "item"], (a, b) => (a ? [0] : [1, b])),
   rule("item", "$1.value", ["option"], (a) => a[1]),
   rule("item", "match $1 { None: $2, Some(@): @ }", ["option", "item"], (a, b) => a[1] ?? b),
-  // Logic goes no further than it has to, and no less far.
+  // Logical operators short-circuit, but always evaluate their left operand.
   rule("bool", "$1 is Some and $1.value = $2", ["option", "item"], (a, b) => isSame(a, [1, b])),
   rule(
     "bool",
@@ -154,7 +159,9 @@ export const expressions: readonly Rule[] = [
   ),
 ];
 
-/** $1 is a variable, and the value is what it holds in the end. The other operands are read before it changes. */
+/**
+ * Statements that modify the variable $1. The result is its final value. The other operands are read before it changes.
+ */
 export const statements: readonly Rule[] = [
   ...sorts.flatMap((sort) => [
     rule(sort, "let @ = $2; $1 := spare$1; $1 := @", [sort, sort], (_a, b) => b),

@@ -1,4 +1,7 @@
-/** A variable of a random type that goes through a few values: formulas and fairness about each, messages, and refinements. */
+/**
+ * Generates models in which a variable of a random type takes a few values, and uses them in quantified formulas,
+ * fairness, messages and refinements.
+ */
 import { check } from "../../unit/checker/explore/liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
 import { arranged, someShapes } from "./shapes.ts";
@@ -54,7 +57,10 @@ function writeModel(dice: Dice) {
   return { text, claims, post: writePost(dice, declared(narrow.text), names) };
 }
 
-/** Up to three messages in flight, with values between fields that fill cells: the states are their bags, or their sequences. */
+/**
+ * A model with up to three messages in flight, whose value is stored between two wide fields. The expected state count
+ * is the number of bags or sequences of messages.
+ */
 function writePost(dice: Dice, declarations: readonly string[], names: readonly string[]) {
   const discipline = dice.one(["unordered", "fifo"]);
   const each = dice.one(["", "each"]);
@@ -72,7 +78,7 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
   const n = names.length + 1;
   if (discipline === "fifo") return { text, states: 1 + n + n ** 2 + n ** 3 };
   const bags = (kinds: number) => ((kinds + 1) * (kinds + 2) * (kinds + 3)) / 6;
-  // Without order, `each` counts letters and cards apart.
+  // On an unordered network, `each` limits the two message types separately.
   return { text, states: each ? bags(n - 1) * bags(1) : bags(n) };
 }
 

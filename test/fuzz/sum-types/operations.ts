@@ -1,6 +1,9 @@
-/** The operators and functions of `docs/language.md`, each with its text and with what it comes to. They know nothing of `src/`. */
+/**
+ * Reference semantics of the operators and functions in docs/language.md, independent of `src/`. Each has a text and a
+ * result.
+ */
 
-/** A set and a bag are sorted lists of integers; an option is null or an integer. */
+/** Sets and bags are sorted lists of integers. An option is null or an integer. */
 export interface Values {
   readonly int: number;
   readonly bool: boolean;
@@ -14,9 +17,9 @@ export type Sort = keyof Values;
 export interface Operation {
   readonly gives: Sort;
   readonly takes: readonly Sort[];
-  /** $1, $2, … are the operands; @ is a name that nothing else has. */
+  /** $1, $2, … are the operands, and @ is a fresh name. */
   readonly text: string;
-  /** Undefined: a model error. */
+  /** Returns undefined for a model error. */
   readonly value: (...operands: never[]) => Values[Sort] | undefined;
 }
 
@@ -32,10 +35,10 @@ export const distinct = (items: readonly number[]) => sorted([...new Set(items)]
 const total = (items: readonly number[]) => items.reduce((sum, item) => sum + item, 0);
 const rest = (a: number, b: number) => ((a % b) + Math.abs(b)) % Math.abs(b);
 const often = (items: readonly number[], wanted: number) => items.filter((item) => item === wanted).length;
-/** Of a sorted list, what is left without as many of each as the other has. */
+/** Multiset difference. `a` must be sorted. */
 const less = (a: readonly number[], b: readonly number[]) =>
   a.filter((item, at) => at - a.indexOf(item) >= often(b, item));
-/** Digit by digit: a bit is set where the two have so many that `isSet` likes. */
+/** A bitwise operation. `isSet` decides each result bit from the number of operands that have that bit set. */
 const bits = (isSet: (ones: number) => boolean) => (a: number, b: number) =>
   a < 0 || b < 0
     ? undefined
@@ -93,7 +96,7 @@ const ofAnything = (sort: Sort) => [
   operation("bool", "$1 != $2", [sort, sort], (a, b) => String(a) !== String(b)),
 ];
 
-/** What sizes may be made of, too. */
+/** The operations that are also allowed in constant expressions, such as sizes. */
 export const ofConstants: readonly Operation[] = [
   ...ofIntegers.filter(({ text }) => !text.startsWith("abs")),
   ...ofAnything("int"),

@@ -1,6 +1,7 @@
 /**
- * Random types, nested and wide, with their values. A value is a number or a list of values, arranged so that lists compared item by
- * item are in the order of the language: a case begins with its number, and a set with its greatest item.
+ * Generates random nested and wide types, with their values. A value is a number or a list of values, arranged so that
+ * lexicographic order matches the language's order: a variant starts with its case index, and a set with its greatest
+ * item.
  */
 import type { ImmutableMap, MapValue, Value, Variant } from "../../../src/checker/interpreter/index.ts";
 import type { Dice } from "../soundness/dice.ts";
@@ -25,7 +26,7 @@ export const arranged = {
 
 export interface Shape {
   readonly text: string;
-  /** How many values it has. */
+  /** The number of values of the type. */
   readonly size: number;
   draw(dice: Dice): Tree;
   has(value: Tree): boolean;
@@ -82,7 +83,7 @@ export function variant(text: string, cases: Readonly<Record<string, readonly Sh
 
 export const option = (item: Shape): Shape => variant(`Option<${item.text}>`, { None: [], Some: [item] });
 
-/** How many there are of each length up to `most`, together. */
+/** The number of collections with at most the given number of items. */
 function collections(kind: keyof typeof arranged, items: number, most: number): number {
   let [ofLength, all] = [1, 1];
   for (let length = 1; length <= most; length++) {
@@ -95,7 +96,7 @@ function collections(kind: keyof typeof arranged, items: number, most: number): 
   return all;
 }
 
-/** Only a set of few values may go without a `most`. */
+/** Only a set of a small item type may omit the size limit. */
 export const collection = (kind: keyof typeof arranged, item: Shape, most?: number): Shape => ({
   text: `${kind}<${item.text}${most ? `, ${most}` : ""}>`,
   size: most ? collections(kind, item.size, most) : 2 ** item.size,
@@ -112,10 +113,10 @@ export const collection = (kind: keyof typeof arranged, item: Shape, most?: numb
   },
 });
 
-/** A type of two values, and the first of them. */
+/** A key type with two values, and its first value. */
 export type Keys = readonly [type: string, first: string];
 
-/** `name`: is bound where it is written. */
+/** `name` is the variable that the map's comprehension binds. */
 export const map = ([type, first]: Keys, item: Shape, name: string): Shape => ({
   ...tuple(item, item),
   text: `Map<${type}, ${item.text}>`,
@@ -141,7 +142,10 @@ export const ranges = [
   [-(2 ** 40), 2 ** 40],
 ] as const;
 
-/** A type, and one that has its values and perhaps more, and lies otherwise in memory. Variants are added to `declarations`. */
+/**
+ * A random type, and a supertype of it with a possibly different memory layout. Variant types are added to
+ * `declarations`.
+ */
 export function someShapes(dice: Dice, depth: number, declarations: string[]): readonly [Shape, Shape] {
   const more = () => dice.one([0, 0, 1, 2]);
   if (depth === 0) {

@@ -1,6 +1,6 @@
 /**
- * Containers of one random type of items, and actions that each change one of them. What the interpreter stores is held against what
- * has to come out, or against an error where that does not fit; the engine has to come to the same state, bit for bit.
+ * Generates containers of a random item type, and actions that each modify one. The interpreter must store the expected
+ * value, or fail if it does not fit. The engine must reach the same state, bit for bit.
  */
 
 import { limitsOf } from "../../../src/checker/engine/index.ts";
@@ -25,13 +25,15 @@ import {
   variant,
 } from "./shapes.ts";
 
-/** Each is an initial state. */
+/** Each row is an initial state. */
 const rows = [0, 1, 2, 3];
 
 interface Term {
   readonly sort: Sort;
   readonly text: string;
-  /** By row; "open" where an operand fails, which may or may not be evaluated. */
+  /**
+   * The value in each row. It is "open" (unspecified) if an operand fails, because the operand may not be evaluated.
+   */
   readonly values: readonly (Tree | "fails" | "open")[];
 }
 
@@ -40,7 +42,7 @@ interface Variable extends Term {
   readonly values: readonly Tree[];
 }
 
-/** Two of each sort. Their items are few, so that they meet; the second has room for some that the first has not. */
+/** Two variables of each sort. They draw from a few items, so that items coincide. The second has the wider type. */
 function variablesOf(dice: Dice, lines: string[]): readonly Variable[] {
   const [narrow, wide] = someShapes(dice, dice.one([0, 1, 1, 1, 2]), lines);
   const items = [narrow, narrow, narrow, narrow, wide].map((shape, at) => ({
@@ -136,7 +138,10 @@ function writeStores(dice: Dice) {
   return { text: `${lines.join("\n")}\n`, changes };
 }
 
-/** Whether the type that is inferred for what an action assigns allows for this number or size: what is believed to fit is not checked. */
+/**
+ * Whether the inferred type of the assigned expression includes this value or size. This matters because assignments
+ * that statically fit are not range-checked.
+ */
 function isForeseen({ body: [statement] }: Action, value: Tree): boolean {
   if (statement?.kind !== "assign") return true;
   const { type } = statement.value.kind === "checked" ? statement.value.operand : statement.value;
@@ -156,7 +161,7 @@ export async function lookAtStores(seed: number, run: number, print = false) {
       const value = values[row]!;
       if (value === "open") return [];
       if (!isStatement && value !== "fails" && !isForeseen(model.actions[at]!, value))
-        return [`${code}: its type has no room for row ${row}`];
+        return [`${code}: its inferred type excludes the value in row ${row}`];
       const after = steps.find(({ label }) => label.action.name === `change${at}`)?.target;
       const wanted = value !== "fails" && shape.has(value) ? shape.write(value) : "an error";
       const found = after

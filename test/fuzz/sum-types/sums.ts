@@ -1,7 +1,7 @@
 /**
- * Sums whose results are known. A model goes through some rows of values; in each, random expressions are computed and stored, and
- * invariants say what has to come out. Where a verdict shows one bit of what an expression does, these show all of it. What is
- * wrong about the range of a result, both evaluators believe: so other actions store what does not fit, or has no value, and must fail.
+ * Generates arithmetic and collection expressions with known results. A model steps through rows of input values and
+ * stores each expression, and invariants check the complete result. Both evaluators trust the inferred range of an
+ * expression, so further actions store values that are out of range or undefined, and must fail.
  */
 import { check } from "../../unit/checker/explore/liveness/check.ts";
 import { type Dice, rolled } from "../soundness/dice.ts";
@@ -13,7 +13,7 @@ type Value = Values[Sort];
 interface Term {
   readonly sort: Sort;
   readonly text: string;
-  /** By row. Undefined: it has no value there. */
+  /** The value in each row, or undefined where evaluation fails. */
   readonly values: readonly (Value | undefined)[];
 }
 
@@ -29,7 +29,7 @@ function literal(sort: Sort, value: Value | undefined): string {
 
 const integersOf = ({ values }: Term) => values.flat().filter((value) => typeof value === "number");
 
-/** The smallest that has all its values. */
+/** The smallest type that contains all of the term's values. */
 function typeOf(term: Term): string {
   const integers = integersOf(term);
   const range = integers.length > 0 ? `${Math.min(...integers)}..${Math.max(...integers)}` : "0..1";
@@ -61,7 +61,10 @@ function variable(dice: Dice, sort: Sort, text: string): Term {
   return { sort, text, values: rows.map(() => make[sort]()) };
 }
 
-/** One more, of those that there are. These have a value in every row, so that it does not matter which are evaluated. */
+/**
+ * Applies an operation to existing terms. Operands are defined in every row, so it does not matter which of them are
+ * evaluated.
+ */
 function applied(dice: Dice, { gives, takes, text, value }: Operation, terms: readonly Term[], name: string): Term {
   const usable = terms.filter(
     (term) =>
@@ -75,7 +78,7 @@ function applied(dice: Dice, { gives, takes, text, value }: Operation, terms: re
   };
 }
 
-/** With the names of the actions that have to fail. */
+/** Returns the model's text and the names of the actions that must fail. */
 function writeSums(dice: Dice): { readonly text: string; readonly failing: readonly string[] } {
   const constant = (sort: Sort, text: string, value: Value): Term => ({ sort, text, values: rows.map(() => value) });
   const parameters = [
@@ -124,7 +127,9 @@ function writeSums(dice: Dice): { readonly text: string; readonly failing: reado
   return { text: `${lines.join("\n")}\n`, failing: traps.map(({ name }) => name) };
 }
 
-/** An action that fails: it asks for what has no value, or stores an integer where it just does not fit. */
+/**
+ * An action that must fail, because it evaluates an undefined expression or stores an integer just outside its range.
+ */
 function trap(
   dice: Dice,
   term: Term,
@@ -142,7 +147,10 @@ function trap(
   ];
 }
 
-/** What the checker believes the range of a result to be has all its values. Nothing is run for that, so there are many. */
+/**
+ * Checks that the inferred range of each integer operation contains all of its values. This needs no search, so it
+ * covers every operation.
+ */
 function wrongRanges(dice: Dice): readonly string[] {
   const variables = [...sorts, ...rows.map(() => "int" as const)].map((sort, at) => variable(dice, sort, `v${at}`));
   const terms = operations.filter(({ gives }) => gives === "int").map((one) => applied(dice, one, variables, "x"));
@@ -159,7 +167,7 @@ function wrongRanges(dice: Dice): readonly string[] {
   });
 }
 
-/** Number `run` of those of `seed`, and what either evaluator gets wrong. */
+/** Checks the model for the given seed and run number with both evaluators. */
 export async function lookAtSums(seed: number, run: number, print = false) {
   const { text, failing } = rolled(writeSums, seed, run);
   if (print) console.log(text);

@@ -1,4 +1,4 @@
-/** What is said, word for word, about patterns, maps, sequences, fields of cases, bounds of handlers and private tasks. */
+/** Tests the error messages for patterns, maps, sequences, fields of cases, handler bounds and private tasks. */
 import { expect, it } from "vitest";
 import { verdict } from "../../checker/interpreter/spec.ts";
 import { diagnose } from "./program.ts";
@@ -28,9 +28,9 @@ it.each([
   ["process P as p { on restart bound True { } } fault crash", "`on restart` cannot have a bound"],
   [`${task} action a(o in P) when o at s { } }`, "`shared task t`"],
   ["action a when enabled(a) { }", "whether this action is enabled depends on itself"],
-])("%s", (text, said) => {
+])("%s", (text, expected) => {
   expect(diagnose(frame + text).map(({ message, hint }) => `${message}; ${hint}`)).toEqual([
-    expect.stringContaining(said),
+    expect.stringContaining(expected),
   ]);
 });
 
@@ -40,6 +40,6 @@ it.each([
   ["q := q + [3]", /^capacity /],
   ["require bitOr(1 - len(q), 1) = 1", /^range .*bitOr requires non-negative integers$/],
   ["require { [m]: 1, [Read]: 1 }[m] = 1", /^partial-map .*no value for Write$/],
-])("%s fails when it runs", async (text, said) => {
-  expect(await verdict(`${frame} action a { ${text} }`)).toMatch(said);
+])("%s fails at run time", async (text, expected) => {
+  expect(await verdict(`${frame} action a { ${text} }`)).toMatch(expected);
 });

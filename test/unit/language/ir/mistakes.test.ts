@@ -1,12 +1,12 @@
 /**
- * Mistakes in meaning: each small model has the mistakes that stand in its comment column, and no others. A line's
- * expectations are written behind `//!` on it: rule ids, in order.
+ * Tests semantic errors. Each model must produce exactly the diagnostics that are marked in it: a `//!` comment lists
+ * the rule ids expected on its line.
  */
 import { describe, expect, it } from "vitest";
 import { diagnose, modelOf } from "./program.ts";
 
 const cases: Readonly<Record<string, string>> = {
-  "names that are not declared": `
+  "undeclared names": `
     model M
     state count: 0..3 = 0
     action up when coutn < 3 { count += 1 }                 //! unknown-name
@@ -14,7 +14,7 @@ const cases: Readonly<Record<string, string>> = {
     invariant Small: total(count) < 3                       //! unknown-name
     state other: Trem = 0                                   //! unknown-name`,
 
-  "integers without bounds in what is stored": `
+  "unbounded integers in stored values": `
     model M
     type Entry = { term: Int }
     message Tell { entry: Entry } from P to P               //! unbounded-integer
@@ -38,7 +38,7 @@ const cases: Readonly<Record<string, string>> = {
     define f(x: Bool) = x                                   //! duplicate-name
     process P as p[1..2] { durable x: 0..1 = 0  durable x: 0..1 = 1 }   //! duplicate-name`,
 
-  "names that look the same": `
+  "look-alike names": `
     model M
     param λ = 1
     param Δt = 2
@@ -72,7 +72,7 @@ const cases: Readonly<Record<string, string>> = {
     run story { up }
     run story { up }                                        //! duplicate-name`,
 
-  "loss where what was sent stays sent": `
+  "message loss on a set network": `
     model M
     message Ask from P to P
     message Tell from P to P
@@ -82,7 +82,7 @@ const cases: Readonly<Record<string, string>> = {
     fault duplication { of: {Ask, Tell}, total: 1 }
     process P as p[1..2] { on Ask { } on Tell { } action go { broadcast Ask broadcast Tell } }`,
 
-  "loss of what travels on a bag beside a set, and a fault that never happens": `
+  "valid: loss restricted to the unordered network, and a fault with no budget": `
     model M
     message Ask from P to P
     message Tell from P to P
@@ -92,7 +92,7 @@ const cases: Readonly<Record<string, string>> = {
     fault duplication { total: 0 }
     process P as p[1..2] { on Ask { } on Tell { } action go { broadcast Ask broadcast Tell } }`,
 
-  "types on both sides of an operator": `
+  "mismatched operand types": `
     model M
     type Role = Follower | Leader
     state role: Role = Follower
@@ -135,7 +135,7 @@ const cases: Readonly<Record<string, string>> = {
     invariant D: P[1].x = 0                                 //! unordered
     invariant E: q1.y = Q[1].y ∧ index(q1) = 1 ∧ q1 < q2`,
 
-  "what code may read and change": `
+  "access to private fields, ghosts and constants": `
     model M
     ghost seen: 0..3 = 0
     process P as p[1..2] {
@@ -152,7 +152,7 @@ const cases: Readonly<Record<string, string>> = {
     }
     invariant All: ∀ p ∈ P: p.secret ≥ 0 ∧ seen ≥ 0`,
 
-  "places where words have no meaning": `
+  "keywords outside their context": `
     model M
     message Ping
     process P as p[1..2] {
@@ -180,12 +180,12 @@ const cases: Readonly<Record<string, string>> = {
       action b { broadcast Lsot }                           //! unknown-name
     }`,
 
-  "a message that nobody handles": `
+  "a message without a handler": `
     model M
     message Lost                                            //! unhandled-message
     process P as p[1..2] { action a { broadcast Lost } }`,
 
-  "definitions that never end": `
+  "recursive definitions": `
     model M
     type Tree = Leaf | Node(left: Tree)                     //! recursion
     define f(x: 0..3) = g(x)
@@ -193,7 +193,7 @@ const cases: Readonly<Record<string, string>> = {
     procedure loop() { loop() }                             //! recursion
     action a { loop() }`,
 
-  "sizes that are not known": `
+  "non-constant, empty and oversized types": `
     model M
     state n: 0..3 = 0
     type T = 0..n                                           //! constant-expected
@@ -222,7 +222,7 @@ const cases: Readonly<Record<string, string>> = {
     state z: 0..3 = True                                    //! type-mismatch
     state w: 0..3 in 4                                      //! type-mismatch`,
 
-  "nothing is shadowed": `
+  "shadowing": `
     model M
     param N = 2
     process P as p[1..2] {
@@ -258,7 +258,7 @@ const cases: Readonly<Record<string, string>> = {
     axiom Wrong: ∀ a ∈ chosen: a = 3                        //! type-mismatch`,
 };
 
-describe("mistakes in meaning", () => {
+describe("semantic errors", () => {
   it.each(Object.entries(cases))("%s", (_, text) => {
     const expected = text
       .split("\n")
@@ -272,7 +272,7 @@ describe("mistakes in meaning", () => {
     ).toEqual(expected.sort());
   });
 
-  it("tells what was expected, what was found and what to do", () => {
+  it("include what was expected, what was found and a hint", () => {
     const [first] = diagnose(`model M\nstate count: 0..3 = 0\naction up when coutn < 3 { }`);
     expect(first).toMatchObject({
       rule: "unknown-name",
@@ -289,32 +289,32 @@ describe("mistakes in meaning", () => {
   });
 
   it.each([
-    ["a field is of a process", "invariant A: term = 0", "`term` is a field of Node; write `p.term`, where p is a process of that type"],
+    ["a field without its process", "invariant A: term = 0", "`term` is a field of Node; write `p.term`, where p is a process of that type"],
     [
-      "a field is of one process",
+      "a field of a process type",
       "invariant A: Node.term = 0",
       "access the field of a single process: `∀ p ∈ Node: p.term …`",
     ],
-    ["nothing is shadowed", "define d(n1: Int) = n1", "shadowing is not allowed; choose another name"],
-    ["another letter is not meant", "invariant A: x = 0", undefined],
+    ["shadowing", "define d(n1: Int) = n1", "shadowing is not allowed; choose another name"],
+    ["no suggestion for an unrelated one-letter name", "invariant A: x = 0", undefined],
     [
-      "types of other languages",
+      "a type from another language",
       "state s: string = None",
       "the language has no strings; list the values in a type: `type Phase = Idle | Busy`",
     ],
     [
-      "functions of other languages",
+      "a function from another language",
       "invariant A: Cardinality(Node) = 2",
       "write `len(S)`, or `count(x in S where …)`",
     ],
-    ["functions that there were", "invariant A: pending(ops, Node)", "write `not idle(ops, c)`"],
-    ["levels of consistency", "invariant A: causal(ops)", "this is now a theory: `use \"lockstep/causality\"`"],
+    ["a removed function", "invariant A: pending(ops, Node)", "write `not idle(ops, c)`"],
+    ["a consistency level that is now a theory", "invariant A: causal(ops)", "this is now a theory: `use \"lockstep/causality\"`"],
   ])("%s", (_, line, hint) => {
     const text = `model M\nprocess Node as n[1..2] { durable term: 0..1 = 0 }\nstate Term: 0..1 = 0\n${line}`;
     expect(diagnose(text)[0]?.hint).toBe(hint);
   });
 
-  it("knows by its formula what an axiom is about", () => {
+  it("classifies an axiom as a state, step or temporal property", () => {
     const theory = (axioms: string) => `theory T\nstate on: Bool\ndefine later = ◇ on\n${axioms}`;
     const model = modelOf(
       `${theory("axiom State: on ∨ ¬on\nstep axiom Step: old(on) → on\naxiom Ever: ◇ on\naxiom Named: later")}
@@ -327,7 +327,7 @@ satisfies T with { on = x }`,
     expect(diagnose(theory("step axiom Wrong: ◇ on")).map(({ rule }) => rule)).toEqual(["temporal"]);
   });
 
-  it("reports the symbols of a theory that a model leaves out or gets wrong", () => {
+  it("reports missing and ill-typed symbols in a theory mapping", () => {
     const theory = "theory T\ntype Thing\nstate chosen: Set<Thing>\naxiom One: ∀ a, b ∈ chosen: a = b\n";
     const model = (mapping: string) => `${theory}model M\nprocess P as p[1..2] { durable x: Bool = False }\n${mapping}`;
     const rules = (mapping: string) => diagnose(model(mapping)).map(({ rule }) => rule);

@@ -1,13 +1,13 @@
 /**
- * Variants of models: what `model B from A` means, in one file and across files, and what is said when an edit does not fit.
- * A variant is its base's text after the edits, so most cases compare it with that text, written out.
+ * Tests model variants (`model B from A`), within a file and across files, and the errors for invalid edits.
+ * A variant is equivalent to its base with the edits applied, so most cases compare it with that text.
  */
 import { describe, expect, it } from "vitest";
 import { type Diagnostic, positionAt } from "../../../../src/base/source/index.ts";
 import { link, lower, type Model, type Program } from "../../../../src/language/ir/index.ts";
 import { type File, parse, type Unit } from "../../../../src/language/syntax/index.ts";
 
-/** The program of the last of these files; files are called by their names. */
+/** Links the given files, with the last one as the entry point. */
 function linked(files: Readonly<Record<string, string>>): { program: Program; told: readonly Diagnostic[] } {
   const parsed = new Map<string, File>();
   for (const [path, text] of Object.entries(files)) {
@@ -19,14 +19,14 @@ function linked(files: Readonly<Record<string, string>>): { program: Program; to
     resolve: (use) => use,
     load: (path) => (parsed.has(path) ? { file: parsed.get(path), failed: false } : undefined),
   });
-  if (!value) throw new Error("the file is not there");
+  if (!value) throw new Error("the entry file is missing");
   return { program: value, told: diagnostics };
 }
 
 const place = ({ span }: Pick<Diagnostic, "span">) =>
   span ? `${span.source.path}:${positionAt(span.source, span.start).line}` : "";
 
-/** Every mistake with its place, the way out, and the second place. */
+/** Formats each diagnostic with its location, hint and related locations. */
 const complaints = (told: readonly Diagnostic[]): readonly string[] =>
   told.map((item) => {
     const related = (item.related ?? []).map((other) => `${place(other)} ${other.message}`);
@@ -48,7 +48,7 @@ function modelIn(files: Readonly<Record<string, string>>): Model {
   return value;
 }
 
-/** What a tree says, without its places and documentation. */
+/** A unit's declarations without spans, doc comments and citations. */
 const said = (unit: Unit): unknown =>
   JSON.parse(JSON.stringify(unit.declarations, (key, value) => (/^(span|doc|cites)$/.test(key) ? undefined : value)));
 
@@ -81,7 +81,7 @@ check default { } expect holds
 run somebodyKnocks { g1.knock }
 `;
 
-/** The base after these edits by hand, called like the variant. */
+/** The base's text with these replacements, renamed to match the variant. */
 const edited = (...edits: readonly (readonly [from: string, to: string])[]) =>
   edits
     .reduce((text, [from, to]) => {
@@ -91,10 +91,10 @@ const edited = (...edits: readonly (readonly [from: string, to: string])[]) =>
     .replace("model Door", "model Other")
     .replace(/^(check|run) .*\n/gm, "");
 
-describe("a variant is its base's text after the edits", () => {
+describe("a variant equals its base with the edits applied", () => {
   const cases: Readonly<Record<string, readonly [variant: string, byHand: string]>> = {
-    "nothing changed: without checks and runs": ["", edited()],
-    "a parameter, a type, a field": [
+    "no edits: checks and runs are not inherited": ["", edited()],
+    "replacing a parameter, a type and a field": [
       `replace param Most = 3
        process Porter { replace durable inside: 0..3 = 1 }
        replace type Way = In | Out | Away`,
@@ -104,18 +104,18 @@ describe("a variant is its base's text after the edits", () => {
         ["In | Out\n", "In | Out | Away\n"],
       ),
     ],
-    "a field that becomes a definition": [
+    "replacing a field with a definition": [
       "process Guest { replace define polite = way = Out }",
       edited(["volatile polite: Bool = True", "define polite = way = Out"]),
     ],
-    "all handlers of a message by one": [
+    "replacing all handlers of a message with one": [
       "process Porter { replace on Knock { letIn() } }",
       edited(
         ["  on Knock from guest when ¬isFull { letIn(); reply Open }\n", "  on Knock { letIn() }\n"],
         ["  on Knock when isFull { }\n", ""],
       ),
     ],
-    "all handlers of a message by others": [
+    "replacing all handlers of a message with several": [
       `process Porter {
         replace on Knock from g when inside = 0 { letIn() }
         replace on Knock from g when inside > 0 { reply Open }
@@ -125,12 +125,12 @@ describe("a variant is its base's text after the edits", () => {
         ["on Knock when isFull { }", "on Knock from g when inside > 0 { reply Open }"],
       ),
     ],
-    "what has another kind of name": [
+    "replacing a fault and a network": [
       `replace fault loss { total: 2 }
        replace network fifo capacity 1 each overflow drop`,
       edited(["total: 1", "total: 2"], ["unordered capacity 2 overflow block", "fifo capacity 1 each overflow drop"]),
     ],
-    "parts left out": [
+    "removing declarations": [
       `remove Few because "it says nothing new"
        remove fault loss because "a door loses nobody"
        process Porter { remove count because "it does nothing" }`,
@@ -140,7 +140,7 @@ describe("a variant is its base's text after the edits", () => {
         ["  action count when isFull { }\n", ""],
       ),
     ],
-    "what is new, behind the rest": [
+    "new declarations follow the inherited ones": [
       `fair weak Porter
        process Porter { action rest { } }
        invariant More: True
@@ -173,7 +173,7 @@ process P as p {
     return model.actions.map(({ name }) => name);
   };
 
-  it("are opened again by their names", () => {
+  it("are reopened by name", () => {
     expect(stepsOf('process P { task copy { replace step read { x := 3 } remove write because "once" } }')).toEqual([
       "read",
     ]);
@@ -186,7 +186,7 @@ process P as p {
 describe("across files", () => {
   const door = { "door.spec": base };
 
-  it("keeps the places of inherited text", () => {
+  it("keeps the source locations of inherited declarations", () => {
     const model = modelIn({ ...door, "other.spec": 'use "door.spec"\nmodel Other from Door\ninvariant More: True' });
     expect(model.properties.map(({ name, span }) => `${name} ${place({ span })}`)).toEqual([
       "NotTooMany door.spec:23",
@@ -195,7 +195,7 @@ describe("across files", () => {
     ]);
   });
 
-  it("knows variants of variants, and why something was removed, also on the way", () => {
+  it("supports variants of variants, and keeps the reasons for removals at every level", () => {
     const model = modelIn({
       ...door,
       "first.spec": `use "door.spec"
@@ -215,7 +215,7 @@ process Porter { replace define isFull = inside = 1  action rest { } }`,
     ]);
   });
 
-  it("satisfies the theories of its base, and refines what it refines; properties keep their sources", () => {
+  it("inherits `satisfies` and `refines`, and keeps the citations of properties", () => {
     const model = modelIn({
       "theory.spec": "theory Bounded\nstate level: 0..9\naxiom Low: level < 9",
       "light.spec": "model Light\nstate on: Bool = False\naction turn { on := ¬on }",
@@ -246,9 +246,9 @@ invariant New: power ≠ 3`,
   });
 });
 
-describe("an edit that does not fit", () => {
+describe("an invalid edit", () => {
   const cases: Readonly<Record<string, readonly [variant: string, ...complaints: string[]]>> = {
-    "something misspelt": [
+    "a misspelt name": [
       `model Other from Door
 process Porter { replace procedure letInn() { } }
 remove Fw because "it is old"
@@ -257,7 +257,7 @@ process Portr { }`,
       "b.spec:3 Door's Porter has no `letInn` to replace | did you mean `letIn`?",
       "b.spec:5 Door has no process `Portr` to reopen | did you mean `Porter`?",
     ],
-    "a change that is not marked": [
+    "a redeclaration without `replace`": [
       `model Other from Door
 process Porter {
   procedure letIn() { }
@@ -268,32 +268,32 @@ process Guest as h[1..3] { }`,
       "b.spec:5 Door's Porter already declares `on Knock` | write `replace` to change it | a.spec:10 declared here",
       "b.spec:7 Door already declares `Guest` | write `process Guest { … }` without `as` to reopen it, or use `replace` to redefine it | a.spec:15 declared here",
     ],
-    "something of a process outside of it": [
+    "a process member edited outside its process": [
       "model Other from Door\nreplace define isFull = True",
       "b.spec:3 Door has no `isFull` to replace | it is declared in Porter; wrap the change in `process Porter { … }`",
     ],
-    "something changed twice": [
+    "a declaration changed twice": [
       'model Other from Door\nreplace param Most = 1\nremove Most because "it is enough"',
       "b.spec:4 `Most` is changed twice | b.spec:3 first changed here",
     ],
-    "what is not inherited, or has no name": [
+    "replacing a declaration that is not inherited or has no name": [
       "model Other from Door\nreplace check default { } expect holds\nreplace fair weak Guest",
       "b.spec:3 there is no check to replace | remove `replace`; the checks and runs of Door are not inherited",
       "b.spec:4 `fair` declarations have no name, so they cannot be replaced | remove `replace` to add it to the declarations of the base",
     ],
-    "a base that is not there": ["model Other from Dor", "b.spec:2 unknown model `Dor` | did you mean `Door`?"],
+    "an unknown base": ["model Other from Dor", "b.spec:2 unknown model `Dor` | did you mean `Door`?"],
     "a base that is a theory": [
       "theory Calm\nmodel Other from Calm",
       "b.spec:3 `Calm` is a theory, but only a model can be the base of a variant | write `satisfies Calm` in the model instead",
     ],
-    "a circle": ["model Other from Third\nmodel Third from Other", "b.spec:3 `Other` is a variant of itself"],
+    "cyclic bases": ["model Other from Third\nmodel Third from Other", "b.spec:3 `Other` is a variant of itself"],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, ...expected]) => {
     const { told } = linked({ "a.spec": base, "b.spec": `use "a.spec"\n${variant}` });
     expect(complaints(told)).toEqual(expected);
   });
 
-  it("is no mistake when it changes nothing, but a warning", () => {
+  it("is only a warning if it changes nothing", () => {
     const variant = `use "a.spec"
 model Other from Door
 process Porter {
@@ -310,17 +310,17 @@ process Porter {
   });
 });
 
-describe("text of the base that no longer fits", () => {
+describe("an inherited declaration that becomes invalid", () => {
   const cases: Readonly<Record<string, readonly [variant: string, complaint: string]>> = {
-    "because a type has other cases": [
+    "because a type has different cases": [
       "replace type Way = Inside | Out",
       "a.spec:19 `In` is not declared | b.spec:3 `Way` is replaced here",
     ],
-    "because something is not there any more": [
+    "because a declaration was removed": [
       'process Porter { remove letIn because "nobody gets in" }',
       "a.spec:10 unknown procedure `letIn` | declare it with `procedure` | b.spec:3 `letIn` is removed here",
     ],
-    "because a name has another meaning now": [
+    "because a new name clashes with it": [
       "process Porter { define guest = 1 }",
       "a.spec:10 `guest` is already a definition | shadowing is not allowed; choose another name | b.spec:3 `guest` is added here",
     ],
@@ -330,7 +330,7 @@ describe("text of the base that no longer fits", () => {
     expect(complaints([...told, ...lower(program, lastUnit(program), []).diagnostics])).toEqual([expected]);
   });
 
-  it("is not blamed on the variant where the variant itself is wrong", () => {
+  it("has no related location if the error is in the variant's own text", () => {
     const variant = 'use "a.spec"\nmodel Other from Door\ninvariant New: porter.outside = 1';
     const { program } = linked({ "a.spec": base, "b.spec": variant });
     const [first] = lower(program, lastUnit(program), []).diagnostics;
