@@ -281,3 +281,7 @@ check restarts { Slots = 1, restart.total = 1 }
 check deep { AskOnce = False, restart.total = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity
   expect holds
+/// With five acceptors, two can be disjoint from a majority.
+check five { Acceptors = 5, Slots = 1 }
+  checks OneProposalPerNumber, P2b, PromisesAreKept, SameSequence, Agreement, Validity, Integrity, ReplicatedLog
+  expect holds

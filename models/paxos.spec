@@ -228,3 +228,5 @@ check restarts { restart.total = 1 } expect holds
 check deep { Rounds = 2, Learners = 1 }
   checks OneProposalPerNumber, P2b, PromisesAreKept, Agreement, Validity, Integrity
   expect holds
+/// With five acceptors, two can be disjoint from a majority.
+check five { Acceptors = 5, Learners = 1 } expect holds

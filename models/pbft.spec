@@ -322,7 +322,7 @@ check gap { Sequences = 2, Requests = 1, byzantine.who = {r0} }
   expect holds
 /// A checkpoint after every request, and a Byzantine primary in the next view that may try to reuse a sequence number.
 check checkpoints { Period = 1, byzantine.who = {r1} }
-  checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CaughtUp
+  checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CaughtUp, CheckpointIsBacked
   expect holds
 /// Two view changes, the first to a Byzantine primary. The third primary
 /// finds certificates from both earlier views and must use the later one.
@@ -333,3 +333,7 @@ check views { MaxView = 2, byzantine.who = {r1} }
 check deep { MaxView = 2, byzantine.who = {r0} }
   checks OnePreparedPerView, CommittedForAllViews, ExecutedOnce, ClientIsRight, Agreement, Validity, Integrity, CarriedOver
   expect holds
+
+/// §4.3: a stable checkpoint is backed by at least f + 1 correct replicas, so its state can be fetched and trusted.
+invariant CheckpointIsBacked: ∀ p ∈ correct(Replica), n ∈ Sequence:
+  n > p.stable ∨ count(q in correct(Replica) where q.decided[n] ≠ None) ≥ F + 1

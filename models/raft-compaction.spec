@@ -399,3 +399,11 @@ check restarts { restart.total = 1, loss.total = 0 }
 check deep { MaxElections = 2, restart.total = 1, loss.total = 0 }
   checks ElectionSafety, LeaderCompleteness, StateMachineSafety, SnapshotIsCommitted, MachineFollowsTheLog, Agreement, Validity, Integrity
   expect holds
+/// With four servers, a server and one peer are not a majority, in an election or for a commit.
+check four { Servers = 4, MaxTerm = 1, MaxLog = 1, MaxElections = 2, loss.total = 0 }
+  checks ElectionSafety, CommittedIsKept
+  expect holds
+/// Messages can be reordered, so a snapshot may overtake the entries that it covers.
+check reordered { MaxLog = 1, InFlight = 2, loss.total = 0 }
+  checks CommittedIsKept, StateMachineSafety, SnapshotIsCommitted, MachineFollowsTheLog, SnapshotInstalled
+  expect holds

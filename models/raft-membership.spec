@@ -230,3 +230,7 @@ check rivals { Servers = 4, Founders = 4, MaxTerm = 3, MaxElections = 3, MaxChan
 check deep { method = JointConsensus, restart.total = 1 }
   checks ElectionSafety, LeaderCompleteness, LogMatching, StateMachineSafety, OneChangeAtATime, Agreement, Validity, Integrity, ChangeCommitted
   expect holds
+/// §4.3: with four servers, a majority of the old members can be disjoint from a majority of the new members.
+check jointOfFour { Servers = 4, method = JointConsensus, loss.total = 0 }
+  checks ElectionSafety, LeaderCompleteness
+  expect holds

@@ -478,3 +478,7 @@ check deep {
   crash.total = 1
 }
   expect holds
+/// With four servers, half of the votes are not a majority.
+check four { Servers = 4, MaxTerm = 1, restart.total = 0, loss.total = 0 } checks ElectionSafety expect holds
+/// With five servers, an entry that only the leader and one follower store is not yet committed.
+check fiveCommit { Servers = 5, restart.total = 0, loss.total = 0 } checks LeaderCompleteness expect holds

@@ -59,3 +59,5 @@ terminal when True
 
 check default { } expect holds
 check three { Ballots = 3 } expect holds
+/// With four acceptors, two are not a majority.
+check four { Acceptors = 4 } expect holds

@@ -443,3 +443,24 @@ check losses { Servers = 2, InFlight = 2, MaxElections = 1, Heartbeats = True, l
   expect holds
 /// A restart, with longer histories.
 check deep { restart.total = 1, loss.total = 0 } expect holds
+
+// ---------------------------------------------------------------------------------------------------------- quorums
+
+// A leader counts itself and tests for a quorum only when a follower's message arrives, so it always counts at least two
+// servers. Two of three are a majority, so only a larger cluster can reveal a quorum that is too small.
+
+/// Step l.1.1: a leader proposes an epoch only after hearing from a quorum.
+invariant QuorumHeard: ∀ l ∈ Server: l.promised ≠ {} → isQuorum(l.heard)
+/// Step l.1.2: a server accepts an epoch's initial history only after a quorum has promised that epoch.
+invariant QuorumPromised: ∀ s ∈ Server: isQuorum({ p for p in Server where p.acceptedEpoch ≥ s.currentEpoch })
+/// Step l.2.2: an epoch is established only after a quorum has accepted its initial history.
+invariant QuorumSynchronized: ∀ e ∈ Epoch:
+  established[e] ≠ None → isQuorum({ p for p in Server where p.currentEpoch ≥ e })
+/// Step l.3.2: a quorum stores every delivered transaction.
+invariant QuorumStores: ∀ s ∈ Server: ∀ t ∈ deliveredBy(s): isQuorum({ p for p in Server where t ∈ toSet(p.history) })
+
+/// With four servers, a leader and one follower are not a quorum. A channel must hold two messages, so that a commit
+/// can be sent to a follower that has not yet received the proposal.
+check four { Servers = 4, MaxLog = 1, InFlight = 2, MaxElections = 1, MaxGivingUp = 0, loss.total = 0 }
+  checks QuorumHeard, QuorumPromised, QuorumSynchronized, QuorumStores, EveryoneDelivers
+  expect holds

@@ -114,3 +114,6 @@ run notPrepared {
 
 check default { } expect violates NeverBack
 check twin { GoesOn = True } expect holds
+
+/// The commit phase starts only after a quorum has prepared the write.
+invariant PreparedByQuorum: client.left ≠ Replica ∨ isQuorum({ r for r in Replica where r.pending })

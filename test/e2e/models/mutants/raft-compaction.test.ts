@@ -11,7 +11,7 @@ mutants("models/raft-compaction.spec", [
   {
     what: "§5.1: the log is not discarded with the snapshot",
     edits: [["state: machine }\n    log := rest\n", "state: machine }\n"]],
-    breaks: "log becomes [{term: 1}, {term: 1}, {term: 1}], over its capacity of 2",
+    breaks: "log becomes [{term: 1}, {term: 1}, {term: 1}], which exceeds its capacity of 2",
   },
   {
     what: "§5.1: the term of the last entry is not remembered",
@@ -28,7 +28,7 @@ mutants("models/raft-compaction.spec", [
   {
     what: "figure 5.3: an older snapshot takes the place of a newer one",
     edits: [["      if lastIndex > snapshot.lastIndex {", "      if True {"]],
-    breaks: "log[index - snapshot.lastIndex] does not exist: there is no item -1, it is empty",
+    breaks: "log[index - snapshot.lastIndex] does not exist: the index is -1, but the sequence is empty",
   },
   {
     what: "figure 5.3: a follower throws away what follows the snapshot",

@@ -20,11 +20,13 @@ mutants("models/zab.spec", [
     what: "l.1.2: the leader keeps its own history",
     edits: [["    history := bestHistory\n", ""]],
     breaks: "PrimaryIntegrity",
+    only: ["PrimaryIntegrity"],
   },
   {
     what: "f.2.1: a follower accepts the leader but not its history",
     edits: [["      history := msg.history\n", ""]],
     breaks: "PrefixOfTheEpoch",
+    only: ["PrefixOfTheEpoch"],
   },
   {
     what: "f.2.1: a follower does not write down whose epoch it has accepted",
@@ -41,6 +43,7 @@ mutants("models/zab.spec", [
       ],
     ],
     breaks: "OneIsAhead",
+    only: ["OneIsAhead"],
   },
   {
     what: "l.3.3: who comes later is sent the history in which the epoch began, not what was proposed since",
@@ -51,6 +54,7 @@ mutants("models/zab.spec", [
       ],
     ],
     breaks: "StableLeaderDelivers",
+    only: ["StableLeaderDelivers"],
   },
   {
     what: "f.3.1: a follower accepts a proposal behind one that was lost",
