@@ -21,7 +21,9 @@ import { runProgram } from "../unit/conformance/cluster/run-program.ts";
 
 const modelOf = (name: string) => path.resolve(import.meta.dirname, `../../models/${name}.spec`);
 
-/** A copy of a release's data, and the program running in it. */
+/**
+ * Copies a release's data into a temporary folder, and returns functions to run the program there and read its files.
+ */
 function copyOf(release: "0f38c42" | "7ab3765") {
   const fixtures = path.join(import.meta.dirname, release, "data");
   const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-compat-"));
@@ -40,7 +42,7 @@ function copyOf(release: "0f38c42" | "7ab3765") {
 }
 
 describe("release 0f38c42:", () => {
-  it("Raft's data opens with every acknowledged write, and its traces and history go on", async () => {
+  it("Raft's data opens with every acknowledged write, and its traces and history are continued", async () => {
     const { run, now, original } = copyOf("0f38c42");
     const script = "get tea; get count; get code; get late; get flag; get price; cas count 2 3; cas flag true false";
     const { exit, answers, errors } = await run("cluster raft --nodes 3 --data raft --trace-dir raft-traces", script);
@@ -62,7 +64,7 @@ describe("release 0f38c42:", () => {
     expect(errors).toContain("`--wait now=0` is deprecated");
   });
 
-  it("a committed transaction stays committed, with as many nodes as its folder has", async () => {
+  it("a committed transaction stays committed, with the number of nodes taken from the data folder", async () => {
     const { run } = copyOf("0f38c42");
     const { exit, answers } = await run("cluster two-phase-commit --data commit --trace-dir commit-traces", "wait");
     expect([exit, answers.slice(0, -1)]).toEqual([0, ["coordinator: Committed", "r1: Committed", "r2: Committed"]]);
@@ -76,7 +78,7 @@ describe("release 0f38c42:", () => {
       "refuse r2; wait",
     );
     expect([exit, answers]).toEqual([0, ["r2", "coordinator", "r1", "r2", "r3"].map((node) => `${node}: Aborted`)]);
-    expect(errors).toMatch(/write `--nodes 3`.*write `chooseToAbort r2`.*write `run`/s);
+    expect(errors).toMatch(/use `--nodes 3`.*use `chooseToAbort r2`.*use `run`/s);
   });
 
   it("`prepare; wait; outcome` commits, however late the votes come", async () => {
@@ -94,7 +96,7 @@ describe("release 0f38c42:", () => {
   it("its traces merge", async () => {
     const files = ["clients", "coordinator", "r1", "r2"].map((name) => `commit-traces/${name}.jsonl`);
     const { exit, output } = await copyOf("0f38c42").run(`merge ${files.join(" ")} --out merged.jsonl`);
-    expect([exit, output]).toEqual([0, expect.stringContaining("7 events, 2 lines of operations")]);
+    expect([exit, output]).toEqual([0, expect.stringContaining("merged 7 events and 2 operation lines")]);
   });
 
   it("`--connect` without a key stays refused, and names `--key`", async () => {
@@ -115,7 +117,7 @@ createTraceLog({ nodes: ["n1"], order: [] }, console.log).end();`;
 });
 
 describe("release 7ab3765:", () => {
-  it("Raft's data, key and traces go on unchanged", async () => {
+  it("Raft's data, key and traces are reused without migration", async () => {
     const { run, now, original } = copyOf("7ab3765");
     const script = "get tea; get late; cas count 2 3";
     const { exit, answers, errors } = await run("cluster raft --nodes 2 --data raft --trace-dir raft-traces", script);

@@ -1,4 +1,6 @@
-/** Deprecated forms of the language: their warnings, what `fmt` makes of them, and their limits. */
+/**
+ * Tests the deprecated forms of the language: their warnings, how `fmt` rewrites them, and which uses remain errors.
+ */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -102,7 +104,7 @@ satisfies T with { liveness = assuming }
   expect(await run(text, "--strict")).toMatchObject({ code: 0, text: expect.stringContaining("2 states") });
 });
 
-it("names that hide another meaning are reported where they are declared", async () => {
+it("a name that shadows another is reported at its declaration", async () => {
   const text = `model M
 type Phase = Idle | Busy
 type Colour = symmetric { red, green }
@@ -145,9 +147,7 @@ describe("`fmt` and a name that another file uses", () => {
 
   it("renames it in both", async () => {
     const session = sessionWith(files);
-    expect((await session.run(["fmt", "--write", "./a.spec", "b.spec"])).text).toContain(
-      "`Busy` is renamed to `Busy_2`",
-    );
+    expect((await session.run(["fmt", "--write", "./a.spec", "b.spec"])).text).toContain("renamed `Busy` to `Busy_2`");
     expect(session.files.get("b.spec")).toContain("Busy_2 = y");
   });
 
@@ -181,7 +181,7 @@ satisfies PaxosSafety with {
   expect(result.properties).toContainEqual(expect.objectContaining({ name: "ValidAcceptor", kind: "invariant" }));
   expect((await session.run(["fmt", "m.spec"])).output).toBe(model.replace("satisfies ", "satisfies Legacy"));
   session.files.set("m.spec", model.replace("proposed =", "lower = { n: 1..n-1 for n in 1..2 }, proposed ="));
-  expect((await session.run(["m.spec"])).text).toContain("does not say what `answered` of PaxosSafety is");
+  expect((await session.run(["m.spec"])).text).toContain("has no mapping for `answered` of PaxosSafety");
 });
 
 describe("stays an error", () => {
@@ -190,15 +190,12 @@ describe("stays an error", () => {
   it.each([
     ["invariant I: match r { Some(Idel): True, _: False }", "has no case `Idel`"],
     ["invariant I: match r { Some(Idle): True, Some(Other): Other = Busy, None: True }", "has no case `Other`"],
-    ["invariant I: match r { _: True, Some(Idle): False }", "nothing is left for this arm"],
-    ["action a { let x = 0; x := 1 }", "can't be assigned"],
-    ["action a { var x = 0; var x = 1 }", "already is a name here"],
+    ["invariant I: match r { _: True, Some(Idle): False }", "unreachable `match` arm"],
+    ["action a { let x = 0; x := 1 }", "cannot assign to `x`"],
+    ["action a { var x = 0; var x = 1 }", "is already a local name"],
     ["action a { var x = None; for i in 1..2 { x := None } }", "write `var x: Type = …`"],
     ["define len = 1", "is a built-in function"],
-    [
-      "process P as p { volatile timer t: 0..1 action tick { } } property F: ◇ taken(P.tick)",
-      "step of the environment",
-    ],
+    ["process P as p { volatile timer t: 0..1 action tick { } } property F: ◇ taken(P.tick)", "environment step"],
     [
       "process P as p[1..2] { durable x: Bool = True task t { step s { } } define f = self at s ∧ x action a(o in P) when o.f { } }",
       "reads fields of other processes",
@@ -232,7 +229,7 @@ replace process P as p { action a { var x = 0; x := 1 } }`;
   }
 });
 
-it("a replay reports a syntax error in a theory as that, and not as a missing model", async () => {
+it("a replay reports a syntax error in a theory as a syntax error, not as a missing model", async () => {
   const session = sessionWith({
     "t.spec": "theory T\nstate b: Bool\naxiom A: b\naxiom B: b\n",
     "m.spec": 'use "t"\nmodel M\nterminal when True\nsatisfies T only { A } with { b = False }\n',

@@ -42,7 +42,7 @@ function fieldsOf(value: unknown, at = ""): readonly string[] {
   return [`${at}: object`, ...Object.entries(value).flatMap(([key, item]) => fieldsOf(item, `${at}.${key}`))];
 }
 
-/** The ghosts of the model, of which today's two-phase commit has none. */
+/** The model's ghost variables. The current two-phase commit model has none, so this list is empty. */
 const emptyToday = ".lockstep.outside[]";
 
 let project: string;

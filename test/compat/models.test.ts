@@ -49,7 +49,9 @@ async function reportOf(session: Session, args: readonly string[]): Promise<Repo
 const isDeprecated = ({ results }: Report): boolean =>
   results.some(({ warnings = [] }) => warnings.some(({ rule }) => rule === "deprecated"));
 
-/** How far a search has come when it finds a violation is no part of the result, so counts are compared where it holds. */
+/**
+ * Counts are compared only if the verdict is `holds`: how many states a search visits before a violation may change.
+ */
 function comparable({ verdict, property, error, states, transitions }: Outcome, model: string): Outcome {
   if (verdict !== "holds") return { verdict, property, error };
   // Its `at most` becomes a `constraint`, which counts the steps that it cuts: see docs/deprecated.md.

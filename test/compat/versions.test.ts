@@ -1,4 +1,6 @@
-/** A log in a newer format is refused by name. Other formats have this test beside their readers. */
+/**
+ * Checks that a log in a newer format is rejected with the format's name. Other formats are tested with their readers.
+ */
 import { expect, it } from "vitest";
 import { createSession } from "../e2e/docs/session.ts";
 

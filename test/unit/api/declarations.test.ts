@@ -1,28 +1,72 @@
 /**
- * What the package declares to programs: `types/index.d.ts` is committed, so that whoever changes it sees what others will have to
- * change. `UPDATE_DECLARATIONS=1` writes it anew.
+ * Tests the public type declarations. `types/index.d.ts` is committed, so that every API change shows up in a diff.
+ * `UPDATE_DECLARATIONS=1` regenerates it.
  */
 import { readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import ts from "typescript";
 import { expect, it } from "vitest";
 import { rollUp } from "./roll-up.ts";
 
 const file = "types/index.d.ts";
 
-it("are the committed ones", () => {
+it("match the committed file", () => {
   const declared = rollUp("src/index.ts");
   if (process.env.UPDATE_DECLARATIONS) writeFileSync(file, declared);
-  expect(readFileSync(file, "utf8"), "UPDATE_DECLARATIONS=1 writes them anew, to be read as a diff").toBe(declared);
+  expect(readFileSync(file, "utf8"), "run with UPDATE_DECLARATIONS=1 to regenerate the file, and review the diff").toBe(
+    declared,
+  );
 });
 
-it("can be read by a compiler, and know everything that they mention", () => {
-  const program = ts.createProgram([file], {
+/** Type-checks one source text, which may import "lockstep", and returns the compiler's error messages. */
+function compileErrors(name: string, text: string): readonly string[] {
+  const options: ts.CompilerOptions = {
     strict: true,
     noEmit: true,
     types: [],
     lib: ["lib.es2022.d.ts", "lib.dom.d.ts"],
     target: ts.ScriptTarget.ES2022,
-  });
-  const problems = program.getSemanticDiagnostics(program.getSourceFile(file));
-  expect(problems.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"))).toEqual([]);
+    module: ts.ModuleKind.ESNext,
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    paths: { lockstep: [path.resolve(file)] },
+  };
+  const host = ts.createCompilerHost(options);
+  const { readFile } = host;
+  host.readFile = (wanted) => (wanted === name ? text : readFile(wanted));
+  const program = ts.createProgram([name], options, host);
+  const source = program.getSourceFile(name)!;
+  const errors = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
+  return errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
+}
+
+it("compile, and declare every type that they mention", () => {
+  expect(compileErrors(file, readFileSync(file, "utf8"))).toEqual([]);
+});
+
+it("keep `Mistake`, `Me`, `Own` and `Some` as aliases of the renamed types", () => {
+  const text = `
+import type { Diagnostic, Extensions, Kind, Me, Mistake, NodeContext, OneOrMany, Own, Process, Some } from "lockstep";
+
+type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
+interface Server extends Kind { readonly name: "server" }
+export const same: [
+  Same<Mistake, Diagnostic>,
+  Same<Me, NodeContext>,
+  Same<Me<Server>, NodeContext<Server>>,
+  Same<Own, Extensions>,
+  Same<Some<string>, OneOrMany<string>>,
+] = [true, true, true, true, true];
+export const different: Same<Me<Server>, NodeContext> = false;
+
+// Programs may extend the old names, and mix them with the new ones.
+interface Located extends Mistake { readonly line: number }
+interface Old extends Own { readonly sends: { readonly type: "Pong"; readonly to: Some<string> } }
+export const diagnostic: Diagnostic = { rule: "usage", message: "", line: 1 } satisfies Located;
+export const extensions: Extensions = {} as Old;
+export const node: Process = {
+  recover: (_disk, me: Me) => ({ name: me.name }),
+  step: (_state, _input, me: NodeContext) => ({ send: { type: "Pong", to: me.peers satisfies Some<string> } }),
+};
+`;
+  expect(compileErrors("aliases.ts", text)).toEqual([]);
 });

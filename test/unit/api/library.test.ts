@@ -1,4 +1,6 @@
-/** `check` and `load`, as programs call them. That the installed package has them, `docs/library.md` shows. */
+/**
+ * Tests the library functions `check` and `load`. The examples in `docs/library.md` test them in the installed package.
+ */
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { check, load, type ModelState } from "../../../src/index.ts";
@@ -16,7 +18,7 @@ terminal when True
 `,
 };
 
-/** Every shape of value, a timer, a queue and faults. */
+/** A model with every kind of value, a timer, a queue and faults. */
 const busy = {
   file: "busy.spec",
   text: `model Busy
@@ -41,7 +43,7 @@ terminal when True
 };
 
 describe("check", () => {
-  it("has a violation as data, with a trace and a card", async () => {
+  it("returns a violation as data, with a trace and a report", async () => {
     const result = await check(model);
     expect(result).toMatchObject({ verdict: "violated", property: "Small", config: "default", within: "Most=3" });
     expect(result.trace?.steps.at(-1)?.next.nodes).toMatchObject({ p1: { x: 4 } });
@@ -49,7 +51,7 @@ describe("check", () => {
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
   });
 
-  it("has a card whenever a test has to fail", async () => {
+  it("returns a report whenever a test should fail", async () => {
     expect((await check(model, { set: { Most: 2 } })).card).toBe("");
     const limited = await check(model, { set: { Most: 2 }, maxStates: 2 });
     expect([limited.verdict, limited.limit, limited.card]).toEqual([
@@ -61,21 +63,21 @@ describe("check", () => {
     expect((await check(counted)).card).toContain("expected states 1; found holds, states 16");
   });
 
-  it("rejects with the text of the command line, and says the same as data", async () => {
+  it("rejects with the command line's message, and the same diagnostics as data", async () => {
     const wrong = { ...model, text: model.text.replace("x += step", "y += step") };
     const error: unknown = await check(wrong).catch((problem: unknown) => problem);
     expect(error).toMatchObject({
       message: expect.stringContaining("counter.spec:5:"),
       diagnostics: [{ rule: "unknown-name", file: "counter.spec", line: 5 }],
     });
-    await expect(check("none.spec")).rejects.toThrow("there is no model `none.spec`");
+    await expect(check("none.spec")).rejects.toThrow("cannot find the model `none.spec`");
     await expect(check(model, { maxState: 1 } as object)).rejects.toThrow("did you mean `maxStates`?");
     const several = { ...model, text: `${model.text}\nmodel Other\nstate z: Bool = False\nterminal when True\n` };
     await expect(check(several)).rejects.toThrow("has several models: Counter, Other");
     expect((await check(several, { model: "Other" })).states).toBe(1);
   });
 
-  it("is stopped by a signal, with its reason", async () => {
+  it("rejects with the reason of an abort signal", async () => {
     await expect(check(model, { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
     const file = path.resolve("models/two-phase-commit.spec");
     const options = { config: "seven", symmetry: "off", workers: 1 } as const;
@@ -85,7 +87,7 @@ describe("check", () => {
 
 describe("load", () => {
   it.each([model, busy, path.resolve("models/two-phase-commit.spec")])(
-    "walks through all states of a model, which are plain data, and explains each step",
+    "enumerates all states of a model as plain data, and explains each step",
     async (of) => {
       const set: Record<string, number> = typeof of === "string" ? { Managers: 2 } : {};
       const { states } = await check(of, { set, only: ["deadlock"], symmetry: "off" });
@@ -106,7 +108,7 @@ describe("load", () => {
     },
   );
 
-  it("says why an event can't be, and what is wrong with a state", async () => {
+  it("explains why an event is impossible, and reports an invalid state", async () => {
     const loaded = await load(busy);
     const [start] = loaded.start();
     if (!start) throw new Error("no state");
@@ -115,6 +117,6 @@ describe("load", () => {
     expect(loaded.explain(start, { node: "b", action: "on Ping" }).why).toEqual([expect.stringContaining("no Ping")]);
     expect(loaded.explain(start, { node: "c" }).why).toEqual(["the model has no process `c`"]);
     const strange = { ...start, nodes: { ...start.nodes, a: { ...start.nodes.a, pings: "two" } } };
-    expect(() => loaded.steps(strange)).toThrow('a.pings: "two" where the model has a whole number');
+    expect(() => loaded.steps(strange)).toThrow('a.pings: "two" where the model has an integer');
   });
 });

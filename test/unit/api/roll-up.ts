@@ -1,6 +1,6 @@
 /**
- * The declarations of `src/index.ts` as one text: what it exports, and whatever that mentions, from whichever file. It looks at
- * syntax only, so what is exported has to say its types.
+ * Bundles the declarations of `src/index.ts` into one text: its exports, and every declaration that they refer to. It
+ * works on syntax alone, so exports need explicit types.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -8,9 +8,9 @@ import ts from "typescript";
 
 interface Declarations {
   readonly own: ReadonlyMap<string, ts.Statement>;
-  /** Names of other files: imported, or passed on. */
+  /** The names that are imported or re-exported from other files. */
   readonly others: ReadonlyMap<string, { readonly file: string; readonly name: string }>;
-  /** Files of which everything is passed on. */
+  /** The files that are re-exported with `export *`. */
   readonly whole: readonly string[];
   readonly source: ts.SourceFile;
 }
@@ -33,7 +33,7 @@ export function rollUp(entry: string): string {
   const texts: string[] = [];
   const add = (file: string, called: string, isPublic: boolean): void => {
     const found = find(file, called);
-    if (!found) return; // of the language, or of the runtime
+    if (!found) return; // a built-in type
     const { name } = found;
     const home = homes.get(name);
     if (home !== undefined && home !== found.file) throw new Error(`${name} is in ${home} and in ${found.file}`);
@@ -47,7 +47,7 @@ export function rollUp(entry: string): string {
   const rest: [string, string][] = [];
   for (const name of open(entry).others.keys()) add(entry, name, true);
   for (let next = rest.shift(); next; next = rest.shift()) add(...next, false);
-  // Without this line, a compiler takes all of them for exported.
+  // Without `export {}`, TypeScript treats every declaration in the file as exported.
   return `${texts.join("\n")}\nexport {};\n`;
 }
 
@@ -86,7 +86,7 @@ function read(file: string): Declarations {
   return { own, others, whole, source };
 }
 
-/** With its comment, in the indentation of this repository. */
+/** Returns the statement with its doc comment, indented by two spaces per level. */
 function textOf(statement: ts.Statement, source: ts.SourceFile, isPublic: boolean): string {
   const comment = ts.getLeadingCommentRanges(source.text, statement.pos)?.at(-1);
   const said = comment ? `${source.text.slice(comment.pos, comment.end)}\n` : "";
@@ -95,7 +95,7 @@ function textOf(statement: ts.Statement, source: ts.SourceFile, isPublic: boolea
   return text.replace(/^(?: {4})+/gm, (indentation) => " ".repeat(indentation.length / 2));
 }
 
-/** Names of types, and of what `typeof` asks for. */
+/** Returns the names of the types and `typeof` operands that the statement refers to. */
 function mentionedIn(statement: ts.Statement): readonly string[] {
   const names: string[] = [];
   const visit = (node: ts.Node): void => {

@@ -1,10 +1,10 @@
-/** `simulate`, as tests of users call it. */
+/** Tests `simulate` as users call it from their tests. */
 import { describe, expect, it } from "vitest";
 import { type Protocol, simulate } from "../../../src/index.ts";
 import { lease } from "../conformance/simulation/lease.ts";
 
 const lock: Protocol = { ...lease, model: new URL("../conformance/simulation/lease.spec", import.meta.url) };
-/** Who has the lock may lose it without knowing. */
+/** A client can lose this lock without noticing, so the history is not linearizable. */
 const careless: Protocol = {
   ...lock,
   object: "lock",
@@ -15,24 +15,26 @@ const careless: Protocol = {
 };
 
 describe("simulate", () => {
-  it("says how much was run", async () => {
+  it("returns statistics", async () => {
     const { runs, steps, operations } = await simulate(lock, { seeds: 3 });
     expect(runs).toBe(3);
     expect(steps).toBeGreaterThan(operations);
     expect(operations).toBeGreaterThan(0);
   });
 
-  it("rejects with the first run that breaks a rule, and says how to have it again", async () => {
+  it("rejects with the first failing run, and shows how to reproduce it", async () => {
     const failure = (await simulate(careless).catch((error: unknown) => error)) as Error;
-    expect(failure.message).toContain("✗ clients do not see one lock");
+    expect(failure.message).toContain("✗ the client history is not linearizable as a lock");
     const [, seed] = /again +simulate\(…, \{ seed: (\d+), seeds: 1 \}\)/.exec(failure.message) ?? [];
-    await expect(simulate(careless, { seed: Number(seed), seeds: 1 })).rejects.toThrow("✗ clients do not see one lock");
+    await expect(simulate(careless, { seed: Number(seed), seeds: 1 })).rejects.toThrow(
+      "✗ the client history is not linearizable as a lock",
+    );
   });
 
-  it("refuses what it does not know, and stops when it is told to", async () => {
-    await expect(simulate(lock, { sed: 1 } as object)).rejects.toThrow("there is no option `sed`");
-    await expect(simulate({ model: "lease.spec" } as Protocol)).rejects.toThrow("this is no protocol");
-    await expect(simulate({ ...lock, model: "none.spec" })).rejects.toThrow("there is no model none.spec");
+  it("rejects invalid arguments, and stops on an abort signal", async () => {
+    await expect(simulate(lock, { sed: 1 } as object)).rejects.toThrow("unknown option `sed`");
+    await expect(simulate({ model: "lease.spec" } as Protocol)).rejects.toThrow("invalid protocol definition");
+    await expect(simulate({ ...lock, model: "none.spec" })).rejects.toThrow("cannot find the model none.spec");
     await expect(simulate(lock, { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
   });
 });

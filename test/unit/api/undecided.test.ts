@@ -1,4 +1,6 @@
-/** `lockstep` and `simulate` reject unless everything that they were asked is decided, and list each item in `checks`. */
+/**
+ * Checks that `lockstep` and `simulate` reject unless every requested check is decided, and list each one in `checks`.
+ */
 import { describe, expect, it } from "vitest";
 import { programProcess } from "../../../src/conformance/lockstep/index.ts";
 import {
@@ -29,24 +31,24 @@ interface Checks {
 }
 const listOf = ({ checks }: Checks) =>
   checks.map(({ name, verdict, reason }) => `${name}: ${verdict}${reason ? `: ${reason}` : ""}`);
-/** The checks of the error. */
+/** Lists the `checks` of the rejection. */
 const rejected = (result: Promise<Checks>) => result.then((found) => ["resolved", ...listOf(found)], listOf);
 const verdicts = async (result: Promise<Checks>) => (await result).checks.map(({ verdict }) => verdict);
 
 describe("lockstep", () => {
   const goal = { missing: () => undefined };
 
-  it("lists what holds, in a field that comparisons do not see", async () => {
+  it("lists the checks in a non-enumerable field", async () => {
     const result = await lockstep(protocolOf(lamp, { contract: { any: () => undefined }, goal }));
     expect(listOf(result)).toEqual([
-      "does only what Switch can: holds",
-      "keeps its contract: holds",
+      "conforms to Switch: holds",
+      "satisfies its contract: holds",
       "reaches its goal: holds",
     ]);
     expect(Object.keys(result)).toEqual(["pairs", "steps", "cut", "unsent", "never"]);
   });
 
-  it("says what `partial` leaves out, and still needs a step", async () => {
+  it("lists what `partial` excludes, and still requires one step", async () => {
     expect(await verdicts(lockstep(protocolOf(lamp), {}, { pairs: 3, partial: true }))).toEqual([
       "holds",
       "not requested",
@@ -55,18 +57,18 @@ describe("lockstep", () => {
       /undecided: .* no step/,
     );
     expect(await rejected(lockstep(protocolOf(lamp, { goal }), {}, { pairs: 3 }))).toEqual([
-      expect.stringContaining("undecided: there are more pairs"),
-      expect.stringContaining("undecided: there are more pairs"),
+      expect.stringContaining("undecided: more product states remain"),
+      expect.stringContaining("undecided: more product states remain"),
     ]);
   });
 
-  it("does not take a restart for a step", async () => {
+  it("does not count a restart as a step", async () => {
     expect(await rejected(lockstep(protocolOf(idle)))).toEqual([
-      expect.stringContaining("undecided: the code does nothing"),
+      expect.stringContaining("undecided: the code does not react to any event"),
     ]);
   });
 
-  it("leaves the goal undecided when a run is given up, and decides it with more steps", async () => {
+  it("leaves the goal undecided when a run is abandoned, and decides it with more steps", async () => {
     const counting: Process = {
       recover: (disk, me) => ({ ...lamp.recover(disk, me), ticks: 0 }),
       step(state, input) {
@@ -85,7 +87,7 @@ describe("lockstep", () => {
     const slow = { ...goal, requests };
     const error = await lockstep(protocolOf(answering, { goal: slow })).catch((problem) => problem);
     expect(listOf(error)[1]).toBe(
-      "reaches its goal: undecided: a run without faults has not reached the goal within 3,000 steps",
+      "reaches its goal: undecided: a fault-free run did not reach the goal within 3,000 steps",
     );
     expect(error.message).not.toContain("✗");
     const patient = { ...slow, maxSteps: 10_000 };
@@ -105,7 +107,7 @@ describe("lockstep", () => {
     );
   });
 
-  it("refuses a saved test of a newer format by name", async () => {
+  it("rejects a saved test in a newer format, and names the format", async () => {
     const replay = ["lamp: toggle from client"];
     for (const format of [{}, { replayFormat: "lockstep/replay/1" }])
       expect(await verdicts(lockstep(protocolOf(lamp), {}, { replay, ...format }))).toEqual(["holds"]);
@@ -117,12 +119,12 @@ describe("lockstep", () => {
 it.each([
   ["lockstep", (protocol: Protocol) => lockstep(protocol, {}, { maxTime: 0.05 })],
   ["simulate", (protocol: Protocol) => simulate(protocol, { maxTime: 0.05 })],
-])("%s ends a step that never returns at `maxTime`", async (_name, check) => {
+])("%s interrupts a step that never returns at `maxTime`", async (_name, check) => {
   const step = () => {
     for (;;);
   };
   expect(await rejected(check(protocolOf({ ...lamp, step })))).toEqual([
-    expect.stringContaining("undecided: the limit on time"),
+    expect.stringContaining("undecided: the time limit"),
   ]);
 });
 
@@ -139,7 +141,7 @@ describe("simulate", () => {
     },
   });
   const properties = () => ({ Any: () => undefined });
-  const unanswered = expect.stringContaining("undecided: no client got a result");
+  const unanswered = expect.stringContaining("undecided: no client received a result");
 
   it.each([
     ["answers nothing", serving(() => undefined)],
@@ -147,7 +149,7 @@ describe("simulate", () => {
   ])("is undecided for a server that %s", async (_what, server) => {
     for (const seeds of [1, 5])
       expect(await rejected(simulate(protocolOf(server, { workload, object: "register" }), { seeds }))).toEqual([
-        "keeps its rules in simulated runs: holds",
+        "satisfies its rules in simulated runs: holds",
         unanswered,
         unanswered,
       ]);
@@ -191,7 +193,7 @@ describe("simulate", () => {
     const seed = Array.from({ length: 50 }, (_, at) => at + 1).find((one) => !simulator.run(one).isAnswered);
     expect(seed).toBeDefined();
     const result = await simulate(protocol, { seed, seeds: 1 });
-    expect([result.runs, ...listOf(result).slice(1)]).toEqual([1, "answers its clients: holds"]);
+    expect([result.runs, ...listOf(result).slice(1)]).toEqual([1, "responds to its clients: holds"]);
   });
 
   it("is undecided for an object without a workload, and for a workload without requests", async () => {
@@ -200,21 +202,21 @@ describe("simulate", () => {
     );
     const passing: Workload = function* () {};
     const found = await rejected(simulate(protocolOf(lamp, { workload: passing, object: "register" }), { seeds: 2 }));
-    expect(found.at(-1)).toBe("answers its clients: undecided: the `workload` has sent no request");
+    expect(found.at(-1)).toBe("responds to its clients: undecided: the `workload` sent no requests");
   });
 
   it.each([
     ["alone", { properties }],
-    ["beside its model", {}],
+    ["together with its model", {}],
   ])("is undecided for code that takes no step %s", async (_how, more) => {
     expect(await rejected(simulate(protocolOf(idle, more), { seeds: 3 }))).toEqual([
-      expect.stringContaining("undecided: the code takes no step"),
+      expect.stringContaining("undecided: the code never changes its state or sends a message"),
     ]);
     expect(await verdicts(simulate(protocolOf(lamp, more), { seeds: 3 }))).toEqual(["holds"]);
   });
 
   it("is undecided for a history with too many orders", async () => {
-    // No addition is confirmed, so any of them may have happened, in any order, before the first item is taken.
+    // No `add` is acknowledged, so any subset of them may have happened, in any order, before the first item is taken.
     const bin: Process = {
       recover: () => ({ lit: false, added: 0 }),
       step(state, { type, kind, from }) {
@@ -225,7 +227,7 @@ describe("simulate", () => {
     };
     const protocol = protocolOf(bin, { workload, object: new URL("pile.spec", import.meta.url) });
     expect((await rejected(simulate(protocol, { seed: 2, seeds: 1 })))[1]).toMatch(
-      /undecided: .* too many orders \(seed 2\)/,
+      /undecided: .* too many orders to search \(seed 2\)/,
     );
   });
 
@@ -261,20 +263,20 @@ describe("simulate", () => {
 
   it.each([
     ["alone", { properties }],
-    ["beside its model", {}],
-  ])("does not ask a silent program again, %s", async (_how, more) => {
+    ["together with its model", {}],
+  ])("does not query an unresponsive program again, %s", async (_how, more) => {
     const events: string[] = [];
     const silent = programProcess("silent", () => ({
       ask(line) {
         if (!line.includes('"toggle"')) return { answer: line.includes('"input"') ? "null" : '{"lit":false}' };
         events.push("silence");
-        return { problem: "has not answered for 20 s", isSilent: true };
+        return { problem: "did not answer within 20 s", isSilent: true };
       },
       end: () => ({}),
       kill() {},
     }));
     for (const checks of [1, 2]) {
-      await expect(simulate(protocolOf(silent, more))).rejects.toThrow("has not answered for 20 s");
+      await expect(simulate(protocolOf(silent, more))).rejects.toThrow("did not answer within 20 s");
       expect(events).toHaveLength(checks);
     }
   });

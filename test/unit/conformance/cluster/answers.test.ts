@@ -1,4 +1,7 @@
-/** `check cluster` exits with 0 only if every command was carried out, and every request that needs an answer got one. */
+/**
+ * Checks that `check cluster` exits with 0 only if every command succeeded and every request that needs an answer got
+ * one.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -13,7 +16,7 @@ import { runProgram } from "./run-program.ts";
 const cwd = mkdtempSync(path.join(tmpdir(), "lockstep-answers-"));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
-// The grant is an action of its own, and a release causes the grant to another client.
+// In this model the grant is a separate action, and a release triggers the grant to another client.
 writeFileSync(
   path.join(cwd, "queue.spec"),
   `model Queue
@@ -64,13 +67,13 @@ const cluster = (script: string, ...more: readonly string[]) =>
 const patient = ["--answer-timeout", "50"];
 
 describe("a script", () => {
-  it("waits for answers from timers, also for one that needs a later command", async () => {
+  it("waits for answers sent from timers, even one that depends on a later command", async () => {
     const script = "c1: Request server; c2: Request server; c1: Release server; c2: Release server; c1: status server";
     const { exit, answers } = await cluster(script, ...patient);
     expect([exit, answers]).toEqual([0, ["server: Grant c1", "server: Grant c2", "server: healthy c1"]]);
   });
 
-  it("waits when it comes from a pipe, and before it kills the node", async () => {
+  it("waits for an answer before killing the node, when read from a pipe", async () => {
     const input = "c1: Request server\nkill server\n";
     const { exit, answers } = await runProgram(["cluster", ".", ...patient], { cwd, input });
     expect([exit, answers]).toEqual([0, ["server: Grant c1"]]);
@@ -90,30 +93,30 @@ describe("a script", () => {
     expect([exit, output]).toEqual([3, expect.stringMatching(reason)]);
   });
 
-  it("exits with 3 if a node ends by itself", async () => {
+  it("exits with 3 if a node exits unexpectedly", async () => {
     const { exit, output } = await cluster("c1: poison server", ...patient);
-    expect([exit, output]).toEqual([3, expect.stringContaining("server has ended: store.members can't hold")]);
+    expect([exit, output]).toEqual([3, expect.stringContaining("server has ended: store.members cannot store")]);
   });
 
-  it("does not wait for a timer that a kill has ended", async () => {
+  it("does not wait for a timer of a killed node", async () => {
     const { exit, answers } = await cluster("c1: nap server; kill server; start server", "--answer-timeout", "7200");
     expect([exit, answers]).toEqual([0, []]);
   });
 
-  it("exits with 1 for a pause or a wait that is not possible", async () => {
+  it("exits with 1 for an invalid pause or wait", async () => {
     const { exit, errors } = await cluster("kill server; pause server; resume server; wait Infinity");
     expect([exit, errors.match(/^error.*/gm)]).toEqual([
       1,
       [
         "error[usage] cannot pause server: it is down",
         "error[usage] cannot resume server: it is down",
-        "error[usage] `wait Infinity` can't be understood",
+        "error[usage] invalid arguments in `wait Infinity`",
       ],
     ]);
   });
 });
 
-// Its clients never send, so there is no delivery to start a search from.
+// The clients of this model never send, so the search has no delivery to start from.
 writeFileSync(
   path.join(cwd, "passive.spec"),
   `model Passive
@@ -137,13 +140,13 @@ it.each([
   ["examples/lock/lock.spec", "Release", false],
   [path.join(cwd, "queue.spec"), "Request", true],
   [path.join(cwd, "queue.spec"), "Release", false],
-])("the model says whether a message is answered (%#)", (file, type, isAnswered) => {
+])("the model determines whether a message gets an answer (%#)", (file, type, isAnswered) => {
   const found = jobsOf(file, {}, { ...files, ...disk });
   if ("diagnostics" in found) throw new Error(found.diagnostics[0]?.message);
   expect(isAnsweredInModel(found.jobs[0].model, ["c1", "c2"], type)).toBe(isAnswered);
 });
 
-it("a node follows a request through its timers, and through a periodic one only once", () => {
+it("a node tracks a request through its timers, and through a periodic timer only once", () => {
   const tracker = new RequestTracker();
   const reports: RequestProgress[] = [];
   const start = (key: string, duration: number) => () => void tracker.noteTimer(key, duration);

@@ -1,4 +1,6 @@
-/** `node`, `cluster` and `merge` as people use them: what they say, what they refuse, and that nothing is left running. */
+/**
+ * Tests the commands `node`, `cluster` and `merge`: their output, their errors, and that they leave no process running.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import {
   existsSync,
@@ -33,7 +35,10 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The program in this process: enough where nothing is started. */
+/**
+ * Runs the program in this process, expects exit code 151, and returns the first line. For commands that fail before
+ * starting a node.
+ */
 async function refused(args: readonly string[]): Promise<string> {
   const host = Object.assign(createFakeHost(new Map()), disk);
   expect(await main(args, host)).toBe(151);
@@ -53,29 +58,32 @@ function dataOf(name: string, ...bytes: readonly Uint8Array[]): string {
   return data;
 }
 
-describe("a mistake is told before anything runs:", () => {
+describe("an error is reported before anything runs:", () => {
   it.each([
-    [["node", "gossip", "--node", "1", "--peers", ":1", "--data", "d"], "error[usage] there is no protocol `gossip`"],
-    [["cluster", "rfat"], "error[usage] there is no protocol `rfat`"],
+    [
+      ["node", "gossip", "--node", "1", "--peers", ":1", "--data", "d"],
+      "error[usage] cannot find the protocol `gossip`",
+    ],
+    [["cluster", "rfat"], "error[usage] cannot find the protocol `rfat`"],
     [["node", "raft", "--peers", ":1", "--data", "d"], "error[usage] required option `--node <name>` not specified"],
-    [nodeWith("here"), "error[usage] `here` is no address"],
-    [nodeWith("10.0.0.1:7001"), "error[usage] `10.0.0.1:7001` is not an address of this machine"],
-    [nodeWith(":1,:2", undefined, ["--node", "s7"]), "error[usage] `--node s7` is none of the peers"],
-    [nodeWith(":1", undefined, ["--wait", "election=x"]), "error[usage] `--wait election=x` cannot be understood"],
-    [nodeWith(":1,:2", undefined, ["--wait", "patience=5"]), "error[usage] there is no timer `patience`"],
+    [nodeWith("here"), "error[usage] `here` is not a valid address"],
+    [nodeWith("10.0.0.1:7001"), "error[usage] `10.0.0.1:7001` is not a loopback address"],
+    [nodeWith(":1,:2", undefined, ["--node", "s7"]), "error[usage] `--node s7` is not one of the peers"],
+    [nodeWith(":1", undefined, ["--wait", "election=x"]), "error[usage] invalid value `election=x` for `--wait`"],
+    [nodeWith(":1,:2", undefined, ["--wait", "patience=5"]), "error[usage] unknown timer `patience`"],
     [
       ["node", "two-phase-commit", "--node", "1", "--peers", ":1", "--data", "d"],
-      "error[usage] TwoPhase can't have 1 node",
+      "error[usage] TwoPhase cannot have 1 node",
     ],
-    [["cluster", "zab", "--nodes", "1"], "error[usage] Zab can't have 1 node"],
-    [["cluster", "raft", "--nodes", "0"], "error[usage] `--nodes 0` cannot be understood"],
+    [["cluster", "zab", "--nodes", "1"], "error[usage] Zab cannot have 1 node"],
+    [["cluster", "raft", "--nodes", "0"], "error[usage] invalid value `0` for `--nodes`"],
     [
       ["merge", "nowhere.jsonl", "--out", "x"],
       "error[unusable-trace] cannot read `nowhere.jsonl`: there is no such file",
     ],
   ])("%j", async (args, text) => expect(await refused(args)).toBe(text));
 
-  it("a data folder that can't be used", async () => {
+  it("an unusable data folder", async () => {
     const [one, two] = [encodeRecord(identity, 0), encodeRecord(vote, 0)];
     const later = encodeRecord(vote, one.length + two.length);
     const damaged = Buffer.from(two);
@@ -94,47 +102,49 @@ describe("a mistake is told before anything runs:", () => {
       await refused(nodeWith(peers, dataOf("damaged", one, damaged, later))),
       await refused(nodeWith(peers, dataOf("strange", one, encodeRecord({ record: 1, events: [] }, 0)))),
     ]).toEqual([
-      "error[unusable-data] cannot use `file`: a part of the path is a file",
+      "error[unusable-data] cannot use `file`: a component of the path is a file",
       `error[unusable-data] \`in-use\` is in use by process ${process.ppid}`,
       "error[unusable-data] `notes/log` is not the log of a node, or its beginning is damaged",
-      "error[unusable-data] `other/log` is the log of s2, one of s1, s2, s3 of Raft",
-      "error[unusable-data] `larger/log` is the log of s1, one of s1, s2, s3 of Raft",
-      `error[unusable-data] \`damaged/log\` is damaged at byte ${one.length}: what stands there was durable, and later records rely on it`,
-      "error[unusable-data] `strange/log` holds something else than a record of Raft: its record 2",
+      "error[unusable-data] `other/log` is the log of node s2 of Raft (nodes s1, s2, s3)",
+      "error[unusable-data] `larger/log` is the log of node s1 of Raft (nodes s1, s2, s3)",
+      `error[unusable-data] \`damaged/log\` is corrupt at byte ${one.length}: that data was durable, and later records depend on it`,
+      "error[unusable-data] `strange/log` has a record that is not valid for Raft: record 2",
     ]);
   });
 
-  it("a key that is none, or no secret", async () => {
+  it("a key that is invalid or not private", async () => {
     const keyOf = (name: string, bytes: number, mode: number) => {
       const file = path.join(folder, name);
       writeFileSync(file, Buffer.alloc(bytes), { mode });
       return refused(nodeWith(":7001,:7002", undefined, ["--key", file]));
     };
     expect([await keyOf("open", 32, 0o644), await keyOf("short", 31, 0o600)]).toEqual([
-      "error[unusable-key] `open` is no secret: other users of this machine can read or change it",
-      "error[unusable-key] `short` is no key: a key has 32 to 4096 bytes, and this has 31",
+      "error[unusable-key] `open` is not private: other users of this machine can read or change it",
+      "error[unusable-key] `short` is not a key: a key has 32 to 4096 bytes, but this file has 31",
     ]);
-    expect(await refused(nodeWith(":7001,:7002", undefined, ["--key", folder]))).toMatch(/is no file, and so no key$/);
+    expect(await refused(nodeWith(":7001,:7002", undefined, ["--key", folder]))).toMatch(
+      /is not a regular file, so it cannot be a key$/,
+    );
   });
 
-  it.runIf(existsSync("/proc"))("a folder where none can be made", async () => {
+  it.runIf(existsSync("/proc"))("a folder that cannot be created", async () => {
     expect(await refused(nodeWith(":7001,:7002", "/proc/nope/s1", ["--key", path.join(folder, "key")]))).toBe(
       "error[unusable-data] cannot use `/proc/nope/s1`: there is no such file or folder",
     );
   });
 
-  it("a trace of somebody else, and an address that is taken", async () => {
+  it("a file that is not this node's trace, and an address that is in use", async () => {
     const trace = path.join(folder, "notes.txt");
     writeFileSync(trace, "my notes\n");
     expect(await refused(nodeWith(":7001,:7002", path.join(folder, "a"), ["--trace-file", trace]))).toBe(
-      "error[unusable-trace] `notes.txt` is no trace of this node, or it is damaged",
+      "error[unusable-trace] `notes.txt` is damaged, or is not a trace of this node",
     );
     expect(readFileSync(trace, "utf8")).toBe("my notes\n");
     const [address] = await findFreeAddresses(1);
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(address?.port, "127.0.0.1", () => resolve()));
     expect(await refused(nodeWith(`:${address?.port},:1`, path.join(folder, "b")))).toBe(
-      `error[unusable-address] cannot listen at 127.0.0.1:${address?.port}: another program listens there`,
+      `error[unusable-address] cannot listen on 127.0.0.1:${address?.port}: the address is already in use`,
     );
     server.close();
   });
@@ -145,7 +155,7 @@ afterEach(() => {
   for (const child of children.splice(0)) child.kill("SIGKILL");
 });
 
-/** The program as a process. */
+/** Starts the program as a child process. */
 function run(args: readonly string[], input = "") {
   const child = spawn(process.execPath, [program.file, ...args], { cwd: folder });
   children.push(child);
@@ -166,11 +176,11 @@ const isAlive = (process_: number) => {
 };
 const patient = { timeout: 30_000, interval: 20 };
 
-/** A server in one file: where it does not matter what runs, it starts soonest. */
+/** A single-file server, which starts fastest. For tests where the protocol does not matter. */
 const lock = path.resolve("examples/lock");
 
 describe("a cluster", () => {
-  it("does what a script says, and leaves a trace of it", async () => {
+  it("runs a script, and writes a trace", async () => {
     const script =
       "put x 1; get x; cas x 2 3; cas y - 4; kill s1; start s1; get y; load 20 2; nonsense; kill s7; load 0";
     const { ended, said } = run([
@@ -186,12 +196,12 @@ describe("a cluster", () => {
       script,
     ]);
     expect(await ended, said.errors).toBe(1);
-    expect(said.errors).toMatch(/^error\[usage\] `nonsense` is none of the commands/);
-    expect(said.errors).toMatch(/there is no node `s7`\n.*the nodes are s1, s2\n.*`load 0` can't be understood/);
+    expect(said.errors).toMatch(/^error\[usage\] unknown command `nonsense`/);
+    expect(said.errors).toMatch(/unknown node `s7`\n.*the nodes are s1, s2\n.*invalid arguments in `load 0`/);
     const answers = said.output.split("\n").filter((line) => !/^s\d /.test(line));
     expect(answers.slice(0, 5)).toEqual(["written", "1", "not swapped", "swapped", "4"]);
-    expect(answers[5]).toMatch(/^20 done, 0 unknown, in .* s: \d+ a second$/);
-    expect(said.output).toMatch(/s1 comes back with what it has stored/);
+    expect(answers[5]).toMatch(/^20 done, 0 unknown, in .* s: \d+ per second$/);
+    expect(said.output).toMatch(/s1 has recovered its stored state/);
     const trace = readTrace(path.join(folder, "traces/trace.jsonl"));
     expect(trace.filter((line) => "operation" in line).length).toBe(50);
     expect(trace.filter((line) => "fault" in line).map((line) => line.fault)).toEqual(["crash", "restart"]);
@@ -204,7 +214,7 @@ describe("a cluster", () => {
     expect(await checked.ended, checked.said.output + checked.said.errors).toBe(0);
   });
 
-  it.runIf(isFull)("goes on with its data, its traces and its history", async () => {
+  it.runIf(isFull)("resumes with its data, traces and history", async () => {
     const again = (script: string) =>
       run([
         "cluster",
@@ -237,7 +247,7 @@ describe("a cluster", () => {
     }
   });
 
-  it("reads commands from its input, and keeps data", async () => {
+  it("reads commands from stdin, and keeps its data", async () => {
     const args = ["cluster", lock, "--data", "kept"];
     const first = run(args, "c1: Request\n");
     expect(await first.ended, first.said.errors).toBe(0);
@@ -248,7 +258,8 @@ describe("a cluster", () => {
     expect(second.said.output).toContain("server: Refuse c2\n");
   });
 
-  const processes = (output: string) => [...output.matchAll(/runs as process (\d+)/g)].map((found) => Number(found[1]));
+  const processes = (output: string) =>
+    [...output.matchAll(/is running \(pid (\d+)\)/g)].map((found) => Number(found[1]));
 
   async function running(): Promise<{ child: ChildProcess; ended: Promise<number | null>; nodes: readonly number[] }> {
     const { child, ended, said } = run(["cluster", lock]);
@@ -257,7 +268,7 @@ describe("a cluster", () => {
     return { child, ended, nodes: processes(said.output) };
   }
 
-  it("stops everything at Ctrl-C", async () => {
+  it("stops all nodes on Ctrl-C", async () => {
     const { child, ended, nodes } = await running();
     child.kill("SIGINT");
     expect(await ended).toBe(0);
@@ -272,8 +283,8 @@ describe("a cluster", () => {
   });
 });
 
-/** A full disk needs a file system of its own; to the program, a limit on the size of files is the same. */
-it.skipIf(process.platform === "win32")("a cluster without room on its disk ends by itself, and says why", async () => {
+/** A real full disk would need its own file system. A file size limit has the same effect on the program. */
+it.skipIf(process.platform === "win32")("a cluster with a full disk exits, and reports why", async () => {
   const often = "c1: Request; c1: Release; ".repeat(20);
   const args = ["cluster", lock, "--trace-dir", "full", "--do", often];
   const limited = `ulimit -f 2; exec "$0" "$@"`;
@@ -284,38 +295,35 @@ it.skipIf(process.platform === "win32")("a cluster without room on its disk ends
   let said = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (said += text));
   expect(await new Promise((resolve) => child.on("close", resolve)), said).toBe(3);
-  expect(said).toContain("the file has the largest size that is allowed");
+  expect(said).toContain("the file has reached the maximum size");
   expect(readdirSync(folder).filter((name) => name.startsWith("lockstep-cluster-"))).toEqual([]);
   expect(readdirSync(path.join(folder, "full")).filter((name) => name.endsWith(".part"))).toEqual([]);
 });
 
-it.runIf(isFull)("nodes that were started by hand are found by a client", async () => {
+it.runIf(isFull)("a client connects to nodes that were started separately", async () => {
   const [one, two] = await findFreeAddresses(2);
   const peers = `:${one?.port},:${two?.port}`;
   const nodes = ["1", "s2"].map((node) =>
     run(["node", "raft", "--node", node, "--peers", peers, "--data", `hand-${node}`]),
   );
   const ask = ["cluster", "raft", "--connect", peers, "--do", "put x 7; get x; kill s1"];
-  // The first node has made the key, beside the folders.
-  await vi.waitFor(() => expect(nodes.map(({ said }) => said.output).join("")).toContain("reaches"), patient);
+  // The first node creates the key next to the data folders.
+  await vi.waitFor(() => expect(nodes.map(({ said }) => said.output).join("")).toContain("is connected to"), patient);
   const client = run([...ask, "--key", "key"]);
   expect(await client.ended, client.said.errors).toBe(1);
   expect(client.said.output).toBe("written\n7\n");
-  expect(client.said.errors).toContain("`kill s1` is for nodes that were started here");
+  expect(client.said.errors).toContain("`kill s1` works only on nodes that this command started");
   expect(statSync(path.join(folder, "key")).mode & 0o777).toBe(0o600);
   const without = run(ask);
   expect(await without.ended).toBe(151);
-  expect(without.said.errors).toMatch(/^error\[usage\] the nodes let nobody in without their key/);
+  expect(without.said.errors).toMatch(/^error\[usage\] a key is required to connect to the nodes/);
   writeFileSync(path.join(folder, "other-key"), Buffer.alloc(32), { mode: 0o600 });
   const stranger = run(["cluster", "raft", "--connect", peers, "--key", "other-key"]);
-  await vi.waitFor(() => expect(stranger.said.output).toContain("does not let clients in"), patient);
-  expect(stranger.said.output).toContain("who listens there has another key");
+  await vi.waitFor(() => expect(stranger.said.output).toContain("refused the client connection"), patient);
+  expect(stranger.said.output).toContain("the node at that address uses a different key");
   stranger.child.kill("SIGTERM");
   expect(await stranger.ended).toBe(0);
   for (const { child } of nodes) child.kill("SIGTERM");
   expect(await Promise.all(nodes.map(({ ended }) => ended))).toEqual([0, 0]);
-  expect(nodes.map(({ said }) => said.output.trimEnd().split("\n").at(-1))).toEqual([
-    "s1 has stopped",
-    "s2 has stopped",
-  ]);
+  expect(nodes.map(({ said }) => said.output.trimEnd().split("\n").at(-1))).toEqual(["s1 stopped", "s2 stopped"]);
 });

@@ -1,4 +1,4 @@
-/** Connections: values in pieces of any size, greetings, links that are cut, and callers who speak something else. */
+/** Tests connections: framing, greetings, broken links, and peers that speak another protocol. */
 import { connect, createServer, type Socket } from "node:net";
 import fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
@@ -33,7 +33,7 @@ describe("frames", () => {
     return pieces.flatMap((piece) => [...reader.push(piece)]);
   };
 
-  it("are the same values however the bytes are cut", () => {
+  it("decode to the same values however the bytes are split", () => {
     fc.assert(
       fc.property(
         fc.array(fc.jsonValue(), { maxLength: 6 }),
@@ -52,7 +52,7 @@ describe("frames", () => {
     );
   });
 
-  it("that were changed, repeated, exchanged, left out or sealed with another key end it", () => {
+  it("that were modified, repeated, reordered, dropped or sealed with another key end the stream", () => {
     const [one = key, two = key, three = key] = framesOf([1, 2, 3]);
     for (let at = 0; at < one.length; at++) {
       const changed = Buffer.from(one);
@@ -82,19 +82,19 @@ describe("addresses", () => {
     const found = isFailure(peers) ? peers : addressesOf(peers, ["s1", "s2", "s3"].slice(0, peers.length));
     return isFailure(found) ? found.failure : [...found].map(([name, { host, port }]) => `${name} ${host} ${port}`);
   };
-  it("come in the order of the names, or with names", () => {
+  it("are given in the order of the node names, or by name", () => {
     expect(parsed(":1,localhost:2,[::1]:3")).toEqual(["s1 127.0.0.1 1", "s2 localhost 2", "s3 ::1 3"]);
     expect(parsed("s2=:1,s1=127.0.0.2:65535")).toEqual(["s1 127.0.0.2 65535", "s2 127.0.0.1 1"]);
   });
   it.each([
-    ["7001", "`7001` is no address"],
-    [":0", "`:0` is no address"],
-    [":65536,:2", "`:65536` is no address"],
-    ["192.168.0.1:7001", "`192.168.0.1:7001` is not an address of this machine"],
+    ["7001", "`7001` is not a valid address"],
+    [":0", "`:0` is not a valid address"],
+    [":65536,:2", "`:65536` is not a valid address"],
+    ["192.168.0.1:7001", "`192.168.0.1:7001` is not a loopback address"],
     ["s1=:1,s1=:2", "`s1` has two addresses"],
     ["s1=:1,s4=:2", "`s4` is not the name of a node"],
     [":1,127.0.0.1:1", "s1 and s2 have the same address"],
-    ["s1=", "`` is no address"],
+    ["s1=", "`` is not a valid address"],
   ])("%s is refused", (given, failure) => expect(parsed(given)).toBe(failure));
 });
 
@@ -136,7 +136,7 @@ function link(address: Address, greeting: ConstructorParameters<typeof Link>[2] 
 }
 
 describe("a link", () => {
-  it("is made as soon as somebody listens, and again when it was cut", async () => {
+  it("connects as soon as the peer listens, and reconnects after a break", async () => {
     const { address, heard, open } = await enter();
     const { made, events } = link(address);
     expect(made.send("too early")).toBe(false);
@@ -152,7 +152,7 @@ describe("a link", () => {
     await vi.waitFor(() => expect(heard).toEqual(['s1 "one"', 's1 "two"']), patient);
   });
 
-  it("ends the older one of the same peer", async () => {
+  it("replaces an older connection from the same peer", async () => {
     const { address, open } = await enter();
     await open();
     const older = link(address);
@@ -166,9 +166,9 @@ describe("a link", () => {
     [{ ...hello, protocol: "raft" }, "this node runs test, not raft"],
     [{ ...hello, to: "s3" }, "this is s2, not s3"],
     [{ ...hello, nodes: ["s1", "s2", "s3"] }, "the nodes here are s1, s2, not s1, s2, s3"],
-    [{ ...hello, from: "s2" }, "s2 is none of its peers"],
-    [{ ...hello, from: "x" }, "x is none of its peers"],
-  ])("that greets wrongly hears why", async (greeting, reason) => {
+    [{ ...hello, from: "s2" }, "s2 is not one of its peers"],
+    [{ ...hello, from: "x" }, "x is not one of its peers"],
+  ])("with a wrong greeting is told the reason", async (greeting, reason) => {
     const { address, heard, open } = await enter();
     await open();
     const { made, events } = link(address, greeting);
@@ -177,18 +177,21 @@ describe("a link", () => {
     expect(heard).toEqual([]);
   });
 
-  it("to something else does not trust it", async () => {
+  it("rejects a server that is not a Lockstep node", async () => {
     const [address] = (await findFreeAddresses(1)) as [Address];
     const server = createServer((socket: Socket) => socket.end("220 good day\r\n"));
     closing.push(() => server.close());
     await new Promise<void>((resolve) => server.listen(address.port, address.host, () => resolve()));
     const { events } = link(address);
-    await vi.waitFor(() => expect(events.refused).toEqual(["who listens there is no node of Lockstep"]), patient);
+    await vi.waitFor(
+      () => expect(events.refused).toEqual(["the program at that address is not a Lockstep node"]),
+      patient,
+    );
   });
 });
 
-describe("whoever sends what makes no sense", () => {
-  it("is cut off, and the others are not", async () => {
+describe("a peer that sends invalid data", () => {
+  it("is disconnected without affecting the others", async () => {
     const { address, told, open } = await enter();
     await open();
     const client = link(address, { protocol: "test", client: true });
@@ -196,7 +199,7 @@ describe("whoever sends what makes no sense", () => {
     await vi.waitFor(() => expect([client.events.up, peer.events.up]).toEqual([1, 1]), patient);
     peer.made.send("nonsense");
     await vi.waitFor(() => expect(peer.events.down).toBeGreaterThan(0), patient);
-    expect(told).toEqual(["s1 sent what makes no sense here; cut off"]);
+    expect(told).toEqual(["s1 sent invalid data; connection closed"]);
     for (const bytes of ["GET / HTTP/1.1\r\n\r\n", "\0\0\0\x02{]", `lockstep/2 hello${"x".repeat(64)}`]) {
       const socket = connect(address);
       socket.on("error", () => {});
@@ -210,11 +213,11 @@ describe("whoever sends what makes no sense", () => {
   });
 });
 
-describe("who is let in, and what they can make a node keep:", () => {
+describe("a node's admission control and quotas:", () => {
   const limits: Quotas = { greeting: 300, value: 300, strangers: 4, clients: 2, waiting: 1000 };
   const client = { protocol: "test", client: true } as const;
 
-  /** A caller who does what a test wants. */
+  /** Opens a raw connection that the test controls. */
   function call(address: Address) {
     const socket = connect(address);
     socket.on("error", () => {});
@@ -224,21 +227,21 @@ describe("who is let in, and what they can make a node keep:", () => {
     return { socket, state };
   }
 
-  it("nobody without the key, and both sides say so", async () => {
+  it("rejects a caller without the key, and both sides report it", async () => {
     const { address, heard, told, open } = await enter();
     await open();
     const refused: string[] = [];
     const other = new Link(address, Buffer.alloc(32, 9), hello, { refused: (reason) => refused.push(reason) });
     closing.push(() => other.close());
-    await vi.waitFor(() => expect(refused).toEqual(["who listens there has another key"]), patient);
+    await vi.waitFor(() => expect(refused).toEqual(["the node at that address uses a different key"]), patient);
     expect([other.isUp, heard]).toEqual([false, []]);
     const { socket, state } = call(address);
     socket.write(Buffer.concat([Buffer.from("lockstep/2 hello"), Buffer.alloc(64)]));
     await vi.waitFor(() => expect(state.closed).toBe(true), patient);
-    expect(told).toEqual(["turns away somebody who does not know its key"]);
+    expect(told).toEqual(["rejected a connection that does not know the key"]);
   });
 
-  it("nobody who takes long to greet, however the bytes trickle", async () => {
+  it("closes a connection whose greeting is too slow, even if bytes keep arriving", async () => {
     const { address, open } = await enter(limits);
     const entrance = await open();
     const [silent, slow] = [call(address), call(address)];
@@ -251,7 +254,7 @@ describe("who is let in, and what they can make a node keep:", () => {
     expect(entrance.connectionCounts).toEqual({ strangers: 0, clients: 0, peers: 0 });
   });
 
-  it("so many strangers and clients, and always those who know the key", async () => {
+  it("limits unauthenticated connections and clients, but always admits peers", async () => {
     const { address, open } = await enter({ ...limits, greeting: 60_000 });
     const entrance = await open();
     const strangers = Array.from({ length: 20 }, () => call(address));
@@ -259,14 +262,14 @@ describe("who is let in, and what they can make a node keep:", () => {
     const [one, two] = [link(address, client), link(address, client)];
     await vi.waitFor(() => expect([one.events.up, two.events.up]).toEqual([1, 1]), patient);
     const three = link(address, client);
-    await vi.waitFor(() => expect(three.events.refused).toEqual(["it has 2 clients already"]), patient);
+    await vi.waitFor(() => expect(three.events.refused).toEqual(["it already has 2 clients"]), patient);
     const peer = link(address);
     await vi.waitFor(() => expect(peer.events.up).toBe(1), patient);
     expect(entrance.connectionCounts).toMatchObject({ clients: 2, peers: 1 });
     expect(entrance.connectionCounts.strangers).toBeLessThanOrEqual(4);
   });
 
-  /** A caller who knows the key, and then does what a test wants. */
+  /** Opens a connection that completes the handshake, and that the test then controls. */
   async function enterByHand(address: Address) {
     const visitor = call(address);
     const events = { values: 0 };
@@ -279,7 +282,7 @@ describe("who is let in, and what they can make a node keep:", () => {
     return { ...visitor, channel };
   }
 
-  it("no value that is announced and does not come, or is too long", async () => {
+  it("closes a connection whose frame is incomplete or too long", async () => {
     const { address, open } = await enter(limits);
     await open();
     const unfinished = await enterByHand(address);
@@ -290,7 +293,7 @@ describe("who is let in, and what they can make a node keep:", () => {
     await vi.waitFor(() => expect(long.state.closed).toBe(true), patient);
   });
 
-  it("no client that does not take its answers", async () => {
+  it("disconnects a client that does not read its responses", async () => {
     const { address, open } = await enter({ ...limits, value: 60_000 });
     const entrance = await open();
     const { socket, channel } = await enterByHand(address);

@@ -1,4 +1,7 @@
-/** The handshake: two who know the key agree, however the bytes are cut; nobody else gets past it, whatever they have heard. */
+/**
+ * Tests the handshake. Two parties with the same key agree on a session however the bytes are split; a party without
+ * the key fails, even with recorded messages.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -14,7 +17,7 @@ const sides = (key: Uint8Array, one: Uint8Array, two: Uint8Array) =>
   [hand("caller", key, one), hand("called", key, two)] as const;
 const saidBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
 
-/** Both talk until nobody has anything new to say; what passes between them may be changed. */
+/** Runs the handshake to its end. `change` can modify the bytes in transit. */
 function converse(caller: HandshakeParams, called: HandshakeParams, change = (words: Buffer, _from: Role) => words) {
   let [one, two]: [Progress, Progress] = [handshake(caller, Buffer.alloc(0)), handshake(called, Buffer.alloc(0))];
   for (let turn = 0; turn < 4 && one.kind !== "refused"; turn++) {
@@ -25,7 +28,7 @@ function converse(caller: HandshakeParams, called: HandshakeParams, change = (wo
   return [one, two] as const;
 }
 
-describe("two who know the key", () => {
+describe("two parties with the same key", () => {
   it("agree on a session with a key for each direction", () => {
     fc.assert(
       fc.property(bytes, bytes, bytes, (key, nonce, other) => {
@@ -38,7 +41,7 @@ describe("two who know the key", () => {
     );
   });
 
-  it("wait while words are missing, and read nothing beyond the proof", () => {
+  it("wait for missing bytes, and read nothing beyond the proof", () => {
     const [caller, called] = sides(Buffer.alloc(32, 1), Buffer.alloc(32, 2), Buffer.alloc(32, 3));
     const [one, two] = converse(caller, called);
     for (const [own, words] of [
@@ -52,10 +55,10 @@ describe("two who know the key", () => {
   });
 });
 
-describe("nobody gets in", () => {
+describe("the handshake fails", () => {
   const [key, a, b, c] = [1, 2, 3, 4].map((value) => Buffer.alloc(32, value)) as [Buffer, Buffer, Buffer, Buffer];
 
-  it("with another key, and neither side proves its own to a caller", () => {
+  it("with a different key, and the caller sends no proof", () => {
     fc.assert(
       fc.property(bytes, bytes, (one, other) => {
         fc.pre(!Buffer.from(one).equals(other));
@@ -68,7 +71,7 @@ describe("nobody gets in", () => {
     );
   });
 
-  it("whose words were changed in any byte", () => {
+  it("if any byte is modified", () => {
     for (const from of ["caller", "called"] as const) {
       for (let at = 0; at < 80; at++) {
         const ends = converse(...sides(key, a, b), (words, by) => {
@@ -82,13 +85,13 @@ describe("nobody gets in", () => {
     }
   });
 
-  it("by repeating what was said in another conversation", () => {
+  it("if messages of another session are replayed", () => {
     const [one, two] = converse(...sides(key, a, b));
     expect(handshake(hand("called", key, c), saidBy(one))).toEqual({ kind: "refused", why: "other-key" });
     expect(handshake(hand("caller", key, c), saidBy(two))).toEqual({ kind: "refused", why: "other-key" });
   });
 
-  it("by giving somebody back their own words, or those of another who is called", () => {
+  it("if a party's own messages, or those of another listener, are reflected to it", () => {
     const called = hand("called", key, b);
     const own = saidBy(handshake(called, saidBy(handshake(hand("caller", key, a), Buffer.alloc(0)))));
     expect(handshake(called, own)).toEqual({ kind: "refused", why: "other-key" });
@@ -99,7 +102,7 @@ describe("nobody gets in", () => {
     expect(handshake(caller, echo)).toEqual({ kind: "refused", why: "other-key" });
   });
 
-  it("who says something else: its first byte is enough", () => {
+  it("at the first byte of another protocol", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (words) => {
         fc.pre(words[0] !== "l".charCodeAt(0));

@@ -1,4 +1,4 @@
-/** A TCP proxy that stands between two nodes: it can cut the link, or let it go silent, and mend it. */
+/** A TCP proxy between two nodes that can cut, stall and restore the link. */
 import { connect, createServer, type Server, type Socket } from "node:net";
 import type { Address } from "../../../../src/conformance/cluster/index.ts";
 
@@ -23,13 +23,13 @@ export class LinkProxy {
     return new LinkProxy(server, to);
   }
 
-  /** Connections break, and none is made. */
+  /** Closes all connections, and rejects new ones. */
   cut(): void {
     this.#state = "cut";
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Connections stay, but nothing comes through. */
+  /** Keeps connections open, but forwards nothing. */
   silence(): void {
     this.#state = "silent";
     for (const socket of this.#sockets) socket.pause();

@@ -1,4 +1,4 @@
-/** Bytes in memory, as a disk would hold them. */
+/** An in-memory `Storage`. */
 import type { Storage } from "../../../../src/conformance/cluster/disk/storage.ts";
 
 export class Memory implements Storage {

@@ -1,4 +1,4 @@
-/** `check merge` as a function of files on the disk, for tests. */
+/** Runs `check merge` on files on disk, as a function for tests. */
 import { mergeTraceFiles } from "../../../../src/apps/cli/cluster/merge.ts";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import type { Failure, Merged } from "../../../../src/conformance/cluster/index.ts";

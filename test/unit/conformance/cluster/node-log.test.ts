@@ -1,4 +1,4 @@
-/** The durable log: what is recovered from what a crash, a failing disk or a mistaken hand leaves behind. */
+/** Tests what the durable log recovers after a crash, disk corruption or operator error. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -26,7 +26,7 @@ function opened(storage: Storage): Log {
 
 const numbersOf = (log: Log) => log.entries.map((entry) => entry.record.n);
 
-/** A log of `count` records, each synced before the next. */
+/** Returns the bytes of a log with `count` records, each synced before the next. */
 function written(count: number): Buffer {
   const memory = new Memory();
   const log = opened(memory);
@@ -44,11 +44,11 @@ function startsOf(bytes: Buffer): readonly number[] {
   return starts;
 }
 
-describe("a log that is cut off", () => {
+describe("a truncated log", () => {
   const whole = written(4);
   const starts = startsOf(whole);
 
-  it("at any byte holds what was whole, and goes on", () => {
+  it("keeps its complete records and accepts new ones, wherever it is truncated", () => {
     for (let length = 0; length <= whole.length; length++) {
       const memory = new Memory(whole.subarray(0, length));
       const log = opened(memory);
@@ -61,15 +61,15 @@ describe("a log that is cut off", () => {
     }
   });
 
-  it("says how many bytes were torn", () => {
+  it("reports the number of torn bytes", () => {
     const last = starts.at(-1) ?? 0;
     expect(opened(new Memory(whole.subarray(0, last + 5))).torn).toBe(5);
     expect(opened(new Memory(whole)).torn).toBe(0);
   });
 });
 
-describe("a log that is damaged", () => {
-  it("before the last record is refused, whichever byte it is", () => {
+describe("a corrupt log", () => {
+  it("is rejected if any byte before the last record is corrupt", () => {
     const whole = written(3);
     const last = startsOf(whole).at(-1) ?? 0;
     for (let at = 0; at < whole.length; at++) {
@@ -81,17 +81,17 @@ describe("a log that is damaged", () => {
     }
   });
 
-  it("says where, and what to do", () => {
+  it("is reported with the offset", () => {
     const bytes = written(3);
     const second = startsOf(bytes)[2] ?? 0;
     bytes.writeUInt8(0, second + 20);
     expect(open(new Memory(bytes))).toMatchObject({
       about: "data",
-      failure: `\`log\` is damaged at byte ${second}: what stands there was durable, and later records rely on it`,
+      failure: `\`log\` is corrupt at byte ${second}: that data was durable, and later records depend on it`,
     });
   });
 
-  it("in a part that was never synced is only torn", () => {
+  it("counts as torn if the corrupt part was never synced", () => {
     const first = encodeRecord({ n: 0 }, 0);
     const second = encodeRecord({ n: 1 }, 0);
     const bytes = Buffer.concat([first, second]);
@@ -102,22 +102,22 @@ describe("a log that is damaged", () => {
     expect(scanRecords(synced).damagedAt).toBe(0);
   });
 
-  it("by zeros at its end, as some file systems leave them, is only torn", () => {
+  it("counts as torn if it ends in zeros, as some file systems leave it", () => {
     const whole = written(2);
     const log = opened(new Memory(Buffer.concat([whole, Buffer.alloc(100)])));
     expect([numbersOf(log), log.torn]).toEqual([[0, 1], 100]);
   });
 });
 
-describe("a log of somebody else is refused:", () => {
+describe("a foreign log is rejected:", () => {
   const failure = (bytes: Buffer, whose?: Identity) => (open(new Memory(bytes), whose) as Failure).failure;
 
-  it("of another node, another protocol, other nodes", () => {
+  it("one from a different node, protocol or set of nodes", () => {
     for (const other of [{ node: "s2" }, { protocol: "other" }, { nodes: ["s1", "s2", "s3"] }])
-      expect(failure(written(1), { ...identity, ...other })).toBe("`log` is the log of s1, one of s1, s2 of test");
+      expect(failure(written(1), { ...identity, ...other })).toBe("`log` is the log of node s1 of test (nodes s1, s2)");
   });
 
-  it("something that is no log, and stays as it was", () => {
+  it("a file that is not a log, which is left unchanged", () => {
     for (const text of ["my notes\n", "x".repeat(5000), "{}"]) {
       const memory = new Memory(Buffer.from(text));
       expect((open(memory) as Failure).failure).toBe("`log` is not the log of a node, or its beginning is damaged");
@@ -125,13 +125,13 @@ describe("a log of somebody else is refused:", () => {
     }
   });
 
-  it("records of another version", () => {
+  it("records in a different format", () => {
     const bytes = Buffer.concat([encodeRecord(identity, 0), encodeRecord({ record: { m: 1 }, events: [] }, 0)]);
-    expect(failure(bytes)).toBe("`log` holds something else than a record of test: its record 2");
+    expect(failure(bytes)).toBe("`log` has a record that is not valid for test: record 2");
   });
 });
 
-it("what was synced survives any crash, and nothing comes back in another order", () => {
+it("synced records survive any crash, in their original order", () => {
   const step = fc.oneof(fc.constant("append"), fc.constant("sync"), fc.record({ crash: fc.nat() }));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), fc.nat(), (steps, tear) => {
@@ -174,11 +174,11 @@ describe("a folder", () => {
     expect(numbersOf(opened(openFile(file)))).toEqual([7]);
   });
 
-  it("is used by one living process at a time", () => {
+  it("is used by at most one live process", () => {
     const lock = path.join(folder, "lock");
     writeFileSync(lock, `${process.ppid}\n`);
     expect(lockFolder(folder)).toMatchObject({ failure: `\`${folder}\` is in use by process ${process.ppid}` });
-    // Numbers of processes end far below this one.
+    // Real process ids are far smaller than this one.
     for (const left of ["999999999\n", "", "not a number"]) {
       writeFileSync(lock, left);
       const unlock = lockFolder(folder);
@@ -188,7 +188,7 @@ describe("a folder", () => {
     }
   });
 
-  it("that somebody has left is taken over by one of those who want it", () => {
+  it("with a stale lock is taken over by only one process", () => {
     const [lock, left, other] = ["lock", "lock.999999998", `lock.${process.ppid}`].map((name) =>
       path.join(folder, name),
     );

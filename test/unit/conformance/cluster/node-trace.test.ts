@@ -1,4 +1,7 @@
-/** A node's trace over crashes: nothing is told twice, nothing is missing without a gap, and traces of nodes make one whole. */
+/**
+ * Tests a node's trace across crashes (no duplicate events, and no missing events without a gap), and the merging of
+ * traces.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -40,8 +43,8 @@ function open(past: Past, name = file): NodeTrace {
 const step = (trace: NodeTrace, action: string) => trace.write(trace.stamp([{ action }], undefined));
 const told = () => readTrace(file).slice(1);
 
-describe("a node that comes back", () => {
-  it("goes on after its last event, with its clock", () => {
+describe("a restarted node", () => {
+  it("continues after its last event, with its vector clock", () => {
     const trace = open(first);
     trace.write(trace.stamp([{ action: "one" }], { b: 4 }));
     const back = open(again);
@@ -55,7 +58,7 @@ describe("a node that comes back", () => {
     ]);
   });
 
-  it("writes no end in between, and no half line", () => {
+  it("leaves no `end` line or partial line in the middle of the trace", () => {
     const trace = open(first);
     step(trace, "one");
     trace.close();
@@ -73,7 +76,7 @@ describe("a node that comes back", () => {
     ]);
   });
 
-  it("takes the step that it could not tell from its log, once", () => {
+  it("copies an untraced event from its log exactly once", () => {
     const trace = open(first);
     step(trace, "one");
     const [event] = trace.stamp([{ action: "two" }], undefined);
@@ -86,7 +89,7 @@ describe("a node that comes back", () => {
     expect(told()[1]).toEqual({ node: "a", i: 2, action: "two", vc: { a: 2 } });
   });
 
-  it("tells what is missing before a step of its log", () => {
+  it("writes a gap for missing events before an event from its log", () => {
     step(open(first), "one");
     open({ ...again, events: [{ node: "a", i: 4, action: "four", vc: { a: 4 } }] });
     expect(told().slice(1)).toEqual([
@@ -95,7 +98,7 @@ describe("a node that comes back", () => {
     ]);
   });
 
-  it("tells that nobody knows what is missing when the machine went down, or nothing was written", () => {
+  it("writes an open-ended gap if the machine went down or the trace is missing", () => {
     step(open(first), "one");
     step(open({ ...again, complete: false }), "later");
     expect(told().slice(1)).toEqual([
@@ -107,13 +110,13 @@ describe("a node that comes back", () => {
     expect(told()).toEqual([{ gap: "a", from: 1 }]);
   });
 
-  it("begins anew with new data", () => {
+  it("starts a new trace if its data is new", () => {
     step(open(first), "one");
     step(open(first), "two");
     expect(told()).toEqual([{ node: "a", i: 1, action: "two", vc: { a: 1 } }]);
   });
 
-  it("does not go on in the trace of another one, or in something else", () => {
+  it("refuses to continue another system's trace, or a file that is not a trace", () => {
     for (const text of [`${JSON.stringify({ ...header, nodes: ["a"] })}\n`, "notes\n", "{}\n"]) {
       writeFileSync(file, text);
       expect(NodeTrace.open(openFile(file), file, "a", header, again)).toMatchObject({ about: "trace" });
@@ -122,7 +125,7 @@ describe("a node that comes back", () => {
   });
 });
 
-describe("traces that are joined", () => {
+describe("merged traces", () => {
   const write = (name: string, lines: readonly (TraceLine | string)[]) => {
     const at = path.join(folder, name);
     writeFileSync(at, lines.map((line) => `${typeof line === "string" ? line : JSON.stringify(line)}\n`).join(""));
@@ -132,7 +135,7 @@ describe("traces that are joined", () => {
   const out = () => path.join(folder, "out.jsonl");
   const join = (...files: readonly string[]) => mergeTraces(files, out());
 
-  it("have causes before effects, faults in their places, and one end", async () => {
+  it("are in causal order, with faults in position and a single `end` line", async () => {
     const merged = await join(
       write("a1", [header, event("a", 1, { a: 1 }), event("a", 2, { a: 2, b: 3 }), { end: { a: 2 } }]),
       write("b1", [
@@ -158,7 +161,7 @@ describe("traces that are joined", () => {
     expect(lines.at(-1)).toEqual({ end: { a: 2, b: 3 } });
   });
 
-  /** Joins a file of `a` and one of `b` that promise this, and a history of clients, which promises nothing. */
+  /** Merges traces of `a` and `b` with the given guarantees, and a client history without any. */
   const promise = async (
     one: Partial<HeaderLine["logged"]> & Pick<HeaderLine, "order">,
     other: Partial<HeaderLine["logged"]> & Pick<HeaderLine, "order">,
@@ -183,7 +186,7 @@ describe("traces that are joined", () => {
     };
   };
 
-  it("keep every order that all of them promise, and tell which only some do", async () => {
+  it("keep each order that all files guarantee, and report those that only some do", async () => {
     const all = ["vc", "ts", "lines"] as const;
     const subsets = [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => all.filter((_order, at) => (bits >> at) & 1));
     for (const one of subsets)
@@ -192,17 +195,17 @@ describe("traces that are joined", () => {
         const both = (["vc", "ts"] as const).filter((item) => one.includes(item) && other.includes(item));
         expect(order, `${one} and ${other}`).toEqual(both);
         for (const [item, words] of [
-          ["vc", "vector clocks are not promised by"],
-          ["ts", "times are not promised by"],
+          ["vc", "vector clocks are not guaranteed by"],
+          ["ts", "timestamps are not guaranteed by"],
         ] as const)
           expect(dropped.includes(words), `${one} and ${other}: ${dropped}`).toBe(
             one.includes(item) !== other.includes(item),
           );
-        expect(dropped.includes("nothing orders events of different files")).toBe(both.length === 0);
+        expect(dropped.includes("events of different files are unordered")).toBe(both.length === 0);
       }
   });
 
-  it("promise no more than each of them does", async () => {
+  it("guarantee no more than each file does", async () => {
     const order = ["vc"] as const;
     const { logged, dropped } = await promise(
       { order, variables: ["x", "y"], msg: true, faults: ["crash", "restart"] },
@@ -215,10 +218,10 @@ describe("traces that are joined", () => {
       pre: false,
       faults: ["crash", "restart"],
     });
-    expect(dropped).toBe("all messages are not promised by `pb`, so the whole does not promise them");
+    expect(dropped).toBe("all messages are not guaranteed by `pb`, so the merged trace does not guarantee them");
   });
 
-  it("keep the order of lines where one file has all events", async () => {
+  it("keep the line order if one file has all events", async () => {
     const lines: HeaderLine = { ...header, order: ["lines"] };
     await join(
       write("all", [lines, event("b", 1, {}), event("a", 1, {}), { end: { a: 1, b: 1 } }]),
@@ -230,13 +233,13 @@ describe("traces that are joined", () => {
     expect(joined.at(-1)).toEqual({ end: { b: 1, a: 1 } });
   });
 
-  it("may have events without a name", async () => {
+  it("may have unnamed events", async () => {
     const nameless = '{"node":"a","i":1,"set":{"x":1},"vc":{"a":1}}';
     const merged = await join(write("an", [header, nameless]), write("bn", [header, event("b", 1, { b: 1 })]));
     expect(merged).toMatchObject({ events: 2, unfinished: ["a", "b"] });
   });
 
-  it("must be of one system, each of another node", async () => {
+  it("must come from the same system, and from different nodes", async () => {
     const a = write("a2", [header, event("a", 1, { a: 1 })]);
     const failures = [
       [a, write("a3", [header, event("a", 1, { a: 1 })])],
@@ -252,23 +255,23 @@ describe("traces that are joined", () => {
       said.push("failure" in merged ? merged.failure.replaceAll(`${folder}/`, "") : "joined");
     }
     expect(said).toEqual([
-      "`a2` and `a3` are both of a",
-      "`b2` is not of the same system as `a2`: their constants differ",
-      "`b3` is no trace: it has no header",
+      "`a2` and `a3` both contain events of a",
+      "`b2` and `a2` come from different systems: their headers differ in `constants`",
+      "`b3` is not a trace, because it has no header",
       "line 2 of `b4`: this line is not JSON",
-      "line 3 of `ba`: one file is of one node, this one of b",
+      "line 3 of `ba`: a file may contain only one node, and this one belongs to b",
       "cannot read `nowhere`: there is no such file",
     ]);
   });
 
-  it("may end in a line that was torn", async () => {
+  it("may end in a torn line", async () => {
     const a = write("a6", [header, event("a", 1, { a: 1 })]);
     writeFileSync(a, `${readFileSync(a, "utf8")}{"node":"a","i":2,`);
     expect(await join(a)).toEqual({ events: 1, operations: 0, unfinished: ["a"], dropped: [] });
   });
 });
 
-it("what clients did before belongs to the whole, when the system goes on", () => {
+it("earlier client traces are included when the system resumes", () => {
   const open = (continues: boolean) => {
     const fail = ({ failure }: { readonly failure: string }) => expect.fail(failure);
     const records = ClientRecords.open({ folder, continues, clients: ["a", "b"], header: () => header, fail });

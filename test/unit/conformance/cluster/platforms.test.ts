@@ -1,4 +1,7 @@
-/** What differs on Windows and macOS, and at a power failure. Each is imitated by a file that the program loads first. */
+/**
+ * Tests behaviour that differs on Windows and macOS, or matters in a power failure. A preloaded module emulates each
+ * case.
+ */
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -37,15 +40,15 @@ const windows = preloadOf(
 
 describe("on Windows", () => {
   it.each([
-    ["by its name", windows],
-    ["only by the calls that fail", preloadOf("calls", windowsCalls)],
-  ])("a cluster runs, refuses to pause, and stops in order: known %s", async (_, preload) => {
+    ["from `process.platform`", windows],
+    ["from failing system calls", preloadOf("calls", windowsCalls)],
+  ])("a cluster runs, refuses to pause, and stops cleanly (detected %s)", async (_, preload) => {
     const script = "chooseToAbort r1; pause r1; kill r1; start r1; outcome r1";
     const args = ["cluster", "two-phase-commit", "--nodes", "1", "--trace-dir", `${preload}-traces`, "--do", script];
     const { exit, answers, output, errors } = await runProgram(args, { cwd, preload });
     expect([exit, answers.slice(0, 2)]).toEqual([1, Array(2).fill('r1: outcome outcome="Aborted"')]);
     expect(errors.match(/^error.*/gm)).toEqual(["error[usage] cannot pause r1: this system cannot send SIGSTOP"]);
-    expect(output).toContain("r1 has stopped");
+    expect(output).toContain("r1 stopped");
   });
 
   it("a program in another language is started without a shell", async () => {
@@ -55,8 +58,8 @@ describe("on Windows", () => {
       const { output, errors } = await runProgram(args, { cwd, preload: windows });
       return output + errors;
     };
-    expect(await run(`"${process.execPath}" program.cjs`)).toContain("has ended, with exit code 42");
-    expect(await run("no-such-program")).toContain("there is no such program");
+    expect(await run(`"${process.execPath}" program.cjs`)).toContain("exited with code 42");
+    expect(await run("no-such-program")).toContain("command not found");
   });
 
   it("npm scripts set no variables, which cmd.exe would reject", () => {
@@ -96,10 +99,10 @@ describe("free memory", () => {
 
   it.each([
     ["is a quarter of a Mac that reports few free pages", { available: 0.1, total: 16, used: 0.1 }, 4],
-    ["is what is reported, if that is more", { available: 12, total: 16, used: 0.1 }, 12],
+    ["is the reported amount, if that is larger", { available: 12, total: 16, used: 0.1 }, 12],
     ["is low on a Linux machine that is really full", { available: 0.5, total: 16, used: 0.1, reclaimable: 0.5 }, 0.5],
     ["is a quarter of a container full of cache", { available: 0, total: 64, limit: 2, used: 0.25 }, 0.5],
-    ["is what other processes leave of a container", { available: 0, total: 64, limit: 2, used: 1.875 }, 0.125],
+    ["is what other processes leave free in a container", { available: 0, total: 64, limit: 2, used: 1.875 }, 0.125],
     ["is never more than a container's limit", { available: 30, total: 64, limit: 2, used: 0.25 }, 2],
   ])("%s", (_, report, expected) => {
     const bytes = Object.fromEntries(Object.entries(report).map(([name, size]) => [name, size * GiB]));

@@ -1,4 +1,4 @@
-/** What comes to a node from outside and makes no sense, what its disk can't hold, and a log that grows. */
+/** Tests how a node handles invalid requests, values that its disk cannot store, and a growing log. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
@@ -24,14 +24,14 @@ async function lock(changes: Partial<Process>, more: Partial<Protocol> = {}): Pr
   return running;
 }
 
-describe("a request that makes no sense", () => {
+describe("an invalid request", () => {
   const reasons = [
-    ["c1: Grant server", "Grant comes from nodes, and not from clients"],
-    ["c1: Request count=3 server", "of Request: there is no field `count`"],
-    ["c1: restart server", "nobody asks for a restart"],
+    ["c1: Grant server", "Grant is sent by nodes, not by clients"],
+    ["c1: Request count=3 server", "invalid Request: there is no field `count`"],
+    ["c1: restart server", "a client cannot request a restart"],
   ] as const;
 
-  it("is not sent, but told with the reason", async () => {
+  it("is not sent, and the reason is reported", async () => {
     const system = await lock(
       {},
       {
@@ -42,14 +42,14 @@ describe("a request that makes no sense", () => {
       },
     );
     for (const [line, reason] of reasons) expect(await system.ask(line)).toBe(reason);
-    expect(await system.ask("server: Request server")).toContain("there is no `server` that sends Request");
+    expect(await system.ask("server: Request server")).toContain("`server` cannot send Request");
     expect(await system.ask("c1: Request server")).toBe("server: Grant c1");
     expect(await system.ask("acquire")).toBe(
-      "the workload asks server for what it can't take: of Request: there is no field `count`",
+      "the workload sent server an invalid request: invalid Request: there is no field `count`",
     );
   });
 
-  it("is refused by the node, whoever sends it", () => {
+  it("is rejected by the node, regardless of the sender", () => {
     const system = systemWith(
       { model: "lock.spec", processes: { Server: server } },
       "test/unit/conformance/lockstep/lock.spec",
@@ -60,10 +60,13 @@ describe("a request that makes no sense", () => {
     const messages = [{ type: "Grant" }, { type: "Request", count: 3 }, { type: "restart" }];
     for (const [at, message] of messages.entries())
       expect(problemOf("c1", message)).toEqual({ client: "c1", problem: reasons[at]?.[1] });
-    expect(problemOf("server", { type: "Request" })).toEqual({ client: "server", problem: "server is a node" });
+    expect(problemOf("server", { type: "Request" })).toEqual({
+      client: "server",
+      problem: "server is the name of a node",
+    });
   });
 
-  it("is told with the call when the code throws, and nothing has happened", async () => {
+  it("is reported if the code throws, and has no effect", async () => {
     const system = await lock({
       step(state, input, me) {
         if (input.type === "Release") throw new Error("what now?");
@@ -81,13 +84,13 @@ describe("the disk of a node", () => {
     step: (_, { type }) => (type === "Request" ? { store: { holder } } : undefined),
   });
 
-  it("refuses what JSON would change without a word", async () => {
+  it("rejects a value that JSON would silently change", async () => {
     const system = await lock(holding(new Set(["c1"])));
     await system.ask("c1: Request server");
-    expect(system.said.join("\n")).toContain("server has ended: store.holder can't hold Set");
+    expect(system.said.join("\n")).toContain("server has ended: store.holder cannot store Set");
   });
 
-  it("holds anything with an encoding", async () => {
+  it("stores any value with a custom encoding", async () => {
     const encoding: Protocol["encoding"] = {
       encode: (value) =>
         new TextEncoder().encode(JSON.stringify(value, (_, one) => (one instanceof Set ? { set: [...one] } : one))),
@@ -106,7 +109,7 @@ describe("the disk of a node", () => {
     expect(readFileSync(path.join(system.folder, "server/log"), "utf8")).not.toContain("holder");
   });
 
-  it("is a log that is written anew when it has grown far beyond what it holds", () => {
+  it("compacts its log when the log is much larger than the data", () => {
     const memory = new Memory();
     const identity: Identity = { lockstep: "log/1", protocol: "Lock", node: "server", nodes: ["server"] };
     const open = () => {
@@ -131,7 +134,7 @@ describe("the disk of a node", () => {
   });
 });
 
-it("a node keeps the names of so many clients, and no more", () => {
+it("a node remembers a bounded number of clients", () => {
   const clients = new ClientRegistry();
   const heard: unknown[] = [];
   for (let number = 0; number <= 10_000; number++) clients.remember(`c${number}`, (value) => heard.push(value));
@@ -140,7 +143,7 @@ it("a node keeps the names of so many clients, and no more", () => {
   expect(heard).toEqual([{ client: "c1", answer: { message: 1 } }]);
 });
 
-it("a node answers a client that has only asked others through every program that is there", () => {
+it("a node sends its reply for an unknown client on every open client connection", () => {
   const clients = new ClientRegistry();
   const heard: string[] = [];
   const programs = ["one", "other", "gone"].map((name) => () => heard.push(name));

@@ -1,7 +1,4 @@
-/**
- * The program that nodes run: the installed one, or a bundle in which a mistake is planted, to see that the test would find
- * it.
- */
+/** Provides the program that nodes run: the installed one, or a bundle with a planted bug that a test must find. */
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { build } from "esbuild";
@@ -16,7 +13,7 @@ export interface Program {
 const root = path.resolve(import.meta.dirname, "../../../..");
 let bundles = 0;
 
-/** A key for the nodes and clients of a test, in its folder. */
+/** Creates a key for a test's nodes and clients in `folder`. */
 export function makeKey(folder: string): { readonly file: string; readonly bytes: Uint8Array } {
   const file = path.join(folder, "key");
   const key = openKey(file, true);
@@ -25,7 +22,7 @@ export function makeKey(folder: string): { readonly file: string; readonly bytes
 }
 
 export interface Planted {
-  /** In `src`; the text occurs exactly once in it. */
+  /** A path relative to `src`. `replace` must occur exactly once in the file. */
   readonly file: string;
   readonly replace: string;
   readonly by: string;

@@ -1,6 +1,6 @@
 /**
- * Raft as processes of the operating system: killed under load, paused, cut off from each other, and restarted with what
- * was synced. Whatever was acknowledged is there afterwards, and the histories are linearizable.
+ * Runs Raft as operating system processes that are killed under load, paused, partitioned, and restarted with only
+ * their synced data. No acknowledged operation may be lost, and the histories must be linearizable.
  */
 
 import { spawnSync } from "node:child_process";
@@ -17,8 +17,6 @@ import { nodes, type RaftRun, runRaft } from "./raft-run.ts";
 import { committedLog, objections, readTrace, storedLog, tracedValue } from "./witness.ts";
 
 const model = path.resolve("models/raft.spec");
-/** Against a hang only: how long a run takes depends on its elections, and they on whatever else the machine does. */
-const patience = 900_000;
 let program: Program;
 beforeAll(async () => {
   program = await bundleProgram();
@@ -36,99 +34,81 @@ function judge({ folder, history, befell }: RaftRun, operations: number): void {
 }
 
 describe("three servers", () => {
-  it(
-    "lose nothing when one is killed and the power fails",
-    async () => {
-      const run = await runRaft({
-        program: program.file,
-        seed: 1,
-        operations: isFull ? 1000 : 100,
-        clients: 10,
-        faults: ["kill", "power failure"],
-        every: 0.3,
-        traced: true,
-      });
-      judge(run, isFull ? 1000 : 100);
-      await checkTraces(run);
-      run.remove();
-    },
-    patience,
-  );
-
-  it.runIf(isFull)(
-    "lose nothing in 10,000 operations, whatever befalls them",
-    async () => {
-      const run = await runRaft({
-        program: program.file,
-        seed: 2,
-        operations: 10_000,
-        clients: 16,
-        faults: ["kill", "cut", "pause", "silence", "power failure", "kill"],
-        every: 0.1,
-        traced: false,
-      });
-      judge(run, 10_000);
-      expect(run.history.length).toBeGreaterThan(20_000);
-      expect(run.befell.length).toBeGreaterThanOrEqual(6);
-      run.remove();
-    },
-    patience,
-  );
-});
-
-it.runIf(isFull)(
-  "their traces are a behaviour of the model, whatever befalls them",
-  async () => {
+  it("lose nothing when one is killed and the power fails", async () => {
     const run = await runRaft({
       program: program.file,
-      seed: 4,
-      operations: 150,
-      clients: 3,
-      faults: ["kill", "cut", "power failure", "pause"],
-      every: 0.2,
+      seed: 1,
+      operations: isFull ? 1000 : 100,
+      clients: 10,
+      faults: ["kill", "power failure"],
+      every: 0.3,
       traced: true,
     });
-    judge(run, 150);
+    judge(run, isFull ? 1000 : 100);
     await checkTraces(run);
-    const whole = path.join(run.folder, "trace.jsonl");
-    const { status, stdout } = spawnSync(process.execPath, [program.file, "conform", model, whole], {
-      encoding: "utf8",
-    });
-    expect(status, stdout).toBe(0);
     run.remove();
-  },
-  patience,
-);
+  });
 
-describe("the test finds it when", () => {
-  it.runIf(isFull)(
-    "nothing is synced",
-    async () => {
-      const mistaken = await bundleProgram({
-        file: "conformance/cluster/node/durable-data.ts",
-        replace: "log.sync();",
-        by: "",
-      });
-      const run = await runRaft({
-        program: mistaken.file,
-        seed: 3,
-        operations: 120,
-        clients: 4,
-        faults: ["power failure"],
-        every: 0.5,
-        traced: false,
-      });
-      expect(objections(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(
-        /was acknowledged and is lost/,
-      );
-      mistaken.remove();
-      run.remove();
-    },
-    patience,
-  );
+  it.runIf(isFull)("lose nothing in 10,000 operations with all kinds of fault", async () => {
+    const run = await runRaft({
+      program: program.file,
+      seed: 2,
+      operations: 10_000,
+      clients: 16,
+      faults: ["kill", "cut", "pause", "silence", "power failure", "kill"],
+      every: 0.1,
+      traced: false,
+    });
+    judge(run, 10_000);
+    expect(run.history.length).toBeGreaterThan(20_000);
+    expect(run.befell.length).toBeGreaterThanOrEqual(6);
+    run.remove();
+  });
 });
 
-/** Each node's trace tells what its disk says, and all of them make one whole. */
+it.runIf(isFull)("the traces conform to the model with all kinds of fault", async () => {
+  const run = await runRaft({
+    program: program.file,
+    seed: 4,
+    operations: 150,
+    clients: 3,
+    faults: ["kill", "cut", "power failure", "pause"],
+    every: 0.2,
+    traced: true,
+  });
+  judge(run, 150);
+  await checkTraces(run);
+  const whole = path.join(run.folder, "trace.jsonl");
+  const { status, stdout } = spawnSync(process.execPath, [program.file, "conform", model, whole], {
+    encoding: "utf8",
+  });
+  expect(status, stdout).toBe(0);
+  run.remove();
+});
+
+describe("the test detects the planted bug that", () => {
+  it.runIf(isFull)("nothing is synced", async () => {
+    const mistaken = await bundleProgram({
+      file: "conformance/cluster/node/durable-data.ts",
+      replace: "log.sync();",
+      by: "",
+    });
+    const run = await runRaft({
+      program: mistaken.file,
+      seed: 3,
+      operations: 120,
+      clients: 4,
+      faults: ["power failure"],
+      every: 0.5,
+      traced: false,
+    });
+    expect(objections(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(/was acknowledged and is lost/);
+    mistaken.remove();
+    run.remove();
+  });
+});
+
+/** Checks that each node's trace agrees with its disk, and that the traces merge in causal order. */
 async function checkTraces({ folder }: RaftRun): Promise<void> {
   for (const node of nodes) {
     const lines = readTrace(path.join(folder, `${node}.jsonl`));

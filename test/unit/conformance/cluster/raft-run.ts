@@ -1,6 +1,6 @@
 /**
- * A run of a Raft cluster in processes: clients put load on it while faults befall it, one after the other, drawn from a
- * seed. What is left are the disks, the traces and the history, for tests to judge.
+ * Runs a Raft cluster as processes, under client load and a seeded sequence of faults. Leaves the disks, traces and
+ * history for tests to check.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -28,9 +28,9 @@ export interface RunSettings {
   readonly seed: number;
   readonly operations: number;
   readonly clients: number;
-  /** One after the other, again from the beginning at the end, until the load is done; at least once each. */
+  /** The faults to inject, in order and cyclically until the load is done. Each is injected at least once. */
   readonly faults: readonly FaultKind[];
-  /** Which part of the load is done before the first fault and between two: 0.1 is a tenth. */
+  /** The fraction of the load to complete before each fault. */
   readonly every: number;
   readonly traced: boolean;
 }
@@ -81,7 +81,8 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
   const load = (operations: number, clients: number) => shell.perform(["load", `${operations}`, `${clients}`]);
   try {
     const { operations, clients } = settings;
-    // Who has waited in vain for long begins nothing more. On a busy machine that may be before all nodes are back.
+    // `load` stops starting operations after a long time without answers. On a busy machine, that can happen before all
+    // nodes have restarted.
     const work = (async () => {
       const begun = () => history.filter(({ operation }) => operation === "invoke").length;
       for (let left = operations; left > 0; left = operations - begun()) await load(left, clients);
@@ -100,7 +101,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
     await work;
     over = true;
     await faults;
-    // A write of its own term commits what a leader took over; then everybody has it.
+    // A write in the leader's own term commits the entries that it inherited, and replicates them to all nodes.
     await load(3, 1);
     return { folder, history, befell, remove: () => rmSync(folder, { recursive: true, force: true }) };
   } finally {
@@ -110,7 +111,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
   }
 }
 
-/** A fault, and its end. */
+/** Injects a fault, ends it, and returns its description. */
 async function strike(
   kind: FaultKind,
   cluster: Cluster,

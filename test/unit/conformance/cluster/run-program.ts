@@ -1,4 +1,4 @@
-/** Runs the installed program as a process, to its end. */
+/** Runs the installed program as a child process, and waits for it to exit. */
 import { execFile } from "node:child_process";
 import { bundleProgram } from "./program.ts";
 
@@ -7,14 +7,14 @@ export interface ProgramResult {
   readonly exit: number | string;
   readonly output: string;
   readonly errors: string;
-  /** The lines of the output, without the status lines of nodes, which begin with a name and a space. */
+  /** The output lines, without the nodes' status lines, which start with a node name and a space. */
   readonly answers: readonly string[];
 }
 
 interface RunOptions {
   readonly cwd: string;
   readonly input?: string;
-  /** A CommonJS file that is loaded first, also into the nodes. */
+  /** A CommonJS file to preload into the program and its nodes. */
   readonly preload?: string;
   readonly variables?: Readonly<Record<string, string>>;
 }

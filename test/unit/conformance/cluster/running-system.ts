@@ -1,6 +1,6 @@
 /**
- * A system whose nodes are all in this process, with real connections and disks: it starts in a moment, and a node can be killed
- * between any two things that it does.
+ * Runs all nodes of a system in this process, with real connections and disks. It starts quickly, and a node can be
+ * killed between any two effects.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,7 +27,7 @@ import { mergeTraces } from "./merge-files.ts";
 
 const key = new Uint8Array(32);
 
-/** `model`: the file of the protocol's model. */
+/** `model` is the path of the protocol's model file. */
 export function systemWith(protocol: Protocol, model: string, liars: readonly string[] = []): System {
   const models = protocolModels({ model, protocol }, { set: [], fault: [] }, { ...files, ...disk });
   if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
@@ -35,19 +35,22 @@ export function systemWith(protocol: Protocol, model: string, liars: readonly st
 }
 
 export class RunningSystem {
-  /** What clients were answered, and what nodes said that is worth knowing. */
+  /** The replies to clients, and the nodes' status lines other than those about connections. */
   readonly said: string[] = [];
   readonly system: System;
   readonly folder = mkdtempSync(path.join(tmpdir(), "lockstep-system-"));
   readonly #model: string;
   readonly #nodes = new Map<string, ProcessNode>();
-  /** Who reaches whom. */
+  /** The established links, as `FROM TO`. */
   readonly #links = new Set<string>();
   readonly #addresses: ReadonlyMap<string, Address>;
   readonly #records: ClientRecords;
   readonly #shell: Shell;
 
-  /** `model`: the file of the protocol's model; `dieAfter`: of a node, how many things it does. */
+  /**
+   * `model` is the path of the protocol's model file. `dieAfter` maps a node to the number of effects after which it
+   * crashes.
+   */
   static async start(
     protocol: Protocol,
     model: string,
@@ -80,7 +83,7 @@ export class RunningSystem {
     });
   }
 
-  /** For the first time or again; it dies after so many of the things that its steps do. */
+  /** Starts or restarts a node. It crashes after `dieAfter` effects. */
   async begin(name: string, dieAfter = Number.POSITIVE_INFINITY): Promise<void> {
     let left = dieAfter;
     const node = must(
@@ -99,13 +102,13 @@ export class RunningSystem {
   }
 
   #hear(name: string, line: string): void {
-    const [, change, peer] = /^(reaches|has lost) (.*)$/.exec(line) ?? [];
-    if (change === "reaches") this.#links.add(`${name} ${peer}`);
+    const [, change, peer] = /^(is connected to|has lost its connection to) (.*)$/.exec(line) ?? [];
+    if (change === "is connected to") this.#links.add(`${name} ${peer}`);
     else if (change) this.#links.delete(`${name} ${peer}`);
     else if (!line.startsWith("listens")) this.said.push(`${name} ${line}`);
   }
 
-  /** Until then, what nodes send each other is lost. */
+  /** Waits until all running nodes are connected. Messages between nodes are lost until then. */
   async connected(): Promise<void> {
     const isWhole = () => {
       const running = [...this.#nodes.keys()];
@@ -116,16 +119,16 @@ export class RunningSystem {
 
   isRunning = (name: string): boolean => this.#nodes.has(name);
 
-  /** As `kill -9`. */
+  /** Crashes a node, like `kill -9`. */
   async kill(name: string): Promise<void> {
     const node = this.#nodes.get(name);
     node?.crash();
     await node?.ended;
-    // Clients notice it within a few turns of the event loop, however long those take.
+    // Clients notice the crash within a few turns of the event loop, however long those take.
     for (let turn = 0; turn < 10; turn++) await new Promise((resolve) => setTimeout(resolve, 1));
   }
 
-  /** A line as people write it; what came of it. */
+  /** Runs a line of the interactive client, and returns its output. */
   async ask(line: string): Promise<string> {
     const before = this.said.length;
     const feedback = await this.#shell.perform(line.split(" "));
@@ -133,7 +136,7 @@ export class RunningSystem {
     return [...this.said.slice(before), ...lines, hint].flat().join("\n");
   }
 
-  /** Ends it, and holds the trace of it all against the model, with these settings. */
+  /** Stops the system, and checks the merged trace against the model with the given settings. */
   async verdict(settings?: string): Promise<string> {
     this.#shell.close();
     for (const node of [...this.#nodes.values()]) {

@@ -1,4 +1,7 @@
-/** Versions of journals and keys: old journals are migrated whole or not at all, and files of a newer version are left alone. */
+/**
+ * Tests the versioning of journals and keys: old journals are migrated atomically, and files from a newer version are
+ * left unchanged.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -48,7 +51,7 @@ const oldJournal = encodeRecords(oldRecords);
 const log = [entry(1, 1, 5), entry(2, 2, "5.0")];
 const wholeDisk = { currentTerm: 3, votedFor: "s2", log };
 
-/** The path of a new journal with these bytes. */
+/** Creates a journal with these bytes, and returns its path. */
 function journalWith(bytes: Uint8Array): string {
   const folder = path.join(mkdtempSync(path.join(root, "data-")), "s1");
   mkdirSync(folder);
@@ -56,7 +59,10 @@ function journalWith(bytes: Uint8Array): string {
   return path.join(folder, "log");
 }
 
-/** Opens a journal as a node does: what it stores and whether it has run, or why it is refused. */
+/**
+ * Opens a journal the way a node does. Returns its data and whether the node has run before, or the reason for
+ * rejecting it.
+ */
 function reopen(file: string) {
   const migration = migrateJournal(file, identity, raft);
   if (isFailure(migration)) return migration.failure;
@@ -80,7 +86,7 @@ describe("an old journal", () => {
     expect(readFileSync(`${file}.legacy`)).toEqual(oldJournal);
   });
 
-  it("loses only a torn write, wherever that ends", () => {
+  it("loses only a torn write, wherever it ends", () => {
     const durable = encodeRecords(oldRecords.slice(0, -1)).length;
     for (const length of [durable + 1, durable + 16, durable + 30, oldJournal.length - 1])
       expect(reopen(journalWith(oldJournal.subarray(0, length)))).toEqual({
@@ -91,11 +97,11 @@ describe("an old journal", () => {
   });
 
   it.each([
-    ["is damaged at byte", Buffer.from(oldJournal).fill(0, 200, 201)],
-    ["is the log of s2", encodeRecords([{ ...oldIdentity, node: "s2" }, start])],
+    ["is corrupt at byte", Buffer.from(oldJournal).fill(0, 200, 201)],
+    ["is the log of node s2", encodeRecords([{ ...oldIdentity, node: "s2" }, start])],
     ["has a record that is not valid", encodeRecords([oldIdentity, step({ currentTerm: 1, keep: 4, entries: [] })])],
     ["has a record that is not valid", encodeRecords([oldIdentity, step({ vote: "Prepared" })])],
-  ])("is refused and left alone if it %s", (reason, bytes) => {
+  ])("is rejected and left unchanged if it %s", (reason, bytes) => {
     const file = journalWith(bytes);
     expect(reopen(file)).toContain(reason);
     expect(filesIn(path.dirname(file))).toEqual([["log", bytes.toString("hex")]]);
@@ -161,7 +167,7 @@ require("node:module").syncBuiltinESMExports();
   });
 });
 
-describe("a file of a newer version is refused by name, and nothing changes:", () => {
+describe("a file from a newer version is rejected with its format name, and left unchanged:", () => {
   async function refusal(folder: string, ...args: readonly string[]): Promise<string> {
     const before = filesIn(folder);
     const host = Object.assign(createFakeHost(new Map()), disk);

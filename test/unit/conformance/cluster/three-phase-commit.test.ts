@@ -1,4 +1,7 @@
-/** Nodes that are told of failures by their connections, and go on without who has failed. */
+/**
+ * Runs a three-phase commit cluster, whose nodes detect failures through their connections and continue without the
+ * failed node.
+ */
 import { afterEach, expect, it } from "vitest";
 import threePhaseCommit from "../../../../src/protocols/three-phase-commit/index.ts";
 import { isSampled } from "../../../sample.ts";
@@ -7,15 +10,15 @@ import { RunningSystem } from "./running-system.ts";
 let running: RunningSystem | undefined;
 afterEach(() => running?.remove());
 
-/** Nothing is repeated, so that the things that the coordinator does are always the same. */
+/** Disables retransmission, so that the coordinator's sequence of effects is deterministic. */
 const patient = { ...threePhaseCommit, waits: { repeat: [600_000, 600_000] } } as const;
 const ends = [
-  [15, 'Committed" balances={"ann":5}'], // it alone has committed
-  [9, 'Aborted" balances={}'], // it alone is prepared
+  [15, 'Committed" balances={"ann":5}'], // only the coordinator has committed
+  [9, 'Aborted" balances={}'], // only the coordinator is prepared
 ] as const;
 
 it.each(ends.filter((_, at) => isSampled(at, 2)))(
-  "decide when the coordinator dies after %i things",
+  "decides when the coordinator dies after %i effects",
   async (done, end) => {
     const system = await RunningSystem.start(patient, "models/three-phase-commit.spec", { s1: done });
     running = system;

@@ -1,6 +1,6 @@
 /**
- * What real nodes write is a behaviour of their model, wherever one of them is killed, if the code is right; and it is none when the
- * code answers before it has written, or forgets to write.
+ * Checks the traces of real nodes against their model. With correct code, a trace conforms wherever a node is killed.
+ * It does not conform if the code replies before writing, or omits the write.
  */
 import { afterEach, describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
@@ -10,7 +10,7 @@ import { RunningSystem } from "./running-system.ts";
 
 const lock = (code: Process): Protocol => ({ model: "lock.spec", processes: { Server: code } });
 
-/** The same code, whose answer to a request is changed. */
+/** The lock server, with its step for a granted request changed by `change`. */
 const changed = (change: (step: { readonly [part: string]: unknown }) => unknown): Process => ({
   ...server,
   step: (state, input, me) => {
@@ -24,7 +24,10 @@ const forgets = changed(({ store: _, ...rest }) => rest);
 let running: RunningSystem | undefined;
 afterEach(() => running?.remove());
 
-/** `c1` asks for the lock, and the server dies after so many of the things that it does, but comes back. */
+/**
+ * `c1` requests the lock, and the server dies after `dieAfter` effects and restarts. Then `c2` requests the lock.
+ * Returns the trace's verdict.
+ */
 async function killed(code: Process, dieAfter: number): Promise<string> {
   running = await RunningSystem.start(lock(code), "test/unit/conformance/lockstep/lock.spec");
   await running.kill("server");
@@ -33,29 +36,29 @@ async function killed(code: Process, dieAfter: number): Promise<string> {
   await running.kill("server");
   await running.begin("server");
   await running.ask("c2: Request server");
-  // That a network may double messages excuses nothing: this one does not.
+  // Allowing duplication in the model must not hide the bug: this network duplicates nothing.
   const verdict = await running.verdict("duplication.total = 1");
   running.remove();
   return verdict;
 }
 
 describe("a lock server that is killed", () => {
-  it("before any of the things that it does leaves a trace that its model can explain", async () => {
+  it("before any of its effects leaves a trace that conforms to the model", async () => {
     for (const dieAfter of [1, 2, 3, 4])
       expect(`${dieAfter} ${await killed(server, dieAfter)}`).toBe(`${dieAfter} accepted`);
   });
 
-  it("is found to have answered before it has written", async () => {
-    expect(await killed(answersFirst, 9)).toBe("accepted"); // there is nothing wrong as long as it lives
+  it("is caught replying before it writes", async () => {
+    expect(await killed(answersFirst, 9)).toBe("accepted"); // the bug has no effect without a crash mid-step
     expect(await killed(answersFirst, 3)).toBe("rejected");
   });
 
-  it("is found to forget", async () => {
+  it("is caught omitting the write", async () => {
     expect(await killed(forgets, 9)).toBe("rejected");
   });
 });
 
-it("clients of a workload are processes of the model, where it has some, and nobody else", async () => {
+it("workload clients run as the model's client processes, and are limited to their number", async () => {
   const protocol: Protocol = {
     ...lock(server),
     set: { Clients: 4 },
@@ -64,26 +67,26 @@ it("clients of a workload are processes of the model, where it has some, and nob
   };
   running = await RunningSystem.start(protocol, "test/unit/conformance/lockstep/lock.spec");
   expect(await running.ask("acquire")).toBe("true");
-  // Who holds the lock does not ask for it in the model, and keeps it as long as people want.
+  // In the model, a client that holds the lock does not request it. This one keeps it until the user types `release`.
   expect(await running.ask("acquire")).toBe("false");
   expect(await running.ask("load 8 4")).toMatch(
-    /^this needs 4 clients, and only 3 .*\nLock has 4, .*`--set Clients=…`/,
+    /^this needs 4 clients, but only 3 .*\nthe number of clients in Lock is 4 .*`--set Clients=…`/,
   );
   expect(await running.ask("load 8 3")).toMatch(/^8 done, 0 unknown/);
-  // What is asked next may still be sent before the server's death is noticed.
+  // The next request may be sent before the server's death is noticed.
   expect(await running.ask("release")).toBe("true");
   expect(await running.ask("load 8 4")).toMatch(/^8 done, 0 unknown/);
   expect(await running.ask("c4: Request servr")).toContain("there is no node `servr`");
   await running.kill("server");
-  expect(await running.ask("acquire")).toBe("nobody answered: it may have happened, or not");
+  expect(await running.ask("acquire")).toBe("no answer: the operation may or may not have taken effect");
   await running.begin("server");
-  // Nobody answers a release: the server may have died before it came.
+  // A release gets no reply, so the server may have died before receiving it.
   expect(await running.ask("acquire")).toMatch(/^(true|false)$/);
   expect(await running.verdict()).toBe("accepted");
 });
 
 describe("replicas of a register", () => {
-  it("do what clients want, and what the model can", async () => {
+  it("serve clients, and conform to the model", async () => {
     running = await RunningSystem.start(registerWith(30_000), "test/unit/conformance/simulation/register.spec");
     expect(await running.ask("write 7")).toBe("true");
     expect(await running.ask("read")).toBe("7");

@@ -1,6 +1,6 @@
 /**
- * Two-phase commit, each of whose nodes dies before each single thing that it does once, and comes back with what was synced.
- * Whenever that is, everybody decides, and decides the same; and the traces are a behaviour of the model.
+ * Runs two-phase commit, killing a node before each of its effects in turn and restarting it with its synced data. In
+ * every case all nodes must reach the same decision, and the trace must conform to the model.
  */
 import { afterEach, expect, it } from "vitest";
 import type { Protocol } from "../../../../src/index.ts";
@@ -11,7 +11,7 @@ import { RunningSystem } from "./running-system.ts";
 let running: RunningSystem | undefined;
 afterEach(() => running?.remove());
 
-/** Its coordinator waits as long as it takes. */
+/** The coordinator's timeout is long enough never to expire. */
 const patient: Protocol = {
   ...twoPhaseCommit,
   set: { Managers: 2 },
@@ -22,7 +22,7 @@ const moments = ["coordinator", "r1"].flatMap((victim) =>
   Array.from({ length: victim === "r1" ? 9 : 7 }, (_, done) => [victim, done] as const),
 );
 
-it.each(moments.filter((_, at) => isSampled(at, 4)))("%s dies after it has done %i things", async (victim, done) => {
+it.each(moments.filter((_, at) => isSampled(at, 4)))("%s dies after %i effects", async (victim, done) => {
   running = await RunningSystem.start(patient, "models/two-phase-commit.spec", { [victim]: done });
   const outcomes = new Map<string, string | undefined>();
   let hasDied = false;
@@ -37,7 +37,7 @@ it.each(moments.filter((_, at) => isSampled(at, 4)))("%s dies after it has done 
       outcomes.set(node, /outcome="(\w+)"/.exec(said)?.[1]);
     }
   expect([hasDied, new Set(outcomes.values()).size]).toEqual([true, 1]);
-  // Nobody refuses, and a coordinator that comes back has committed, or aborts.
+  // No manager refuses, so only a crash of the coordinator can cause an abort.
   if (victim === "r1") expect(outcomes.get("r1")).toBe("Committed");
   expect(await running.verdict()).toBe("accepted");
 });

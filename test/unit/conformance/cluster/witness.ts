@@ -1,6 +1,6 @@
 /**
- * What the disks of a Raft cluster say about a history: the committed log is a witness that needs no search. Every
- * operation that was acknowledged is in it, with the result that it has there, and in the order of real time.
+ * Checks a history against the disks of a Raft cluster. The committed log is a linearization witness that needs no
+ * search: it must contain every acknowledged operation, with the same result, in real-time order.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -11,7 +11,7 @@ import { codecOf } from "../../../../src/conformance/cluster/node/encoding.ts";
 import { applyCommand, type Command, emptyStore, findResult } from "../../../../src/protocols/raft/store.ts";
 import type { Entry } from "../../../../src/protocols/raft/types.ts";
 
-/** What the log of a node, in its data folder, has kept. */
+/** Returns the Raft log stored in a node's data folder. */
 export function storedLog(folder: string, node: string, nodes: readonly string[]): readonly Entry[] {
   const file = path.join(folder, node, "log");
   const log = openNodeLog(openFile(file), { lockstep: "log/1", protocol: "Raft", node, nodes }, writtenShape, file);
@@ -22,7 +22,7 @@ export function storedLog(folder: string, node: string, nodes: readonly string[]
 
 const nameOf = ({ client, sequence }: { client: string; sequence: number }) => `${client} ${sequence}`;
 
-/** The longest beginning that a majority has stored, entry by entry the same. */
+/** Returns the longest prefix of entries that a majority of nodes has stored. */
 export function committedLog(folder: string, nodes: readonly string[]): readonly Command[] {
   const logs = nodes.map((node) => storedLog(folder, node, nodes));
   const committed: Command[] = [];
@@ -40,7 +40,7 @@ export function committedLog(folder: string, nodes: readonly string[]): readonly
   }
 }
 
-/** What is wrong with a history that the log should explain; empty when nothing is. */
+/** Returns the ways in which the history disagrees with the log, if any. */
 export function objections(log: readonly Command[], history: readonly OperationLine[]): readonly string[] {
   const places = new Map<string, { place: number; result: string }>();
   let store = emptyStore;
@@ -68,14 +68,14 @@ export function objections(log: readonly Command[], history: readonly OperationL
   return found;
 }
 
-/** The lines of a trace. */
+/** Reads the lines of a trace file. */
 export const readTrace = (file: string): readonly TraceLine[] =>
   readFileSync(file, "utf8")
     .trimEnd()
     .split("\n")
     .map((line) => JSON.parse(line) as TraceLine);
 
-/** What the events of a node, as its trace tells them, make of one of its variables. */
+/** Reconstructs the final value of a node's variable from its trace. */
 export function tracedValue(lines: readonly TraceLine[], node: string, variable: string): Json | undefined {
   let value: Json | undefined;
   for (const line of lines) {

@@ -1,12 +1,13 @@
 /**
- * The code without any model: every state that its nodes can come to on a network that keeps messages, with crashes between any
- * two things that a step does. It shares nothing with the search, which has to have been in all of these states, too.
+ * An independent explorer of the code without a model. It enumerates every state that the nodes can reach on a network
+ * that never discards messages, with a crash possible between any two effects of a step. It shares no code with the
+ * lock-step search, which must visit all of these states, too.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { NodeContext, Processes } from "../../../../src/index.ts";
 
 interface Node {
-  /** Nothing while it is down. */
+  /** Undefined while the node is down. */
   readonly memory: unknown;
   readonly disk: object;
   readonly timers: readonly object[];
@@ -14,7 +15,7 @@ interface Node {
 
 export interface Together {
   readonly nodes: readonly Node[];
-  /** What was sent: `Ready r1 coordinator`. */
+  /** The messages sent so far, as `TYPE FROM TO`: `Ready r1 coordinator`. */
   readonly sent: readonly string[];
   readonly crashes: number;
 }
@@ -26,7 +27,7 @@ interface Actions {
 const list = (some: unknown): readonly unknown[] => (some === undefined ? [] : [some].flat());
 const sorted = (texts: readonly string[]) => [...new Set(texts)].sort();
 
-/** Equal for equal data, in whatever order the fields stand. */
+/** Returns a canonical text for the data, independent of the order of object keys. */
 export const textOf = (data: unknown): string =>
   JSON.stringify(data, (_key, part) =>
     typeof part === "object" && part !== null && !Array.isArray(part)
@@ -34,7 +35,7 @@ export const textOf = (data: unknown): string =>
       : part,
   );
 
-/** `actions`: what may come to a node at any moment, by kind. */
+/** Returns all reachable states. `actions` lists, per process type, the inputs that a node can receive at any time. */
 export function statesAlone(
   processes: Processes,
   kinds: { readonly [kind: string]: readonly string[] },
@@ -83,7 +84,7 @@ export function statesAlone(
     sent: [],
     crashes: 0,
   });
-  // A map goes on to what is added meanwhile.
+  // Iterating over a Map also visits the entries that are added during the iteration.
   for (const state of known.values())
     for (const [at, node] of state.nodes.entries()) {
       const { kind, process, me } = all[at]!;

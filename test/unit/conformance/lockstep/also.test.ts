@@ -1,16 +1,14 @@
-/** Nodes that are several processes of the model at once: one memory, one disk, messages to each of their names. */
-import { expect, it, vi } from "vitest";
+/** Tests nodes that implement several processes of the model (`also`), with one memory and one disk for all of them. */
+import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { machine } from "./election.ts";
 import { failureOf } from "./failure.ts";
 import { node } from "./paxos.ts";
 
-vi.setConfig({ testTimeout: 60_000 });
-
 type Steps = Exclude<ReturnType<Process["step"]>, readonly unknown[]>;
 type Send = { readonly type: string; readonly to: string | readonly string[] };
 
-/** Whatever the node sends to itself, it does at once, in the same step. */
+/** Wraps a process so that it handles messages to itself immediately, within the same step. */
 const selfSufficient = (process: Process): Process => ({
   ...process,
   step(state, input, me) {
@@ -34,12 +32,12 @@ const selfSufficient = (process: Process): Process => ({
   },
 });
 
-it("follows proposers, acceptors and learners in one", async () => {
+it("accepts a node that is proposer, acceptor and learner", async () => {
   const set = { Proposers: 1, Learners: 1 };
   expect(await lockstep("models/paxos.spec", { Proposer: node }, { set })).toMatchObject({ pairs: 183, never: [] });
 });
 
-it("finds an acceptor that forgets what it has promised", async () => {
+it("finds an acceptor that forgets its promise", async () => {
   const forgetful: Process = {
     ...node,
     step: (state, input, me) => node.step(input.type === "Accept" ? { ...state, promised: 0 } : state, input, me),
@@ -49,14 +47,14 @@ it("finds an acceptor that forgets what it has promised", async () => {
 });
 
 it.each([
-  ["by the network", machine],
-  ["at once", selfSufficient(machine)],
-])("follows candidates that ask themselves %s", async (_how, process) => {
+  ["over the network", machine],
+  ["within the same step", selfSufficient(machine)],
+])("accepts candidates that request their own vote %s", async (_how, process) => {
   const { never } = await lockstep("election.spec", { Candidate: process }, { set: { Voters: 2 } });
   expect(never).toEqual([]);
 });
 
-it("finds a vote that is not written, with a node whose processes fail together", async () => {
+it("finds an unwritten vote when the processes of a node crash together", async () => {
   const set = { Voters: 2, "crash.total": 2 };
   expect((await lockstep("election.spec", { Candidate: machine }, { set })).pairs).toBe(494);
   const forgetful: Process = {
@@ -69,10 +67,10 @@ it("finds a vote that is not written, with a node whose processes fail together"
   expect(await failureOf("election.spec", { Candidate: forgetful }, { set })).toMatch(/v1.vote on disk +None +Some/);
 });
 
-it("says why a node can't be so", async () => {
+it("explains why an `also` list is invalid", async () => {
   const fail = (also: readonly string[], set = {}) =>
     failureOf("election.spec", { Candidate: { ...machine, also } }, { set });
   expect(await fail(["Voters"])).toBe("Election has no process Voters; did you mean Voter?");
-  expect(await fail(["Voter", "Voter"])).toContain("Voter has code twice");
+  expect(await fail(["Voter", "Voter"])).toContain("Voter is implemented twice");
   expect(await fail(["Voter"], { "crash.total": 1 })).toContain('say { set: { "crash.total": 2 } }');
 });

@@ -1,21 +1,24 @@
-/** Byzantine processes are played by the model, which sends for them whatever fits; the code plays those that are honest. */
+/**
+ * Tests Byzantine faults. The model stands in for the Byzantine processes and forges any well-typed message; the code
+ * implements the honest ones.
+ */
 import { expect, it } from "vitest";
 import { type Goal, lockstep } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 import { reader, server } from "./rumour.ts";
 
-it("follows honest code among liars", async () => {
+it("accepts honest code among Byzantine nodes", async () => {
   const { never } = await lockstep("rumour.spec", { Server: server, Reader: reader(2) });
   expect(never).toEqual([]);
 });
 
-it("finds a reader that believes a single liar", async () => {
+it("finds a reader that trusts a single Byzantine server", async () => {
   const card = await failureOf("rumour.spec", { Server: server, Reader: reader(1) });
   expect(card).toMatch(/receives forged/);
   expect(card).toMatch(/reader.believed +Some\(0\) +None/);
 });
 
-it("finds a reader that waits for liars", async () => {
+it("finds a reader that waits for Byzantine servers", async () => {
   const goal: Goal = {
     requests: [{ type: "ask", to: "reader", once: true }],
     missing: (states) => (states.get("reader").believed === null ? "nothing is believed" : undefined),
@@ -26,10 +29,10 @@ it("finds a reader that waits for liars", async () => {
     goal,
   });
   expect((await lockstep(protocol(2))).never).toEqual([]);
-  await expect(lockstep(protocol(3))).rejects.toThrow("does not come to its goal: nothing is believed");
+  await expect(lockstep(protocol(3))).rejects.toThrow("does not reach its goal: nothing is believed");
 });
 
-it("lets the definition make up what a forged message holds beyond the model's", async () => {
+it("lets `forgery` supply the fields of a forged message that the model does not have", async () => {
   const heard = new Set<string>();
   await lockstep({
     model: "rumour.spec",

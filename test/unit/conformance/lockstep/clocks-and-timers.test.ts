@@ -1,4 +1,7 @@
-/** A call of a clock, a random source or a timer is a warning with its location, and an error if the result depends on it. */
+/**
+ * Tests calls to clocks, random sources and timers. Each is a warning with its location, or an error if the result
+ * depends on it.
+ */
 import { getRandomValues, randomBytes, randomInt, randomUUID } from "node:crypto";
 import { setTimeout as importedTimeout } from "node:timers";
 import { types } from "node:util";
@@ -28,7 +31,7 @@ class Stopwatch {
 const stopwatch = new Stopwatch();
 const inOtherRealm = (text: string) => runInNewContext(text, {}, { filename: import.meta.filename });
 
-/** Refuses a request wrongly if `isWrong`. */
+/** A lock server that wrongly refuses a request whenever `isWrong` returns true. */
 const serverThat = (isWrong: () => unknown): Process => ({
   ...server,
   step: (state, input, me) =>
@@ -71,8 +74,8 @@ it.each<[string, () => unknown]>([
   ["Date.now", inOtherRealm("const read = Date.now; () => read() === 0")],
 ])("fails when the result depends on %s: %s", async (name, isWrong) => {
   const card = await failureOf("lock.spec", { Server: serverThat(isWrong) }, { set });
-  expect(card).toContain(`server is no function: its result depends on \`${name}()\``);
-  expect(card).toMatch(/at +test\/lockstep\/clocks-and-timers\.test\.ts:\d+/);
+  expect(card).toContain(`server is not deterministic: its result depends on \`${name}()\``);
+  expect(card).toMatch(/at +test\/unit\/conformance\/lockstep\/clocks-and-timers\.test\.ts:\d+/);
 });
 
 it("warns once for each call site, with its line, when the result does not depend on it", async () => {
@@ -135,7 +138,7 @@ const globals = () => [
   randomUUID,
 ];
 
-it("leaves the globals as they were, after a pass and after a failure", async () => {
+it("restores the globals after a pass and after a failure", async () => {
   const before = globals();
   await lockstep("lock.spec", { Server: serverThat(() => void randomUUID()) }, { set });
   expect(globals()).toEqual(before);
@@ -143,7 +146,7 @@ it("leaves the globals as they were, after a pass and after a failure", async ()
   expect(globals()).toEqual(before);
 });
 
-it("restores them when the code is terminated from outside", () => {
+it("restores the globals when the code is terminated from outside", () => {
   const before = globals();
   const Server = serverThat(() => {
     for (;;);
@@ -173,7 +176,7 @@ it("keeps the identity of `Date` for code that tests constructors, and restores 
   expect([Object.getPrototypeOf(Moment), Date.prototype.constructor].map(types.isProxy)).toEqual([false, false]);
 });
 
-it("ends, and keeps its time limit, when all timers are fake", async () => {
+it("terminates and respects its time limit when all timers are fake", async () => {
   vi.useFakeTimers();
   expect((await lockstep("lock.spec", { Server: server }, { set })).never).toEqual([]);
   const late = lockstep("lock.spec", { Server: server }, { set: { Clients: 4 }, maxTime: 0.001 });

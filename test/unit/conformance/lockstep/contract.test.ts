@@ -1,4 +1,4 @@
-/** What the code owes beside its model: each rule is kept by all steps, and the first one that breaks it is told. */
+/** Tests the `contract`: postconditions that every step must satisfy in addition to conforming to the model. */
 import { expect, it } from "vitest";
 import { type Call, lockstep, type Process, type Protocol } from "../../../../src/index.ts";
 import { server } from "./lock.ts";
@@ -10,16 +10,16 @@ const lock: Protocol = {
   model: new URL("lock.spec", import.meta.url),
   processes: { Server: server },
   contract: {
-    "who asks is answered": (call) =>
+    "every request gets a reply": (call) =>
       call.input?.type === "Request" && !sent(call).some(({ to }) => to === call.input.from)
-        ? `${call.input.from} asks, and hears nothing`
+        ? `${call.input.from} got no reply`
         : undefined,
-    "what does not change is not written": ({ before, steps, after }) =>
+    "no redundant writes": ({ before, steps, after }) =>
       before && steps.some(({ store }) => store) && before.holder === after.holder
-        ? "the holder is written, and is the same"
+        ? "the holder was written without changing"
         : undefined,
-    "nobody holds the lock at first": ({ input, after, me }) =>
-      !input && me.name !== "server" && after.holder ? "somebody holds it" : undefined,
+    "the lock is initially free": ({ input, after, me }) =>
+      !input && me.name !== "server" && after.holder ? "the lock is held" : undefined,
   },
 };
 const failureOf = (processes: { readonly Server: Process }, contract = lock.contract): Promise<string> =>
@@ -28,12 +28,12 @@ const failureOf = (processes: { readonly Server: Process }, contract = lock.cont
     ({ message }: Error) => message,
   );
 
-it("is kept by every step", async () => {
+it("passes when every step satisfies the contract", async () => {
   expect((await lockstep(lock)).pairs).toBe(129);
 });
 
-it("finds what no model misses, with the way to it", async () => {
-  // The model may refuse a client as often as it likes: its network loses nothing, but nobody has to answer twice.
+it("finds a violation that the model allows, and shows the trace", async () => {
+  // The model cannot see a write that stores the same value again.
   const wasteful: Process = {
     ...server,
     step(state, input, me) {
@@ -42,12 +42,12 @@ it("finds what no model misses, with the way to it", async () => {
     },
   };
   const card = await failureOf({ Server: wasteful });
-  expect(card).toContain("the holder is written, and is the same");
-  expect(card).toContain("what does not change is not written");
+  expect(card).toContain("the holder was written without changing");
+  expect(card).toContain("no redundant writes");
   expect(card).toMatch(/4 +server +receives Request from/);
 });
 
-it("is held against steps that change nothing, and against a start", async () => {
+it("also checks steps that change nothing, and the start of a node", async () => {
   const silent = {
     "every input is answered": (call: Call) => (call.input && !sent(call)[0] ? "no answer" : undefined),
   };
@@ -57,19 +57,19 @@ it("is held against steps that change nothing, and against a start", async () =>
   };
   expect(await failureOf({ Server: server }, strict)).toMatch(/contract: none .*\n +at the start/);
   const patient = {
-    "a server begins to wait": ({ input }: Call) => (input?.type === "start" ? "it does not" : undefined),
+    "the server is never started": ({ input }: Call) => (input?.type === "start" ? "it was started" : undefined),
   };
   expect(await failureOf({ Server: server }, patient)).toMatch(/1 +server +starts/);
 });
 
-it("tells a step that breaks it with what it was in the model", async () => {
-  const mean = { "nobody is granted anything": ({ after }: Call) => (after.holder ? "somebody has it" : undefined) };
+it("shows the model action that matches the violating step", async () => {
+  const mean = { "the lock is never granted": ({ after }: Call) => (after.holder ? "the lock is held" : undefined) };
   expect(await failureOf({ Server: server }, mean)).toMatch(/2 +server +receives Request from c1 +on Request +holder/);
 });
 
-it("says what is wrong with a rule", async () => {
+it("reports a rule that throws or returns an invalid value", async () => {
   const broken = { odd: ({ before }: Call) => before.holder };
-  expect(await failureOf({ Server: server }, broken)).toContain("`odd` throws TypeError");
+  expect(await failureOf({ Server: server }, broken)).toContain("`odd` threw TypeError");
   const wordless = { odd: () => false as never };
-  expect(await failureOf({ Server: server }, wordless)).toContain("has to say why");
+  expect(await failureOf({ Server: server }, wordless)).toContain("must return an error message or undefined");
 });

@@ -1,9 +1,7 @@
-/** Clocks that drift: the timers of the code run out when those of the model do, each on its own clock. */
-import { expect, it, vi } from "vitest";
+/** Tests clock drift: the code's timers expire when the model's do, each according to its own node's clock. */
+import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const server: Process = {
   recover: () => ({ free: true }),
@@ -32,11 +30,11 @@ const client: Process = {
 };
 const both = { Server: server, Client: client };
 
-it("follows a tenant whose clock is slow", async () => {
+it("accepts a tenant whose clock is slow", async () => {
   expect(await lockstep("tenancy.spec", both)).toMatchObject({ pairs: 68, cut: 0, never: [] });
 });
 
-it("finds a tenant that counts from when it is let in", async () => {
+it("finds a tenant that starts its timer only when the lease is granted", async () => {
   const late: Process = {
     ...client,
     step(state, input, me) {
@@ -45,11 +43,11 @@ it("finds a tenant that counts from when it is let in", async () => {
     },
   };
   expect(await failureOf("tenancy.spec", { ...both, Client: late })).toMatch(
-    /client.stay, a timer +starts anew +runs on/,
+    /timer client.stay +restarts +keeps running/,
   );
 });
 
-it("finds a server that waits for a shorter time than its tenant stays", async () => {
+it("finds a server whose lease is shorter than the tenant's stay", async () => {
   const hasty: Process = {
     ...server,
     step(state, input, me) {
@@ -58,6 +56,6 @@ it("finds a server that waits for a shorter time than its tenant stays", async (
     },
   };
   const card = await failureOf("tenancy.spec", { ...both, Server: hasty });
-  expect(card).toContain("the timers client.stay and server.lease are not to each other as in the model");
-  expect(card).toContain("server.lease  4 ticks, and in the code 1500 ms");
+  expect(card).toContain("the durations of the timers client.stay and server.lease are not in the same ratio");
+  expect(card).toContain("server.lease  4 ticks in the model, 1500 ms in the code");
 });

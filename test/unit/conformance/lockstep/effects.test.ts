@@ -1,8 +1,8 @@
-/** What the steps of a call come to, whichever way the code says them. */
+/** Tests `effectsOf`, which normalizes the effects of a call regardless of how the code expresses them. */
 import { expect, it } from "vitest";
 import { effectsOf } from "../../../../src/conformance/protocol/definition/effects.ts";
 
-it("has one message for each receiver, one write for each step that writes, and all timers", () => {
+it("lists one message per recipient, one write per writing step, and all timers", () => {
   const steps = [
     { store: { vote: "yes" }, append: { log: [1] }, send: { type: "Vote", to: ["a", "b"], for: "x" } },
     { state: {}, send: [{ type: "Done", to: "c" }], later: { type: "ask", after: 10 } },

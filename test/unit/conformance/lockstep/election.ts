@@ -1,4 +1,4 @@
-/** Candidate and voter in one machine. The last of three is a voter only. */
+/** A node that is both candidate and voter. The last of the three nodes is only a voter. */
 import type { Process } from "../../../../src/index.ts";
 
 export const machine: Process = {

@@ -1,10 +1,11 @@
 /**
- * No state is missed: the search has been wherever the code can come without any model. There it has as many messages in flight,
- * or more, since what a crash has kept from being sent is late in the model.
+ * Checks that the search misses no state, by comparing it with an independent exploration of the code without a model.
  *
- * That is why there are fewer pairs than states of the code alone. A timer that runs out without any effect leads nowhere new
- * either, as whatever may happen without it may happen with it; a search that goes on there has 6,361 pairs in place of 4,891
- * with three managers and two crashes.
+ * A matching product state may have more messages in flight, because the model treats a message that a crash prevented
+ * from being sent as delayed. So there are fewer product states than states of the code alone.
+ *
+ * The search also skips timers that expire without effect, because everything that can happen after such an expiry can
+ * also happen before it. With three managers and two crashes, this reduces 6,361 product states to 4,891.
  */
 import { expect, it } from "vitest";
 import { jobsOf } from "../../../../src/api/internal/jobs.ts";
@@ -22,7 +23,7 @@ import { coordinator, manager } from "./two-phase-commit.ts";
 
 const processes = { Coordinator: coordinator, ResourceManager: manager };
 
-/** All pairs. */
+/** Returns all reachable product states. */
 function pairsOf(set: { readonly [name: string]: number }): readonly ProductState[] {
   const selected = jobsOf("models/two-phase-commit.spec", { config: "recovers", set }, files);
   if ("diagnostics" in selected) throw new Error(selected.diagnostics[0]?.message);
@@ -49,7 +50,7 @@ function pairsOf(set: { readonly [name: string]: number }): readonly ProductStat
 it.each([
   [0, 51, 51],
   [1, 301, 261],
-])("has been wherever the code can come, with %i crashes", (crashes, alone, together) => {
+])("visits every state that the code can reach with %i crashes", (crashes, alone, together) => {
   const states = statesAlone(
     processes,
     { Coordinator: ["coordinator"], ResourceManager: ["r1", "r2"] },

@@ -1,4 +1,4 @@
-/** What a test that fails shows: the message of the error, with the card in it. */
+/** Runs `lockstep`, and returns the message of its error, which contains the counterexample report. */
 import { lockstep, type Options, type Processes } from "../../../../src/index.ts";
 
 export const failureOf = async (model: string, processes: Processes, options?: Options): Promise<string> =>

@@ -1,4 +1,7 @@
-/** Code has to be a function of plain data, or the search would be about nothing: it is told so before anything is explored. */
+/**
+ * Checks that impure code is rejected before the search starts. The search is sound only for pure functions of plain
+ * data.
+ */
 import { Set as ImmutableSet } from "immutable";
 import { expect, it } from "vitest";
 import { lockstep, type Process, persistentMap } from "../../../../src/index.ts";
@@ -10,34 +13,31 @@ const seen = new Set<string>();
 let last = "";
 
 const impure: { readonly [what: string]: readonly [step: Process["step"], shows: string] } = {
-  "keeps what it has seen": [
+  "remembers earlier senders in a module variable": [
     (_state, { from }) => (seen.add(from).size > 1 ? refuse(from) : undefined),
-    "server is no function",
+    "server is not deterministic",
   ],
-  "minds what came before": [
+  "depends on the previous call": [
     (_state, { type, from }) => {
       const before = last;
       last = type;
       return type === "Request" && before === "Release" ? refuse(from) : undefined;
     },
-    "server is no function",
+    "server is not deterministic",
   ],
-  "reads a clock by the hour": [
+  "reads the hour from the clock": [
     () => ({ state: { holder: null, since: new Date().getHours() } }),
-    "server is no function",
+    "server is not deterministic",
   ],
-  "seldom draws a number that matters": [
+  "rarely depends on a random number": [
     (_state, { from }) => (Math.random() > 0.999 ? refuse(from) : undefined),
-    "server is no function",
+    "server is not deterministic",
   ],
-  "has private fields in its state": [
+  "has a class instance in its state": [
     () => ({ state: { holder: new (class Holder {})() } }),
-    "is an instance of Holder, and no plain data",
+    "is an instance of Holder, which is not plain data",
   ],
-  "keeps something in `me`": [
-    (_state, _input, me) => void Object.assign(me, { holder: "c1" }),
-    "server throws TypeError",
-  ],
+  "stores data in `me`": [(_state, _input, me) => void Object.assign(me, { holder: "c1" }), "server throws TypeError"],
 };
 
 it.each(Object.entries(impure))("finds code that %s", async (_what, [step, shows]) => {
@@ -47,10 +47,13 @@ it.each(Object.entries(impure))("finds code that %s", async (_what, [step, shows
   };
   const card = await failureOf("lock.spec", { Server: either });
   expect(card).toContain(shows);
-  expect(card).toMatch(/\n {2}[01] pairs? · 0 steps/);
+  expect(card).toMatch(/\n {2}[01] product states? · 0 steps/);
 });
 
-/** Whoever waits is in a set or a map, and the first member has waited for the longest time. */
+/**
+ * A lock server that keeps waiting clients in a set or map, and relies on its iteration order to serve the oldest
+ * first.
+ */
 const lineIn = (collect: (names: readonly string[]) => object): Process => ({
   recover: () => ({ holder: null, line: collect([]) }),
   step({ holder, line }, { type, from }) {
@@ -67,6 +70,6 @@ it.each([
   ["sets", lineIn((names) => new Set(names))],
   ["persistent maps", lineIn((names) => persistentMap(names.map((name) => [name, name])))],
   ["sets of `immutable`", lineIn((names) => ImmutableSet(names))],
-])("tells equal %s apart when the code does", async (_what, line) => {
+])("distinguishes equal %s if the code depends on their order", async (_what, line) => {
   expect(await lockstep("line.spec", { Server: line })).toMatchObject({ pairs: 182, never: [] });
 });

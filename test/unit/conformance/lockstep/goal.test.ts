@@ -1,4 +1,7 @@
-/** Code that waits for ever: no model minds, since each of its steps is allowed. It shows when nothing fails any more. */
+/**
+ * Tests the `goal`, which finds code that waits forever. The model allows each step of such code, so the bug shows only
+ * in a fault-free run.
+ */
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, type Step } from "../../../../src/index.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
@@ -30,28 +33,30 @@ const changed = (process: Process, change: (step: Step | undefined, type: string
   step: (state, input, me) => change(process.step(state, input, me) as Step | undefined, input.type),
 });
 
-it("is come to from every pair", async () => {
+it("passes when the goal is reached from every product state", async () => {
   expect((await lockstep(protocol)).pairs).toBe(261);
 });
 
-it("finds code that stands still", async () => {
+it("finds code that stops making progress", async () => {
   const trusting = changed(manager, (step) => step && { ...step, later: undefined });
   const card = await failureOf({ ResourceManager: trusting });
-  expect(card).toMatch(/^✗ the code does not come to its goal: r\d has no decision {4}from where \d steps? led/);
-  expect(card).toMatch(/ {2}end {4}after \d+ steps? without faults: nothing is on its way, and no timer runs/);
-  expect(card.replace(/\s+/g, " ")).toContain("for Managers=2, crash ≤ 1: does not come to its goal");
+  expect(card).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from where \d steps? led/);
+  expect(card).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
+  expect(card.replace(/\s+/g, " ")).toContain(
+    "does not reach its goal when checked against TwoPhase for Managers=2, crash ≤ 1",
+  );
 });
 
-it("finds code that goes round for ever", async () => {
+it("finds code that cycles forever", async () => {
   const deaf = changed(manager, (step, type) => (type === "Commit" || type === "Abort" ? undefined : step));
   const card = await failureOf({ ResourceManager: deaf });
-  expect(card).toContain("everything is as it was before, and goes round for ever");
+  expect(card).toContain("the state repeats, so the run cycles forever");
   expect(card).toMatch(/r1 +timer inquiry/);
 });
 
-it("finds requests that nobody answers, and code that breaks its contract only then", async () => {
+it("finds unanswered requests, and contract violations that occur only in the fault-free phase", async () => {
   const goal = { missing: () => undefined, requests: [{ type: "outcome" }] };
-  expect(await failureOf({}, goal)).toContain("nobody answers outcome");
+  expect(await failureOf({}, goal)).toContain("no node answered outcome");
   const answering: Process = {
     ...coordinator,
     step: (state, input, me) =>
@@ -59,16 +64,18 @@ it("finds requests that nobody answers, and code that breaks its contract only t
   };
   expect(await failureOf({ Coordinator: answering }, goal)).toBe("nothing was found");
   const never = { ...goal, isAnswer: ({ type }: { readonly type: string }) => type !== "outcome" };
-  expect(await failureOf({ Coordinator: answering }, never)).toContain("nobody answers outcome");
+  expect(await failureOf({ Coordinator: answering }, never)).toContain("no node answered outcome");
   const contract = {
-    "nobody asks": ({ input }: { readonly input?: { readonly type: string } }) =>
-      input?.type === "outcome" ? "somebody asks" : undefined,
+    "outcome is never requested": ({ input }: { readonly input?: { readonly type: string } }) =>
+      input?.type === "outcome" ? "outcome is requested" : undefined,
   };
   const broken = lockstep({ ...protocol, goal, contract });
-  await expect(broken).rejects.toThrow(/contract: somebody asks .* is asked: outcome .* rule +nobody asks/s);
+  await expect(broken).rejects.toThrow(
+    /contract: outcome is requested .* receives request outcome .* rule +outcome is never requested/s,
+  );
 });
 
-it("needs the code of everybody", async () => {
+it("requires code for every process type", async () => {
   const some = lockstep({ ...protocol, processes: { ResourceManager: manager } });
-  await expect(some).rejects.toThrow("only code can come to a `goal`, and Coordinator has none");
+  await expect(some).rejects.toThrow("a `goal` needs code for every process, but Coordinator has none");
 });

@@ -1,8 +1,11 @@
-/** Whether a step only leads beyond the bounds is asked of a larger model, which need not fit into the compiled engine. */
+/**
+ * A larger instance of the model decides whether a step merely exceeds the bounds. That instance may be too large for
+ * the compiled engine.
+ */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 
-it("cuts at a bound on which the size of a set depends", async () => {
+it("cuts off a step at a bound that determines the size of a set", async () => {
   const Walker: Process = {
     recover: () => ({ steps: 0 }),
     step: ({ steps }, { type }) => (type === "walk" ? { state: { steps: steps + 1 } } : undefined),

@@ -1,11 +1,17 @@
-/** State in a module or a closure is an error if an answer depends on it, and no error if it is a cache or a test's counter. */
+/**
+ * Tests state hidden in a module or closure. It is an error if a result depends on it, but caches and test counters are
+ * allowed.
+ */
 import { runInNewContext } from "node:vm";
 import { lockstep, type Process, program, rules } from "lockstep";
 import { expect, it, vi } from "vitest";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
-/** Grants the lock although it is held, if `isWrong`. That is asked for every request. */
+/**
+ * A lock server that calls `isWrong` for every request, and grants the lock even though it is held if the result is
+ * true.
+ */
 const serverThat = (isWrong: (client: string, node: string) => boolean): Process => ({
   ...server,
   step: (state, input, me) =>
@@ -122,7 +128,7 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
       return { ...server, step };
     },
   ],
-  "a counter that matters late": [
+  "a counter that matters only at large values": [
     "count",
     () => {
       let count = 0;
@@ -147,14 +153,14 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
 
 it.each(Object.entries(hidden))("finds %s", async (_what, [name, make]) => {
   const card = await failureOf("lock.spec", { Server: make() });
-  expect(card).toContain("server is no function");
+  expect(card).toContain("server is not deterministic");
   expect(card).toContain(`\`${name}\``);
 });
 
-it("finds the same again in a second search", async () => {
+it("reports the same error in a second search", async () => {
   const Server = hidden["a set that the first calls fill"]![1]();
-  expect(await failureOf("lock.spec", { Server })).toContain("no function");
-  expect(await failureOf("lock.spec", { Server })).toContain("no function");
+  expect(await failureOf("lock.spec", { Server })).toContain("not deterministic");
+  expect(await failureOf("lock.spec", { Server })).toContain("not deterministic");
 });
 
 it("finds a variable that one node writes and another reads", async () => {
@@ -171,7 +177,7 @@ it("finds a variable that one node writes and another reads", async () => {
     recover: () => ({ weight: 0 }),
     step: (_state, { type }) => (type === "Parcel" ? { state: { weight: parcel } } : undefined),
   };
-  expect(await failureOf("parcel.spec", { Sender, Receiver })).toContain("it keeps `parcel` outside of its state");
+  expect(await failureOf("parcel.spec", { Sender, Receiver })).toContain("it keeps `parcel` outside its state");
 });
 
 const harmless: { readonly [what: string]: () => Process } = {
@@ -187,7 +193,7 @@ const harmless: { readonly [what: string]: () => Process } = {
       return lastSquare !== digit * digit;
     });
   },
-  "names that are interned": () => {
+  "interned names": () => {
     const [ids, names] = [new Map<string, number>(), [] as string[]];
     let next = 0;
     return serverThat((client) => {
@@ -214,7 +220,7 @@ const harmless: { readonly [what: string]: () => Process } = {
       },
     };
   },
-  "a memo table for objects that are numbered": () => {
+  "a memo table keyed by object ids": () => {
     const [ids, holders] = [new WeakMap<object, number>(), new Map<number, unknown>()];
     let next = 0;
     return {
@@ -240,7 +246,7 @@ it("leaves a test's counter and log as the search left them", async () => {
   expect(calls).toBe(log.length);
 });
 
-it("finds a set in a child program, by starting it again", async () => {
+it("finds a set in a child program by restarting the program", async () => {
   const script = `
     const met = new Set();
     require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
@@ -254,5 +260,5 @@ it("finds a set in a child program, by starting it again", async () => {
       write({ state: won, store: won, send: { type: "Grant", to: input.from } });
     });`;
   const Server = program(`"${process.execPath}" -e '${script.replaceAll("\n", " ")}'`);
-  expect(await failureOf("lock.spec", { Server })).toContain("server is no function");
+  expect(await failureOf("lock.spec", { Server })).toContain("server is not deterministic");
 });

@@ -1,4 +1,4 @@
-/** Inputs are all that may come, whatever it is in the model that decides on it. */
+/** Checks that the code is offered every input that the model allows, whichever part of the model enables it. */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -9,12 +9,14 @@ const taker = (most: number): Process => ({
     type === "take" && taken === 0 ? { state: { taken: Math.min(number, most) } } : undefined,
 });
 
-it("come from each state that the model may be in", async () => {
+it("takes inputs from every state that the model may be in", async () => {
   expect((await lockstep("pool.spec", { Taker: taker(3) })).steps).toBe(3);
-  expect(await failureOf("pool.spec", { Taker: taker(2) })).toMatch(/number of take +2, and is asked for 3 +3/);
+  expect(await failureOf("pool.spec", { Taker: taker(2) })).toMatch(
+    /number of take +2, although the input requests 3 +3/,
+  );
 });
 
-it("ask for one value, and the model does not write two to come to another", async () => {
+it("does not explain a wrong value by chaining two model actions", async () => {
   const writer = (written: (next: number) => number): Process => ({
     recover: () => ({ mark: 0 }),
     step: (_, { type, next }) => (type === "write" ? { state: { mark: written(next) } } : undefined),
@@ -22,11 +24,11 @@ it("ask for one value, and the model does not write two to come to another", asy
   await lockstep("mark.spec", { Board: writer((next) => next) });
   for (const wrong of [0, 2])
     expect(await failureOf("mark.spec", { Board: writer((next) => (next === wrong ? 1 : next)) })).toMatch(
-      new RegExp(`next of write +1, and is asked for ${wrong} `),
+      new RegExp(`next of write +1, although the input requests ${wrong} `),
     );
 });
 
-it("need not be taken where the model only writes ghosts", async () => {
+it("lets the code ignore an input whose action writes only ghost variables", async () => {
   const lamp: Process = {
     recover: () => ({ lit: false }),
     step: (_, { type }) => (type === "light" ? { state: { lit: true } } : undefined),
@@ -34,9 +36,9 @@ it("need not be taken where the model only writes ghosts", async () => {
   expect((await lockstep("lamp.spec", { Lamp: lamp })).never).toEqual(["dim"]);
 });
 
-it("are not enough when the code does nothing with any of them", async () => {
+it("is inconclusive if the code ignores all inputs", async () => {
   const deaf: Process = { ...taker(3), step: () => undefined };
   expect(await failureOf("pool.spec", { Taker: deaf })).toContain(
-    "inconclusive: the code does nothing, whatever comes to it",
+    "is inconclusive: the code does not react to any event",
   );
 });

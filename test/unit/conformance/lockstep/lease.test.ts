@@ -1,9 +1,7 @@
-/** Timers: one that is called as in the model has run out when it has there, whatever the code believes. */
-import { expect, it, vi } from "vitest";
+/** Tests timers that have the same name as in the model: such a timer expires exactly when the model's does. */
+import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const free = { state: { holder: null }, later: { type: "lease", after: null } };
 const server: Process = {
@@ -15,12 +13,12 @@ const server: Process = {
   },
 };
 
-it("follows a lease that ends by itself", async () => {
-  // As many pairs as the model has states.
+it("accepts a lease that expires", async () => {
+  // There is one product state per state of the model.
   expect(await lockstep("lease.spec", { Server: server })).toMatchObject({ pairs: 2728, never: [] });
 });
 
-/** The server with other timers. */
+/** The server with its timers changed by `change`. */
 const timed = (change: (later: object | undefined, type: string) => unknown): Process => ({
   ...server,
   step(state, input, me) {
@@ -30,7 +28,7 @@ const timed = (change: (later: object | undefined, type: string) => unknown): Pr
 });
 
 const blink = { type: "blink", after: 100 };
-/** Never ends the lease, but always has something to do. */
+/** A server that never ends the lease, but always has another timer running. */
 const busy: Process = {
   ...server,
   step(state, input, me) {
@@ -46,12 +44,15 @@ const mistakes: { readonly [name: string]: readonly [process: Process, shows: st
     timed((later, type) => (type === "Request" ? [later, { type: "patience", after: 1000 }] : later)),
     "expired(lease) is false",
   ],
-  "never ends": [timed(() => undefined), "server.lease, a timer  does not run  starts"],
-  "is ended by nobody": [
+  "never ends": [timed(() => undefined), "timer server.lease  is not running  starts"],
+  "expires without effect": [
     { ...server, step: (state, input, me) => (input.type === "lease" ? undefined : server.step(state, input, me)) },
-    "server lets time pass, and in the model it has to act before",
+    "server lets time pass, but the model requires it to act first",
   ],
-  "is ended by nobody, who does something else": [busy, "server lets time pass, and in the model it has to act before"],
+  "expires without effect while another timer runs": [
+    busy,
+    "server lets time pass, but the model requires it to act first",
+  ],
 };
 
 it.each(Object.entries(mistakes))("finds a lease that %s", async (_name, [process, shows]) => {

@@ -1,26 +1,26 @@
-/** The lock server against its model, as anybody would do it; then with mistakes, each of which is found and told. */
+/** Checks a typical lock server against its model, and the reports for bugs planted in it. */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
-it("does only what lock.spec can", async () => {
+it("conforms to lock.spec", async () => {
   const report = await lockstep(new URL("lock.spec", import.meta.url), { Server: server });
   expect(report).toEqual({ pairs: 129, steps: 131, cut: 0, unsent: 10, never: [] });
-  // As `check types` writes it.
+  // The form of the model that `check types` generates.
   expect(await lockstep({ file: "lock.spec" }, { Server: server }, { set: { Clients: 1 } })).toMatchObject({
     pairs: 30,
   });
 });
 
-/** The server with its steps changed. */
+/** The server with its steps changed by `change`. */
 const changed = (change: (step: ReturnType<Process["step"]>, type: string) => unknown): Process => ({
   ...server,
   step: (state, input, me) => change(server.step(state, input, me), input.type) as ReturnType<Process["step"]>,
 });
 const cardOf = (process: Process) => failureOf("lock.spec", { Server: process });
 
-it("is caught when it forgets to write", async () => {
+it("finds a missing write", async () => {
   const forgetful = changed((step) => ({ ...step, store: undefined }));
   expect(await cardOf(forgetful)).toBe(`✗ the code does what the model can't    2 steps, shortest
   #  who     what happens              model       what changed, messages
@@ -39,7 +39,7 @@ it("is caught when it forgets to write", async () => {
   6 pairs · 0 steps of the code`);
 });
 
-it("is caught when it answers before it has written", async () => {
+it("finds a reply that is sent before the write", async () => {
   const hasty = changed((step) =>
     step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
   );
@@ -61,7 +61,7 @@ it("is caught when it answers before it has written", async () => {
   7 pairs · 1 step of the code`);
 });
 
-it("is caught when it ignores a message", async () => {
+it("finds an ignored message", async () => {
   const deaf = changed((step, type) => (type === "Release" ? undefined : step));
   expect(await cardOf(deaf)).toBe(`✗ the code does what the model can't    5 steps, shortest
   #  who     what happens                model       what changed, messages
@@ -83,11 +83,11 @@ it("is caught when it ignores a message", async () => {
   45 pairs · 20 steps of the code`);
 });
 
-it("is told so when it is no function, with the call", async () => {
+it("reports impure code, and shows the call", async () => {
   let calls = 0;
   const counting = changed((step) => (step ? { ...step, state: { holder: null, calls: calls++ } } : step));
   expect(await cardOf(counting)).toMatch(
-    /server is no function: .*\n {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)\n/s,
+    /server is not deterministic: .*\n {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)\n/s,
   );
   const careless: Process = {
     ...server,
@@ -97,34 +97,34 @@ it("is told so when it is no function, with the call", async () => {
     },
   };
   expect(await cardOf(careless)).toMatch(
-    /server changes its arguments, .* {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)/s,
+    /server modifies its arguments; .* {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)/s,
   );
   const throwing = changed((step, type) => (type === "Request" ? [""].at(1)!.length : step));
   expect(await cardOf(throwing)).toContain("server throws TypeError");
   expect(await cardOf({ ...server, recover: async () => ({}) })).toContain("is a promise");
 });
 
-it("says what it can't be held against", async () => {
+it("reports invalid arguments", async () => {
   const fail = (processes: object, model = "lock.spec") => failureOf(model, processes as { Server: Process });
   expect(await fail({ Sever: server })).toBe("Lock has no process Sever; did you mean Server?");
   expect(await fail({ Server: { step: server.step } })).toBe("the code of Server has no function `recover`");
   expect(await fail({ Server: { ...server, timers: [] } })).toContain("has `timers`, which is not supported");
-  expect(await failureOf("lock.spec", { Server: server }, { retry: 2 } as object)).toContain("no option `retry`");
-  expect(await fail({ Server: server }, "look.spec")).toContain("there is no model look.spec");
+  expect(await failureOf("lock.spec", { Server: server }, { retry: 2 } as object)).toContain("unknown option `retry`");
+  expect(await fail({ Server: server }, "look.spec")).toContain("cannot find the model look.spec");
 });
 
-it("is shown a value that the model does not have", async () => {
+it("reports a value that is not in the model's type", async () => {
   expect(await cardOf({ ...server, recover: () => ({ holder: "c7" }) })).toMatch(
     /server.holder +"c7" where the model has c1, c2 +None/,
   );
 });
 
-it("is inconclusive when there are more pairs than it may look at", async () => {
+it("is inconclusive when it reaches the limit on product states", async () => {
   expect(await failureOf("lock.spec", { Server: server }, { pairs: 20 })).toContain("inconclusive");
   expect((await lockstep("lock.spec", { Server: server }, { pairs: 20, partial: true })).pairs).toBeGreaterThan(19);
 });
 
-it("fails at the line of the test", async () => {
+it("throws an error whose stack starts at the calling test", async () => {
   const failed = await lockstep("lock.spec", { Sever: server }).catch((error: Error) => error);
   expect((failed as Error).stack).toMatch(/^Error: Lock has no process Sever.*\n +at .*lock\.test\.ts:\d+:\d+/);
 });

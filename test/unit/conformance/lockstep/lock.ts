@@ -1,4 +1,4 @@
-/** A lock server as anybody would write it: two functions of plain data. */
+/** A typical lock server, as two pure functions of plain data. */
 import type { Process, Workload } from "../../../../src/index.ts";
 
 export const server: Process = {
@@ -12,7 +12,7 @@ export const server: Process = {
   },
 };
 
-/** A client takes the lock, and gives it back, which nobody answers. */
+/** A client that acquires and releases the lock. A release gets no reply. */
 export const workload: Workload = function* ({ kind }) {
   const type = kind === "acquire" ? "Request" : "Release";
   const answer = yield { to: "server", request: { type }, within: type === "Request" ? 10_000 : 20 };

@@ -1,4 +1,7 @@
-/** Messages that hold more than the model's: they arrive whole, and the model sees what `messages` makes of them. */
+/**
+ * Tests messages with more fields than in the model. The code receives all fields, and the model sees the projection
+ * defined by `messages`.
+ */
 import { lockstep, type Process, type Protocol } from "lockstep";
 import { expect, it } from "vitest";
 
@@ -19,24 +22,26 @@ const parcels: Protocol = {
   messages: { Parcel: ({ goods }) => ({ weight: goods.length }) },
 };
 
-it("keeps pairs apart that differ only in what a message holds", async () => {
+it("distinguishes product states that differ only in a message's extra fields", async () => {
   expect(await lockstep(parcels)).toMatchObject({ pairs: 5, never: [] });
 });
 
-it("holds what the model sees of a message against the model", async () => {
+it("checks the projection of a message against the model", async () => {
   const messages = { Parcel: () => ({ weight: 2 }) };
   await expect(lockstep({ ...parcels, messages })).rejects.toThrow("messages in flight");
 });
 
-it("refuses two messages in flight that only the code tells apart", async () => {
-  await expect(lockstep({ ...parcels, set: { Parcels: 2 } })).rejects.toThrow("two Parcel in flight that differ");
+it("rejects two in-flight messages that only the code can distinguish", async () => {
+  await expect(lockstep({ ...parcels, set: { Parcels: 2 } })).rejects.toThrow(
+    "two different Parcel messages in flight",
+  );
 });
 
-it("refuses a message that the model does not have", async () => {
+it("rejects a projection for a message that the model does not have", async () => {
   await expect(lockstep({ ...parcels, messages: { Packet: () => ({}) } })).rejects.toThrow("no message Packet");
 });
 
-it("knows what a message holds that a crash has swallowed, and a set keeps", async () => {
+it("keeps the payload of a message that a crash left unsent, on a network that retains messages", async () => {
   const posted = { posted: true };
   const send = { type: "Parcel", to: "receiver", goods: "tea" };
   const Sender: Process = {

@@ -1,9 +1,9 @@
-/** Networks of all kinds: queues that wait, and those that drop what has no room. */
+/** Tests different kinds of network: queues in which messages wait, and networks that drop messages when full. */
 import { expect, it } from "vitest";
 import { check, lockstep, type Process, type Processes } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 
-/** Takes a task only when it has none: the others are gone. */
+/** Accepts a task only when idle, and discards the others. */
 const worker: Process = {
   recover: (disk) => ({ task: null, finished: 0, ...disk }),
   step({ task, finished }, { type, number }) {
@@ -13,13 +13,13 @@ const worker: Process = {
   },
 };
 
-it("finds a message that is taken from its queue and forgotten, where the model lets it wait", async () => {
+it("finds a message that the code discards while the model keeps it queued", async () => {
   const card = await failureOf("queue.spec", { Worker: worker });
   expect(card).toContain("task = None is false");
-  expect(card).toContain("on Task has to say what becomes of it here");
+  expect(card).toContain("on Task must handle the message here");
 });
 
-it("follows it where messages may be lost", async () => {
+it("accepts the same code if messages may be lost", async () => {
   expect((await lockstep("queue.spec", { Worker: worker }, { set: { "loss.total": 2 } })).never).toEqual([]);
 });
 
@@ -38,14 +38,14 @@ const guest: Process = {
     type === "Call" ? { state: { awake: true }, store: { awake: true }, send: { type: "Here", to: from } } : undefined,
 };
 
-it("goes every way in which a network drops what has no room, beside another one", async () => {
+it("explores every way for a full network to drop a message, next to a second network", async () => {
   const { states } = await check(new URL("bell.spec", import.meta.url));
   const together: readonly Processes[] = [{ Bell: bell }, { Bell: bell, Guest: guest }];
   for (const processes of together)
     expect(await lockstep("bell.spec", processes)).toMatchObject({ pairs: states, cut: 0, never: [] });
 });
 
-it("keeps an older message when the code crashes before sending its like, which the model drops", async () => {
+it("keeps an older message when the code crashes before sending a duplicate, which the model drops", async () => {
   const Wall: Process = {
     recover: ({ asked = false }) => ({ asked }),
     step: (_state, { type, from }) =>
@@ -57,7 +57,7 @@ it("keeps an older message when the code crashes before sending its like, which 
   expect((await lockstep("echo.spec", { Wall })).pairs).toBe(states);
 });
 
-it("lets code leave out a message that a set has already, and no other", async () => {
+it("lets the code omit a message only if the network's set already contains it", async () => {
   const greeting = (only: number) =>
     lockstep("greeter.spec", {
       Host: {

@@ -1,4 +1,4 @@
-/** Code is told the parameters of its model. */
+/** Checks that the code receives the model's parameters. */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 
@@ -10,6 +10,6 @@ const knob: Process = {
 it.each([
   { Steps: 1, Loud: false, Pace: "Slow" },
   { Steps: 3, Loud: true, Pace: "Fast" },
-])("as they are set: %o", async (set) => {
+])("passes the parameters %o to the code", async (set) => {
   expect(await lockstep(new URL("dial.spec", import.meta.url), { Knob: knob }, { set })).toMatchObject({ pairs: 2 });
 });

@@ -1,4 +1,7 @@
-/** Paxos with its three roles in one node: one memory, one disk. `heard` is no part of the model, whose learner asks the network. */
+/**
+ * Paxos with all three roles in one node, sharing one memory and one disk. `heard` is not in the model, whose learner
+ * inspects the network instead.
+ */
 import type { Process } from "../../../../src/index.ts";
 
 const add = (list: readonly string[], item: string): readonly string[] => [...new Set([...list, item])].sort();

@@ -1,9 +1,10 @@
-/** Partitions and pauses: the model says what arrives and who takes steps, and what only they can tell comes when they do. */
-import { expect, it, vi } from "vitest";
+/**
+ * Tests partitions and pauses. The model decides which messages arrive and which nodes take steps, and inputs that
+ * depend on these faults are offered when the model enables them.
+ */
+import { expect, it } from "vitest";
 import { check, lockstep, type Options, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const primary: Process = {
   recover: ({ value = 0, deposed = false }) => ({ value, deposed, waiting: false }),
@@ -34,14 +35,14 @@ const model = new URL("primary-backup.spec", import.meta.url);
 const both = { Primary: primary, Backup: backup };
 
 it.each<NonNullable<Options["set"]>>([{}, { "partition.total": 0, "pause.total": 1 }, { "pause.total": 2 }])(
-  "is in as many states as the model, with %o",
+  "has one product state per model state with %o",
   async (set) => {
     const { pairs } = await lockstep(model, both, { set });
     expect(pairs).toBe((await check(model, { set })).states);
   },
 );
 
-it("finds a backup that is written to by a deposed primary", async () => {
+it("finds a backup that accepts writes from a deposed primary", async () => {
   const careless: Process = {
     ...backup,
     step(state, input, me) {

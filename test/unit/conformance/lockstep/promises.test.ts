@@ -1,4 +1,6 @@
-/** A promise or a generator from the user's code is refused wherever it would count as true or be dropped. */
+/**
+ * Checks that a promise or generator returned by user code is rejected wherever it would be treated as true or ignored.
+ */
 import { lockstep, type Process, type Protocol, rules, simulate, type Turn } from "lockstep";
 import { expect, it } from "vitest";
 import { failureOf } from "./failure.ts";
@@ -72,8 +74,8 @@ it.each<[string, Protocol]>([
   ["contract.answers", { ...lock, contract: { answers: rejecting } }],
   ["messages.Parcel", { ...parcels, messages: { Parcel: rejecting } }],
   ["goal.missing", { ...parcels, goal: { missing: rejecting } }],
-])("lock-step refuses a promise from `%s`", async (name, protocol) => {
-  await expect(lockstep(protocol)).rejects.toThrow(new RegExp(`what \`${name}\` returns is a promise`));
+])("lock-step rejects a promise from `%s`", async (name, protocol) => {
+  await expect(lockstep(protocol)).rejects.toThrow(new RegExp(`the return value of \`${name}\` is a promise`));
 });
 
 const served = { ...lock, workload, object: "lock" };
@@ -90,13 +92,13 @@ it.each<[string, Protocol]>([
     "goal.isAnswer",
     { ...served, goal: { requests: [{ type: "Request" }], isAnswer: rejecting, missing: () => undefined } },
   ],
-])("a simulation refuses a promise from `%s`", async (name, protocol) => {
+])("simulation rejects a promise from `%s`", async (name, protocol) => {
   await expect(simulate(protocol, { seeds: 1 })).rejects.toThrow(
-    new RegExp(`what\\s+\`${name}\`\\s+returns\\s+is\\s+a\\s+promise`),
+    new RegExp(`(?:return\\s+value|result)\\s+of\\s+\`${name}\`\\s+is\\s+a\\s+promise`),
   );
 });
 
-it("says where in the state something is not plain data", async () => {
+it("reports the path of a value that is not plain data", async () => {
   const card = await failureOf("lock.spec", { Server: { ...server, recover: () => ({ locks: [new WeakSet()] }) } });
-  expect(card).toContain("`locks.0` in what `recover` returns is an instance of WeakSet");
+  expect(card).toContain("`locks.0` in the return value of `recover` is an instance of WeakSet");
 });

@@ -1,4 +1,7 @@
-/** A crash between two steps: what `recover` makes of the disk is compared before anything else happens. */
+/**
+ * Tests a crash between two steps: the state that `recover` builds from the disk is compared with the model before the
+ * next step.
+ */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -9,13 +12,13 @@ const node: Process = {
     type === "finish" && !done ? { state: { done: true, closed: true }, store: { done: true } } : undefined,
 };
 
-it("recovers as the model does", async () => {
+it("accepts code that recovers the same state as the model", async () => {
   expect((await lockstep("recovery.spec", { Node: node })).pairs).toBe(6);
 });
 
 it("finds memory that is not recovered", async () => {
   const forgetful: Process = { ...node, recover: ({ done = false }) => ({ done, closed: false }) };
   const card = await failureOf("recovery.spec", { Node: forgetful });
-  expect(card).toContain("✗ the code does not recover as the model does    2 steps, shortest");
+  expect(card).toContain("✗ the code recovers to a state that the model does not allow    2 steps, shortest");
   expect(card).toContain("n.closed  False     True");
 });

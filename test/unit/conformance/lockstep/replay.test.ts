@@ -1,4 +1,7 @@
-/** The way to a parting is taken again: red until the code is repaired, and not silent when there is no such way any more. */
+/**
+ * Tests the replay of a saved trace. It fails until the code is fixed, and also fails if the trace is no longer
+ * possible.
+ */
 import { expect, it } from "vitest";
 import { savedTestText } from "../../../../src/conformance/lockstep/saved-test.ts";
 import { lockstep, type Options, type Process, type Protocol } from "../../../../src/index.ts";
@@ -14,7 +17,7 @@ const failureOf = (protocol: Protocol, processes: Protocol["processes"], options
   );
 
 const lock: Protocol = { model: new URL("lock.spec", import.meta.url), processes: { Server: server } };
-/** The server with its steps changed. */
+/** The server with its steps changed by `change`. */
 const changed = (change: (step: ReturnType<Process["step"]>, type: string) => unknown): Process => ({
   ...server,
   step: (state, input, me) => change(server.step(state, input, me), input.type) as ReturnType<Process["step"]>,
@@ -25,23 +28,23 @@ const deaf = changed((step, type) => (type === "Release" ? undefined : step));
 
 it.each([
   ["a message", forgetful, ["c1: ask", "server: Request from c1"]],
-  ["a crash inside of a step", hasty, ["c1: ask", "server: Request from c1, crash after 1"]],
+  ["a crash in the middle of a step", hasty, ["c1: ask", "server: Request from c1, crash after 1"]],
   [
     "steps of the model",
     deaf,
     ["c1: ask", "server: Request from c1", "c1: on Grant from server", "c1: release", "server: Release from c1"],
   ],
-])("leads to %s until the code is repaired", async (_what, wrong, way) => {
+])("replays a divergence with %s until the code is fixed", async (_what, wrong, way) => {
   const { message, replay } = await failureOf(lock, { Server: wrong });
   expect(replay).toEqual(way);
   const again = await failureOf(lock, { Server: wrong }, { replay });
   expect(again.replay).toEqual(way);
-  const card = (text: string) => text.slice(0, text.indexOf("✗ Server against"));
+  const card = (text: string) => text.slice(0, text.indexOf("✗ Server does not conform to"));
   expect(card(again.message)).toBe(card(message));
   expect((await lockstep(lock, {}, { replay })).pairs).toBe(1);
 });
 
-it("leads to where code waits for ever", async () => {
+it("replays a trace after which the code waits forever", async () => {
   const goal = {
     missing: (states: ReadonlyMap<string, object>) => JSON.stringify([...states]).match(/Open|Prepared/)?.[0],
   };
@@ -61,38 +64,40 @@ it("leads to where code waits for ever", async () => {
   };
   const { replay } = await failureOf(commit, { ResourceManager: trusting });
   expect((await failureOf(commit, { ResourceManager: trusting }, { replay })).message).toContain(
-    "does not come to its goal",
+    "does not reach its goal",
   );
   expect((await lockstep(commit, {}, { replay })).pairs).toBe(1);
 });
 
-it("says so when there is no such way any more", async () => {
+it("reports a saved trace that is no longer possible", async () => {
   const replay = ["c1: ask", "server: Request from c1", "c1: on Refuse from server"];
   const { message } = await failureOf(lock, {}, { replay });
-  expect(message).toMatch(/^✗ what a saved way needs next can't happen any more: c1: on Refuse from server {4}2 steps/);
+  expect(message).toMatch(
+    /^✗ the next step of the saved trace is no longer possible: c1: on Refuse from server {4}2 steps/,
+  );
   expect(message).toContain("could  c1: on Grant from server · c2: ask · server: crash");
 });
 
-it("is written as a test", () => {
+it("formats a saved trace as a test file", () => {
   const text = savedTestText({
     runner: "node:test",
-    title: "the code does what the model can't",
-    report: "✗ a card */",
+    title: "the code takes a step that the model does not allow",
+    report: "✗ a report */",
     code: { definition: "./lock/index.js" },
     programs: { Client: "node client.js" },
     options: { set: { Clients: 2 } },
     way: ["c1: ask"],
   });
   expect(text).toBe(`/**
- * Saved by \`check lockstep\`. It is red until the code is repaired:
+ * Saved by \`check lockstep\`. This test fails until the code is fixed:
  *
- * ✗ a card * /
+ * ✗ a report * /
  */
 import { lockstep, program } from "lockstep";
 import { test } from "node:test";
 import definition from "./lock/index.js";
 
-test("the code does what the model can't", () =>
+test("the code takes a step that the model does not allow", () =>
   lockstep(definition, { Client: program("node client.js") }, {
     set: {"Clients":2},
     replayFormat: "lockstep/replay/1",
@@ -103,7 +108,7 @@ test("the code does what the model can't", () =>
 `);
 });
 
-it("is ended by a signal, with its reason", async () => {
+it("rejects with the reason of an abort signal", async () => {
   await expect(lockstep(lock, {}, { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
   const soon = new AbortController();
   setTimeout(() => soon.abort("later"), 1);

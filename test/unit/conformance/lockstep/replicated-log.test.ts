@@ -1,6 +1,6 @@
 /**
- * Code that grows for ever, on queues that lose messages: it is followed as far as the model's bounds go. Its commands are objects,
- * its log has another name than the model's, and it writes one entry at a time.
+ * Tests code whose state grows without bound, on lossy queues. It is explored up to the model's bounds. Its commands
+ * are objects, its log has a different name than in the model, and it writes one entry at a time.
  */
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Processes } from "../../../../src/index.ts";
@@ -30,16 +30,16 @@ const follower: Process = {
 };
 const options = { values: { Command: (n: number) => ({ key: "x", value: n }) } };
 
-it("follows code on queues, through losses and crashes, as far as the bounds go", async () => {
+it("accepts code on queues with losses and crashes, up to the model's bounds", async () => {
   const both = { Leader: leader, Follower: follower };
   const report = await lockstep("replicated-log.spec", both, options);
-  // As many as the model has states: the code does all that it can.
+  // There is one product state per model state, so the code exercises the whole model.
   expect(report).toEqual({ pairs: 151, steps: 143, cut: 60, unsent: 0, never: [] });
   const alone: readonly Processes[] = [{ Leader: leader }, { Follower: follower }];
   for (const one of alone) expect((await lockstep("replicated-log.spec", one, options)).pairs).toBe(151);
 });
 
-it("finds what is wrong although the bounds are near", async () => {
+it("finds a bug at the edge of the bounds", async () => {
   const forgetful: Process = {
     ...leader,
     step(state, input, me) {

@@ -1,4 +1,7 @@
-/** A crash in the middle of a step, and a node that is back at once: the model has lost, or repeats, what was not sent. */
+/**
+ * Tests a crash in the middle of a step, and an immediate restart. The model must either lose the unsent messages or
+ * send them again.
+ */
 import { expect, it } from "vitest";
 import { check, lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -17,12 +20,12 @@ const node: Process = {
 const crashes = { "crash.total": 1, "restart.total": 0 };
 const restarts = { "crash.total": 0, "restart.total": 2 };
 
-it("recovers as the model does", async () => {
+it("accepts code that recovers the same state as the model", async () => {
   const { states } = await check(new URL("restart.spec", import.meta.url));
   expect(await lockstep("restart.spec", { Node: node }, { set: crashes })).toMatchObject({ pairs: states, unsent: 0 });
 });
 
-it("is back at once where the model has `fault restart`", async () => {
+it("restarts a node immediately if the model has `fault restart`", async () => {
   expect(await lockstep("restart.spec", { Node: node }, { set: restarts })).toMatchObject({ unsent: 0, never: [] });
 });
 

@@ -1,13 +1,11 @@
-/** Synchronous rounds: all nodes take their steps at once, with what was sent to them in the round before. */
-import { expect, it, vi } from "vitest";
+/** Tests synchronous rounds: all nodes step together, and receive the messages of the previous round. */
+import { expect, it } from "vitest";
 import { check, lockstep, type Options, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
 
-vi.setConfig({ testTimeout: 60_000 });
-
 const model = new URL("flood-set.spec", import.meta.url);
 
-/** Decides in this round. */
+/** A node that decides in round `last`. */
 const node = (last: number): Process => ({
   recover: ({ values, decided = null }, { name }) => ({ values: values ?? [Number(name.slice(1)) % 2], decided }),
   step(state, { type, round, inbox }, { peers }) {
@@ -22,12 +20,12 @@ const node = (last: number): Process => ({
 it.each<readonly [pairs: number, set: NonNullable<Options["set"]>]>([
   [4, {}],
   [16, { "byzantine.atOnce": 1, Nodes: 2 }],
-])("is in %i states, as the model, with %o", async (pairs, set) => {
+])("has %i product states, one per model state, with %o", async (pairs, set) => {
   expect(await lockstep(model, { Node: node(2) }, { set })).toMatchObject({ pairs, cut: 0, unsent: 0 });
   expect((await check(model, { set })).states).toBe(pairs);
 });
 
-it("follows nodes that crash amidst a round, where the model can lose what they have not sent", async () => {
+it("compares crashes during a round only if the model can lose the unsent messages", async () => {
   const set = { "crash.total": 1, Nodes: 2 };
   expect((await lockstep(model, { Node: node(2) }, { set })).unsent).toBe(4);
   expect((await lockstep(model, { Node: node(2) }, { set: { ...set, "loss.total": 3 } })).unsent).toBe(0);
@@ -35,11 +33,11 @@ it("follows nodes that crash amidst a round, where the model can lose what they 
 
 it("finds nodes that decide too early", async () => {
   const card = await failureOf("flood-set.spec", { Node: node(1) });
-  expect(card).toMatch(/2 +all +take a round +round/);
+  expect(card).toMatch(/2 +all +run a round +round/);
   expect(card).toMatch(/n1.decided +Some\(0\) +None/);
 });
 
-it("finds a node that listens to some only", async () => {
+it("finds a node that ignores the messages of a round", async () => {
   const deaf: Process = {
     ...node(2),
     step: (state, input, me) => node(2).step(state, { ...input, inbox: input.round === 1 ? {} : input.inbox }, me),

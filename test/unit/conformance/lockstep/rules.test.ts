@@ -1,4 +1,4 @@
-/** `rules`: a step of one function for each rule, which does things in the order of its lines. */
+/** Tests `rules`, which builds a step function from one handler per input and preserves the order of their effects. */
 import { lockstep, type Process, rules, type Turn } from "lockstep";
 import { expect, it } from "vitest";
 import { coordinator, manager } from "./two-phase-commit.ts";
@@ -36,7 +36,7 @@ it("keeps writes and messages in the order of the code, and starts timers after 
   ]);
 });
 
-it("writes once what has no message in between, whatever timers it starts", () => {
+it("merges writes that have no message between them, even if a timer is started in between", () => {
   const again = { type: "again", after: 10 } as const;
   const found = stepOf(({ store, append, later }) => {
     store({ count: 2 });
@@ -46,7 +46,7 @@ it("writes once what has no message in between, whatever timers it starts", () =
   expect(found).toEqual({ store: { count: 2 }, append: { log: ["x"] }, later: [again] });
 });
 
-it("does not add to a list before it is replaced, when the code does it afterwards", () => {
+it("keeps an append before a later store of the same list", () => {
   const found = stepOf(({ append, store }) => {
     append({ log: ["x"] });
     store({ log: [] });
@@ -54,7 +54,7 @@ it("does not add to a list before it is replaced, when the code does it afterwar
   expect(found).toEqual([{ append: { log: ["x"] } }, { store: { log: [] } }]);
 });
 
-it("shows a rule its own changes, and the input", () => {
+it("gives a rule the input and its own updates", () => {
   const step = rules({
     ask(turn, { from }) {
       turn.update({ count: turn.state.count + 1 });
@@ -67,12 +67,12 @@ it("shows a rule its own changes, and the input", () => {
   });
 });
 
-it("does nothing for an input without a rule, whatever it is called", () => {
+it("ignores an input without a rule, even one named like a method of Object", () => {
   expect(stepOf(() => {})).toBeUndefined();
   expect(rules({})({}, { type: "toString", from: "b" }, me)).toBeUndefined();
 });
 
-it("is held against a model like any other step", async () => {
+it("is checked against a model like any other step function", async () => {
   const decide = (decision: "Abort" | "Commit") => (turn: Turn) => {
     if (turn.state.decision !== "Open") return;
     if (decision === "Commit") turn.store({ committed: true });

@@ -1,4 +1,4 @@
-/** The honest code of `rumour.spec`. */
+/** The honest implementation of `rumour.spec`. */
 import type { Process } from "../../../../src/index.ts";
 
 export const server: Process = {
@@ -6,7 +6,7 @@ export const server: Process = {
   step: ({ value }, { type, from }) => (type === "Ask" ? { send: { type: "Value", value, to: from } } : undefined),
 };
 
-/** Believes what so many say. */
+/** A reader that believes a value once `enough` servers have reported it. */
 export const reader = (enough: number): Process => ({
   recover: (disk) => ({ asked: false, answers: { s1: null, s2: null, s3: null }, believed: null, ...disk }),
   step(state, { type, from, value }, { nodes }) {

@@ -1,3 +1,4 @@
+/** Tests `isSame`, the structural equality of plain data. */
 import { Map as ImmutableMap } from "immutable";
 import { isSame, persistentMap } from "lockstep";
 import { expect, it } from "vitest";
@@ -13,6 +14,6 @@ it.each([
   [persistentMap([[1, true]]), persistentMap([["1", true]]), false],
   [ImmutableMap([[{ a: 1 }, true]]), ImmutableMap([[{ a: 2 }, true]]), false],
   [new Map([[1, 2]]), new Map([[1, 3]]), false],
-])("%o and %o are the same data: %s", (one, other, answer) => {
+])("isSame(%o, %o) is %s", (one, other, answer) => {
   expect([isSame(one, other), isSame(other, one)]).toEqual([answer, answer]);
 });

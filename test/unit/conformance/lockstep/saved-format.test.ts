@@ -1,4 +1,4 @@
-/** The steps of a test that release 7ab3765 saved, which has no `replayFormat`. Never regenerate them. */
+/** The steps of a test saved by release 7ab3765, which has no `replayFormat`. Never regenerate them. */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 
@@ -9,9 +9,11 @@ const server = (next: (n: number) => number): Process => ({
   step: ({ n }, { type }) => (type === "Put" ? { state: { n: next(n) }, store: { n: next(n) } } : undefined),
 });
 
-it("fails at its last step until the code is repaired", async () => {
+it("fails at its last step until the code is fixed", async () => {
   const [wrong, right] = [server(() => 1), server((n) => n + 1)];
-  await expect(lockstep("saved-format.spec", { S: wrong }, { replay })).rejects.toThrow(/model can't {4}4 steps/);
+  await expect(lockstep("saved-format.spec", { S: wrong }, { replay })).rejects.toThrow(
+    /model does not allow {4}4 steps/,
+  );
   const { checks } = await lockstep("saved-format.spec", { S: right }, { replay });
   expect(checks).toMatchObject([{ verdict: "holds" }]);
 });

@@ -1,4 +1,4 @@
-/** Memory that several processes read and change: it comes with each input, and code says what it writes. */
+/** Tests shared memory: the code receives it with each input, and returns its writes in `share`. */
 import { expect, it } from "vitest";
 import { check, type Goal, lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -7,7 +7,7 @@ interface Votes {
   readonly [manager: string]: { readonly vote: string };
 }
 
-/** A manager that sees the votes of all others. `isAllowed`: whether it may commit. */
+/** A manager that can read all votes. `isAllowed` decides whether it may commit. */
 const manager = (isAllowed: (votes: readonly string[]) => boolean): Process => ({
   recover: () => ({}),
   step(_state, { type, shared }, { name }) {
@@ -23,19 +23,19 @@ const manager = (isAllowed: (votes: readonly string[]) => boolean): Process => (
 });
 const commit = new URL("../../../../models/transaction-commit.spec", import.meta.url);
 
-it("follows managers that see what the others vote", async () => {
+it("accepts managers that read the other managers' votes", async () => {
   const isAllowed = (votes: readonly string[]) => votes.every((vote) => vote === "Prepared" || vote === "Committed");
   const { pairs, never } = await lockstep(commit, { ResourceManager: manager(isAllowed) });
   expect([pairs, never]).toEqual([(await check(commit)).states, []]);
 });
 
-it("finds a manager that does not look at them", async () => {
+it("finds a manager that ignores the other votes", async () => {
   const card = await failureOf("models/transaction-commit.spec", { ResourceManager: manager(() => true) });
   expect(card).toContain("canCommit is false");
   expect(card).toMatch(/r\d.vote +Committed +Aborted/);
 });
 
-it("finds one that starts late, and clears what the others have written", async () => {
+it("finds a manager that starts late and overwrites the other votes", async () => {
   const right = manager(() => false);
   const clearing: Process = {
     ...right,
@@ -47,7 +47,7 @@ it("finds one that starts late, and clears what the others have written", async 
   expect(await failureOf(commit.pathname, { ResourceManager: clearing })).toMatch(/r\d.vote +Working +Prepared/);
 });
 
-/** Peterson's lock. In the critical section it does nothing that anybody sees. */
+/** Peterson's lock. Its critical section has no observable effect. */
 const peterson: Process = {
   uses: ["turns"],
   inputs: () => [{ type: "goOn", from: "client" }],
@@ -63,11 +63,11 @@ const peterson: Process = {
   },
 };
 
-it("follows a lock that is made of shared variables", async () => {
+it("accepts a lock built from shared variables", async () => {
   expect((await lockstep("models/from-tla/peterson.spec", { Process: peterson })).pairs).toBeGreaterThan(10);
 });
 
-it("finds one that does not wait", async () => {
+it("finds a lock that does not wait", async () => {
   const rude: Process = {
     ...peterson,
     step: (state, input, me) =>
@@ -76,7 +76,7 @@ it("finds one that does not wait", async () => {
   expect(await failureOf("models/from-tla/peterson.spec", { Process: rude })).toMatch(/p\d.wants +False +True/);
 });
 
-it("comes to a goal with what is shared", async () => {
+it("passes shared memory to the goal", async () => {
   const goal: Goal = {
     requests: ["prepare", "commit"].map((type) => ({ type, once: true })),
     missing: (_states, shared: Votes) => Object.values(shared).find(({ vote }) => vote === "Working") && "work",
@@ -86,11 +86,13 @@ it("comes to a goal with what is shared", async () => {
   expect((await found(false).catch(({ message }: Error) => message)) as string).not.toContain("work");
   const lazy: Process = { ...manager(() => false), step: () => undefined };
   const card = lockstep({ model: commit, processes: { ResourceManager: lazy }, goal });
-  await expect(card).rejects.toThrow("does not come to its goal: work");
+  await expect(card).rejects.toThrow("does not reach its goal: work");
 });
 
-it("says what can't be shared", async () => {
+it("reports variables that cannot be shared", async () => {
   const model = "models/from-tla/peterson.spec";
-  expect(await failureOf(model, { Process: { ...peterson, uses: ["turn"] } })).toContain("there are turns");
-  expect(await failureOf(model, { Process: { ...peterson, uses: [] } })).toContain("p1 shares turns, which others");
+  expect(await failureOf(model, { Process: { ...peterson, uses: ["turn"] } })).toContain("(global variables: turns");
+  expect(await failureOf(model, { Process: { ...peterson, uses: [] } })).toContain(
+    "p1 writes turns to shared memory, but the model does not share it",
+  );
 });

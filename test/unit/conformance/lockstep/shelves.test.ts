@@ -1,4 +1,4 @@
-/** Maps whose keys grow with a bound of the model. */
+/** Tests maps whose key range grows with a bound of the model. */
 import { Map as ImmutableMap } from "immutable";
 import { lockstep, type Process } from "lockstep";
 import { expect, it } from "vitest";
@@ -15,18 +15,20 @@ const shelf = (content: (slot: number) => boolean): Process => ({
   },
 });
 
-it("cuts a step beyond the last key, unless it is wrong there too", async () => {
+it("cuts off a step beyond the last key, unless the step is also wrong in a larger model", async () => {
   expect(await lockstep("shelves.spec", { Shelf: shelf(() => true) })).toMatchObject({ pairs: 3, cut: 1 });
-  await expect(lockstep("shelves.spec", { Shelf: shelf((slot) => slot < 3) })).rejects.toThrow("the model can't");
+  await expect(lockstep("shelves.spec", { Shelf: shelf((slot) => slot < 3) })).rejects.toThrow(
+    "the model does not allow",
+  );
 });
 
-it("tells a trace only of the entries that have changed, unless one is gone", () => {
+it("logs only the changed entries of a map, unless an entry was removed", () => {
   const one = ImmutableMap([[1, "a"]]);
   expect(traceEntries(one, one.set(2, "b"))).toEqual({ "#put": [[2, "b"]] });
   expect(traceEntries(one.set(2, "b"), one)).toEqual({ 1: "a" });
 });
 
-it("joins what the lines of one step put", () => {
+it("merges the `#put` entries of the lines of one step", () => {
   const line = (slots: Json) =>
     ({ kind: "event", line: 1, event: { node: "shelf", i: 1, action: null, set: { slots } } }) as const;
   const [a, b] = [

@@ -1,4 +1,4 @@
-/** Code that does not know the bounds of its model. */
+/** Tests code that is unaware of the model's bounds. */
 import { lockstep, type Process } from "lockstep";
 import { expect, it } from "vitest";
 
@@ -7,13 +7,13 @@ const table: Process = {
   step: ({ slots }, { type, n }) => (type === "fill" ? { state: { slots: { ...slots, [n]: true } } } : undefined),
 };
 
-it("takes what a map to options leaves out for None", async () => {
+it("treats a missing key in a map of options as None", async () => {
   expect(await lockstep("slots.spec", { Table: table })).toMatchObject({ pairs: 8 });
   const forgetful: Process = { ...table, step: (_state, input, me) => table.step({ slots: {} }, input, me) };
   await expect(lockstep("slots.spec", { Table: forgetful })).rejects.toThrow("table.slots");
 });
 
-it("keeps within the states that the definition wants, and compares the step to their edge", async () => {
+it('stays inside `within`, and checks the step that leaves it only for "edge"', async () => {
   const upTo = (beyond: false | "edge", Table: Process) =>
     lockstep({
       model: "slots.spec",

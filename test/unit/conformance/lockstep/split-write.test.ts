@@ -1,4 +1,4 @@
-/** The hints for a crash that falls between two writes of one step. */
+/** Tests the hints for a crash between two writes of one step. */
 import { expect, it } from "vitest";
 import { lockstep, type Process, type Step, simulate } from "../../../../src/index.ts";
 
@@ -26,11 +26,11 @@ const messageOf = (result: Promise<unknown>): Promise<string> =>
   );
 const report = (code: Process): Promise<string> => messageOf(lockstep(model, { Bank: code }));
 
-it("passes one write", async () => {
+it("passes a single write", async () => {
   expect(await report(bank((next) => [{ store: next, send: receipt }]))).toBe("passed");
 });
 
-it("passes a crash after a first write that the model does not have: the message is lost", async () => {
+it("passes a crash after a first write that the model does not see, as a lost message", async () => {
   const code = bank((next) => [{ store: { intent: 1 } }, { store: next, send: receipt }]);
   expect(await report(code)).toBe("passed");
   expect(await messageOf(simulate({ model, processes: { Bank: code } }, { seeds: 50 }))).toBe("passed");
@@ -49,47 +49,50 @@ it("finds a payment that is marked as done before it is booked", async () => {
       ];
     },
   };
-  expect(await report(code)).toContain("`isDone`, `booked` and `balance` have to be one write");
+  expect(await report(code)).toContain("`isDone`, `booked` and `balance` must be written atomically");
 });
 
 const splits: readonly (readonly [string, (next: Book) => readonly Step[]])[] = [
   [
-    "`balance` and `booked` have to be one write",
+    "`balance` and `booked` must be written atomically",
     ({ booked, balance }) => [{ store: { balance } }, { store: { booked } }],
   ],
   [
-    "`booked` and `balance` have to be one write",
+    "`booked` and `balance` must be written atomically",
     ({ balance }) => [{ append: { booked: [1] } }, { store: { balance } }],
   ],
   // The second write repeats the first field.
-  ["`balance` and `booked` have to be one write", (next) => [{ store: { balance: next.balance } }, { store: next }]],
+  [
+    "`balance` and `booked` must be written atomically",
+    (next) => [{ store: { balance: next.balance } }, { store: next }],
+  ],
   // The third write is not involved.
   [
-    "right: `balance` and `booked` have to be one write",
+    "right: `balance` and `booked` must be written atomically",
     ({ booked, balance }) => [{ store: { balance } }, { store: { booked } }, { store: { ended: 1 } }],
   ],
-  ["`balance` has to be written once", (next) => [next, { balance: 2 }, { balance: 1 }].map((store) => ({ store }))],
+  ["`balance` must be written only once", (next) => [next, { balance: 2 }, { balance: 1 }].map((store) => ({ store }))],
 ];
 
-it.each(splits)("says that %s", async (hint, writes) => {
+it.each(splits)("hints that %s", async (hint, writes) => {
   const text = await report(bank((next) => [...writes(next), { send: receipt }]));
   expect(text).toContain(hint);
-  expect(text).toMatch(/has to be split into one action for each write \(line 16\)/);
-  expect(text).not.toMatch(/before anything is sent|volatile/);
+  expect(text).toMatch(/must be split into one action per write \(line 16\)/);
+  expect(text).not.toMatch(/before sending anything|volatile/);
 });
 
-it("says the same in a simulated run", async () => {
+it("gives the same hint in a simulated run", async () => {
   const code = bank((next) => [...splits[0]![1](next), { send: receipt }]);
   expect(await messageOf(simulate({ model, processes: { Bank: code } }, { seeds: 500 }))).toContain(splits[0]![0]);
 });
 
 it("keeps the hint to write first when the message leaves before the only write", async () => {
   const text = await report(bank((next) => [{ send: receipt }, { store: next }]));
-  expect(text).toContain("before anything is sent");
-  expect(text).not.toContain("one write");
+  expect(text).toContain("before sending anything");
+  expect(text).not.toContain("written atomically");
 });
 
-it("points back at a split write that shows only in a later step", async () => {
+it("refers to an earlier split write whose effect shows only in a later step", async () => {
   const code: Process = {
     recover: ({ booked = [], balance = 0, isDone = false }) => ({ booked, balance, isDone }),
     step(state, { type }) {
@@ -103,6 +106,6 @@ it("points back at a split write that shows only in a later step", async () => {
     },
   };
   expect(await report(code)).toMatch(
-    /crash in step \d falls between two writes.*`balance` and `isDone` have to be one write/,
+    /crash in step \d falls between two writes.*`balance` and `isDone` must be written atomically/,
   );
 });

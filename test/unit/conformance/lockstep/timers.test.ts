@@ -1,4 +1,7 @@
-/** Timers of the code that are called like actions of the model: these come at any moment, but not with whatever the timer has. */
+/**
+ * Tests timers that are named after actions of the model. Such an action is offered at any time anyway, but without the
+ * timer's own fields and sender, so the timer must be explored, too.
+ */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -14,7 +17,7 @@ const client: Process = {
   },
 };
 
-/** The client with another timer, and something that it must not do when that one fires. */
+/** The client with `timer` merged into its timer, and a bug that is triggered by the inputs that `isMeant` selects. */
 const wrong = (
   timer: object,
   isMeant: (input: { readonly from: string; readonly again?: true }) => boolean,
@@ -28,16 +31,18 @@ const wrong = (
 });
 
 const mistakes: { readonly [what: string]: Process } = {
-  "with a field of its own": wrong({ again: true }, ({ again }) => again === true),
-  "that it tells from a client's input": wrong({}, ({ from }) => from === "asker"),
-  "beside inputs of its own": { ...wrong({}, () => true), inputs: () => [{ type: "ask", from: "client" }] },
-  "for what only the model knows": wrong({ type: "giveUp" }, () => false),
+  "with an extra field": wrong({ again: true }, ({ again }) => again === true),
+  "that the code distinguishes from a client's input": wrong({}, ({ from }) => from === "asker"),
+  "in a process that defines `inputs`": { ...wrong({}, () => true), inputs: () => [{ type: "ask", from: "client" }] },
+  "for an action whose guard only the model can evaluate": wrong({ type: "giveUp" }, () => false),
 };
 
-it("follows a client that tries again", async () => {
+it("accepts a client that retries", async () => {
   expect((await lockstep("retry.spec", { Client: client })).never).toEqual([]);
 });
 
-it.each(Object.entries(mistakes))("finds a timer %s", async (_what, process) => {
-  expect(await failureOf("retry.spec", { Client: process })).toContain("the code does what the model can't");
+it.each(Object.entries(mistakes))("finds a bug behind a timer %s", async (_what, process) => {
+  expect(await failureOf("retry.spec", { Client: process })).toContain(
+    "the code takes a step that the model does not allow",
+  );
 });

@@ -1,4 +1,4 @@
-/** Two-phase commit against the model of the package, whose names it has; and with mistakes that books warn of. */
+/** Checks two-phase commit against the bundled model, first correct and then with textbook bugs. */
 import { expect, it } from "vitest";
 import { lockstep, type Process } from "../../../../src/index.ts";
 import { failureOf } from "./failure.ts";
@@ -8,7 +8,7 @@ const model = "models/two-phase-commit.spec";
 const options = { config: "recovers", set: { Managers: 2 } };
 const right = { Coordinator: coordinator, ResourceManager: manager };
 
-it("does only what the model can, through crashes", async () => {
+it("conforms to the model, with crashes", async () => {
   const report = await lockstep(model, right, options);
   expect(report).toEqual({ pairs: 632, steps: 2305, cut: 0, unsent: 0, never: [] });
 });
@@ -25,15 +25,15 @@ const changed = (process: Process, changes: Changes): Process => ({
 });
 
 const mistakes: { readonly [name: string]: readonly [processes: Partial<typeof right>, shows: string] } = {
-  "a vote that is told and not written": [
+  "a vote that is sent but not written": [
     { ResourceManager: changed(manager, { prepare: (step) => ({ ...step, store: {} }) }) },
     "r1.vote on disk  Working   Prepared",
   ],
-  "a vote that is told before it is written": [
+  "a vote that is sent before it is written": [
     { ResourceManager: changed(manager, { prepare: (step) => step && [{ send: step.send }, { ...step, send: [] }] }) },
     "r1.vote   Working   Prepared",
   ],
-  "a manager that changes its mind": [
+  "a manager that changes its vote": [
     {
       ResourceManager: changed(manager, {
         chooseToAbort: (_step, { vote }) =>
@@ -42,7 +42,7 @@ const mistakes: { readonly [name: string]: readonly [processes: Partial<typeof r
     },
     "vote = Working is false",
   ],
-  "a commit that is told and not written": [
+  "a commit that is sent but not written": [
     { Coordinator: changed(coordinator, { Ready: (step) => step && { ...step, store: undefined } }) },
     "coordinator.committed on disk  False     True",
   ],
@@ -59,7 +59,7 @@ const mistakes: { readonly [name: string]: readonly [processes: Partial<typeof r
     },
     "coordinator.decision",
   ],
-  "a decision that is on the disk and not recovered": [
+  "a decision that is written but not recovered": [
     {
       Coordinator: {
         ...coordinator,

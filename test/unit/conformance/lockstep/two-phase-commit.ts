@@ -1,4 +1,7 @@
-/** Two-phase commit as two pure functions for each kind of process. The last vote is two actions of the model. */
+/**
+ * Two-phase commit, as two pure functions per process type. Handling the last vote corresponds to two actions of the
+ * model.
+ */
 import type { Process } from "../../../../src/index.ts";
 
 export const coordinator: Process = {

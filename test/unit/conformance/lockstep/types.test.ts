@@ -1,4 +1,6 @@
-/** What `check types` writes of a model: it compiles, and code that names what the model does not have does not. */
+/**
+ * Tests the output of `check types`: it compiles, and code that uses names the model does not have fails to compile.
+ */
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import ts from "typescript";
@@ -18,7 +20,7 @@ const typesOf = async (model: string): Promise<string> => {
 
 const models = readdirSync("models", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".spec"));
 
-/** In one compilation, the complaints about each of the files. */
+/** Compiles the files together, and returns the compiler's errors. */
 function complaints(texts: ReadonlyMap<string, string>): readonly string[] {
   const files = new Map([...texts].map(([name, text]) => [path.resolve(name), text]));
   const options: ts.CompilerOptions = {
@@ -70,7 +72,7 @@ const server: Process<Server> = {
   },
 };`;
 
-/** Definitions as people write them, each against the types of its model. */
+/** Typical definitions, each written against the generated types of its model. */
 const definitions: Readonly<Record<string, readonly [model: string, text: string]>> = {
   lock: [
     "test/unit/conformance/lockstep/lock.spec",
@@ -170,7 +172,7 @@ lockstep(Paxos, { Proposer: node });`,
   ],
 };
 
-/** What is wrong in the lock server, with what the compiler says of it. */
+/** Errors to plant in the lock server, each with a part of the expected compiler message. */
 const wrong: readonly (readonly [right: string, wrong: string, says: string])[] = [
   ["lockstep(Lock, { Server:", "lockstep(Lock, { Sever:", "Did you mean to write 'Server'?"],
   ['type: "Grant"', 'type: "Granted"', '"Granted"'],
@@ -179,7 +181,7 @@ const wrong: readonly (readonly [right: string, wrong: string, says: string])[] 
   ["  shows: { holder: ({ owner }) => owner },\n", "", "shows"],
 ];
 
-it("accepts code that fits, and says what it misspells", async () => {
+it("accepts correct code, and reports misspelled names", async () => {
   const files = new Map<string, string>();
   for (const [name, [model, text]] of Object.entries(definitions)) {
     files.set(`${name}/types.ts`, await typesOf(model));

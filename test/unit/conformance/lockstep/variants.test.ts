@@ -1,4 +1,4 @@
-/** States that code can tell apart are never merged, and those that it cannot tell apart still are. */
+/** Checks that the search merges two states if and only if the code cannot distinguish them. */
 // biome-ignore-all lint/suspicious/noExplicitAny: tests build data of any shape
 import { Set as ImmutableSet } from "immutable";
 import { lockstep, type Process, type Protocol, persistentMap, program, simulate } from "lockstep";
@@ -9,10 +9,10 @@ import { Domain, Variants } from "../../../../src/conformance/lockstep/purity/va
 import { failureOf } from "./failure.ts";
 import { server } from "./lock.ts";
 
-const violation = "does what the model can't";
+const violation = "takes a step that the model does not allow";
 const [shared, idle] = [{ n: 1 }, { phase: "idle" }];
 
-/** Two values, and a test that is true only of the second. */
+/** Pairs of equal values, each with a predicate that is true only for the second. */
 const differences: { readonly [what: string]: readonly [() => unknown, () => unknown, (data: any) => boolean] } = {
   "an undefined field": [() => ({}), () => ({ k: undefined }), (data) => "k" in data],
   "a hole": [() => [undefined], () => Array(1), (data) => !(0 in data)],
@@ -50,7 +50,10 @@ const differences: { readonly [what: string]: readonly [() => unknown, () => unk
   "a sentinel object": [() => ({ ...idle }), () => idle, (data) => data === idle],
 };
 
-/** A lock server whose `extra` changes with the first release. It refuses wrongly if `isWrong` holds of that. */
+/**
+ * A lock server whose `extra` changes from `first` to `later` at the first release. It wrongly refuses requests if
+ * `isWrong(extra)`.
+ */
 function serverWith(
   first: () => unknown,
   later: () => unknown,
@@ -84,14 +87,14 @@ describe.each(Object.entries(differences))("%s", (_what, [first, later, isWrong]
   });
 });
 
-it("merges variants that the code does not tell apart", async () => {
+it("merges variants that the code does not distinguish", async () => {
   const [first, later] = differences["the order of a Set"]!;
   const [same, reordered] = [first, later].map((data) => serverWith(first, data, () => false, "state"));
   expect(await lockstep("lock.spec", { Server: reordered! })).toEqual(await lockstep("lock.spec", { Server: same! }));
 });
 
-it("does not blame a variant that only another path reaches", async () => {
-  // The state with a holder has `{ k: undefined }`, and the test for it is made only without one.
+it("does not report a variant that is reachable only on another path", async () => {
+  // Only states with a holder have `{ k: undefined }`, and the code tests for the key only when there is no holder.
   const Server: Process = {
     recover: (disk) => ({ holder: disk.holder ?? null, extra: {} }),
     step(state, input, me) {
@@ -144,7 +147,7 @@ describe("the extra fields of a message", () => {
     },
   });
 
-  it("are told apart if the receiver does", async () => {
+  it("are distinguished if the receiver distinguishes them", async () => {
     const weightOf = (goods: Set<string>) => (goods && [...goods][1] === "a" ? 2 : 3);
     await expect(lockstep(parcels(weightOf))).rejects.toThrow(violation);
   });
@@ -154,7 +157,7 @@ describe("the extra fields of a message", () => {
   });
 });
 
-it("runs a function on every combination of variants exactly once, whenever they turn up", () => {
+it("runs a function exactly once on every combination of variants, in whatever order they are discovered", () => {
   const variants = new Variants();
   const domain = new Domain(variants);
   const orders = ["abc", "acb", "bac", "bca", "cab", "cba"];
@@ -177,7 +180,7 @@ describe("a child program", () => {
     '[{"a":[1.0,2]},{"b":{"10":{"3":1,"2":2},"9":null}}]',
     '{"id":9007199254740993,"text":"\\"7\\": {"}',
     '{"zero":[-0]}',
-  ])("gets back %s as it wrote it", (text) => {
+  ])("receives %s exactly as it wrote it", (text) => {
     const state = parseAnswer(text);
     expect(state).toEqual(JSON.parse(text));
     expect(questionText({ state }, (_name, data) => data)).toBe(`{"state":${text}}`);

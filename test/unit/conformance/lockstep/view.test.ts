@@ -1,6 +1,6 @@
 /**
- * Where the model looks the same to a node, it can do the same: what the search takes for granted, tried in states of many
- * models. A step that depends on something that the view leaves out shows here.
+ * Checks an assumption of the search on the states of many models: if a node has the same view in two model states, it
+ * can take the same steps in both. This fails if a step depends on something that the view omits.
  */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
@@ -34,7 +34,7 @@ function statesOf(machine: Machine): readonly State[] {
 
 type IsMeant = typeof isCodeAction;
 
-/** What a node can do by itself, and with which effects. */
+/** Describes the actions that a node can take without receiving a message, and their effects. */
 function effectsOf(machine: Machine, state: State, name: string, kind: string, isMeant: IsMeant): string {
   const { actions, variables } = machine.model;
   const all = (of: State) =>
@@ -58,8 +58,8 @@ function effectsOf(machine: Machine, state: State, name: string, kind: string, i
 
 it.each<[string, IsMeant]>([
   ["all actions", () => true],
-  ["those of the code", isCodeAction],
-])("holds in all models, of %s", (_which, isMeant) => {
+  ["the actions that code implements", isCodeAction],
+])("equal views imply equal steps in all models, for %s", (_which, isMeant) => {
   let compared = 0;
   for (const file of models) {
     const machine = machineOf(file);

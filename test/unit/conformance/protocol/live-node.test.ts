@@ -1,4 +1,6 @@
-/** A node carries out its steps in their order, tells of each what the model has of it, and stops where a crash comes. */
+/**
+ * Tests `LiveNode`: it applies the effects of a step in order, logs the parts that the model has, and stops at a crash.
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import {
   type Code,
@@ -14,7 +16,10 @@ interface LockState {
   readonly queue: readonly string[];
 }
 
-/** It writes, answers the client, asks itself to look again, and hands on to the next one in a second step. */
+/**
+ * A lock server that writes, replies and starts a timer. On a release, it grants the lock to the next client in a
+ * second step.
+ */
 const lock = {
   recover: (disk: Partial<LockState>) => ({ holder: null, queue: [], ...disk }),
   step(state: LockState, input: TypedData): unknown {
@@ -77,13 +82,13 @@ const started = (disk = {}) => {
 };
 const request = { type: "Request", from: "c1" };
 
-describe("a node that runs", () => {
+describe("a live node", () => {
   beforeEach(() => {
     done.length = 0;
     left = Number.POSITIVE_INFINITY;
   });
 
-  it("writes first, with the event, then sends, then starts its timers", () => {
+  it("writes first, together with the trace event, then sends, then starts its timers", () => {
     const node = started();
     const call = node.computeStep(request);
     expect(node.state).toEqual({ holder: null, queue: [] });
@@ -105,7 +110,7 @@ describe("a node that runs", () => {
     expect(node.state).toEqual(call.after);
   });
 
-  it("has an event for each step, and sequences as what was added to them", () => {
+  it("logs one event per step, with sequences as deltas", () => {
     const node = started({ holder: "c1" });
     node.apply(node.computeStep({ type: "Request", from: "c2" }), true);
     expect(done).toMatchObject([
@@ -120,7 +125,7 @@ describe("a node that runs", () => {
     ]);
   });
 
-  it("tells of a message that changes nothing, and of nothing else that does not", () => {
+  it("logs a step without effects only if it receives a message", () => {
     const node = started();
     node.apply(node.computeStep({ type: "Grant", from: "c1", round: 1 }), true);
     node.apply(node.computeStep({ type: "look", from: "server" }));
@@ -135,7 +140,7 @@ describe("a node that runs", () => {
     ]);
   });
 
-  it("is back with all of its variables, and with what it sends at once", () => {
+  it("logs a restart with all variables, and the messages sent on restart", () => {
     const node = started({ holder: "c1" });
     node.apply(node.computeStep({ type: "restart", from: "server" }));
     const sent = [{ message: "Back", from: "server", to: "c1", fields: {} }];
@@ -150,7 +155,7 @@ describe("a node that runs", () => {
     [2, 2, true, 2],
     [4, 4, true, 0],
     [5, 5, true, 0],
-  ])("stops after %i things that it has done", (crash, performed, happened, unsent) => {
+  ])("stops at a crash after %i effects", (crash, performed, happened, unsent) => {
     left = crash;
     const node = started();
     const outcome = node.apply(node.computeStep(request), true);
@@ -158,13 +163,13 @@ describe("a node that runs", () => {
     expect({ happened: outcome.happened, unsent: outcome.unsent.length }).toEqual({ happened, unsent });
   });
 
-  it("has timers for milliseconds, ranges and names, and for nothing else", () => {
+  it("accepts only milliseconds, ranges and names as timer durations", () => {
     expect([waitOf(5), waitOf([1, 2]), waitOf("retry", { retry: [3, 4] })]).toEqual([
       [5, 5],
       [1, 2],
       [3, 4],
     ]);
-    expect(() => waitOf("retri", { retry: [3, 4] })).toThrow("`waits` does not say how long that is: it has retry");
-    expect(() => waitOf([2, 1])).toThrow("which are no milliseconds");
+    expect(() => waitOf("retri", { retry: [3, 4] })).toThrow("which `waits` does not define; it defines retry");
+    expect(() => waitOf([2, 1])).toThrow("which is not a duration in milliseconds");
   });
 });

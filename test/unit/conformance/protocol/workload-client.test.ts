@@ -1,4 +1,7 @@
-/** A client does one operation after the other, says what it knows of each, and goes on under another name when it knows nothing. */
+/**
+ * Tests `WorkloadClient`: it performs one operation at a time, records each outcome, and continues under a new name
+ * after an unknown outcome.
+ */
 import { describe, expect, it } from "vitest";
 import {
   type ClientAction,
@@ -21,7 +24,7 @@ const settings: Omit<ClientSettings, "workload"> = {
   random: randomOf(0.9),
   fresh: randomOf(1, 2, 3),
 };
-/** It asks twice. */
+/** A workload that tries two servers in turn. */
 function* asking({ kind }: { readonly kind: string }): Generator<unknown, unknown, TypedData | undefined> {
   for (const to of ["a", "b"]) {
     const answer = yield { to, request: { type: kind }, within: 100 };
@@ -32,8 +35,8 @@ function* asking({ kind }: { readonly kind: string }): Generator<unknown, unknow
 const linesOf = ({ historyLines }: ClientAction) =>
   historyLines.map(({ operation, client, id }) => `${operation} ${client} ${id}`);
 
-describe("a client of a workload", () => {
-  it("asks, asks again, and tells when its operation begins and ends", () => {
+describe("a workload client", () => {
+  it("retries, and records the start and end of its operation", () => {
     const client = new WorkloadClient({ ...settings, workload: asking as never });
     const first = client.begin();
     expect(first).toMatchObject({ ask: { to: "a", message: { type: "acquire", from: "client" } }, within: 100 });
@@ -41,11 +44,11 @@ describe("a client of a workload", () => {
     expect(client.timeOut()).toMatchObject({ historyLines: [], ask: { to: "b" } });
     const end = client.receive({ to: "client", message: { type: "answer", from: "b", granted: true } });
     expect(end).toEqual({ historyLines: [{ operation: "ok", client: "client", id: 1, result: true }] });
-    // Who has the lock gives it back.
+    // A client that holds the lock releases it next.
     expect(client.begin()).toMatchObject({ ask: { message: { type: "release" } } });
   });
 
-  it("is somebody else after an operation of which nobody knows whether it has happened", () => {
+  it("takes a new name after an operation with an unknown outcome", () => {
     const client = new WorkloadClient({ ...settings, workload: asking as never });
     client.begin();
     client.timeOut();
@@ -54,27 +57,29 @@ describe("a client of a workload", () => {
     expect(client.receive({ to: "client", message: { type: "answer", from: "b", granted: true } })).toBeUndefined();
   });
 
-  it("has done nothing when it has asked nobody", () => {
+  it("records nothing if the workload sends no request", () => {
     const client = new WorkloadClient({ ...settings, operations: 1, workload: (() => [][Symbol.iterator]()) as never });
     expect([client.begin(), client.isDone]).toEqual([{ historyLines: [] }, true]);
   });
 
-  it("asks a node by the name of any process that it is", () => {
+  it("can address a node by the name of any of its processes", () => {
     const nodes = { Proposer: ["a", "b"], Learner: ["l1", "l2"] };
     const workload = (() => [{ to: "l2", request: { type: "get" }, within: 1 }].values()) as never;
     expect(new WorkloadClient({ ...settings, nodes, workload }).begin()).toMatchObject({ ask: { to: "l2" } });
   });
 
-  it("says what is wrong with what a workload yields", () => {
+  it("reports an invalid value yielded by the workload", () => {
     const yielding = (ask: unknown) => new WorkloadClient({ ...settings, workload: (() => [ask].values()) as never });
     expect(() => yielding({ request: { type: "get" } }).begin()).toThrow("which has no `within`");
     expect(() => yielding({ request: {}, within: 1 }).begin()).toThrow("whose `request` has no `type`");
-    expect(() => yielding({ to: "c", request: { type: "get" }, within: 1 }).begin()).toThrow("and there are a, b");
+    expect(() => yielding({ to: "c", request: { type: "get" }, within: 1 }).begin()).toThrow(
+      "whose `to` is not one of a, b",
+    );
   });
 });
 
-describe("operations of an object", () => {
-  it("write each value once, and compare with what was seen", () => {
+describe("generated operations", () => {
+  it("write unique values, and compare with the last value seen", () => {
     const draw = new OperationGenerator("kv", randomOf(0, 0, 0, 0.99), randomOf(7));
     const get = draw.next();
     expect(get).toEqual({ kind: "get", key: "x" });
