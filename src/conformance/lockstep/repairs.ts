@@ -76,7 +76,7 @@ export function repairsOf({ event, kind, difference, action, isIgnored, refusal 
     };
   }
   const declared = `\`${variable.storage} ${variable.name}\` (${line(variable.span)})`;
-  const forgotten = `if ${variable.name} need not survive a crash, declare it \`volatile\` instead of ${declared}`;
+  const forgotten = `${variable.name} need not survive a crash, so declare it \`volatile\` instead of ${declared}`;
   const begins = `start as ${difference.code}: ${declared}`;
   const recovered: Repairs = {
     code: `\`recover\` of ${kind} must set ${variable.name} to ${difference.model} given the disk's contents`,

@@ -117,6 +117,6 @@ describe("load", () => {
     expect(loaded.explain(start, { node: "b", action: "on Ping" }).why).toEqual([expect.stringContaining("no Ping")]);
     expect(loaded.explain(start, { node: "c" }).why).toEqual(["the model has no process `c`"]);
     const strange = { ...start, nodes: { ...start.nodes, a: { ...start.nodes.a, pings: "two" } } };
-    expect(() => loaded.steps(strange)).toThrow('a.pings: "two" where the model has an integer');
+    expect(() => loaded.steps(strange)).toThrow('a.pings: "two" where the model expects an integer');
   });
 });

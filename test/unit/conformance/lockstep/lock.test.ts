@@ -22,30 +22,30 @@ const cardOf = (process: Process) => failureOf("lock.spec", { Server: process })
 
 it("finds a missing write", async () => {
   const forgetful = changed((step) => ({ ...step, store: undefined }));
-  expect(await cardOf(forgetful)).toBe(`✗ the code does what the model can't    2 steps, shortest
+  expect(await cardOf(forgetful)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
   #  who     what happens              model       what changed, messages
-  1  c1      by itself                 ask         phase: Idle → Waiting
+  1  c1      takes a step              ask         phase: Idle → Waiting
                                                    c1 ─Request→ server
   2  server  receives Request from c1  on Request  holder: None → Some(c1)
                                                    server ─Grant→ c1
   differ
     variable               the code  the model
     server.holder on disk  None      Some(c1)
-  code   if the model is right: \`step\` of Server has to \`store\` holder with Request, before anything
-         is sent
-  model  if the code is right: holder need not survive a crash: \`volatile\` in place of \`durable
-         holder\` (line 13)
-✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
-  6 pairs · 0 steps of the code`);
+  code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
+         anything
+  model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
+         \`durable holder\` (line 13)
+✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
+  6 product states · 0 steps of the code`);
 });
 
 it("finds a reply that is sent before the write", async () => {
   const hasty = changed((step) =>
     step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
   );
-  expect(await cardOf(hasty)).toBe(`✗ the code does what the model can't    2 steps, shortest
+  expect(await cardOf(hasty)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
   #  who     what happens                model               what changed, messages
-  1  c1      by itself                   ask                 phase: Idle → Waiting
+  1  c1      takes a step                ask                 phase: Idle → Waiting
                                                              c1 ─Request→ server
   2  server  receives Request from c1,   on Request · crash  server ─Grant→ c1
                crashes after 1 of 2
@@ -53,34 +53,34 @@ it("finds a reply that is sent before the write", async () => {
   differ
     variable       the code  the model
     server.holder  None      Some(c1)
-  code   if the model is right: \`step\` of Server has to \`store\` holder with Request, before anything
-         is sent
-  model  if the code is right: holder need not survive a crash: \`volatile\` in place of \`durable
-         holder\` (line 13)
-✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
-  7 pairs · 1 step of the code`);
+  code   if the model is right: \`step\` of Server must \`store\` holder on Request, before sending
+         anything
+  model  if the code is right: holder need not survive a crash, so declare it \`volatile\` instead of
+         \`durable holder\` (line 13)
+✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
+  7 product states · 1 step of the code`);
 });
 
 it("finds an ignored message", async () => {
   const deaf = changed((step, type) => (type === "Release" ? undefined : step));
-  expect(await cardOf(deaf)).toBe(`✗ the code does what the model can't    5 steps, shortest
+  expect(await cardOf(deaf)).toBe(`✗ the code takes a step that the model does not allow    5 steps, shortest
   #  who     what happens                model       what changed, messages
-  1  c1      by itself                   ask         phase: Idle → Waiting
+  1  c1      takes a step                ask         phase: Idle → Waiting
                                                      c1 ─Request→ server
   2  server  receives Request from c1    on Request  holder: None → Some(c1)
                                                      server ─Grant→ c1
   3  c1      receives Grant from server  on Grant    phase: Waiting → Holding
-  4  c1      by itself                   release     phase: Holding → Idle
+  4  c1      takes a step                release     phase: Holding → Idle
                                                      c1 ─Release→ server
   5  server  receives Release from c1    on Release
   could  on Release: holder: Some(c1) → None
   differ
     variable       the code  the model
     server.holder  Some(c1)  None
-  code   if the model is right: \`step\` of Server has to make server.holder None with Release
-  model  if the code is right: on Release has to make it Some(c1) (line 23)
-✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: does what it can't
-  45 pairs · 20 steps of the code`);
+  code   if the model is right: \`step\` of Server must set server.holder to None on Release
+  model  if the code is right: on Release must set it to Some(c1) (line 23)
+✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
+  45 product states · 20 steps of the code`);
 });
 
 it("reports impure code, and shows the call", async () => {
@@ -115,7 +115,7 @@ it("reports invalid arguments", async () => {
 
 it("reports a value that is not in the model's type", async () => {
   expect(await cardOf({ ...server, recover: () => ({ holder: "c7" }) })).toMatch(
-    /server.holder +"c7" where the model has c1, c2 +None/,
+    /server.holder +"c7" where the model expects c1, c2 +None/,
   );
 });
 

@@ -63,15 +63,15 @@ it("includes the request and the trace in the report", async () => {
   const dying = shell('while read line; do case $line in *Request*) exit 3;; esac; echo "{}"; done');
   expect(
     await failureOf("lock.spec", { Server: dying }),
-  ).toBe(`✗ server: \`sh -c 'while read line; do case $line in *Request*) exit 3;; esac; echo "{}"; done'\` has
-  ended, with exit code 3    2 steps, shortest
+  ).toBe(`✗ server: \`sh -c 'while read line; do case $line in *Request*) exit 3;; esac; echo "{}"; done'\`
+  exited with code 3    2 steps, shortest
   #  who     what happens              model  what changed, messages
-  1  c1      by itself                 ask    phase: Idle → Waiting
+  1  c1      takes a step              ask    phase: Idle → Waiting
                                               c1 ─Request→ server
   2  server  receives Request from c1  –
   asked    {"state":{},"input":{"type":"Request","from":"c1"},"me":{"name":"server","names":{"Server":"server"},"peers":[],"nodes":{"Server":["server"],"Client":["c1","c2"]},"parameters":{"Clients":2}}}
-✗ Server against Lock for Clients=2, crash ≤ 1, network ≤ 4: can't be compared
-  6 pairs · 0 steps of the code`);
+✗ Server cannot be checked against Lock for Clients=2, crash ≤ 1, network ≤ 4
+  6 product states · 0 steps of the code`);
 });
 
 it("treats null fields as absent", () => {
