@@ -37,7 +37,7 @@ export function checkCommutes<Row>(repetition: Repetition<Row>, scope: Scope, br
     const does =
       expected.has(failed) === found.has(failed)
         ? "has a different effect in another order"
-        : "fails in some orders but not in others";
+        : "fails only in some orders";
     fail("order", `${what} ${does}, but its members are unordered`, span);
   }
 }

@@ -153,12 +153,12 @@ describe("replay", () => {
   });
   test("a guard more", () => {
     expect(answer(everything.replace("action meet {", "action meet when level = 2 {"))).toBe(
-      "step 2 (P.meet) is not possible any more: level = 2 is false",
+      "step 2 (P.meet) is no longer possible: level = 2 is false",
     );
   });
   test("another effect", () => {
     expect(answer(everything.replace("mood := Some(2)", "mood := Some(3)"))).toMatch(
-      /^step 1 \(P\.paint\) leads elsewhere: after it p1\.mood is Some\(3\)/,
+      /^step 1 \(P\.paint\) leads to a different state: p1\.mood is Some\(3\)/,
     );
   });
   test("the property holds now", () => {
@@ -166,7 +166,7 @@ describe("replay", () => {
   });
   test("another start", () => {
     expect(answer(everything.replace("state level: 0..3 in 1..2", "state level: 0..3 = 0"))).toMatch(
-      /^the saved initial state is none of the model's: level is 0/,
+      /^the saved initial state is not an initial state of the model: level is 0/,
     );
   });
   test.each(["", "[]", "{}", '{"states": []}', '{"states": [1]}', '{"states": [{}], "#meta": {}}'])(

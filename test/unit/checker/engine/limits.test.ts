@@ -68,7 +68,7 @@ describe("room that turns out too little", () => {
 it("an instance that would need more memory than there is gives no verdict", async () => {
   const toy: Toy = { counters: 2, limit: 2 };
   const { assembly, ...rest } = toyEngine(toy);
-  const large = { ...rest, assembly: { ...assembly, places: { ...assembly.addresses, pages: 2 ** 15 } } };
+  const large = { ...rest, assembly: { ...assembly, addresses: { ...assembly.addresses, pages: 2 ** 15 } } };
   const options = { now: () => 0, memoryBytes: 2 ** 30, seed: 1, workers: 1 };
   const result = await searchCompiled(toyMachine(toy), large, options);
   expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "memory" } });

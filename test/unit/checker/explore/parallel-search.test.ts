@@ -11,7 +11,6 @@ import { isFull } from "../../../sample.ts";
 import { type Toy, toyEngine, toyMachine } from "../engine/toy.ts";
 import { bundleWorker, type WorkerBundle } from "./worker-bundle.ts";
 
-const timeout = 60_000;
 let bundle: WorkerBundle;
 beforeAll(async () => {
   bundle = await bundleWorker();
@@ -41,94 +40,74 @@ describe("several workers", () => {
     ["the last state is a deadlock", { counters: 4, limit: 9, terminal: false }],
     ["a step fails", { ...large, failingSum: 12 }],
     ["something is reachable", { ...large, wantedSum: 30, maxSum: 40, cutSum: 35 }],
-  ])(
-    "agree with one when %s",
-    async (_name, toy) => {
-      const alone = await run(toy, 1);
-      for (const workers of isFull ? [2, 3, 8] : [2]) expect(await run(toy, workers)).toEqual(alone);
-    },
-    timeout,
-  );
+  ])("agree with one when %s", async (_name, toy) => {
+    const alone = await run(toy, 1);
+    for (const workers of isFull ? [2, 3, 8] : [2]) expect(await run(toy, workers)).toEqual(alone);
+  });
 
-  it(
-    "keep to the time also while one of them looks for the way to what they found",
-    async () => {
-      // Time stands still until something is found: then there is none left.
-      let found = false;
-      let seconds = 10;
-      const toy = { ...large, badSum: 20 };
-      const now = () => {
-        if (found) seconds += 1;
-        return found ? 1000 * seconds : 0;
-      };
-      const start = bundle.startWorker;
-      const startWorker: StartWorker = <Order, Sent>(task: Task) => {
-        const worker = start<Order, Sent>(task);
-        const onReport: typeof worker.onReport = (handler) =>
-          worker.onReport((report) => {
-            found ||= (report as Report).events.length > 0;
-            handler(report);
-          });
-        return { ...worker, onReport };
-      };
-      const outcome = await run(toy, 2, { now, startWorker, maxTime: 5 });
-      expect(outcome).toMatchObject({ kind: "inconclusive", limit: "time", found: ["Good"] });
-    },
-    timeout,
-  );
+  it("keep to the time also while one of them looks for the way to what they found", async () => {
+    // Time stands still until something is found: then there is none left.
+    let found = false;
+    let seconds = 10;
+    const toy = { ...large, badSum: 20 };
+    const now = () => {
+      if (found) seconds += 1;
+      return found ? 1000 * seconds : 0;
+    };
+    const start = bundle.startWorker;
+    const startWorker: StartWorker = <Order, Sent>(task: Task) => {
+      const worker = start<Order, Sent>(task);
+      const onReport: typeof worker.onReport = (handler) =>
+        worker.onReport((report) => {
+          found ||= (report as Report).events.length > 0;
+          handler(report);
+        });
+      return { ...worker, onReport };
+    };
+    const outcome = await run(toy, 2, { now, startWorker, maxTime: 5 });
+    expect(outcome).toMatchObject({ kind: "inconclusive", limit: "time", found: ["Good"] });
+  });
 
-  it(
-    "stop when memory is used up",
-    async () => {
-      const outcome = await run({ counters: 7, limit: 9 }, 3, { memoryBytes: 8 * 2 ** 20 });
-      expect(outcome).toMatchObject({ kind: "inconclusive", limit: "memory" });
-    },
-    timeout,
-  );
+  it("stop when memory is used up", async () => {
+    const outcome = await run({ counters: 7, limit: 9 }, 3, { memoryBytes: 8 * 2 ** 20 });
+    expect(outcome).toMatchObject({ kind: "inconclusive", limit: "memory" });
+  });
 
-  it(
-    "stop at once when they are interrupted",
-    async () => {
-      let paused = 0;
-      const toy = { counters: 8, limit: 9 };
-      const options = {
-        now: () => performance.now(),
-        memoryBytes: 2 ** 31,
-        seed: 1,
-        workers: 2,
-        startWorker: bundle.startWorker,
-        sleep: (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms)),
-      };
-      const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options, () =>
-        ++paused > 3 ? "stop" : "continue",
-      );
-      expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "interrupted" } });
-      expect("outcome" in result && result.outcome.statistics.states, "of 10⁸").toBeLessThan(5e7);
-    },
-    timeout,
-  );
+  it("stop at once when they are interrupted", async () => {
+    let paused = 0;
+    const toy = { counters: 8, limit: 9 };
+    const options = {
+      now: () => performance.now(),
+      memoryBytes: 2 ** 31,
+      seed: 1,
+      workers: 2,
+      startWorker: bundle.startWorker,
+      sleep: (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms)),
+    };
+    const result = await searchCompiled(toyMachine(toy), toyEngine(toy), options, () =>
+      ++paused > 3 ? "stop" : "continue",
+    );
+    expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "interrupted" } });
+    expect("outcome" in result && result.outcome.statistics.states, "of 10⁸").toBeLessThan(5e7);
+  });
 
-  it(
-    "end the search with an error when one of them ends",
-    async () => {
-      const start = bundle.startWorker;
-      const dying: StartWorker = <Order, Sent>(task: Task) => {
-        const worker = start<Order, Sent>(task);
-        return {
-          ...worker,
-          onEnd: (handler: (reason: string) => void) => void setTimeout(() => handler("it was killed"), 50),
-        };
+  it("end the search with an error when one of them ends", async () => {
+    const start = bundle.startWorker;
+    const dying: StartWorker = <Order, Sent>(task: Task) => {
+      const worker = start<Order, Sent>(task);
+      return {
+        ...worker,
+        onEnd: (handler: (reason: string) => void) => void setTimeout(() => handler("it was killed"), 50),
       };
-      await expect(run({ counters: 8, limit: 9 }, 2, { startWorker: dying })).rejects.toThrow(
-        /a worker exited unexpectedly after the pool had found \d+ states.*killed/,
-      );
-      const failing: StartWorker = (task) => {
-        if (task.kind !== "search") return start(task);
-        const program = { ...task.assignment.program, seed: Number.NaN };
-        return start({ ...task, assignment: { ...task.assignment, program } });
-      };
-      await expect(run(large, 2, { startWorker: failing })).rejects.toThrow(/a worker exited unexpectedly/);
-    },
-    timeout,
-  );
+    };
+    await expect(run({ counters: 8, limit: 9 }, 2, { startWorker: dying })).rejects.toThrow(
+      /a worker exited unexpectedly after the pool had found \d+ states.*killed/,
+    );
+    const failing: StartWorker = (task) => {
+      if (task.kind !== "search") return start(task);
+      const program = { ...task.assignment.program, seed: Number.NaN };
+      return start({ ...task, assignment: { ...task.assignment, program } });
+    };
+    await expect(run(large, 2, { startWorker: failing })).rejects.toThrow(/a worker exited unexpectedly/);
+  });
 });

@@ -24,8 +24,6 @@ beforeAll(async () => {
 });
 afterAll(() => bundle.end());
 
-const timeout = 60_000;
-
 async function walk(machine: Machine, options: Partial<SimulationOptions> = {}) {
   const { model } = machine;
   return withSufficientCapacity(model, (layout) => {
@@ -68,26 +66,22 @@ const withProperty = (property: string) => machineOf(tokens.replace("PROPERTY", 
 const poor = "invariant NobodyPoor: forall n in Node: n.worth > 0";
 
 describe("walks", () => {
-  it(
-    "are the same, with the same figures, for any number of workers",
-    async () => {
-      const machine = withProperty(`${poor}\nreachable Rich: exists n in Node: n.worth = 5`);
-      const alone = await walk(machine);
-      for (const workers of [2, 3, 8]) {
-        const shared = await walk(machine, { workers, startWorker: bundle.startWorker });
-        expect(shared.statistics).toEqual(alone.statistics);
-        expect(shared.walk).toBe(alone.walk);
-        expect(shared.outcome.properties).toEqual(alone.outcome.properties);
-        if (shared.outcome.kind !== "violated" || alone.outcome.kind !== "violated") throw new Error("nothing found");
-        const keys = ({ outcome }: typeof alone) =>
-          outcome.kind === "violated" && "path" in outcome.violations[0]
-            ? outcome.violations[0].path?.states.map((state) => machine.key(state))
-            : [];
-        expect(keys(shared)).toEqual(keys(alone));
-      }
-    },
-    timeout,
-  );
+  it("are the same, with the same figures, for any number of workers", async () => {
+    const machine = withProperty(`${poor}\nreachable Rich: exists n in Node: n.worth = 5`);
+    const alone = await walk(machine);
+    for (const workers of [2, 3, 8]) {
+      const shared = await walk(machine, { workers, startWorker: bundle.startWorker });
+      expect(shared.statistics).toEqual(alone.statistics);
+      expect(shared.walk).toBe(alone.walk);
+      expect(shared.outcome.properties).toEqual(alone.outcome.properties);
+      if (shared.outcome.kind !== "violated" || alone.outcome.kind !== "violated") throw new Error("nothing found");
+      const keys = ({ outcome }: typeof alone) =>
+        outcome.kind === "violated" && "path" in outcome.violations[0]
+          ? outcome.violations[0].path?.states.map((state) => machine.key(state))
+          : [];
+      expect(keys(shared)).toEqual(keys(alone));
+    }
+  });
 
   it("depend on the seed", async () => {
     const machine = withProperty("");

@@ -103,26 +103,29 @@ test("bags count", async () => {
     ),
   ).toBe("2 states, 2 transitions, depth 2");
   expect(await verdict(bag(`${two} insert 0 into bag`))).toMatch(
-    /^capacity at depth 2: bag becomes .*, over its capacity of 3$/,
+    /^capacity at depth 2: bag becomes .*, which exceeds its capacity of 3$/,
   );
 });
 
 const failures: readonly [string, string][] = [
-  ["log[3].term = 1", "missing at depth 1: log[3] does not exist: there is no item 3, it has 1..2"],
-  ["log[seven - 7].term = 1", "missing at depth 1: log[seven - 7] does not exist: there is no item 0, it has 1..2"],
-  ["none.value = 1", "missing at depth 1: none is None: it has no value"],
-  ["seven div (seven - 7) = 1", "division at depth 1: seven - 7 is 0: nothing can be divided by it"],
-  ["max(set minus set) = 1", "missing at depth 1: max(set minus set) does not exist: the set is empty"],
-  ["head(log[2..1]).term = 1", "missing at depth 1: head(log[2..1]) does not exist: the sequence is empty"],
+  ["log[3].term = 1", "missing at depth 1: log[3] does not exist: the index is 3, but the valid indices are 1..2"],
+  [
+    "log[seven - 7].term = 1",
+    "missing at depth 1: log[seven - 7] does not exist: the index is 0, but the valid indices are 1..2",
+  ],
+  ["none.value = 1", "missing at depth 1: none is None, so it has no value"],
+  ["seven div (seven - 7) = 1", "division at depth 1: division by zero: seven - 7 is 0"],
+  ["max(set minus set) = 1", "missing at depth 1: max(set minus set) is undefined, because the set is empty"],
+  ["head(log[2..1]).term = 1", "missing at depth 1: head(log[2..1]) is undefined, because the sequence is empty"],
   ["P[seven] = p1", "missing at depth 1: there is no P number 7"],
-  ["(choose x in 1..3 where x > seven) = 1", "missing at depth 1: nothing to choose: no x like this"],
+  ["(choose x in 1..3 where x > seven) = 1", "missing at depth 1: nothing to choose: no x satisfies the condition"],
   [
     "table[fruit1] = nuts[choose n in Nut where nuts[n] = 4]",
-    "choose at depth 1: both nut1 and nut2 could be chosen, and nothing tells them apart",
+    "choose at depth 1: the choice is ambiguous: both nut1 and nut2 satisfy the condition, and they are unordered",
   ],
   [
     "(choose s in subsets(Nut) where len(s) = 1) subset Nut",
-    "choose at depth 1: both {nut1} and {nut2} could be chosen, and nothing tells them apart",
+    "choose at depth 1: the choice is ambiguous: both {nut1} and {nut2} satisfy the condition, and they are unordered",
   ],
   ["{ f: 1 for f in Fruit where f = fruit2 }[fruit2] = 1", "partial-map at depth 1: the map has no value for fruit1"],
 ];

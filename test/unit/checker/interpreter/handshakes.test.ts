@@ -47,14 +47,14 @@ it.each([
 });
 
 it.each([
-  [model("broadcast Job { n: 1 }", take), "it has one receiver"],
-  [model(send, `on Job { again() } procedure again() { ${send} }`), "a step has only one"],
-  [model(send, `${take} on restart { ${send} }`, "fault crash"), "a restart can't wait"],
-  [model(send, take, "fair weak deliver Job"), "no step of its own"],
-  [model(send, take, "invariant I: enabled(B.on Job)"), "no step of its own"],
-  [model(send, take, "run r { deliver Job }"), "no step of its own"],
-  ["model M network set capacity 0", "keeps messages"],
-  ["model M network fifo capacity 0 overflow drop", "nothing overflows"],
+  [model("broadcast Job { n: 1 }", take), "it must have a single receiver"],
+  [model(send, `on Job { again() } procedure again() { ${send} }`), "already contains the handshake Job"],
+  [model(send, `${take} on restart { ${send} }`, "fault crash"), "a restart, which cannot wait"],
+  [model(send, take, "fair weak deliver Job"), "not a separate step"],
+  [model(send, take, "invariant I: enabled(B.on Job)"), "not a separate step"],
+  [model(send, take, "run r { deliver Job }"), "not a separate step"],
+  ["model M network set capacity 0", "stores its messages"],
+  ["model M network fifo capacity 0 overflow drop", "cannot overflow"],
 ])("refuses model %#", (text, message) => {
   expect(diagnose(text)).toMatchObject([{ rule: "handshake", message: expect.stringContaining(message) }]);
 });

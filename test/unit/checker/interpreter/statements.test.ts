@@ -54,10 +54,10 @@ test("what is stored must fit: the place, the value and the limit are named", as
   expect(await verdict(once("table[2] := x * 2"))).toBe("range at depth 2: table[2] becomes 10, outside 0..9");
   expect(await verdict(once("set := {x, 1}"))).toBe("range at depth 2: set's item becomes 5, outside 0..3");
   expect(await verdict(once("for i in 1..3 { append { term: i, flag: True } to log }"))).toMatch(
-    /^capacity at depth 2: log becomes .* over its capacity of 2$/,
+    /^capacity at depth 2: log becomes .* which exceeds its capacity of 2$/,
   );
   expect(await verdict(once("log[1].term := 1"))).toBe(
-    "missing at depth 2: log[1] does not exist: there is no item 1, it is empty",
+    "missing at depth 2: log[1] does not exist: the index is 1, but the sequence is empty",
   );
 });
 
@@ -88,7 +88,7 @@ test("a loop over unordered members must not depend on their order", async () =>
   const counts = "state n: Map<Nut, 0..9> = { nut: 0 for nut in Nut } state last: Option<Nut> = None";
   expect(await verdict(once("for nut in Nut { n[nut] += 1 y += 1 }", "y = 2", counts))).toBe(done);
   expect(await verdict(once("for nut in Nut { last := Some(nut) }", "True", counts))).toMatch(
-    /^order at depth 2: the loop over Nut does something else/,
+    /^order at depth 2: the loop over Nut has a different effect in another order/,
   );
   expect(await verdict(once("for nut in Nut { n[nut] := y y += 1 }", "True", counts))).toMatch(/^order at depth 2/);
   expect(await verdict(once("for nut in Nut { if last = None { last := Some(nut) return } }", "True", counts))).toMatch(
@@ -106,7 +106,7 @@ test("a failure in all orders is told as what it is, one in some orders only as 
   const text = once("y := 0 pick a in Nut for nut in Nut { if nut = a { y := 8 } else { y += 2 } }");
   expect(await verdict(text.replace("y := 8", "y += 8"))).toBe("range at depth 2: y becomes 10, outside 0..9");
   expect(await verdict(text)).toBe(
-    "order at depth 2: the loop over Nut fails in some orders only, and its members have none",
+    "order at depth 2: the loop over Nut fails only in some orders, but its members are unordered",
   );
 });
 

@@ -116,7 +116,7 @@ test("what does not fit says where and why", () => {
   expect(findTypeMismatch(log, List([of(1), of(1)]), order)).toMatchObject({
     rule: "capacity",
     path: "",
-    words: "over its capacity of 1",
+    words: "which exceeds its capacity of 1",
   });
   expect(findTypeMismatch({ kind: "set", item: server, max: 1 }, ImmutableSet(["s1", "s2"]), order)).toMatchObject({
     rule: "capacity",

@@ -82,36 +82,31 @@ describe("the models of this package", () => {
       expect(interpreted.verdict.marks).toEqual(compiled.verdict.marks);
       expect(interpreted.warnings).toEqual(compiled.warnings);
     },
-    full ? 600_000 : 120_000,
   );
 });
 
 describe("random models", () => {
   const runs = full ? 100 : 5;
 
-  it(
-    "show the same marks to both engines and to a team",
-    async () => {
-      let [compared, warned] = [0, 0];
-      for (let run = 0; compared < runs; run++) {
-        const text = run % 2 === 0 ? livenessModel(91, run) : randomModel(91, run);
-        const model = modelIn(`${text}${run % 2 === 0 ? claims : ""}`);
-        const limits = { maxStates: 1500, deadlock: false };
-        const compiled = await examine(model, limits);
-        const { marks } = compiled.verdict;
-        if (!marks) continue;
-        compared += 1;
-        warned += compiled.warnings.length > 0 ? 1 : 0;
-        const interpreted = await examine(model, { ...limits, engine: "interpreter" });
-        expect(interpreted.verdict.marks, text).toEqual(marks);
-        expect(interpreted.warnings, text).toEqual(compiled.warnings);
-        if (compared % 5 === 0) expect(await marksOfTeam(model), text).toEqual(marks);
-      }
-      if (full) expect(warned).toBeGreaterThan(0);
-      expect(warned).toBeLessThan(compared);
-    },
-    full ? 900_000 : 120_000,
-  );
+  it("show the same marks to both engines and to a team", async () => {
+    let [compared, warned] = [0, 0];
+    for (let run = 0; compared < runs; run++) {
+      const text = run % 2 === 0 ? livenessModel(91, run) : randomModel(91, run);
+      const model = modelIn(`${text}${run % 2 === 0 ? claims : ""}`);
+      const limits = { maxStates: 1500, deadlock: false };
+      const compiled = await examine(model, limits);
+      const { marks } = compiled.verdict;
+      if (!marks) continue;
+      compared += 1;
+      warned += compiled.warnings.length > 0 ? 1 : 0;
+      const interpreted = await examine(model, { ...limits, engine: "interpreter" });
+      expect(interpreted.verdict.marks, text).toEqual(marks);
+      expect(interpreted.warnings, text).toEqual(compiled.warnings);
+      if (compared % 5 === 0) expect(await marksOfTeam(model), text).toEqual(marks);
+    }
+    if (full) expect(warned).toBeGreaterThan(0);
+    expect(warned).toBeLessThan(compared);
+  });
 });
 
 /** Always true, about what the random models have: a flag, a level, and an x of each node. */

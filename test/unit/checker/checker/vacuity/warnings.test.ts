@@ -114,7 +114,7 @@ describe("the budget of a fault", () => {
     const both = "broadcast Ask";
     expect(await warningsIn(faulty("fault loss { total: 1, of: Tell }", both))).toEqual([
       "never-received 3 no Tell is ever received",
-      "unused-fault 5 the budget of loss is never used",
+      "unused-fault 5 the loss budget is never used",
     ]);
     expect(await warningsIn(faulty("fault loss { total: 1, of: Ask }", both))).toEqual([
       "never-received 3 no Tell is ever received",
@@ -150,7 +150,7 @@ describe("the budget of a fault", () => {
 describe("a pick", () => {
   it("that never has a choice is named", async () => {
     const text = counter("action jump when x > 0 { pick v in {w for w in 0..3 where w + 1 = x} x := v }");
-    expect(await warningsIn(text)).toEqual(["no-choice 5 there is never more than one way to pick v"]);
+    expect(await warningsIn(text)).toEqual(["no-choice 5 there is never more than one choice for v"]);
     expect(await warningsIn(text.replace("w + 1 = x", "w + 1 <= x"))).toEqual([]);
   });
 
@@ -168,12 +168,12 @@ describe("a pick", () => {
       "}",
       "invariant Asked: ∀ p ∈ P: enabled(p.go) or sure",
     );
-    expect(await warningsIn(text)).toEqual(["no-choice 5 there is never more than one way to pick v"]);
+    expect(await warningsIn(text)).toEqual(["no-choice 5 there is never more than one choice for v"]);
   });
 });
 
 describe("an implication", () => {
-  const never = "this is never true, so what it implies is never asked";
+  const never = "this condition is never true, so the implication holds vacuously";
 
   it("about nothing is named, in invariants of states and of steps", async () => {
     const text = counter(
@@ -245,7 +245,7 @@ describe("a property of behaviours", () => {
       "property Live: eventually x = 4",
     );
     expect(await warningsIn(text)).toEqual([
-      "held-up 5 Live holds within the bounds only: a bound cut steps that are fair (up)",
+      "held-up 5 Live holds only within the bounds, because a bound cut steps that are declared fair (up)",
     ]);
   });
 
@@ -256,7 +256,7 @@ describe("a property of behaviours", () => {
       "property Live: eventually ∀ n ∈ Node: n.x = 4",
     );
     expect(await warningsIn(text)).toEqual([
-      "held-up 4 Live holds within the bounds only: a bound cut steps that are fair (Node.down of n1, n2; Node.up of n1, n2)",
+      "held-up 4 Live holds only within the bounds, because a bound cut steps that are declared fair (Node.down of n1, n2; Node.up of n1, n2)",
     ]);
   });
 });

@@ -29,7 +29,7 @@ async function run(...args: readonly string[]) {
 const json = async (...args: readonly string[]) =>
   JSON.parse((await run("--json", ...args)).output).results[0] as Record<string, unknown>;
 
-const reason = "the initial value of line puts members of a set into a sequence";
+const reason = "the initial value of line builds a sequence from a set of members";
 const listed = { type: "Colour", reason, source: "counters.spec:8" };
 
 describe("--symmetry", () => {
@@ -37,7 +37,7 @@ describe("--symmetry", () => {
     const { code, output } = await run("--symmetry", "auto");
     expect(code).toBe(0);
     expect(output).toContain("5 orbits");
-    expect(output).toContain("no symmetry of Colour: the initial value of line puts members");
+    expect(output).toContain("no symmetry of Colour: the initial value of line builds a sequence");
     expect(await json("--symmetry", "auto")).toMatchObject({
       states: 5,
       symmetry: { types: ["Node"], exact: true, refused: [listed] },
@@ -48,21 +48,21 @@ describe("--symmetry", () => {
     expect((await run("--symmetry", "off")).output).toContain("16 states");
     expect(await json("--symmetry", "off")).toMatchObject({
       states: 16,
-      symmetry: { types: [], refused: [{ reason: "it is switched off" }] },
+      symmetry: { types: [], refused: [{ reason: "it is turned off" }] },
     });
   });
 
   it("is used where it is worth it when nobody says anything", async () => {
     expect(await json()).toMatchObject({
       states: 16,
-      symmetry: { types: [], refused: [{ reason: "there are few states, and all were looked at" }] },
+      symmetry: { types: [], refused: [{ reason: "the model is small, so all states were explored" }] },
     });
     const large = await json("--set", "Most=1", "--max-states", "5");
     expect(large).toMatchObject({ verdict: "inconclusive", symmetry: { types: [] } });
   });
 
   it("is not used where the file counts states", async () => {
-    const reason = "the file says how many states there are";
+    const reason = "the file expects a number of states or transitions";
     expect(await json("-c", "counted")).toMatchObject({ states: 16, symmetry: { types: [], refused: [{ reason }] } });
     expect((await run("--all", "--symmetry", "auto")).code).toBe(0);
   });
@@ -77,8 +77,8 @@ describe("--symmetry", () => {
   });
 
   it.each([
-    [["--engine", "interpreter"], "the interpreter looks at all states"],
-    [["--profile"], "all states are measured"],
+    [["--engine", "interpreter"], "the interpreter explores all states"],
+    [["--profile"], "profiling and coverage measure all states"],
   ])("%j goes without", async (args, reason) => {
     expect(await json("--symmetry", "auto", ...args)).toMatchObject({ symmetry: { types: [], refused: [{ reason }] } });
   });

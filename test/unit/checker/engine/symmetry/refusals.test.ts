@@ -23,7 +23,7 @@ describe("what tells members apart", () => {
     const text = `${head} type V = symmetric {a, b} state s: Seq<V, 2> = [] action list { s := [v for v in V] }`;
     expect(symmetryIn(text)).toEqual({
       sorts: ["Node"],
-      reasons: ["V: list puts members of a set into a sequence"],
+      reasons: ["V: list builds a sequence from a set of members"],
     });
   });
 

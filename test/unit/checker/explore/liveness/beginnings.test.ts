@@ -55,18 +55,14 @@ it("a refinement that only a bound holds up is told like any other property", as
 const full = process.env.LOCKSTEP_FULL !== undefined;
 const runs = full ? 1000 : 40;
 
-it(
-  "random formulas are decided at random edges as by hand",
-  async () => {
-    const samples: Sample[] = [];
-    for (let run = 0; samples.length < runs; run++) {
-      const text = edgeModel(2026, run);
-      const result = await compare(text, 0);
-      if (result.kind === "left out") continue;
-      expect(result.differences, `model ${run}\n${text}`).toEqual([]);
-      samples.push(result.sample);
-    }
-    expect(samples.filter(({ isLost }) => isLost).length / samples.length).toBeGreaterThan(0.1);
-  },
-  full ? 600_000 : 120_000,
-);
+it("random formulas are decided at random edges as by hand", async () => {
+  const samples: Sample[] = [];
+  for (let run = 0; samples.length < runs; run++) {
+    const text = edgeModel(2026, run);
+    const result = await compare(text, 0);
+    if (result.kind === "left out") continue;
+    expect(result.differences, `model ${run}\n${text}`).toEqual([]);
+    samples.push(result.sample);
+  }
+  expect(samples.filter(({ isLost }) => isLost).length / samples.length).toBeGreaterThan(0.1);
+});

@@ -129,38 +129,30 @@ async function compareReaching(text: string): Promise<"left out" | number> {
 }
 
 describe("random models", () => {
-  it(
-    "reach what a search from every state reaches, with both engines",
-    async () => {
-      let [compared, open] = [0, 0];
-      for (let run = 0; compared < runs; run++) {
-        const result = await compareReaching(livenessModel(77, run, "small"));
-        if (result === "left out") continue;
-        compared += 1;
-        open += result;
-      }
-      expect(open).toBeGreaterThan(0);
-    },
-    isFull ? 600_000 : 120_000,
-  );
+  it("reach what a search from every state reaches, with both engines", async () => {
+    let [compared, open] = [0, 0];
+    for (let run = 0; compared < runs; run++) {
+      const result = await compareReaching(livenessModel(77, run, "small"));
+      if (result === "left out") continue;
+      compared += 1;
+      open += result;
+    }
+    expect(open).toBeGreaterThan(0);
+  });
 
-  it(
-    "have a behaviour of a kind just when not all are of the other kind",
-    async () => {
-      let compared = 0;
-      for (let run = 0; compared < runs; run++) {
-        const text = livenessModel(78, run);
-        const [, wanted = ""] = /^property Wanted: (.*)$/m.exec(text) ?? [];
-        const { verdict } = await check(`${text}possible Otherwise: ¬(${wanted})\n`, { maxStates: 500 });
-        if (verdict.limit !== undefined && verdict.limit !== "bounds") continue;
-        if (verdict.findings.some(({ kind }) => kind === "error")) continue;
-        compared += 1;
-        const [first, second] = verdict.properties.map((item) => item.verdict);
-        const isCut = verdict.statistics.cut > 0;
-        const expected = first === "violated" ? "holds" : isCut ? "unknown" : "violated";
-        expect(second, `model ${run}\n${text}`).toBe(expected);
-      }
-    },
-    isFull ? 600_000 : 120_000,
-  );
+  it("have a behaviour of a kind just when not all are of the other kind", async () => {
+    let compared = 0;
+    for (let run = 0; compared < runs; run++) {
+      const text = livenessModel(78, run);
+      const [, wanted = ""] = /^property Wanted: (.*)$/m.exec(text) ?? [];
+      const { verdict } = await check(`${text}possible Otherwise: ¬(${wanted})\n`, { maxStates: 500 });
+      if (verdict.limit !== undefined && verdict.limit !== "bounds") continue;
+      if (verdict.findings.some(({ kind }) => kind === "error")) continue;
+      compared += 1;
+      const [first, second] = verdict.properties.map((item) => item.verdict);
+      const isCut = verdict.statistics.cut > 0;
+      const expected = first === "violated" ? "holds" : isCut ? "unknown" : "violated";
+      expect(second, `model ${run}\n${text}`).toBe(expected);
+    }
+  });
 });

@@ -26,36 +26,36 @@ const mutants: readonly {
   {
     name: "fairness met by a state instead of an edge",
     rule: "a fairness condition is met by an edge inside of the cycle, not by its states",
-    changes: [["fair.ts", "staying > 0 && ", ""]],
+    changes: [["fairness-checker.ts", "staying > 0 && ", ""]],
   },
   {
     name: "the step that changes nothing is dropped",
     rule: "every state has a step that changes nothing: a behaviour may stop",
     changes: [
-      ["fair.ts", "#noteArrivals(ofPause,", "#noteArrivals([],"],
-      ["region.ts", "rests = moves.length > 0 &&", "rests = moves.length > 1e9 &&"],
+      ["fairness-checker.ts", "#recordTransitions(stutterMoves,", "#recordTransitions([],"],
+      ["region.ts", "moves.length > 0 &&", "moves.length > 1e9 &&"],
     ],
   },
   {
     name: "enabledness is computed after a constraint has pruned",
     rule: "under a constraint, what is enabled is what would be without it",
     changes: [
-      ["fair.ts", "strictly |= bits;", "if (graph.target(step) !== 0) strictly |= bits;"],
+      ["fairness-checker.ts", "strictly |= bits;", "if (graph.target(step) !== 0) strictly |= bits;"],
       ["region.ts", "else if (target === 0) isCut = true;", "else if (target === 0) continue;"],
     ],
   },
   {
     name: "strong fairness is taken for weak",
     rule: "a fairness condition is met by an edge inside of the cycle, not by its states",
-    changes: [["fair.ts", 'if (strength === "weak") add', "add"]],
+    changes: [["fairness-checker.ts", 'if (strength === "weak") add', "add"]],
   },
   {
     name: "a step that changes nothing counts as a fair one",
     rule: "a step that changes nothing is no fair step",
     changes: [
-      ["fair.ts", "if (!graph.changes(state, step)) continue;", ""],
-      ["fair.ts", " && graph.changes(state, step)", ""],
-      ["region.ts", 'if (standing !== "unknown") return;', ""],
+      ["fairness-checker.ts", "if (!graph.changes(state, step)) continue;", ""],
+      ["fairness-checker.ts", " && graph.changes(state, step)", ""],
+      ["region.ts", 'if (acceptance !== "unknown") return;', ""],
     ],
   },
   {
@@ -71,7 +71,7 @@ const mutants: readonly {
   {
     name: "where a behaviour could stay is found without what bounds cut",
     rule: "what only a bound holds up is told, also of one case out of many",
-    changes: [["core.ts", 'this.#conditions, stop, "loosely"', "this.#conditions, stop"]],
+    changes: [["fair-core.ts", 'this.#conditions, stop, "loosely"', "this.#conditions, stop"]],
   },
 ];
 
@@ -100,7 +100,7 @@ describe("a broken rule is noticed", () => {
                 let contents = await readFile(file, "utf8");
                 for (const [which, from, to] of changes) {
                   if (path.basename(file) !== which) continue;
-                  if (!contents.includes(from)) throw new Error(`${which} no longer says ${from}`);
+                  if (!contents.includes(from)) throw new Error(`${which} no longer contains ${from}`);
                   contents = contents.replace(from, to);
                   changed.add(`${which} ${from}`);
                 }
@@ -113,7 +113,11 @@ describe("a broken rule is noticed", () => {
     });
     expect(changed.size).toBe(changes.length);
     const mutant = (await import(outfile)) as { check: typeof check; summary: typeof summary };
-    const found = await mutant.check(wanted.text).then(mutant.summary, (problem: Error) => problem.message);
+    const found = await mutant.check(wanted.text).then(mutant.summary, (problem: Error) => {
+      // An outdated snippet that merely crashes is not the intended bug.
+      if (problem instanceof ReferenceError || problem instanceof TypeError) throw problem;
+      return problem.message;
+    });
     expect(found).not.toBe(wanted.expected);
   });
 });

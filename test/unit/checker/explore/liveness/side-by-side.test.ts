@@ -72,7 +72,7 @@ it("random models, on orbits too, when later cases are done first", async () => 
   expect(started).toBeGreaterThan(models / 2);
 });
 
-it.runIf(isFull)("in real threads", async () => {
+it("in real threads", async () => {
   const { startWorker, end } = await bundleWorker();
   const found = await decided(ring, 2, startWorker);
   expect(found).toEqual(await decided(ring, 1, startWorker));

@@ -92,6 +92,6 @@ describe("time stands still", () => {
   it("is told with the urgent action", async () => {
     const { verdict } = await check(alarm());
     const [first] = verdict.findings;
-    expect(first?.kind === "error" && first.failure.message).toContain("clock.poll comes first");
+    expect(first?.kind === "error" && first.failure.message).toContain("clock.poll takes priority");
   });
 });
