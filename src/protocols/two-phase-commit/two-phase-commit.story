@@ -195,12 +195,12 @@ $ check lockstep two-phase-commit --model timed.spec --config default
 |   in the initial state
 |   differ
 |     variable             the code                                      the model
-|     coordinator.decided  found nothing where the model expects true    False
-|                            or false
+|     coordinator.decided  nothing where the model expects true or       False
+|                            false
 |   code   if the model is right: `recover` of Coordinator must set decided to
 |          False given the disk's contents
-|   model  if the code is right: decided must start as found nothing where the
-|          model expects true or false: `volatile decided` (line 6)
+|   model  if the code is right: decided must start as nothing where the model
+|          expects true or false: `volatile decided` (line 6)
 |   again  check compare two-phase-commit --model timed.spec --config default
 | ✗ two-phase-commit does not conform to TwoPhase
 |   0 product states · 0 steps of the code · 0.0 s

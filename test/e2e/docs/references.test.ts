@@ -34,7 +34,7 @@ describe.each(documentation())("%s", (page) => {
     const names = [...proseOf(textOf(page)).matchAll(/`((?:[\w.*-]+\/)*[\w.*-]*)(?::(#?\w+))?`/g)];
     const lost = names.filter(([, file = "", content]) => {
       const isOurs = content === undefined ? folders.has(file.split("/")[0] ?? "") && file.includes("/") : file !== "";
-      if (!isOurs || formatVersion.test(file) || importSpecifier.test(file)) return false;
+      if (!isOurs || formatVersion.test(file) || importSpecifier.test(file) || file === exampleWorkflow) return false;
       const found = [file, `src/${file}`].flatMap(filesCalled);
       if (content === undefined) return found.length === 0;
       const word = new RegExp(`(?<![\\w#])${content}\\b`);
@@ -47,6 +47,8 @@ describe.each(documentation())("%s", (page) => {
 /** Names that look like paths under `src/` but are not: `log/2`, `lockstep/protocols/raft`. */
 const formatVersion = /\/\d+$/;
 const importSpecifier = /^lockstep\/(protocols|dist)\//;
+/** The file that `docs/ci.md` tells readers to create in their own repository. */
+const exampleWorkflow = ".github/workflows/models.yml";
 
 /** A path that starts with one of these folders refers to this repository rather than to the reader's project. */
 const folders = new Set(
