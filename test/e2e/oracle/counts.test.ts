@@ -1,6 +1,6 @@
 /**
- * Correctness from outside: models of published TLA+ modules have as many states, transitions and levels as TLC finds in
- * the modules. Each file says which action of its module each action is, and why a figure differs where one does.
+ * Uses TLC as an oracle: models of published TLA+ modules must have the state count, transition count and depth that
+ * TLC reports. Each model documents how its actions map to the module's, and explains any count that differs.
  */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -8,12 +8,12 @@ import { isFull, isSampled } from "../../sample.ts";
 import { configurationsOf, edit, explore, folder, interpret, readSpec } from "./exploration.ts";
 import { published } from "./published.ts";
 
-/** What the interpreter explores in about a second. */
+/** The number of states that the interpreter explores in about a second. */
 const few = 5000;
 const cases = published.map((row) => [`${row.file}, ${row.config}`, row.module, row] as const);
 const chosen = cases.filter(([, , { large }], at) => isFull || (!large && isSampled(at, 3)));
 
-test.each(chosen)("%s: has the states of %s", async (_file, module, row) => {
+test.each(chosen)("%s: matches the state counts of %s", async (_file, module, row) => {
   const text = readSpec(row.file);
   const { model, figures, verdict, configuration } = await explore(row.file, text, row.config);
   const { states, depth = figures.depth } = row;
@@ -21,11 +21,11 @@ test.each(chosen)("%s: has the states of %s", async (_file, module, row) => {
   expect(model.name).toBe(module);
   expect(verdict).toBe("holds");
   expect(figures).toMatchObject({ states, transitions, depth, cut: 0 });
-  // The author of the file expects the same.
+  // The model's own `expect` clause must list the same counts.
   const expected = configuration.outcomes.map((outcome) => ("count" in outcome ? outcome.count : outcome.kind));
   expect(["holds", states, transitions].slice(0, expected.length)).toEqual(expected);
   expect(expected).toContain(states);
-  // A constraint only where the module has one.
+  // A model may have a constraint only if the module has one.
   expect(model.constraints.length).toBe(row.constrained ? 1 : 0);
   expect(model.variables.filter(({ storage }) => storage === "ghost")).toEqual([]);
   if (states > few) return;
@@ -34,13 +34,13 @@ test.each(chosen)("%s: has the states of %s", async (_file, module, row) => {
   expect(same.figures).toMatchObject({ states, transitions, depth, cut: 0 });
 });
 
-test("every model of the folder is compared", () => {
+test("every model in the folder is compared", () => {
   const files = readdirSync(folder).filter((name) => name.endsWith(".spec"));
   const compared = new Set(published.map(({ file }) => file).filter((file) => !file.includes("/")));
   expect([...compared].sort()).toEqual(files.sort());
 });
 
-test("the README of the folder has the published states", () => {
+test("the folder's README lists the published state counts", () => {
   let model = "";
   const rows = [...readSpec("README.md").matchAll(/^\| (?:\[.+?\]\((.+?)\) )?\|.*\| `(\w+)` \| ([\d,]+) \|/gm)].map(
     (row) => {
@@ -53,7 +53,7 @@ test("the README of the folder has the published states", () => {
   expect(rows.sort()).toEqual(expected.sort());
 });
 
-test("two-phase commit has the published states for one to four managers", async () => {
+test("two-phase commit has the published state counts for one to four managers", async () => {
   const text = readSpec("two-phase.spec");
   const names = configurationsOf("two-phase.spec", text).map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["default", "one", "two", "four"]));
@@ -64,13 +64,13 @@ test("two-phase commit has the published states for one to four managers", async
   expect(states).toEqual([12, 56, 288, 1568]);
 });
 
-test("the broadcast that nobody starts has the published states", async () => {
+test("bcastByz without a broadcast has the published state count", async () => {
   const { figures, verdict } = await explore("bcast-byz.spec", readSpec("bcast-byz.spec"), "noBroadcast");
   expect(verdict).toBe("holds");
   expect(figures).toMatchObject({ states: 45, transitions: 90, depth: 1 });
 });
 
-test("one step for each disjunct of a guard gives the generated states of EWD840 in TLC", async () => {
+test("EWD840 matches TLC's generated states with one step per disjunct of a guard", async () => {
   let text = readSpec("ewd840.spec");
   text = edit(
     text,
@@ -89,7 +89,7 @@ test("one step for each disjunct of a guard gives the generated states of EWD840
   expect(figures).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
-test.runIf(isFull)("one step for each disjunct of a guard gives the generated states of EWD998 in TLC", async () => {
+test.runIf(isFull)("EWD998 matches TLC's generated states with one step per disjunct of a guard", async () => {
   const text = edit(
     readSpec("ewd998-small.spec"),
     "action initiateProbe when token.at_ = n0 ∧ (token.color = Black ∨ n0.color = Black ∨ n0.counter + token.sum > 0) {",
@@ -102,32 +102,29 @@ test.runIf(isFull)("one step for each disjunct of a guard gives the generated st
   expect(figures).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
 });
 
-test.runIf(isFull)(
-  "one step for each witness of a decision gives the generated states of PaxosCommit in TLC",
-  async () => {
-    let text = readSpec("paxos-commit.spec");
-    text = edit(
-      text,
-      "process ResourceManager as r[1..Managers] {",
-      "process ResourceManager as r[1..Managers] ordered {",
-    );
-    text = edit(
-      text,
-      "define decided(r: ResourceManager, c: Choice) = ∃ b ∈ Ballot, M ∈ majorities: ∀ a ∈ M:",
-      "define shown(r: ResourceManager, c: Choice, b: Ballot, M: Majority) = ∀ a ∈ M:",
-    );
-    text = edit(
-      text,
-      "action decideCommit when ∀ r ∈ ResourceManager: decided(r, Prepared) {",
-      `action decideCommit(b in Ballot, M in majorities, c in Ballot, N in majorities)
+test.runIf(isFull)("PaxosCommit matches TLC's generated states with one step per witness of a decision", async () => {
+  let text = readSpec("paxos-commit.spec");
+  text = edit(
+    text,
+    "process ResourceManager as r[1..Managers] {",
+    "process ResourceManager as r[1..Managers] ordered {",
+  );
+  text = edit(
+    text,
+    "define decided(r: ResourceManager, c: Choice) = ∃ b ∈ Ballot, M ∈ majorities: ∀ a ∈ M:",
+    "define shown(r: ResourceManager, c: Choice, b: Ballot, M: Majority) = ∀ a ∈ M:",
+  );
+  text = edit(
+    text,
+    "action decideCommit when ∀ r ∈ ResourceManager: decided(r, Prepared) {",
+    `action decideCommit(b in Ballot, M in majorities, c in Ballot, N in majorities)
        when shown(r1, Prepared, b, M) ∧ shown(r2, Prepared, c, N) {`,
-    );
-    text = edit(
-      text,
-      "action decideAbort when ∃ r ∈ ResourceManager: decided(r, Aborted) {",
-      "action decideAbort(r in ResourceManager, b in Ballot, M in majorities) when shown(r, Aborted, b, M) {",
-    );
-    const { figures } = await explore("paxos-commit.spec", text, "deep");
-    expect(figures).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
-  },
-);
+  );
+  text = edit(
+    text,
+    "action decideAbort when ∃ r ∈ ResourceManager: decided(r, Aborted) {",
+    "action decideAbort(r in ResourceManager, b in Ballot, M in majorities) when shown(r, Aborted, b, M) {",
+  );
+  const { figures } = await explore("paxos-commit.spec", text, "deep");
+  expect(figures).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
+});

@@ -1,7 +1,6 @@
 /**
- * A `.spec` file of `models/from-tla`, explored: from its text to the figures of one of its configurations, as the compiled engine or
- * the interpreter finds them. The tests compare these with what TLC counts, and change the text first to see that the counts
- * depend on it.
+ * Explores one configuration of a model in `models/from-tla` with the compiled engine or the interpreter. The tests
+ * compare the statistics with TLC's, and mutate the source to confirm that the counts depend on it.
  */
 import { readFileSync } from "node:fs";
 import { type Phase, positionAt } from "../../../src/base/source/index.ts";
@@ -23,18 +22,18 @@ export interface Exploration {
   readonly model: Model;
   readonly configuration: Configuration;
   readonly figures: SearchStatistics;
-  /** `holds`, `violates Agreement`, `deadlock`, or the message of a model error. */
+  /** For example `holds`, `violates Agreement`, `deadlock`, or the message of a model error. */
   readonly verdict: string;
 }
 
-/** Where the models of published modules are. */
+/** The folder that holds the models of published modules. */
 export const folder = new URL("../../../models/from-tla/", import.meta.url);
 
 export function readSpec(name: string): string {
   return readFileSync(new URL(name, folder), "utf8");
 }
 
-/** `text` with its only occurrence of `from` replaced: an edit that does not apply is a mistake in the test. */
+/** Replaces `from` with `to` in `text`. Throws unless `from` occurs exactly once. */
 export function edit(text: string, from: string, to: string): string {
   const parts = text.split(from);
   if (parts.length !== 2) throw new Error(`${parts.length - 1} occurrences of: ${from}`);
@@ -57,7 +56,7 @@ const interpreted: Evaluator = (machine) => search(asSearchable(machine), { now 
 
 /** Explores a configuration of the model in `text` with the compiled engine. */
 export const explore = (name: string, text: string, config?: string) => exploreWith(compiled, name, text, config);
-/** The same with the interpreter: for thousands of states, not for millions. */
+/** Like `explore`, but with the interpreter, which is only practical for thousands of states. */
 export const interpret = (name: string, text: string, config?: string) => exploreWith(interpreted, name, text, config);
 
 async function exploreWith(evaluator: Evaluator, name: string, text: string, config = "default"): Promise<Exploration> {

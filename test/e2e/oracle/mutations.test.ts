@@ -1,6 +1,6 @@
 /**
- * The counts depend on every guard: a model of `models/from-tla` with one guard dropped has other states, or breaks a property.
- * So a model can't agree with TLC by saying less than its module does.
+ * Mutation tests for `models/from-tla`: removing a guard must change the state count or violate a property. This shows
+ * that a model cannot match TLC's counts while omitting part of its module.
  */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -9,7 +9,7 @@ import { edit, explore, folder, readSpec } from "./exploration.ts";
 interface Mutation {
   readonly file: string;
   readonly config?: string;
-  /** What is missing then. */
+  /** The mechanism that the mutation removes. */
   readonly without: string;
   readonly from: string;
   readonly to: string;
@@ -27,14 +27,14 @@ const mutations: readonly Mutation[] = [
   },
   {
     file: "tcommit.spec",
-    without: "looking for a commit before aborting",
+    without: "checking for a commit before aborting",
     from: "vote ∈ {Working, Prepared} ∧ notCommitted",
     to: "vote ∈ {Working, Prepared}",
     gives: "violates Consistent",
   },
   {
     file: "two-phase.spec",
-    without: "a Ready from everybody",
+    without: "a Ready from every manager",
     from: "decision = Open ∧ prepared = ResourceManager",
     to: "decision = Open",
     gives: "violates Consistent",
@@ -55,21 +55,21 @@ const mutations: readonly Mutation[] = [
   },
   {
     file: "ewd840.spec",
-    without: "black for messages that go up",
+    without: "turning black after sending to a higher node",
     from: "if index(j) > index(i) { i.color := Black }",
     to: "",
     gives: "violates Inv",
   },
   {
     file: "dining-philosophers.spec",
-    without: "holding both forks, clean",
+    without: "holding both clean forks",
     from: "if ready { goto eat }",
     to: "goto eat",
     gives: "violates ExclusiveAccess",
   },
   {
     file: "chang-roberts.spec",
-    without: "recognising the own identity",
+    without: "recognizing its own identifier",
     from: "} else if id = index(self) {",
     to: "} else {",
     gives: "violates Correctness",
@@ -91,7 +91,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     file: "acp-nb.spec",
-    without: "looking whether the coordinator has told anybody",
+    without: "checking whether the coordinator has sent its decision",
     from: "∧ (∀ k ∈ Participant: k.alive → coordinator.relays[k] = NotSent)",
     to: "",
     gives: "violates AC1",
@@ -105,7 +105,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     file: "nbacc-ray97.spec",
-    without: "a Yes from everybody",
+    without: "a Yes from every process",
     from: "require ¬suspects ∧ (∀ p ∈ Process: { sender: p, vote: Yes } ∈ received)",
     to: "require ¬suspects",
     gives: 4900,
@@ -149,7 +149,7 @@ const mutations: readonly Mutation[] = [
   {
     file: "ewd998-small.spec",
     config: "deep",
-    without: "black for who receives",
+    without: "turning black on receipt",
     from: "  i.color := Black\n",
     to: "",
     gives: "violates Inv",
@@ -163,7 +163,7 @@ const mutations: readonly Mutation[] = [
   },
   {
     file: "mc-lamport-mutex.spec",
-    without: "waiting for everybody's answer",
+    without: "waiting for every acknowledgement",
     from: "acknowledged = Process ∧ (∀ q",
     to: "self ∈ acknowledged ∧ (∀ q",
     gives: "violates MutualExclusion",
@@ -171,7 +171,7 @@ const mutations: readonly Mutation[] = [
   {
     file: "paxos-commit.spec",
     config: "deep",
-    without: "a decision about everybody",
+    without: "a decision for every manager",
     from: "decideCommit when ∀ r ∈ ResourceManager",
     to: "decideCommit when ∃ r ∈ ResourceManager",
     gives: "violates Consistent",
@@ -179,7 +179,7 @@ const mutations: readonly Mutation[] = [
   {
     file: "paxos-commit.spec",
     config: "deep",
-    without: "looking what a majority has accepted",
+    without: "checking what a majority has accepted",
     from: "if reported = {} then Aborted",
     to: "if True then Aborted",
     gives: "violates Consistent",

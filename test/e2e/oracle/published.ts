@@ -1,24 +1,24 @@
 /**
- * What TLC finds in published TLA+ modules, and which file and configuration here is the same model. Distinct states and
- * depths are TLC's; so are the transitions, except where a guard is one step to us and a step for each witness or disjunct
- * to TLC (a test turns some of these guards into parameters, and has TLC's figures then).
+ * TLC's results for published TLA+ modules, with the matching model file and configuration. Distinct states and depths
+ * equal TLC's. Transitions do too, except where TLC counts one step per witness or disjunct of a guard and Lockstep
+ * counts one in total. `counts.test.ts` turns some of these guards into parameters to reproduce TLC's counts.
  */
 export interface Published {
   readonly module: string;
-  /** In `models/from-tla`, or from there. */
+  /** Relative to `models/from-tla`. */
   readonly file: string;
   readonly config: string;
   /** Distinct states. */
   readonly states: number;
-  /** Initial states and every successor computed, in TLC. */
+  /** TLC's count of generated states: the initial states plus every computed successor. */
   readonly generated: number;
-  /** Ours, where they differ from `generated`. */
+  /** Lockstep's count, if it differs from `generated`. */
   readonly transitions?: number;
-  /** Of the state graph; an initial state has depth 1. TLC's is unknown where there is none. */
+  /** The depth of the state graph, where initial states have depth 1. Omitted if TLC's value is unknown. */
   readonly depth?: number;
-  /** The configuration of the module has a constraint. */
+  /** Whether the module's configuration has a state constraint. */
   readonly constrained?: true;
-  /** Takes more than a few seconds: left to `npm run test:full` and `npm run oracle`. */
+  /** Takes more than a few seconds, so only `npm run test:full` and `npm run oracle` run it. */
   readonly large?: true;
 }
 
@@ -64,7 +64,8 @@ export const published: readonly Published[] = [
     transitions: 26_905,
     depth: 16,
   },
-  // TLC 1.7.4 says depth 9; a published figure of 10 comes from several workers, which may find a state late.
+  // TLC 1.7.4 reports depth 9. A published depth of 10 comes from a run with several workers, which can find a state
+  // late.
   {
     module: "EWD840",
     file: "ewd840.spec",

@@ -1,7 +1,8 @@
 /**
- * `npm run oracle`: every published count, by the whole product, one process a row, and a table of what was found. Exits
- * with 1 when a figure differs. What comes behind `--` goes to the checker: `npm run oracle -- --workers 1 --exact`; a word
- * without dashes in front of these is looked for in the modules' names: `npm run oracle -- TwoPhase`.
+ * `npm run oracle`: checks every published count with the built CLI, one process per row, and prints a table. Exits
+ * with 1 if a count differs.
+ * Options are passed to the checker (`npm run oracle -- --workers 1 --exact`). Words before the options select modules
+ * by name (`npm run oracle -- TwoPhase`).
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
@@ -19,7 +20,7 @@ interface Document {
 
 const parameters = process.argv.slice(2);
 if (parameters.includes("--help")) {
-  console.log("usage: npm run oracle -- [MODULE …] [OPTIONS OF THE CHECKER …]");
+  console.log("usage: npm run oracle -- [MODULE …] [CHECKER OPTION …]");
   process.exit();
 }
 const firstOption = parameters.findIndex((each) => each.startsWith("-"));
@@ -47,13 +48,13 @@ function check({ file, config }: Published): Result | string {
     ...options,
   ];
   const { stdout, stderr, status } = spawnSync(process.execPath, called, { encoding: "utf8" });
-  // 0 and 1 are verdicts; everything else is a mistake, of ours or in the options.
+  // Exit codes 0 and 1 are verdicts. Any other code means a bug or an invalid option.
   if (status !== 0 && status !== 1) return stderr.trim() || `exit code ${status}`;
   const { results }: Document = JSON.parse(stdout);
   return results[0];
 }
 
-/** Whether the row is found as it was published. */
+/** Checks and prints one row, and returns whether it matches the published counts. */
 function report(row: Published): boolean {
   const { module, config, states, generated, transitions = generated, depth } = row;
   const started = performance.now();
@@ -73,12 +74,12 @@ function report(row: Published): boolean {
   ] as const;
   print([module, config, ...pairs.flatMap((pair) => pair.map(show)), seconds, isSame ? "" : "differs"]);
   if (typeof found === "string") console.log(`  ${found}`);
-  else if (found.verdict !== "holds") console.log(`  ${found.verdict}, not holds`);
+  else if (found.verdict !== "holds") console.log(`  expected holds, found ${found.verdict}`);
   return isSame;
 }
 
 const chosen = published.filter(({ module }) => words.length === 0 || words.some((word) => module.includes(word)));
 print(["module", "config", "states", "found", "transitions", "found", "depth", "found", "seconds"]);
 const different = chosen.filter((row) => !report(row));
-console.log(`${chosen.length - different.length} of ${chosen.length} as published`);
+console.log(`${chosen.length - different.length} of ${chosen.length} match the published counts`);
 process.exitCode = different.length > 0 || chosen.length === 0 ? 1 : 0;

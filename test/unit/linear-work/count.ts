@@ -1,6 +1,6 @@
 /**
- * A program that counts work: how often each block of the checker runs while a model is prepared, as V8 counts for coverage.
- * The counts are the same on every machine. Only code that is loaded after the counting began has its blocks counted.
+ * A script that measures the work to prepare a model, as the sum of V8's block coverage counts. The counts are the same
+ * on every machine. V8 only counts blocks in code that is loaded after coverage has started.
  */
 import { Session } from "node:inspector";
 import type { prepare } from "./prepare.ts";
@@ -23,7 +23,7 @@ async function workFor(text: string): Promise<number> {
   return work;
 }
 
-// What happens once happens here.
+// Warm up, so that one-time initialization is not counted.
 await workFor("state x: 0..3 = 0\n");
 for (const name of process.argv.slice(2)) {
   const work: number[] = [];

@@ -1,4 +1,7 @@
-/** The work before states are visited grows with the text, and not with its square: counted, not timed. */
+/**
+ * Tests that the work before the search is linear in the size of the model, not quadratic. It counts operations instead
+ * of measuring time.
+ */
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import path from "node:path";
@@ -22,7 +25,7 @@ beforeAll(async () => {
     packages: "external",
     logLevel: "silent",
   });
-  // Optimised code does not count its calls, and when it takes over differs from run to run.
+  // Optimized code does not count its calls, and the point at which V8 optimizes varies between runs.
   const output = execFileSync(process.execPath, ["--no-opt", path.join(folder, "count.js"), ...names], {
     encoding: "utf8",
   });
@@ -36,6 +39,6 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 it.each(names)("%s", (name) => {
   const [few = 0, more = 0, most = 0] = counts.get(name) ?? [];
   expect(more).toBeGreaterThan(few);
-  // Twice as many more take twice as much more; of the square, four times.
+  // Doubling the increment doubles the extra work if it is linear, and quadruples it if it is quadratic.
   expect((most - more) / (more - few)).toBeLessThan(2.3);
 });

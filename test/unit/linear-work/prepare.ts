@@ -1,4 +1,4 @@
-/** Everything that happens before states are visited: reading, lowering, compiling, and what properties need. */
+/** Runs everything that precedes the search: parsing, lowering, compiling and preparing the properties. */
 import { checkModel } from "../../../src/checker/checker/check-model.ts";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../../fuzz/soundness/examine.ts";

@@ -1,4 +1,4 @@
-/** Models that have as many of one thing as wanted, and next to nothing else. */
+/** Generates models that repeat one construct a given number of times and contain almost nothing else. */
 
 const many = (count: number, line: (at: number) => string): string =>
   Array.from({ length: count }, (_none, at) => `${line(at)}\n`).join("");
@@ -8,7 +8,7 @@ const process = (body: string, size = 2) => `process P as p[1..${size}] { durabl
 const action = (code: string, guard = "x = 0") => `action act when ${guard} {\n${code}}\n`;
 const step = "when x = 0 { x := 1 }";
 
-/** By what there are many of. */
+/** The generators, keyed by the repeated construct. */
 export const texts: Readonly<Record<string, (count: number) => string>> = {
   variables: (count) => many(count, (at) => `state x${at}: 0..3 = 0`),
   parameters: (count) => `${many(count, (at) => `param P${at} = 3`)}${variable}`,
@@ -30,20 +30,20 @@ ${many(count, (at) => `f${at}: 0,`)}}\n${action("x.f0 := 1\n", "x.f0 = 0")}`,
   "steps of a task": (count) => process(`task t {\n${many(count, (at) => `step s${at} { x := 1 }`)}}\n`),
   "messages and handlers": (count) =>
     `${many(count, (at) => `message M${at} from P to P`)}${process(many(count, (at) => `on M${at} { x := 1 }`))}`,
-  "conditions of fairness": (count) => `${variable}${many(count, (at) => `action a${at} ${step}\nfair weak a${at}`)}`,
+  "fairness conditions": (count) => `${variable}${many(count, (at) => `action a${at} ${step}\nfair weak a${at}`)}`,
   "parts of a guard": (count) => `${variable}${action("x := 1\n", `\n${many(count, () => "  and x >= 0")}`)}`,
   statements: (count) => `${variable}${action(many(count, (at) => `x := ${at % 4}`))}`,
-  "names for values": (count) => `${variable}${action(many(count, (at) => `let y${at} = x`))}`,
+  "let bindings": (count) => `${variable}${action(many(count, (at) => `let y${at} = x`))}`,
   branches: (count) => `${variable}${action(many(count, () => "if x = 0 { x := 1 }"))}`,
   loops: (count) => process(action(many(count, () => "for q in P { if q = self { x := 1 } }")), 3),
   invariants: (count) => `${variable}${many(count, (at) => `invariant I${at}: x >= 0 and x < 4`)}`,
   "parts of an invariant": (count) => `${variable}invariant I:\n${many(count, () => "  and x >= 0")}`,
   "implications of an invariant": (count) => `${variable}invariant I:\n${many(count, () => "  and (x = 0 => x < 3)")}`,
-  "properties of behaviours": (count) =>
+  "temporal properties": (count) =>
     `${variable}${action("x := 1\n")}${many(count, (at) => `property L${at}: x = 0 leadsto x = 1`)}`,
   "parts of a property": (count) => `${variable}property L: always (\n${many(count, () => "  and x >= 0")})\n`,
   configurations: (count) => `param N = 3\n${variable}${many(count, (at) => `check c${at} { N = 2 } expect holds`)}`,
   scenarios: (count) => `${variable}${action("x := 1\n")}${many(count, (at) => `run r${at} { act\nexpect x = 1 }`)}`,
-  // One is so little work that it would drown in what happens now and then.
+  // A single comment is so cheap that it would be lost in the noise.
   comments: (count) => `${many(50 * count, (at) => `// ${at}`)}${variable}`,
 };

@@ -1,4 +1,4 @@
-/** Why formulas fail: the sub-expression at fault, with the values put in. */
+/** Tests the explanation of a false formula: the sub-expression at fault, with its values substituted. */
 import { describe, expect, test } from "vitest";
 import { explain, lastState, stateBeforeLast } from "../../../../src/checker/counterexample/index.ts";
 import { machineOf, walk } from "./story.ts";
@@ -33,8 +33,8 @@ const why = (formula: string, ...steps: readonly string[]) => {
   return [reason?.facts.join(" & "), reason?.bindings.join(", "), reason?.values.join(", ")];
 };
 
-describe("the way to the sub-expression at fault", () => {
-  test("values of quantifiers", () => {
+describe("finding the sub-expression at fault", () => {
+  test("reports the values of quantified variables", () => {
     expect(why("invariant I: ∀ p, q ∈ P: ¬(p.vote = Committed ∧ q.vote = Aborted)", "p2.commit", "p1.abort")).toEqual([
       "p2.vote = Committed & p1.vote = Aborted",
       "p = p2, q = p1",
@@ -42,57 +42,57 @@ describe("the way to the sub-expression at fault", () => {
     ]);
   });
   test.each(["{ p.vote for p in P where total > 0 } = {}", "match chosen { Some(p): len(p.seen), None: 0 } = total"])(
-    "no value is asked of a name that %s binds",
+    "does not evaluate a name that is bound inside %s",
     (formula) => {
       expect(why(`invariant I: ${formula}`, "p1.commit")[2]).toContain("total = 2");
     },
   );
-  test("definitions are looked into, with their parameters", () => {
+  test("expands definitions with their arguments", () => {
     expect(why("invariant I: forall a, b in P: agree(a, b)", "p1.commit", "p3.abort")[0]).toBe(
       "p1.vote = Committed & p3.vote = Aborted",
     );
   });
-  test("definitions of a process name whose fields they read", () => {
+  test("qualifies the fields that a process definition reads", () => {
     expect(why("invariant I: forall a in P: not a.settled", "p2.commit")).toEqual([
       "p2.vote ≠ Working",
       "a = p2",
       "p2.vote = Committed",
     ]);
   });
-  test("the conjunct that fails", () => {
+  test("selects the false conjunct", () => {
     expect(why("invariant I:\n  ∧ total < 5   // small\n  ∧ p1.vote ≠ Aborted\n  ∧ total ≥ 0", "p1.abort")).toEqual([
       "p1.vote = Aborted",
       "",
       "",
     ]);
   });
-  test("an implication whose condition holds", () => {
+  test("shows the true premise and the false conclusion of an implication", () => {
     expect(why("invariant I: ∀ a ∈ P: a.vote = Committed → total > 2", "p1.commit")).toEqual([
       "p1.vote = Committed & total ≤ 2",
       "a = p1",
       "total = 2",
     ]);
   });
-  test("a disjunction fails as a whole", () => {
+  test("shows every operand of a disjunction", () => {
     expect(why("invariant I: total = 0 ∨ p1.vote = Aborted", "p1.commit")).toEqual([
       "total ≠ 0 & p1.vote ≠ Aborted",
       "",
       "total = 2, p1.vote = Committed",
     ]);
   });
-  test("nothing satisfies an existential", () => {
+  test("negates an existential that has no witness", () => {
     expect(why("invariant I: ∃ a ∈ P: a.vote = Working", "p1.commit", "p2.commit", "p3.commit")[0]).toBe(
       "¬(∃ a ∈ P: a.vote = Working)",
     );
   });
-  test("a match", () => {
+  test("follows the matching arm of a match", () => {
     expect(why("invariant I: match chosen { None: True, Some(a): a.vote = Aborted }", "p3.commit")).toEqual([
       "p3.vote ≠ Aborted & chosen = Some(p3)",
       "",
       "p3.vote = Committed",
     ]);
   });
-  test("parts of sequences, aggregates and sets", () => {
+  test("handles sequence items, aggregates and sets", () => {
     expect(why("invariant I: ∀ i ∈ 1..len(log): log[i].term ≠ 1", "p1.commit")).toEqual([
       "log[1].term = 1",
       "i = 1",
@@ -107,7 +107,7 @@ describe("the way to the sub-expression at fault", () => {
       "p2.seen = {p2}",
     ]);
   });
-  test("a step invariant compares with the value before", () => {
+  test("shows the previous value in a step invariant", () => {
     expect(why("step invariant I: total = old(total)", "p1.commit", "p2.commit")).toEqual([
       "total ≠ old(total)",
       "",
@@ -116,7 +116,7 @@ describe("the way to the sub-expression at fault", () => {
   });
 });
 
-test("what a built-in is made of is no value of its own", () => {
+test("does not show the internal variables of a built-in", () => {
   const machine = machineOf(`model Split
 process P as p[1..3] { durable x: 0..1 = 0 action up when x = 0 { x := 1 } }
 fault partition { total: 1 }

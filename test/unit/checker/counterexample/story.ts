@@ -1,11 +1,11 @@
-/** Models of a few lines for the tests of traces: from text to a machine, and from a machine to a trace by named steps. */
+/** Helpers for trace tests: build a machine from source text, and a trace from step names. */
 
 import { runScenario, type Trace } from "../../../../src/checker/counterexample/index.ts";
 import { createMachine, type Machine } from "../../../../src/checker/interpreter/index.ts";
 import { configurations, link, lower, type Model } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 
-/** The first model in `text` with its first configuration; mistakes are errors of the test. */
+/** Builds the first model in `text` with its first configuration. Throws on any diagnostic. */
 export function machineOf(text: string): Machine {
   return createMachine(modelOf(text));
 }
@@ -23,7 +23,7 @@ export function modelOf(text: string): Model {
   return model.value;
 }
 
-/** Takes a step whose label reads `process.action(…)`, again and again. */
+/** Builds a trace from the first initial state by taking the named steps, each written as `process.action(…)`. */
 export function walk(machine: Machine, ...names: readonly string[]): Trace {
   const initial = machine.initialStates().states[0];
   if (!initial) throw new Error("no initial state");
@@ -41,7 +41,7 @@ export function walk(machine: Machine, ...names: readonly string[]): Trace {
   return trace;
 }
 
-/** Whether the scenario with this name passes, and what it says when it does not. */
+/** Runs the named scenario and returns "passes" or its failure message. */
 export function scenarioOf(machine: Machine, name: string): string {
   const run = machine.model.runs.find((item) => item.name === name);
   if (!run) throw new Error(`no run ${name}`);

@@ -1,4 +1,6 @@
-/** What is made of traces: changes in words, ITF and back, replay, scenarios, a better order of steps. */
+/**
+ * Tests operations on traces: formatting, ITF encoding and decoding, replay, conversion to scenarios, and reordering.
+ */
 import { describe, expect, test } from "vitest";
 import {
   asRun,
@@ -63,7 +65,7 @@ const machine = machineOf(everything);
 const trace = walk(machine, "p1.paint(Mixed(p2, 3), p2)", "p2.meet", "p2.on Paint", "p1.on Wipe");
 const property = machine.model.properties[0]!;
 
-test("changes in words", () => {
+test("each step lists its changes", () => {
   const { formattedTrace } = explainFinding({ kind: "violated", property, trace }, machine);
   expect(formattedTrace?.rows.map((row) => [row.process, row.action, row.changes])).toEqual([
     ["", "start", ["level = 1"]],
@@ -87,7 +89,7 @@ test("changes in words", () => {
   ]);
 });
 
-test("values survive ITF", () => {
+test("values round-trip through ITF", () => {
   const states = [trace.initial, ...trace.steps.map((step) => step.target)];
   for (const variable of machine.model.variables) {
     for (const owner of variable.process?.members ?? [undefined]) {
@@ -101,7 +103,7 @@ test("values survive ITF", () => {
   }
 });
 
-test("values of other types are refused", () => {
+test("decoding rejects values of the wrong type", () => {
   const wrong = [
     null,
     1.5,
@@ -130,8 +132,8 @@ describe("replay", () => {
     const result = replay(opened.document, opened.origin, machineOf(changed));
     return result.kind === "stale" ? result.reason : result.kind;
   };
-  test("the same model", () => expect(answer(everything)).toBe("confirmed"));
-  test("a saved file has only strings in `#meta`, and opens as the layout before it does", () => {
+  test("confirms the trace on the same model", () => expect(answer(everything)).toBe("confirmed"));
+  test("a saved file has only strings in `#meta` and is read like the previous format", () => {
     const stored = storedDocument(encodeTrace(trace, { ...origin, set: ['Name="a b"'], fault: ["crash.total=1"] }));
     const meta = stored["#meta"] as Record<string, unknown>;
     expect(Object.values(meta).filter((value) => typeof value !== "string")).toEqual([]);
@@ -146,31 +148,31 @@ describe("replay", () => {
     });
     expect(changed({ set: "[N=3" })).toEqual({ failure: expect.stringContaining("`set`") });
   });
-  test("a variable more, and numbers as JSON numbers", () => {
+  test("accepts an extra variable and plain JSON numbers", () => {
     expect(answer(everything.replace("state log", "state extra: Bool = True\nstate log"))).toBe("confirmed");
     const plain = JSON.parse(text.replace(/\{"#bigint":"(\d+)"\}/g, "$1"));
     expect(replay(plain, opened.origin, machine).kind).toBe("confirmed");
   });
-  test("a guard more", () => {
+  test("reports a step that a new guard disables", () => {
     expect(answer(everything.replace("action meet {", "action meet when level = 2 {"))).toBe(
       "step 2 (P.meet) is no longer possible: level = 2 is false",
     );
   });
-  test("another effect", () => {
+  test("reports a step with a different effect", () => {
     expect(answer(everything.replace("mood := Some(2)", "mood := Some(3)"))).toMatch(
       /^step 1 \(P\.paint\) leads to a different state: p1\.mood is Some\(3\)/,
     );
   });
-  test("the property holds now", () => {
+  test("reports that the property now holds", () => {
     expect(answer(everything.replace("≠ Some(1)", "≠ Some(3)"))).toBe("Quiet holds in its last state");
   });
-  test("another start", () => {
+  test("reports a different initial state", () => {
     expect(answer(everything.replace("state level: 0..3 in 1..2", "state level: 0..3 = 0"))).toMatch(
       /^the saved initial state is not an initial state of the model: level is 0/,
     );
   });
   test.each(["", "[]", "{}", '{"states": []}', '{"states": [1]}', '{"states": [{}], "#meta": {}}'])(
-    "no document: %j",
+    "rejects an invalid document: %j",
     (wrong) => {
       expect(readDocument(wrong)).toHaveProperty("failure");
     },
@@ -195,7 +197,7 @@ test("a trace becomes a scenario that passes", () => {
   expect(scenarioOf(machineOf(`${everything}${text}`), "again")).toBe("passes");
 });
 
-test("steps of one process come together", () => {
+test("reordering groups the steps of each process", () => {
   const counters = machineOf(`model Counters
 process P as p[1..2] ordered { durable x: 0..3 = 0 action up when x < 3 { x += 1 } }
 invariant Low: p1.x + p2.x < 6`);
@@ -203,6 +205,6 @@ invariant Low: p1.x + p2.x < 6`);
   const better = reorder(mixed, counters, 0);
   expect(better.steps.map((step) => step.label.self).join(" ")).toBe("p1 p1 p1 p2 p2 p2");
   expect(counters.key(better.steps.at(-1)!.target)).toBe(counters.key(mixed.steps.at(-1)!.target));
-  // The last step stays where it is when a step invariant is about it.
+  // The last step must stay last when it violates a step invariant.
   expect(reorder(mixed, counters, 1).steps.at(-1)?.label.self).toBe("p2");
 });

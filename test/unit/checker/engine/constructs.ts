@@ -1,9 +1,9 @@
 /**
- * Small models, at least one for each construct of the language, that go through many values: the compiled code is compared
- * with the interpreter on each of them. An expression becomes a model in which it is evaluated for all values of its names.
+ * Small models for the differential tests, at least one per language construct, each covering many values. An
+ * expression becomes a model that evaluates it for all values of its variables.
  */
 
-/** All values of the names, one state each; the expression's value is stored. */
+/** A model with one initial state per value of the variables in `names`, which stores the value of the expression. */
 export const evaluated = (names: string, type: string, expression: string, more = ""): string => `model M
   type Nut = symmetric nut[1..3]
   type Level = level[1..4] ordered
@@ -153,7 +153,7 @@ const expressions: readonly (readonly [string, string, string, string?])[] = [
   ],
 ];
 
-/** A body of statements, run in states that differ. */
+/** A model that runs `body` from a variety of initial states. */
 export const executed = (body: string, more = ""): string => `model M
   type Nut = symmetric nut[1..2]
   process P as p[1..3] { shared x: 0..3 = 1 shared got: Set<P> = {} shared best: Option<P> = None }
@@ -223,7 +223,7 @@ const bodies: readonly (readonly [string, string?])[] = [
   ["b := count(x in s where x > a) + len(s union {a}) s := { x mod 3 for x in s }"],
 ];
 
-/** A network with a conversation on it. */
+/** A model that exchanges requests and replies over the given network. */
 const talking = (network: string, more = "", fault = ""): string => `model M
   type Kind = Plain | Rich(size: 0..2)
   message Ask { n: 0..2, kind: Kind } from A to B
@@ -284,7 +284,7 @@ const conversations: readonly string[] = [
   ),
 ];
 
-/** Senders of two kinds that are not neighbours: their numbers have a gap. */
+/** Senders of two process types that are not declared next to each other, so their numbering has a gap. */
 const mixed = (network: string): string => `model M
   message Word { n: 0..1 } from A | C to B | C
   ${network}
@@ -296,7 +296,7 @@ const mixed = (network: string): string => `model M
   reachable Both: sent(Word { n: 1 } from c2 to b) and sent(Word from c1)
   terminal when True`;
 
-/** Envelopes of more than 32 bits, and a set that is too large for bits. */
+/** Envelopes wider than 32 bits, and a set network that is too large for a bit set. */
 const large = (network: string): string => `model M
   message Big { x: 0..1000, y: Set<0..40>, z: Map<1..3, 0..100>, w: Bag<0..3, 2> } from A to A
   ${network}
@@ -334,7 +334,7 @@ const others: readonly string[] = [
     fault drift { total: 2, atOnce: 1 } fault crash { total: 1, restart: True }
     invariant I: forall p in P: running(p.t) => not expired(p.t)
     terminal when True`,
-  // Enabled, urgent and deadlocks.
+  // `enabled`, bounds and deadlocks.
   `model M state n: 0..3 = 0 process P as p[1..2] ordered { shared x: 0..2 = 0
     action up(i in 1..2) when x + i <= 2 bound n < 3 { x += i n += 1 }
     action down when x = 2 { pick k in 0..1 require k < n x := k }
@@ -343,7 +343,7 @@ const others: readonly string[] = [
     reachable R: not enabled(p1.up) and enabled(p2.down)
     step invariant S: forall p in P: p.x >= old(p.x) or old(p.x) = 2
     step invariant T: old(n) <= n and old(old(n)) = old(n)`,
-  // Constraints, initial conditions, choices of processes.
+  // Constraints, initial conditions and per-process initial choices.
   `model M state n: 0..20 = 0 process P as p[1..2] ordered { shared x: 0..2 in 0..2 shared y: 0..4 = x * 2 }
     initially p1.x <= p2.x constraint n < 5 constraint p1.y + n != 7
     action go(p in P, d in 1..p.x) { n += d * index(p) p.y := n mod 5 }
@@ -352,7 +352,7 @@ const others: readonly string[] = [
   `model M state lock: Bool = False process P as p[1..2] ordered { shared n: 0..2 = 0
     task work { step enter when not lock { lock := True } step use { n += 1 if n = 1 { goto enter } } step out { lock := False } } }
     invariant I: not (p1 at use and p2 at use) terminal when True`,
-  // Rounds, with and without a traitor.
+  // Rounds, with and without faults.
   ...["", "fault byzantine { of: P, total: 1 }", "fault crash { total: 1 }"].map(
     (fault) => `model M message Vote { v: 0..1 } from P to P message Seen { all: Set<P> } from P to P
     network synchronous rounds 2
@@ -369,7 +369,7 @@ const others: readonly string[] = [
       action write(v in 0..1) when idle(ops, self) { invoke ops.write(v) r := v busy := True }
       action finish when not idle(ops, self) and busy { respond ops busy := False }
       action read when idle(ops, self) { invoke ops.read() respond ops with r } } terminal when True`,
-  // Arguments that say nothing of what they could hold.
+  // Arguments such as `None` and `{}`, whose item type is not evident.
   `model M type R = { a: 0..1 } type O = Option<{ a: 0..1 }> type S = Seq<{ a: 0..1 }, 2> state n: 0..2 = 0
     define d(c: O) = match c { None: True, Some(x): x.a = 0 }
     define e(c: Set<O>) = forall x in c: d(x)
@@ -379,7 +379,7 @@ const others: readonly string[] = [
       procedure set(c: O) { match c { Some(x) { k := x.a } None { k := 2 } } }
       action go when n < 2 { n += 1 set(None) } }
     invariant All: d(None) and e({None}) and e({}) and f([]) and g({ o: None }) and p.k != 1 terminal when n = 2`,
-  // A quorum of more values than can be numbered one by one.
+  // A quorum over a type that is too large to enumerate.
   `model M state few: Set<0..100000, 2> = {} state n: 0..3 = 0
     action grow when n < 3 { few := if n = 0 then {7} else if n = 1 then {7, 100000} else {} n += 1 }
     invariant Never: not isQuorum(few) terminal when isQuorum(few) or n = 3`,

@@ -1,4 +1,7 @@
-/** The compiled code does in every state exactly what the interpreter does: files, and a small model for each construct. */
+/**
+ * Differential tests: the compiled code must match the interpreter in every state, on model files and on a small model
+ * for each language construct.
+ */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -10,12 +13,12 @@ import { sparseTypes } from "./sparse-types.ts";
 
 const root = new URL("../../../..", import.meta.url).pathname;
 
-/** States of each model that are looked at; the published counts and the random models go further. */
+/** The number of states compared per model. The TLC oracle and the random models cover more. */
 const maxStates = 80;
 
 const files = ["models/from-tla", "test/fixtures/models", "models"]
   .flatMap((folder) => readdirSync(join(root, folder)).map((name) => join(folder, name)))
-  // Theories have no states, and what is written for the documentation is compared there.
+  // Skip theories, which have no states, and the documentation's examples, which are tested with the docs.
   .filter((path) => path.endsWith(".spec") && !path.includes("language-"))
   .filter((path) => configurationNames(join(root, path)).length > 0);
 

@@ -1,7 +1,8 @@
 /**
- * The compiled model against the interpreter, state by state: the interpreter explores, and in each state the compiled
- * code must do exactly the same: the same successors in the same order, failures, cuts, deadlock, properties, constraints.
- * `emit` and its like are JavaScript functions here, so that no search is needed.
+ * Compares a compiled model with the interpreter, state by state. The interpreter drives the exploration. In each state
+ * the compiled code must produce the same successors in the same order, and the same failures, cuts, deadlock, property
+ * results and constraint result. Runtime imports such as `emit` are JavaScript functions here, so no search is
+ * involved.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -23,7 +24,7 @@ import { parse } from "../../../../src/language/syntax/index.ts";
 export interface Comparison {
   readonly states: number;
   readonly steps: number;
-  /** The first difference, to be read by people; undefined when there is none. */
+  /** A description of the first difference, or undefined if there is none. */
   readonly difference: string | undefined;
 }
 
@@ -71,7 +72,7 @@ type Event =
   | { readonly kind: "step"; readonly action: number; readonly words: Uint32Array; readonly step: readonly number[] }
   | { readonly kind: "fail"; readonly action: number; readonly site: number };
 
-/** The functions of a compiled model, with what they report. */
+/** Instantiates a compiled model and records the events that it reports. */
 export class Harness {
   readonly layout: Layout;
   readonly #memory: WebAssembly.Memory;
@@ -89,7 +90,7 @@ export class Harness {
   #checksSteps = false;
   #tail: number;
 
-  /** `remembered`: how many answers of each property. */
+  /** `memoEntries` is the size of each property's cache. */
   constructor(model: Model, slots?: readonly (number | undefined)[], remembered = 64) {
     this.layout = layOut(model, { slots });
     const module = new ModuleBuilder();
@@ -181,7 +182,7 @@ export class Harness {
     return found;
   }
 
-  /** Everything that can happen in the state with these words. */
+  /** Expands the encoded state, recording its steps and failures in `events`. */
   expand(words: Uint32Array): { readonly cut: number } {
     this.#load(words);
     this.events = [];
@@ -194,7 +195,7 @@ export class Harness {
 
   check(words: Uint32Array): readonly string[] {
     this.#load(words);
-    // No successor is there.
+    // Clear the successor buffer.
     new Uint32Array(this.#memory.buffer, this.#tail, words.length).fill(0);
     this.properties = [];
     this.#call("check", this.#cur);
@@ -212,11 +213,11 @@ export class Harness {
   }
 }
 
-/** What differs in these states, which are all different. */
+/** Compares the evaluators in the given distinct states and returns the first difference. */
 export const differenceIn = (model: Model, states: readonly State[]): string | undefined =>
   compare(model, states.length, undefined, undefined, states).difference;
 
-/** Compares until `most` states have been expanded, from the initial ones on unless there are other `starts`. */
+/** Compares up to `maxStates` states, starting from `starts` or, by default, the initial states. */
 export function compare(
   model: Model,
   most = 2000,
@@ -342,13 +343,16 @@ class Comparing {
     return this.#compareProperties(state, words) ?? this.#compareInside(state, words);
   }
 
-  /** A site belongs to one place of the model: remembering the first failure of each site, none of a place is missed. */
+  /**
+   * Checks that each failure site maps to one source location, so that keeping the first failure per site misses no
+   * location.
+   */
   #compareSites({ failures }: Expansion, events: readonly Extract<Event, { kind: "fail" }>[]): string | undefined {
     for (const [at, { site }] of events.entries()) {
       const failure = failures[at]?.failure;
       const place = failure ? asSearchable(this.#machine).classify(failure).location : "nothing";
       const before = this.#placeOfSite.get(site) ?? place;
-      if (before !== place) return `site ${site} is that of ${before} and of ${place} (${failure?.message})`;
+      if (before !== place) return `site ${site} maps to both ${before} and ${place} (${failure?.message})`;
       this.#placeOfSite.set(site, place);
     }
     return undefined;
@@ -356,7 +360,8 @@ class Comparing {
 
   #compareProperties(state: State, words: Uint32Array): string | undefined {
     const expected = this.#machine.model.properties.flatMap((property, position) => {
-      // What a refinement says is compared in test/unit/checker/checker/refinement: the code asks somebody else about it, and not each time.
+      // Refinements are compared in test/unit/checker/checker/refinement, because the compiled code delegates them and
+      // does not check them in every state.
       if (property.kind === "step invariant" || property.kind === "refinement") return [];
       if (property.kind === "reachable" && this.#reached.has(position)) return [];
       const answer = this.#machine.property(property, state);

@@ -1,4 +1,4 @@
-/** Euclidean division is exact for all integers, up to those that are the largest: compared with integers without bounds. */
+/** Tests that Euclidean division is exact for all safe integers, using BigInt as the reference. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { euclidean } from "../../../../src/language/ir/index.ts";

@@ -1,4 +1,7 @@
-/** What a guard says of neither parameters nor messages is looked at first, unless something before it could fail. */
+/**
+ * Tests guard hoisting: conjuncts that mention neither parameters nor messages are evaluated first, unless an earlier
+ * conjunct could fail.
+ */
 import { expect, test } from "vitest";
 import { compare, modelOfText } from "./differential.ts";
 
@@ -17,6 +20,6 @@ const model = (first: number): string => `model M
   }
   terminal when True`;
 
-test.each([0, 1])("members from %i on: the same steps are possible, and the same guards fail", (first) => {
+test.each([0, 1])("with members numbered from %i, the same steps are enabled and the same guards fail", (first) => {
   expect(compare(modelOfText(model(first)), 60).difference).toBeUndefined();
 });

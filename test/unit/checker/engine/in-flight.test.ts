@@ -1,4 +1,7 @@
-/** `inFlight(…)`: against the list of envelopes in each state, in the engine against the interpreter, and where it is refused. */
+/**
+ * Tests `inFlight(…)`: its value against the envelopes in each state, the engine against the interpreter, and the
+ * contexts that reject it.
+ */
 import { describe, expect, test } from "vitest";
 import { createMachine, type State } from "../../../../src/checker/interpreter/index.ts";
 import { machineOf, verdict } from "../interpreter/spec.ts";
@@ -65,7 +68,7 @@ test.for([
   expect(compare(model, 150).difference).toBeUndefined();
 });
 
-describe("where it may be used", () => {
+describe("where `inFlight` is allowed", () => {
   const model = (text: string) => chat("network fifo capacity 4", text);
 
   test.for([
@@ -91,7 +94,7 @@ describe("where it may be used", () => {
     "define inFlight(k: Int) = k + 1 invariant Own: inFlight(1) = 2 and (inFlight(Ping {}) or True)",
     "type Where = inFlight(k: 1..2) | Home invariant Own: inFlight(1) != Home",
     "action inFlight(inFlight_ in 1..2) { } invariant Own: forall inFlight in 1..2: inFlight > 0",
-  ])("a model's own name wins: %s", async (text) => {
+  ])("a declared name takes precedence: %s", async (text) => {
     expect(await verdict(model(text))).toMatch(/^\d+ states/);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Models with integers that do not fit in 32 bits: as values, as intermediate results, at the edges of what is exact and
- * beyond them, where every evaluator has to find the same model error.
+ * Models with integers that exceed 32 bits, as values and as intermediate results. Some go beyond the safe integer
+ * range, where every evaluator must report the same model error.
  */
 import { evaluated, executed } from "./constructs.ts";
 
@@ -12,7 +12,7 @@ const cells = "state a: -2147483648..2147483647 in {-2147483648, -2147483647, -1
 const pairOfCells = `${cells} state b: -2147483648..2147483647 in {-2147483648, -1, 0, 2, 65536, 2147483647}`;
 
 const expressions: readonly (readonly [string, string, string, string?])[] = [
-  // Sums that only pass through what is large.
+  // Small operands with large intermediate results.
   [pairOfCells, "-4294967296..4294967296", "a + b"],
   [pairOfCells, "-2147483648..2147483647", "(a + b) - b"],
   [pairOfCells, all, "a * b"],
@@ -24,7 +24,7 @@ const expressions: readonly (readonly [string, string, string, string?])[] = [
   [cells, "-2147483648..0", "a - max(a, 0)"],
   [pairOfCells, "Bool", "a + b > a or a - b < 2147483648 and a * 2 != b"],
   [cells, "-30..30", "(a + 3000000000) div 1000000000 - a div 1000000000"],
-  // Values that are large, and results that are too large for anything.
+  // Large operands, and results that overflow.
   [both, all, "u + w"],
   [both, all, "u - w"],
   [both, all, "u * w"],

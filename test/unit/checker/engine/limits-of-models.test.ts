@@ -1,4 +1,6 @@
-/** Models that the engine refuses, each with the place that is at fault; and some that come close. */
+/**
+ * Tests the models that exceed the engine's limits, with the reported location, and some that stay just within them.
+ */
 import { describe, expect, it } from "vitest";
 import { spanText } from "../../../../src/base/source/index.ts";
 import { limitsOf } from "../../../../src/checker/engine/index.ts";
@@ -9,7 +11,7 @@ const found = (text: string) =>
     ({ rule, span }) => `${rule}: ${span ? spanText(span) : ""}`,
   );
 
-describe("what the engine cannot do", () => {
+describe("the engine's limits", () => {
   it.each([
     ["state q: Seq<0..9, 200000> = []", ["state-size: state q: Seq<0..9, 200000> = []"]],
     [

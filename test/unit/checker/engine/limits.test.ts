@@ -1,6 +1,7 @@
 /**
- * What the engine has no fixed room for: many choices in a branch, many rows of a loop, long lists of unknown length. It
- * compiles again with more room, and then says what the interpreter says. Where nobody has so much memory, it says so.
+ * Tests models that exceed the engine's initial buffers: many choices in a branch, many loop iterations, and long lists
+ * of unknown length. The engine must recompile with larger buffers and agree with the interpreter, or report that it
+ * ran out of memory.
  */
 import { describe, expect, it } from "vitest";
 import { searchCompiled } from "../../../../src/checker/explore/index.ts";
@@ -23,7 +24,7 @@ const models: readonly (readonly [string, string])[] = [
       invariant Short: total <= 600`,
   ],
   [
-    "rows of a loop",
+    "iterations of a loop",
     `model M
       state total: 0..100000 = 0
       action add when total = 0 { for x in 1..300, y in 1..300 where x != y { total += 1 } }
@@ -31,7 +32,7 @@ const models: readonly (readonly [string, string])[] = [
       invariant Other: total != 89700`,
   ],
   [
-    "items of a set whose items have no numbers",
+    "items of a set whose item type has no dense numbering",
     `model M
       type Deep = { a: 0..60000, b: 0..60000, c: 0..60000 }
       define Many = { { a: x, b: y, c: x + y } for x in 1..20, y in 1..20 }
@@ -43,7 +44,7 @@ const models: readonly (readonly [string, string])[] = [
       invariant Small: size < 400`,
   ],
   [
-    "choices in a loop that is compared in both directions",
+    "choices in a loop that is run in both orders",
     `model M
       type Nut = symmetric nut[1..5]
       state kinds: Map<Nut, 0..4> = { n: 0 for n in Nut }
@@ -57,7 +58,7 @@ const models: readonly (readonly [string, string])[] = [
   ],
 ];
 
-describe("room that turns out too little", () => {
+describe("buffers that turn out to be too small", () => {
   it.each(models)("%s", async (_name, text) => {
     const { disagreements, sample } = await compare(text, limits, engine);
     expect(disagreements).toEqual([]);
@@ -65,7 +66,7 @@ describe("room that turns out too little", () => {
   });
 });
 
-it("an instance that would need more memory than there is gives no verdict", async () => {
+it("an instance that needs more memory than is available is inconclusive", async () => {
   const toy: Toy = { counters: 2, limit: 2 };
   const { assembly, ...rest } = toyEngine(toy);
   const large = { ...rest, assembly: { ...assembly, addresses: { ...assembly.addresses, pages: 2 ** 15 } } };

@@ -1,4 +1,7 @@
-/** `sent` on slots compares bits of codes: whichever parts of an envelope it is given, it says what the interpreter says. */
+/**
+ * Tests `sent` on slot-based networks, where it compares encoded bits. It must agree with the interpreter for any
+ * combination of envelope fields.
+ */
 import { expect, it } from "vitest";
 import { compare, modelOfText } from "./differential.ts";
 

@@ -1,6 +1,7 @@
 /**
- * Membership tests that do not build the set: in the interpreter against the built set, with the same results and model
- * errors, and in the engine against the interpreter. Sets that are far too large to build are checked by their known answers.
+ * Tests membership checks that do not build the set. The interpreter must give the same results and model errors as
+ * with the built set, and the engine must agree with the interpreter. Sets that are far too large to build are checked
+ * against known answers.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -66,7 +67,9 @@ const cases: readonly (readonly [candidate: string, operator: string, set: strin
   ["state x: Flags in { { k: k = j for k in 1..7 } for j in 0..2 }", "in", "{ f for f in Flags where f[1] or n = 1 }"],
 ];
 
-/** Random nests of the operations that are tested by structure; each holds at least one `subsets`. */
+/**
+ * Random nestings of the set operations whose membership is tested structurally. Each contains at least one `subsets`.
+ */
 const { family } = fc.letrec<{ items: string; family: string }>((tie) => {
   const combined = (operand: fc.Arbitrary<string>) =>
     fc.tuple(operand, fc.constantFrom("union", "intersect", "minus"), operand).map((parts) => `(${parts.join(" ")})`);
@@ -90,10 +93,10 @@ const randomCases = fc
   .sample(family, { numRuns: isFull ? 400 : 20, seed: 25 })
   .map((set) => [sets, "in", set] as const);
 
-describe("against the built set", () => {
+describe("membership agrees with the built set", () => {
   test.for([...cases, ...randomCases])("%s: x %s %s", ([candidate, operator, set]) => {
     const text = `model M ${declarations} state n: 0..2 in 0..2 ${candidate} invariant Tested: x ${operator} (${set})`;
-    // No membership test looks inside a tuple, so there the set is built.
+    // Membership is never tested structurally through a tuple, so this forces the set to be built.
     const model = modelOfText(`${text} invariant Built: x ${operator} ((${set}), 0).0`);
     const machine = createMachine(model);
     const [tested, built] = model.properties.map((property) =>

@@ -1,4 +1,7 @@
-/** The table of a search that writes steps down: every fingerprint keeps the number with which it was entered, however it grows. */
+/**
+ * Tests the numbered fingerprint table, which is used when the search records the state graph. A fingerprint must keep
+ * its number as the table grows.
+ */
 import { describe, expect, it } from "vitest";
 import {
   type TableExports,
@@ -25,7 +28,9 @@ function createTable(entries: number) {
   return { table, resize };
 }
 
-/** Numbers that look random, never 0 (a linear congruence with its high half mixed in); `high` replaces their high bits. */
+/**
+ * Pseudo-random non-zero fingerprints from a mixed linear congruential generator. `high` overrides their upper 32 bits.
+ */
 function fingerprints(count: number, high?: (at: number) => bigint): bigint[] {
   let state = 7n;
   return Array.from({ length: count }, (_none, at) => {
@@ -43,8 +48,8 @@ function enter(table: TableExports, items: readonly bigint[], from = 0): void {
   for (const [at, item] of items.entries()) expect(table.number(item, from + at + 1)).toBe(from + at + 1);
 }
 
-describe("the table of visited states with their numbers", () => {
-  it("knows nothing at first, and does not enter what is only asked for", () => {
+describe("the numbered table of visited states", () => {
+  it("starts empty and does not insert on lookup", () => {
     const { table } = createTable(1000);
     const [item = 1n] = fingerprints(1);
     expect(table.number(item, 0)).toBe(0);
@@ -53,15 +58,15 @@ describe("the table of visited states with their numbers", () => {
     expect(table.number(item, 99)).toBe(12);
   });
 
-  it("keeps numbers in lines that are full and in those behind them", () => {
+  it("keeps numbers when full lines overflow into the following ones", () => {
     const { table } = createTable(1000);
-    // Homes within three lines: most have to go on to lines behind.
+    // All fingerprints hash to three lines, so most of them overflow.
     const items = fingerprints(400, (at) => BigInt(at % 3) << 26n);
     enter(table, items);
     expect(wrong(table, items)).toBe(0);
   });
 
-  it.each([1.12, 1.3, 1.5, 2, 4])("keeps numbers while it grows by %d time and again", (factor) => {
+  it.each([1.12, 1.3, 1.5, 2, 4])("keeps numbers while it repeatedly grows by a factor of %d", (factor) => {
     let entries = 1000;
     const { table, resize } = createTable(entries);
     const items = fingerprints(40_000);
@@ -82,7 +87,7 @@ describe("the table of visited states with their numbers", () => {
     ).toBe(true);
   });
 
-  it("keeps numbers when all homes are at the end, or at the start", () => {
+  it("keeps numbers when all fingerprints hash to the last line or to the first", () => {
     for (const high of [0xffffffffn, 0n]) {
       const { table, resize } = createTable(1000);
       const items = fingerprints(700, () => high);
@@ -94,7 +99,7 @@ describe("the table of visited states with their numbers", () => {
     }
   });
 
-  it("takes whole lines of five, and as much of a memory as there is", () => {
+  it("allocates whole lines of five entries and can fill its memory", () => {
     expect(wholeLines(1004, "numbered")).toBe(1000);
     expect(tableBytes(1000, "numbered")).toBe(200 * 64);
     expect(tablePages(tableCapacity(65536, "numbered"), "numbered")).toBeLessThanOrEqual(65536);

@@ -1,14 +1,14 @@
 /**
- * What a property had nothing to say of is not asked again, and nothing else is left out: properties that are violated here
- * and hold there, of everything that can be read of a state, say in each state what the interpreter says.
+ * Tests the memoization of properties and definitions. With formulas that read every kind of state and are true in some
+ * states and false in others, the engine must agree with the interpreter in each state.
  */
 import { describe, expect, it } from "vitest";
 import { compare, modelOfText } from "./differential.ts";
 
-/** How many answers are kept: hardly any, so that most are replaced; and all. */
+/** Cache sizes: one so small that most entries are evicted, and one that holds everything. */
 const sizes = [1, 2 ** 14];
 
-/** `most`: with many values for a message, envelopes lie in slots and not in a set of bits. */
+/** With a large `most`, messages have so many values that the network uses slots instead of a bit set. */
 const model = (most: number): string => `model M
   message Ask { n: 0..2 } from A to B
   message Tell { n: 0..2, m: 0..${most} } from B to A
@@ -42,7 +42,7 @@ const model = (most: number): string => `model M
   step invariant NoRest: idle != old(idle)
   terminal when True`;
 
-describe("what is remembered of properties", () => {
+describe("memoized properties", () => {
   it.each([20, 2000])("with messages of %i values", (most) => {
     const compiled = modelOfText(model(most));
     for (const size of sizes)
@@ -50,7 +50,9 @@ describe("what is remembered of properties", () => {
   });
 });
 
-/** `few` is small, but nobody knows: what goes through as many numbers is worth remembering. */
+/**
+ * `few` is always 2, but its type is large, so the compiler considers definitions that loop over it worth memoizing.
+ */
 const definitions = (most: number): string => `model M
   message Ask { n: 0..2, m: 0..${most} } from A to A
   network set capacity 2 overflow block
@@ -75,7 +77,7 @@ const definitions = (most: number): string => `model M
   step invariant Grown: grown(0) or grown(y)
   terminal when True`;
 
-describe("what is remembered of definitions", () => {
+describe("memoized definitions", () => {
   it.each([20, 2000])("with messages of %i values", (most) => {
     const compiled = modelOfText(definitions(most));
     for (const size of sizes)

@@ -1,7 +1,7 @@
 /**
- * The compiled engine gives the answers of the interpreter: every model of the package, as it is and with
- * a trap, an invariant that breaks a good way off, so that there are a verdict and a trace to compare where a model holds.
- * With one worker and with two. The larger ones take the interpreter long: they are for LOCKSTEP_FULL.
+ * Tests that the compiled engine, with one worker and with two, gives the interpreter's results on every bundled model.
+ * Models also run with a trap, an invariant that fails after several steps, so that there is a counterexample to
+ * compare. The larger models are slow in the interpreter and run only with LOCKSTEP_FULL.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -19,11 +19,11 @@ interface Case {
   readonly path: string;
   readonly config?: string;
   readonly settings?: string;
-  /** At least so many states, where the model has as many. */
+  /** The minimum number of states that the search must visit (default 1,000). */
   readonly least?: number;
-  /** A declaration that is violated on the way. */
+  /** An extra property that the model violates. */
   readonly trap?: string;
-  /** The interpreter needs seconds for it. */
+  /** The interpreter takes seconds on this model. */
   readonly slow?: true;
 }
 
@@ -94,7 +94,7 @@ const cases: readonly Case[] = [
     trap: "step invariant Trap: ∀ r ∈ ResourceManager: ¬(old(r.vote) = Prepared ∧ r.vote = Committed)",
   },
   { path: "models/from-tla/two-phase.spec", config: "five", slow: true },
-  // Rounds with a byzantine general, partitions, histories: what the models above don't have.
+  // Features that the models above lack: rounds with a Byzantine general, partitions and histories.
   { path: "test/fixtures/models/om1.spec", least: 0, slow: true },
   { path: "test/fixtures/models/om1.spec", config: "three", least: 0 },
   { path: "test/fixtures/models/pbft.spec", config: "two", least: 0, slow: true },
@@ -109,7 +109,7 @@ beforeAll(async () => {
 });
 afterAll(() => bundle.end());
 
-/** Figures, verdict, what became of each property, and each step and state of the counterexample. */
+/** The statistics, the verdict, each property's result, and every step and state of the counterexample. */
 const answerOf = (outcome: Found, machine: Machine) => ({
   ...findingsOf(outcome, machine),
   properties: outcome.properties,
@@ -147,7 +147,7 @@ const named = chosen
   .filter((_, at) => isSampled(at, 4))
   .map((each) => [each.path, each.config ?? each.settings ?? "default", each] as const);
 
-/** As far as the interpreter comes in some seconds. */
+/** About as many states as the interpreter visits in a few seconds. */
 const maxStates = 5_000;
 
 test.each(named)("%s, %s", async (path, _, { config, settings, least = 1000 }) => {
@@ -176,7 +176,7 @@ const specs = folders.flatMap((below) =>
 const others = specs.filter((path) => !cases.some((each) => each.path === path));
 const sample = others.filter((_, at) => isSampled(at, 12));
 
-// What is not named above is compared as far as the interpreter comes in a short time.
+// The remaining models are compared up to a small state limit.
 test.each(sample)("%s, its first states", async (path) => {
   await expectSame(modelOf(path), process.env.LOCKSTEP_FULL ? 4_000 : 500);
 });

@@ -1,6 +1,6 @@
 /**
- * The compiled search against the search over the interpreter, on models of models/from-tla and on small ones in which something
- * is wrong: figures, verdicts and paths are equal, state for state; also with other keys and when states are compared.
+ * Compares the compiled search with the interpreter's search, on models/from-tla and on small models with violations.
+ * Statistics, verdicts and traces must be identical, also with other fingerprint seeds and in exact mode.
  */
 import { expect, it } from "vitest";
 import { compileAndSearch } from "../../../../src/checker/checker/compiled.ts";
@@ -18,7 +18,7 @@ async function compare(machine: Machine, options: { readonly continueAfterViolat
   return outcome;
 }
 
-/** An outcome without what cannot be compared: states by their keys, steps by what they are called. */
+/** A comparable form of an outcome, with states replaced by their keys and steps by their names. */
 function described(outcome: Found, machine: Machine) {
   const { statistics, properties, kind } = outcome;
   const violations = outcome.kind === "violated" ? outcome.violations : [];
@@ -47,7 +47,7 @@ it.each([
   "peterson",
   "mc-paxos-tiny",
   "async-termination-detection",
-])("%s is explored as the interpreter does", async (name) => {
+])("%s is explored as in the interpreter", async (name) => {
   const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
   const { statistics } = await compare(machine);
   for (const options of [{ seed: 12345 }, { exact: true }]) {
@@ -75,7 +75,7 @@ it.each<[string, string]>([
     `${counter}action a when x < 9 { x += 1 }\nconstraint x < 5\ninvariant I: x < 7\nterminal when True`,
   ],
   [
-    "something outside the constraints",
+    "a violation outside the constraints",
     `${counter}action a when x < 9 { x += 1 }\nconstraint x < 5\ninvariant I: x < 5\nterminal when True`,
   ],
   ["a bound", `${counter}action a when x < 9 bound x < 4 { x += 1 }`],
@@ -85,13 +85,13 @@ it.each<[string, string]>([
     "several initial states",
     `model M\nstate x: 0..5 in 0..5\naction a when x < 5 { x += 1 }\ninvariant I: x ≠ 4\nterminal when True`,
   ],
-])("%s is found as the interpreter finds it", async (_name, text) => {
+])("%s gives the same result as in the interpreter", async (_name, text) => {
   const machine = createMachine(modelOfText(`${text}\n`));
   await compare(machine);
   await compare(machine, { continueAfterViolation: true });
 });
 
-it("more messages than there was room for are found when the model is compiled again", async () => {
+it("a model is recompiled when its messages exceed the network's slots", async () => {
   const text = `model M
 message Hello { number: 0..20000 } from P to P
 network set

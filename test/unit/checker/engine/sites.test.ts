@@ -1,6 +1,6 @@
 /**
- * A search that goes on after failures lists one for each place of the model, however often the places before it fail: the
- * same ones as the interpreter, with one worker and with several.
+ * Tests that a search that continues after failures reports one failure per source location, however often earlier
+ * locations fail. The engine must report the same ones as the interpreter, with one worker and with several.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compare, type Examiner } from "../../../fuzz/soundness/compare.ts";
@@ -8,7 +8,7 @@ import { evaluators, exact, withWorkers } from "../../../fuzz/soundness/evaluato
 
 const limits = { maxStates: 100_000, continueAfterViolation: true };
 
-/** In nearly 2,000 states the first place fails; the others fail late, in few. */
+/** The first location fails in nearly 2,000 states. The others fail late, in only a few. */
 const late = `model M
   state x: 0..43 = 0
   state y: 0..43 = 0
@@ -27,14 +27,14 @@ const late = `model M
   step invariant Slow: x + y < 84 or old(x) + 5 div (85 - old(x) - y) > 0
   reachable Far: x + y = 86 and o.value = 3`;
 
-/** One place, and two rules that it breaks. */
+/** One location that breaks two rules. */
 const twoRules = `model M
   state n: 0..90 = 0
   state s: Set<0..200, 3> = {}
   action grow(k in 1..4) when len(s) < 4 { insert k * 60 into s }
   action count when n < 90 { n += 1 }`;
 
-describe("failures while the search goes on", () => {
+describe("failures in a search that continues", () => {
   let workers: Readonly<Record<string, Examiner>>;
   let end: () => void;
   beforeAll(async () => {
@@ -43,8 +43,8 @@ describe("failures while the search goes on", () => {
   afterAll(() => end());
 
   it.each([
-    ["late, after many at another place", late, 8],
-    ["of two rules at one place", twoRules, 1],
+    ["late failures after many at another location", late, 8],
+    ["two rules broken at one location", twoRules, 1],
   ])("%s", async (_name, text, count) => {
     const ways = { engine: evaluators.engine!, ...exact, ...workers };
     const { sample, disagreements } = await compare(text, limits, ways);

@@ -1,6 +1,6 @@
 /**
- * Models that go through all values of types without dense numbers: sets of at most two out of seventy, bags, sequences,
- * and what contains them. Order counts: of picks, of parameters, of what `choose` takes.
+ * Models that enumerate types without a dense numbering: sets of at most two out of seventy, bags, sequences, and types
+ * that contain them. The enumeration order matters for picks, parameters and `choose`.
  */
 const types: readonly (readonly [string, string])[] = [
   ["Set<1..70, 2>", "len(k) = 2 and 70 in k and max({0} union (k minus {70})) < 20"],

@@ -1,4 +1,7 @@
-/** `step invariant P` is □[P]_vars: it speaks of steps that change something, and steps that change nothing satisfy it. */
+/**
+ * Tests that `step invariant P` means □[P]_vars: it constrains steps that change the state, and stuttering steps
+ * satisfy it.
+ */
 import { expect, it } from "vitest";
 import { check } from "../explore/liveness/check.ts";
 
@@ -25,13 +28,13 @@ action ${action}
 ${properties}
 terminal when True`;
 
-it("a step that changes nothing satisfies it, whatever it says", async () => {
+it("a stuttering step satisfies every step invariant", async () => {
   expect(await verdicts(model("end { x := x }", "step invariant Less: x < old(x)"))).toEqual(["Less: holds"]);
   const down = model("down { x := if x = 0 then 0 else x - 1 }", "initially y = 0 step invariant Less: x < old(x)");
   expect(await verdicts(down.replace("x: 0..2 = 0", "x: 0..2 in 0..2"))).toEqual(["Less: holds"]);
 });
 
-it("a step that changes anything has to satisfy it, also if it leaves alone what it mentions", async () => {
+it("a step that changes the state must satisfy it, even if the variables it mentions are unchanged", async () => {
   expect(await verdicts(model("turn { y := 1 - y }", "step invariant Less: x < old(x)"))).toEqual(["Less: violated"]);
   const sent = `model M
     message Hello from A to B
@@ -43,7 +46,7 @@ it("a step that changes anything has to satisfy it, also if it leaves alone what
   expect(await verdicts(sent)).toEqual(["Moves: violated"]);
 });
 
-it("has no mistakes where nothing changes", async () => {
+it("a step invariant raises no error on a stuttering step", async () => {
   const text = model("stay when x = 0 { x := x }", "step invariant Next: [1, 2][x + 1] > old(x)");
   expect(await verdicts(text)).toEqual(["Next: holds"]);
   expect(await verdicts(text.replace("[x + 1]", "[x]"))).toEqual(["Next: holds"]);
@@ -52,7 +55,7 @@ it("has no mistakes where nothing changes", async () => {
   ]);
 });
 
-it("is the same of a theory's step axioms, and of members that are not told apart", async () => {
+it("the same applies to a theory's step axioms and to symmetric processes", async () => {
   const text = `theory T type P state held: Set<P> step axiom Goes: held ≠ old(held)
     model M
     process Node as n[1..3] { shared has: Bool = False action take when ∀ p ∈ Node: ¬p.has { has := True } action keep when has { has := True } }

@@ -1,4 +1,6 @@
-/** Several threads enter the same fingerprints into one table at the same time: each is new for exactly one of them. */
+/**
+ * Tests concurrent insertion: when several threads insert the same fingerprints, each is new for exactly one thread.
+ */
 import { Worker } from "node:worker_threads";
 import { expect, it } from "vitest";
 import { type TableExports, tablePages, wholeLines } from "../../../../src/checker/engine/index.ts";
@@ -6,7 +8,7 @@ import { tableModule } from "../../../../src/checker/engine/search/table.ts";
 
 const count = 400_000;
 
-/** What each thread does: all start at once, and go through the same numbers. */
+/** The code of each thread. All threads start together and insert the same sequence. */
 const code = `
 const { parentPort, workerData: { module, memory, gate, count, threads, seed } } = require("node:worker_threads");
 const { number, insert = (one) => Number(number(one, arrived) === arrived) } = new WebAssembly.Instance(module, { table: { memory } }).exports;
@@ -35,7 +37,7 @@ it.each([
   [2, "plain"],
   [3, "plain"],
   [2, "numbered"],
-] as const)("%i threads enter nothing twice into a %s table", async (threads, kind) => {
+] as const)("%i threads insert nothing twice into a %s table", async (threads, kind) => {
   for (const seed of [1, 2, 3]) {
     const capacity = wholeLines(count / 0.8, kind);
     const memory = new WebAssembly.Memory({ initial: tablePages(capacity, kind), maximum: 65536, shared: true });

@@ -1,4 +1,7 @@
-/** The table of visited states by itself: what was entered is found again, exactly once, however often the table grows. */
+/**
+ * Tests the table of visited states in isolation. Every fingerprint is stored exactly once and found again, however
+ * often the table grows.
+ */
 import { describe, expect, it } from "vitest";
 import { type TableExports, tableCapacity, tablePages, wholeLines } from "../../../../src/checker/engine/index.ts";
 import { tableModule } from "../../../../src/checker/engine/search/table.ts";
@@ -17,7 +20,7 @@ function createTable(capacity: number) {
   return { table, resize, memory };
 }
 
-/** Numbers that look random, never 0 (SplitMix64). */
+/** Pseudo-random non-zero fingerprints (SplitMix64). */
 function* fingerprints(seed: bigint): Generator<bigint> {
   for (let state = seed; ; ) {
     state = BigInt.asUintN(64, state + 0x9e3779b97f4a7c15n);
@@ -54,7 +57,7 @@ describe("the table of visited states", () => {
     expect(take(1000, 2n).filter((item) => table.contains(item) === 1)).toEqual([]);
   });
 
-  it("finds everything again when it is nearly full, and when all share few homes", () => {
+  it("finds everything again when it is nearly full, and when most fingerprints collide", () => {
     const full = createTable(8000);
     const items = take(7900);
     for (const item of items) full.table.insert(item);
@@ -72,7 +75,7 @@ describe("the table of visited states", () => {
     expect(near.reduce((sum, item) => sum + crowded.table.insert(item), 0)).toBe(0);
   });
 
-  it("has entries at both ends of the range", () => {
+  it("stores fingerprints at both ends of the range", () => {
     const { table, resize } = createTable(80);
     const ends = [1n, 2n, -1n, -2n, BigInt.asIntN(64, 1n << 63n), (1n << 63n) - 1n];
     for (const item of ends) expect(table.insert(item)).toBe(1);
@@ -80,7 +83,7 @@ describe("the table of visited states", () => {
     expect(checkAll(table, ends)).toBe(0);
   });
 
-  it("says how much memory it takes", () => {
+  it("converts between capacity and memory size", () => {
     expect(tableCapacity(tablePages(1_000_000))).toBeGreaterThanOrEqual(wholeLines(1_000_000));
     expect(tableCapacity(65536)).toBeGreaterThan(500_000_000);
   });

@@ -1,6 +1,6 @@
 /**
- * A model by hand, once in WebAssembly and once as a machine over arrays: counters that count up to a limit, one at a time.
- * It stands in for compiled models where only the search is tested, and its number of states is known: (limit + 1) ^ counters.
+ * A toy model, implemented both in WebAssembly and as a machine over arrays: counters that count up to a limit, one at
+ * a time. It replaces a compiled model in tests of the search. It has (limit + 1) ^ counters states.
  */
 
 import type { Compile } from "../../../../src/checker/engine/code/compiled-model.ts";
@@ -23,19 +23,19 @@ import type { Model } from "../../../../src/language/ir/index.ts";
 export interface Toy {
   readonly counters: number;
   readonly limit: number;
-  /** By how many bits a counter is shifted in its word: 24 keeps all differences in the top bits. */
+  /** The left shift of a counter within its word. With 24, states differ only in their top bits. */
   readonly shift?: number;
   /** A state whose counters have this sum violates the invariant. */
   readonly badSum?: number;
-  /** A step to this sum violates the step invariant. */
+  /** A step to a state with this sum violates the step invariant. */
   readonly badStepSum?: number;
-  /** Counting past this sum fails. */
+  /** A step from a state with this sum fails. */
   readonly failingSum?: number;
   /** States with a larger sum are outside the constraints. */
   readonly maxSum?: number;
-  /** What `reachable` asks for. */
+  /** The sum that the `reachable` property looks for. */
   readonly wantedSum?: number;
-  /** Branches that are cut, in a state of this sum. */
+  /** A state with this sum has one cut branch. */
   readonly cutSum?: number;
   readonly terminal?: boolean;
 }
@@ -93,7 +93,7 @@ export function toyEngine(toy: Toy, options: AssemblyOptions = {}): Engine<Count
   };
 }
 
-/** Cells are the words, shifted back. */
+/** Compiles the toy model. Each cell is a state word with the shift undone. */
 const compileToy =
   (toy: Toy): Compile =>
   (_model, layout, module, runtime) => {

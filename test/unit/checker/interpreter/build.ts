@@ -1,4 +1,4 @@
-/** Typed models by hand, for tests of the interpreter that should not depend on the language: nodes without their noise. */
+/** Builders for typed IR models, for interpreter tests that must not depend on the parser or type checker. */
 
 import type { Span } from "../../../../src/base/source/index.ts";
 import { bool, type Type } from "../../../../src/language/ir/index.ts";

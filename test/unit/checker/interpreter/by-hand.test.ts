@@ -1,4 +1,6 @@
-/** The interpreter and the explorer on models that no language made: the smallest ones, counted by hand. */
+/**
+ * Tests the interpreter and the search on minimal models built directly as IR, whose states can be counted manually.
+ */
 import { expect, test } from "vitest";
 import { search } from "../../../../src/checker/explore/index.ts";
 import { asSearchable, createMachine } from "../../../../src/checker/interpreter/index.ts";
@@ -22,11 +24,11 @@ import {
   span,
   truth,
   variable,
-} from "./build.ts"; // prettier-ignore
+} from "./build.ts";
 
 const explore = (subject: Model) => search(asSearchable(createMachine(subject)), { now: () => 0 });
 
-test("a counter under a constraint has TLC's figures", async () => {
+test("a constrained counter has the same statistics as in TLC", async () => {
   const x = variable("x", integer(0, 10), number(0));
   const counter = model({
     variables: [x],
@@ -37,7 +39,7 @@ test("a counter under a constraint has TLC's figures", async () => {
   expect(outcome).toMatchObject({ kind: "holds", statistics: { states: 5, transitions: 6, depth: 5, constrained: 1 } });
 });
 
-test("a value out of range is an error with the path to it", async () => {
+test("an out-of-range value is an error with a trace", async () => {
   const x = variable("x", integer(0, 2), number(0));
   const outcome = await explore(
     model({ variables: [x], actions: [action("count", [assign(x, plus(read(x), number(1)))])] }),
@@ -117,7 +119,7 @@ const sending = (discipline: "unordered" | "fifo" | "set") => {
   });
 };
 
-test("a bag delivers in any order, a fifo in sending order, a set again and again", async () => {
+test("an unordered network delivers in any order, a fifo in sending order, and a set repeatedly", async () => {
   // sent 0: 1 · sent 1: in flight or received · sent 2: {0,1}, {0} last 1, {1} last 0, {} last 0 or 1
   expect(await explore(sending("unordered"))).toMatchObject({ statistics: { states: 8 - 0, depth: 5 } });
   expect(await explore(sending("fifo"))).toMatchObject({ statistics: { states: 6, depth: 5 } });

@@ -1,4 +1,4 @@
-/** `enabled(a)`: whether some branch completes, loops included, whatever bounds say. */
+/** Tests `enabled(a)`, which is true if some branch of `a` completes. Self-loops count, and bounds are ignored. */
 import { expect, test } from "vitest";
 import { verdict } from "./spec.ts";
 
@@ -20,7 +20,7 @@ test.each([
   expect(await verdict(model(formula))).toBe("3 states, 7 transitions, depth 3, 1 cut");
 });
 
-test("of a process: for this member, or for anybody", async () => {
+test("a process action can be tested for one process or for any", async () => {
   const text = (
     formula: string,
   ) => `model M process P as p[1..2] ordered { shared n: 0..1 = 0 action up when n = 0 { n := 1 } }

@@ -1,4 +1,6 @@
-/** What expressions mean: each line is true, and would be false if the expression meant something else. */
+/**
+ * Tests the semantics of expressions. Each formula in `truths` is true, and would be false under a different semantics.
+ */
 import { expect, test } from "vitest";
 import { machineOf, verdict } from "./spec.ts";
 
@@ -29,7 +31,7 @@ const truths = [
   "-(seven) + 7 = 0",
   "min(3, 1, 2) = 1 and max({3, 1, 2}) = 3",
   "seven * 2 - 1 = 13",
-  // logic: short-circuit, so that what is not there is not read
+  // logic: operators short-circuit, so a missing value is never read
   "none = None or none.value = 1",
   "not (none != None and none.value = 1)",
   "none != None => none.value = 1",
@@ -92,7 +94,7 @@ test.each(truths)("%s", async (formula) => {
 const bag = (body: string) => `model M state bag: Bag<0..3, 3> = {} state done: Bool = False
   action a when not done { done := True ${body} } terminal when done`;
 
-test("bags count", async () => {
+test("bags count duplicates", async () => {
   const two = "insert 1 into bag insert 1 into bag insert 2 into bag";
   for (const formula of ["len(bag) = 3", "bag[1] = 2 and bag[3] = 0", "1 in bag and 3 notin bag"]) {
     expect(await verdict(`${bag(two)} invariant I: done => (${formula})`)).toBe("2 states, 2 transitions, depth 2");
@@ -135,7 +137,7 @@ test.each(failures)("%s fails", async (formula, message) => {
   expect(await verdict(text)).toBe(message);
 });
 
-test("a failure shows the values that went into it", () => {
+test("a failure lists the values that contributed to it", () => {
   const machine = machineOf(
     "model M state term: 0..2 = 2 state log: Seq<0..2, 2> = [] action a { term += 1 } action b { log := [term + 1] }",
   );
@@ -151,7 +153,7 @@ test("a failure shows the values that went into it", () => {
   ]);
 });
 
-test("values for explanations: sub-expressions with names bound, and undefined where they fail", () => {
+test("sub-expressions can be evaluated with bindings, and are undefined if they fail", () => {
   const machine = machineOf(
     "model M state x: 0..3 = 2 terminal when True invariant I: forall i in 1..x: 6 div (i - 1) > x",
   );

@@ -1,8 +1,8 @@
-/** The environment: faults with their budgets, timers and the tick, and what counts as a deadlock. */
+/** Tests the environment: faults and their budgets, timers and ticks, and the definition of deadlock. */
 import { expect, test } from "vitest";
 import { explore, machineOf, verdict } from "./spec.ts";
 
-/** One message, received once; then whatever `fault` adds. */
+/** A model that sends and receives one message, plus the declarations in `fault`. */
 const letter = (
   fault: string,
   network = "network unordered capacity 1 overflow block",
@@ -14,7 +14,7 @@ const letter = (
   process B as b { shared got: 0..3 = 0 on Letter { got += 1 } }
   ${end} ${fault}`;
 
-test("loss takes a message, within its total", async () => {
+test("loss drops a message, up to its budget", async () => {
   expect(await verdict(letter(""))).toBe("3 states, 3 transitions, depth 3");
   expect(await verdict(letter("fault loss { total: 1 }"))).toBe("deadlock at depth 3");
   expect(await verdict(letter("fault loss { total: 1 }", undefined, "terminal when True"))).toBe(
@@ -23,9 +23,9 @@ test("loss takes a message, within its total", async () => {
   expect(await verdict(letter("fault loss { total: 0 }"))).toBe("3 states, 3 transitions, depth 3");
 });
 
-test("duplication may exceed the capacity, by its total", async () => {
+test("duplication may exceed the capacity by its budget", async () => {
   const text = letter("fault duplication { total: 1 }", undefined, "terminal when True");
-  // in flight 1 → 2 → 1 (got 1) → 0 (got 2), and each without the copy
+  // Messages in flight: 1 → 2 → 1 (got 1) → 0 (got 2), plus the states without the duplicate.
   expect(await verdict(`${text} reachable Twice: b.got = 2`)).toBe("6 states, 6 transitions, depth 5");
   expect(
     await verdict(
@@ -34,7 +34,7 @@ test("duplication may exceed the capacity, by its total", async () => {
   ).toBe("10 states, 11 transitions, depth 7");
 });
 
-test("a copy on a fifo stands behind the original", async () => {
+test("a duplicate on a fifo is queued directly behind the original", async () => {
   const text = `model M message X { n: 0..1 } from A to B network fifo fault duplication { total: 1 }
     process A as a { shared s: 0..2 = 0 action go when s < 2 { s += 1 send X { n: s - 1 } to b } }
     process B as b { shared high: 0..1 = 0 on X { assert msg.n >= high, "order" high := msg.n } }
@@ -43,7 +43,7 @@ test("a copy on a fifo stands behind the original", async () => {
   expect(await verdict(text.replace("fifo", "unordered"))).toMatch(/^assertion/);
 });
 
-test("faults do not hide a deadlock, what must happen does", async () => {
+test("an enabled fault does not prevent a deadlock, but a pending recovery does", async () => {
   const idle = "model M process P as p[1..2] { shared n: 0..1 = 0 action up when n = 2 { } } fault";
   expect(await verdict(`${idle} crash { total: 1 }`)).toBe("deadlock at depth 1");
   expect(await verdict(`${idle} pause { atOnce: 1 }`)).toBe("deadlock at depth 1");
@@ -51,17 +51,17 @@ test("faults do not hide a deadlock, what must happen does", async () => {
   const machine = machineOf(`${idle} pause { atOnce: 1 }`);
   const [start] = machine.initialStates().states;
   const paused = machine.expand(start!).steps.find(({ label }) => label.action.kind === "pause");
-  expect(machine.expand(paused!.target).deadlocked).toBe(false); // resume is to come
+  expect(machine.expand(paused!.target).deadlocked).toBe(false); // The process will resume.
 });
 
-test("a restart that is fair is to come, one that is not is not", async () => {
+test("a restart prevents a deadlock only if it is fair", async () => {
   const text = (fair: string) =>
     `model M process P as p { shared n: 0..2 = 0 action up when n < 1 { n += 1 } } fault crash { of: P, total: 1 } ${fair} terminal when p.n = 1`;
   expect(await verdict(text(""))).toBe("deadlock at depth 2");
   expect(await verdict(text("fair weak restart"))).not.toContain("deadlock");
 });
 
-test("a crash resets what is volatile, from what is durable; the restart does it again", async () => {
+test("a crash and a restart both reinitialize volatile fields from durable ones", async () => {
   const text = `model M process P as p {
       durable log: 0..2 = 0
       volatile seen: 0..2 = log
@@ -73,13 +73,13 @@ test("a crash resets what is volatile, from what is durable; the restart does it
     `${text} reachable Reset: not up(p) and p.log = 1 and p.seen = 1 and p.guess = 0 reachable After: up(p) and p.log = 2 and p.seen = 1`,
   );
   expect(outcome).toMatchObject({ kind: "holds" });
-  // A process that is down does nothing.
+  // A crashed process takes no steps.
   expect(await verdict(`${text} step invariant Down: old(up(p)) or p.log = old(p.log) or up(p)`)).not.toContain(
     "violated",
   );
 });
 
-test("crashed processes receive nothing, and what is in flight stays", async () => {
+test("crashed processes receive nothing, and their messages stay in flight", async () => {
   const text = letter("fault crash { of: B, total: 1 }", undefined, "terminal when True");
   expect(await verdict(`${text} step invariant S: b.got = old(b.got) or old(up(b))`)).not.toContain("violated");
   expect(await verdict(`${text} reachable R: b.got = 1 and a.wrote`)).not.toContain("unreached");
@@ -106,8 +106,8 @@ const clock = (more: string) => `model M process P as p[1..2] ordered {
     ${more}
   } terminal when True`;
 
-test("tick counts every running timer down; expired ones stay", async () => {
-  // per process: stopped, 2, 1, 0; a tick moves both
+test("a tick decrements every running timer and leaves expired ones alone", async () => {
+  // Each timer is stopped, 2, 1 or 0, and a tick advances both.
   expect(await verdict(`${clock("")} invariant I: forall p in P: not (running(p.t) and expired(p.t))`)).toBe(
     "16 states, 21 transitions, depth 5",
   );
@@ -123,7 +123,7 @@ test("an urgent action comes before the next tick", async () => {
   expect(await verdict(`${clock(`urgent ${ring}`)} ${eager}`)).not.toMatch(/violated/);
 });
 
-test("a tick is to come where nothing else is", async () => {
+test("a pending tick prevents a deadlock", async () => {
   const text =
     "model M process P as p { volatile timer t: 0..2 shared n: 0..1 = 0 action set when n = 0 { n := 1 start t at 2 } }";
   expect(await verdict(text)).toBe("deadlock at depth 4");
@@ -147,7 +147,7 @@ const generals = (fault: string, network = "network unordered", more = "") => `m
   }
   terminal when True ${fault} ${more}`;
 
-test("a byzantine sender's message may say anything of its type, as often as it likes; nothing is stored", async () => {
+test("a Byzantine process can forge any well-typed message any number of times, and none is stored", async () => {
   const faulty = generals("fault byzantine { who: {p1} }");
   expect(
     await verdict(`${faulty} reachable Both: (p1, 0) in p2.heard and (p1, 1) in p2.heard and (p1, 1) notin p3.heard`),
@@ -168,10 +168,10 @@ test("a byzantine sender's message may say anything of its type, as often as it 
   expect(forged.every(({ target }) => target.envelopes(0).length === 0)).toBe(true);
   const vote = steps.find(({ label }) => label.action.name === "vote")!;
   expect(vote.label.self).toBe("p2");
-  expect(vote.sent.map(({ envelope }) => envelope.to)).toEqual(["p3"]); // what is sent to p1 vanishes
+  expect(vote.sent.map(({ envelope }) => envelope.to)).toEqual(["p3"]); // Messages to p1 are discarded.
 });
 
-test("who is byzantine is chosen at the start, and only what may be forged is", async () => {
+test("the Byzantine processes are chosen initially and forge only the listed messages", async () => {
   const machine = machineOf(generals("fault byzantine { atOnce: 1 }"));
   expect(machine.initialStates().states).toHaveLength(4);
   const quiet = generals("fault byzantine { who: {p1}, forges: {} }");
@@ -183,7 +183,7 @@ test("forged deliveries do not hide a deadlock", async () => {
   expect(await verdict(text)).toMatch(/^deadlock/);
 });
 
-test("a forged delivery that fails is an error, and hides no deadlock either", async () => {
+test("a forged delivery that fails does not hide a deadlock", async () => {
   const text = generals("fault byzantine { who: {p1} }")
     .replace("when msg.n < 2", "when 1 div msg.n = 1")
     .replace("when not voted", "when False")
@@ -191,13 +191,13 @@ test("a forged delivery that fails is an error, and hides no deadlock either", a
   expect(await verdict(text)).toBe("deadlock at depth 1");
 });
 
-test("nothing is forged to a byzantine process", () => {
+test("no message is forged for a Byzantine receiver", () => {
   const machine = machineOf(generals("fault byzantine { who: {p1, p2} }"));
   const { steps } = machine.expand(machine.initialStates().states[0]!);
   expect(new Set(steps.filter(({ label }) => label.forged).map(({ label }) => label.self))).toEqual(new Set(["p3"]));
 });
 
-test("whatever a byzantine signer may claim counts as sent", async () => {
+test("every message that a Byzantine process can forge counts as sent", async () => {
   const faulty = (formula: string) =>
     generals("fault byzantine { who: {p1} }", "network set", `invariant I: ${formula}`);
   expect(
@@ -208,7 +208,7 @@ test("whatever a byzantine signer may claim counts as sent", async () => {
   expect(await verdict(faulty("p2.voted <=> sent(Vote { n: 0 } from p2)"))).not.toMatch(/violated/);
 });
 
-test("a restart in one step is a fault: it wakes who is paused, and nobody owes it", () => {
+test("an atomic restart is a fault: it resumes a paused process, and fairness does not apply to it", () => {
   const text = "model M process P as p { shared n: 0..1 = 0 on restart { n := 1 } } fault restart { total: 1 }";
   const machine = machineOf(`${text} fault pause { total: 1 }`);
   const [start] = machine.initialStates().states;
@@ -221,7 +221,7 @@ test("a restart in one step is a fault: it wakes who is paused, and nobody owes 
   expect(owed("fault crash { total: 1 }").map(({ action }) => action.repairs)).toEqual([true]);
 });
 
-test("a byzantine process is not paused: it does what it wants", () => {
+test("a Byzantine process is never paused", () => {
   const machine = machineOf(`model M message X from P to P process P as p[1..2] ordered { on X { } }
     fault byzantine { who: {p1} } fault pause { total: 1 }`);
   const [start] = machine.initialStates().states;

@@ -18,7 +18,9 @@ const caches: readonly (CacheSettings | undefined)[] = [
   { maxSize: 1500, smallSize: 500, minWork: 2, blockSize: 2 },
 ];
 
-/** `state` with some parts taken from `other`. It is rarely reachable, so that invariants may be false in it. */
+/**
+ * Returns `state` with some parts taken from `other`. The result is rarely reachable, so invariants may be false in it.
+ */
 export function mixed(machine: Machine, state: State, other: State, dice: Dice): State {
   const { variables, networks } = machine.model;
   const source = () => (dice.chance(25) ? other : state);
@@ -59,7 +61,7 @@ export function compareAlong(machine: Machine, path: readonly State[], dice: Dic
       if (at > 0 && previous.get(property) !== expected) changes += 1;
       previous.set(property, expected);
       for (const [which, evaluator] of evaluators.entries()) {
-        // Evaluations that are left out or broken off must not harm later ones.
+        // Skipped or aborted evaluations must not affect later ones.
         if (dice.chance(10)) evaluator.evaluate(property, dice.between(0, 40));
         const found = dice.chance(10) ? evaluator.cached(property) : evaluator.evaluate(property);
         if (found && shown(found) !== expected)

@@ -1,4 +1,7 @@
-/** A model with logs, sets, maps and messages that change in every way, and random formulas of the shapes that are optimised. */
+/**
+ * Generates a model whose logs, sets, maps and messages change in every possible way, with random formulas in the
+ * shapes that incremental evaluation optimizes.
+ */
 import type { Dice } from "../../../fuzz/soundness/dice.ts";
 
 const declarations = `model Logs

@@ -12,7 +12,9 @@ import { modelWithFormulas } from "./incremental-formulas.ts";
 
 const seed = Number(process.env.LOCKSTEP_SEED ?? 1);
 
-/** Compares along a random walk, in which `jumps` of 100 states are mixed with an earlier one. */
+/**
+ * Compares the evaluators along a random walk, in which `jumps` percent of the states are mixed with an earlier state.
+ */
 function compare(model: Model, dice: Dice, length: number, jumps: number, about: string): number {
   const machine = createMachine(model);
   const path = machine.initialStates().states.slice(0, 1);

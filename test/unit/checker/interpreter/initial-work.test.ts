@@ -1,10 +1,10 @@
-/** Work for initial states: it grows with their number, and not with its square. */
+/** Tests that the work to compute initial states is linear in their number, not quadratic. */
 import { hash, Set as ImmutableSet } from "immutable";
 import { expect, test } from "vitest";
 import { createMachine } from "../../../../src/checker/interpreter/index.ts";
 import { modelIn } from "../../../fuzz/soundness/examine.ts";
 
-/** How many expressions are evaluated until all initial states are known. */
+/** The number of expressions evaluated to compute all initial states. */
 function workFor(states: number): number {
   let work = 0;
   const model = modelIn(`
@@ -26,7 +26,7 @@ test("a set of initial values is computed once", () => {
   expect(workFor(400)).toBeLessThan(2.1 * workFor(200));
 });
 
-test("sets and maps have hashes that tell them apart", () => {
+test("distinct sets and maps have distinct hashes", () => {
   const subsets = Array.from({ length: 4096 }, (_none, bits) =>
     ImmutableSet(Array.from({ length: 12 }, (_item, at) => at).filter((at) => (bits & (1 << at)) !== 0)),
   );

@@ -1,4 +1,4 @@
-/** Synchronous rounds: everybody at once, against what was sent in the round before. */
+/** Tests synchronous rounds, in which all processes step at once and read the messages of the previous round. */
 import { expect, test } from "vitest";
 import { machineOf, verdict } from "./spec.ts";
 
@@ -17,7 +17,7 @@ const flood = (more = "", handlers = "") => `model M
   }
   terminal when round = 2 ${more}`;
 
-test("one step runs every process; what is sent is there in the next round, and only there", async () => {
+test("one step runs every process, and a message is visible only in the next round", async () => {
   expect(await verdict(flood("invariant Agree: round = 2 => forall p in P: p.least = 1"))).toBe(
     "4 states, 4 transitions, depth 4",
   );
@@ -32,14 +32,14 @@ test("choices of the processes multiply", async () => {
   );
 });
 
-test("a process that notices the order is a model error", async () => {
+test("a round that depends on the order of processes is a model error", async () => {
   const text = (body: string) => `model M state total: 0..9 = 1 message X from P to P network synchronous rounds 0
     process P as p[1..2] ordered { on round 0 { ${body} } on X { } } terminal when True`;
   expect(await verdict(text("total += 1").replace(" on X { }", ""))).toBe("2 states, 2 transitions, depth 2");
   expect(await verdict(text("total := index(self)").replace(" on X { }", ""))).toMatch(/^order at depth 2: the round/);
 });
 
-test("a byzantine process may tell each receiver something else, or nothing", () => {
+test("a Byzantine process may send each receiver a different message, or none", () => {
   const machine = machineOf(`model M message Bit { b: Bool } from P to P network synchronous rounds 1
     process P as p[1..3] ordered {
       shared got: Option<Option<Bool>> = None

@@ -1,4 +1,4 @@
-/** From the text of a `.spec` to what the interpreter and the explorer make of it. */
+/** Helpers that run the interpreter and the search on the source text of a model. */
 
 import { spanText } from "../../../../src/base/source/index.ts";
 import type { SearchOptions } from "../../../../src/checker/explore/index.ts";
@@ -29,7 +29,7 @@ export function machineOf(text: string, name = "default"): Machine {
 export const explore = (text: string, options: Partial<SearchOptions> = {}) =>
   search(asSearchable(machineOf(text)), { now: () => 0, ...options });
 
-/** What a search found, in one line: `holds 5 states 6 transitions depth 5`, `violated P at depth 3`. */
+/** Summarizes a search in one line, such as `5 states, 6 transitions, depth 5` or `P violated at depth 3`. */
 export async function verdict(text: string, options: Partial<SearchOptions> = {}): Promise<string> {
   const outcome = await explore(text, options);
   const { states, transitions, depth, cut } = outcome.statistics;

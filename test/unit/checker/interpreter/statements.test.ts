@@ -1,4 +1,4 @@
-/** What statements do, one step at a time: after the only step of the model the invariant must hold. */
+/** Tests the semantics of statements. Each model takes a single step, after which its invariant must hold. */
 import { expect, test } from "vitest";
 import { verdict } from "./spec.ts";
 
@@ -44,11 +44,11 @@ test.each(effects)("%s", async (body, after) => {
   expect(await verdict(once(body, after, procedure))).toBe(done);
 });
 
-test("return ends the procedure, not the step; in an action it ends the step", async () => {
+test("`return` in an action ends the step", async () => {
   expect(await verdict(once("y := 1 if x = 5 { return } y := 2", "y = 1"))).toBe(done);
 });
 
-test("what is stored must fit: the place, the value and the limit are named", async () => {
+test("an invalid assignment is reported with its target, value and limit", async () => {
   expect(await verdict(once("x := 5 + x"))).toBe("range at depth 2: x becomes 10, outside 0..9");
   expect(await verdict(once("y -= 1"))).toBe("range at depth 2: y becomes -1, outside 0..9");
   expect(await verdict(once("table[2] := x * 2"))).toBe("range at depth 2: table[2] becomes 10, outside 0..9");
@@ -61,14 +61,14 @@ test("what is stored must fit: the place, the value and the limit are named", as
   );
 });
 
-test("require takes the branch away, and only that branch", async () => {
+test("`require` discards only the current branch", async () => {
   expect(await verdict(once("require x > 5"))).toBe("deadlock at depth 1");
   expect(await verdict(once("pick i in 1..4 where i > 1 require i != 3 x := i", "x in {2, 4}"))).toBe(
     "3 states, 3 transitions, depth 2",
   );
 });
 
-test("picks multiply, the rest of the block runs in each, and the rest of the outer block after it", async () => {
+test("picks multiply, and each branch runs the rest of the inner and outer blocks", async () => {
   expect(await verdict(once("pick i in 1..2 pick j in 1..2 x := i y := j"))).toBe("5 states, 5 transitions, depth 2");
   expect(await verdict(once("if True { pick i in 1..2 x := i } y := x", "y = x"))).toBe(
     "3 states, 3 transitions, depth 2",
@@ -78,7 +78,7 @@ test("picks multiply, the rest of the block runs in each, and the rest of the ou
   );
 });
 
-test("an error in one branch leaves the others", async () => {
+test("an error in one branch does not affect the others", async () => {
   expect(await verdict(once("pick i in 4..5 x := i + 5"), { continueAfterViolation: true })).toBe(
     "range at depth 2: x becomes 10, outside 0..9",
   );
@@ -102,7 +102,7 @@ test("a loop over unordered members must not depend on their order", async () =>
   );
 });
 
-test("a failure in all orders is told as what it is, one in some orders only as their difference", async () => {
+test("a loop that fails in every order reports that failure, and one that fails in some orders reports order dependence", async () => {
   const text = once("y := 0 pick a in Nut for nut in Nut { if nut = a { y := 8 } else { y += 2 } }");
   expect(await verdict(text.replace("y := 8", "y += 8"))).toBe("range at depth 2: y becomes 10, outside 0..9");
   expect(await verdict(text)).toBe(
@@ -110,11 +110,11 @@ test("a failure in all orders is told as what it is, one in some orders only as 
   );
 });
 
-test("a loop's domain is what it was when the loop started", async () => {
+test("a loop's domain is evaluated once, at the start", async () => {
   expect(await verdict(once("for i in set { insert i + 1 into set }", "set = {1, 2}"))).toBe(done);
 });
 
-test("tasks stand between their steps, and each step is one", async () => {
+test("each step of a task is atomic, and the task waits between steps", async () => {
   const task = `model M
     process P as p[1..2] {
       shared n: 0..2 = 0
@@ -127,7 +127,7 @@ test("tasks stand between their steps, and each step is one", async () => {
   expect(await verdict(`${task} invariant NotAtD: forall p in P: not (p at d)`)).toBe("NotAtD violated at depth 3");
 });
 
-test("ghosts follow what happens and change nothing", async () => {
+test("ghost variables record history without affecting behaviour", async () => {
   const text =
     "model M state x: 0..2 = 0 ghost seen: Set<0..2> = {} action up when x < 2 { insert x into seen x += 1 } terminal when x = 2";
   expect(await verdict(`${text} invariant I: seen = { i for i in 0..2 where i < x }`)).toBe(

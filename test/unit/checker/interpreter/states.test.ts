@@ -1,4 +1,4 @@
-/** States, steps and bounds as `semantics.md` counts them: one small model per rule, with figures counted by hand. */
+/** Tests how states, steps and bounds are counted (see docs/semantics.md), with one small model per rule. */
 import { expect, test } from "vitest";
 import { explore, machineOf, verdict } from "./spec.ts";
 
@@ -14,7 +14,7 @@ test("a cut step is neither disabled nor a deadlock nor an error", async () => {
   expect(await verdict(`${counter} when x < 4 { x += 1 }`)).toBe("deadlock at depth 5");
 });
 
-test("a bound is asked only where the guard holds", async () => {
+test("a bound is evaluated only where the guard holds", async () => {
   expect(
     await verdict("model M state x: 0..9 = 0 action up when x < 2 bound x < 0 { x += 1 } terminal when True"),
   ).toBe("1 states, 1 transitions, depth 1, 1 cut");
@@ -23,13 +23,13 @@ test("a bound is asked only where the guard holds", async () => {
   ).toBe("1 states, 1 transitions, depth 1");
 });
 
-test("initial states: every choice, as far as `initially` allows, each a transition", async () => {
+test("every initial state that `initially` allows counts as a transition", async () => {
   const model = "model M state x: 0..2 in {0, 2} state y: 0..2 in 0..2 terminal when True";
   expect(await verdict(model)).toBe("6 states, 6 transitions, depth 1");
   expect(await verdict(`${model} initially x <= y`)).toBe("4 states, 4 transitions, depth 1");
 });
 
-test("each member chooses its own initial value, and may read what is initialised before", async () => {
+test("each process chooses its own initial value and may read variables initialized earlier", async () => {
   const process = "process P as p[1..2] { shared x: 0..1 in {0, 1} shared y: 0..2 = x + base } state base: 0..1 = 1";
   expect(await verdict(`model M ${process} terminal when True invariant I: forall p in P: p.y = p.x + 1`)).toBe(
     "4 states, 4 transitions, depth 1",
@@ -43,23 +43,23 @@ test("two branches to one state are two transitions", async () => {
   expect(await verdict(model("action a { x := 1 } action b { x := 1 }"))).toBe("2 states, 5 transitions, depth 2");
 });
 
-test("parameters may depend on those before them, and nothing to choose means no step", async () => {
+test("a parameter may depend on earlier ones, and an empty domain disables the action", async () => {
   const model = (binders: string) => `model M state x: 0..3 = 0 action a(${binders}) { x := i } terminal when True`;
   expect(await verdict(model("i in 1..3, j in 1..i"))).toBe("4 states, 25 transitions, depth 2");
   expect(await verdict(model("i in 1..0"))).toBe("1 states, 1 transitions, depth 1");
 });
 
-test("a self-loop is a step: no deadlock", async () => {
+test("a self-loop is not a deadlock", async () => {
   expect(await verdict("model M state x: 0..1 = 0 action stay { x := x }")).toBe("1 states, 2 transitions, depth 1");
 });
 
-test("terminal: any of the conditions makes stopping fine", async () => {
+test("a state is terminal if any `terminal` condition holds", async () => {
   const model = "model M state x: 0..2 = 0 action up when x < 2 { x += 1 }";
   expect(await verdict(`${model} terminal when x = 1`)).toBe("deadlock at depth 3");
   expect(await verdict(`${model} terminal when x = 1 terminal when x = 2`)).toBe("3 states, 3 transitions, depth 3");
 });
 
-test("step invariants see the step: old is the state before it, known targets included; loops satisfy them", async () => {
+test("step invariants check steps to visited states too, and stuttering steps satisfy them", async () => {
   const ring = "model M state x: 0..2 = 0 action turn { x := (x + 1) mod 3 }";
   expect(await verdict(`${ring} step invariant Up: old(x) < x`)).toBe("Up violated at depth 4");
   expect(await verdict(`${ring} step invariant Near: x = (old(x) + 1) mod 3`)).toBe("3 states, 4 transitions, depth 3");
@@ -67,13 +67,13 @@ test("step invariants see the step: old is the state before it, known targets in
   expect(await verdict(loop)).toBe("1 states, 2 transitions, depth 1");
 });
 
-test("reachable fails when nothing reaches it", async () => {
+test("`reachable` fails if no state satisfies it", async () => {
   const model = "model M state x: 0..2 = 0 action up when x < 2 { x += 1 } terminal when True";
   expect(await verdict(`${model} reachable Two: x = 2`)).toBe("3 states, 3 transitions, depth 3");
   expect(await verdict(`${model} reachable Never: x = 2 and x = 1`)).toBe("Never unreached");
 });
 
-test("the deadlock's reasons name what blocks each action", () => {
+test("a deadlock lists the reason why each action is blocked", () => {
   const machine = machineOf(`model M state x: 0..1 = 0
     action guarded when x = 0 and x = 1 { x := 1 }
     action required { require x > 0 }
@@ -90,7 +90,7 @@ test("the deadlock's reasons name what blocks each action", () => {
   expect(machine.blocked(state!, 2)).toHaveLength(2);
 });
 
-test("labels carry parameters and picks in order; the same model does the same thing every time", async () => {
+test("labels list parameters and picks in a deterministic order", async () => {
   const text = "model M state x: 0..9 = 0 action a(i in {3, 1}) { pick j in {2, 1} where j <= i x := i + j }";
   const labels = () => {
     const machine = machineOf(text);
@@ -103,11 +103,11 @@ test("labels carry parameters and picks in order; the same model does the same t
     ["i=1", "j=1"],
     ["i=3", "j=1"],
     ["i=3", "j=2"],
-  ]); // prettier-ignore
+  ]);
   expect(labels()).toEqual(labels());
 });
 
-test("old in a body and in defines is the state before the step; self is whom the define is about", async () => {
+test("`old` is the state before the step, and `self` in a definition is the process it is called on", async () => {
   const model = `model M
     process P as p[1..2] ordered {
       shared x: 0..3 = 0
@@ -118,7 +118,7 @@ test("old in a body and in defines is the state before the step; self is whom th
   expect(await verdict(model)).toBe("4 states, 5 transitions, depth 3");
 });
 
-test("a failing assertion and a model error end the path with the step that failed", async () => {
+test("a failed assertion is reported with the values involved", async () => {
   const outcome = await explore('model M state x: 0..2 = 0 action up { assert x < 2, "too far" x += 1 }');
   expect(outcome).toMatchObject({
     kind: "violated",
@@ -138,7 +138,7 @@ test("a failing assertion and a model error end the path with the step that fail
   });
 });
 
-test("what a define is about, its arguments and the state are told apart, however often it is asked", async () => {
+test("memoized definitions distinguish the process, the arguments and the state", async () => {
   const text = `model M state x: 0..2 = 0
     process P as p[1..2] ordered { shared n: 0..9 = index(self) define more(k: 0..9) = n + k + x define mine = more(1) define before = old(x) }
     action up when x < 2 { x += 1 assert p1.mine = 2 + x and p2.mine = 3 + x and p1.more(2) = 3 + x, "now" assert old(p1.mine) = 1 + x, "then" }
@@ -149,7 +149,7 @@ test("what a define is about, its arguments and the state are told apart, howeve
   expect(await verdict(text)).toBe("3 states, 3 transitions, depth 3");
 });
 
-test("an initial value that does not fit is an error without a path", async () => {
+test("an out-of-range initial value is an error at depth 1", async () => {
   expect(await verdict("model M state y: 0..9 = 5 state x: 0..2 = y")).toBe(
     "range at depth 1: x becomes 5, outside 0..2",
   );

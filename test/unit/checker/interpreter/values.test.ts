@@ -1,4 +1,7 @@
-/** Types as sets of values and the one order of values: enumerations are complete, sorted, told apart by their texts. */
+/**
+ * Tests the enumeration of types and the total order of values. Enumerations must be complete and sorted, and distinct
+ * values must print differently.
+ */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { expect, test } from "vitest";
 import { bagOf, enumerate, findTypeMismatch } from "../../../../src/checker/interpreter/values/domains.ts";
@@ -12,7 +15,7 @@ const order = new Order(
     ["s10", 2],
     ["s2", 1],
   ]),
-); // prettier-ignore
+);
 const server: Type = { kind: "symmetric", name: "Server", members: ["s1", "s2", "s10"], ordered: false };
 const small = integer(0, 1);
 const shape: Type = {
@@ -26,7 +29,7 @@ const shape: Type = {
         { name: "x", type: small },
         { name: "on", type: bool },
       ],
-    }, // prettier-ignore
+    },
   ],
 };
 
@@ -48,7 +51,7 @@ const types: readonly [string, Type, number, string][] = [
     },
     4,
     "{a: False, b: 0} {a: False, b: 1} {a: True, b: 0} {a: True, b: 1}",
-  ], // prettier-ignore
+  ],
   ["tuple", { kind: "tuple", items: [small, bool] }, 4, "[0, False] [0, True] [1, False] [1, True]"],
   ["set", { kind: "set", item: server }, 8, "{} {s1} {s2} {s1, s2} {s10} {s1, s10} {s2, s10} {s1, s2, s10}"],
   ["set with a maximum", { kind: "set", item: server, max: 1 }, 4, "{} {s1} {s2} {s10}"],
@@ -59,13 +62,13 @@ const types: readonly [string, Type, number, string][] = [
     { kind: "map", key: bool, value: small },
     4,
     "{False: 0, True: 0} {False: 0, True: 1} {False: 1, True: 0} {False: 1, True: 1}",
-  ], // prettier-ignore
+  ],
   [
     "sets of options",
     { kind: "set", item: { kind: "option", item: small } },
     8,
     "{} {None} {Some(0)} {None, Some(0)} {Some(1)} {None, Some(1)} {Some(0), Some(1)} {None, Some(0), Some(1)}",
-  ], // prettier-ignore
+  ],
   ["never", { kind: "never" }, 0, ""],
 ];
 
@@ -82,7 +85,7 @@ test.each(types)("%s", (_, type, size, texts) => {
   }
 });
 
-test("equal values are equal however they were made", () => {
+test("equality does not depend on how a value was built", () => {
   expect(equal(some(1), variant("Some", 1, [1]))).toBe(true);
   expect(ImmutableSet([some(1), some(1), variant("None", 0)]).size).toBe(2);
   const map = (pairs: [number, number][]) => mapValue(ImmutableMap(pairs));
@@ -97,13 +100,13 @@ test("equal values are equal however they were made", () => {
         [1, 2],
       ]),
     ),
-  ).toBe(true); // prettier-ignore
+  ).toBe(true);
   expect(equal(bagOf([1, 1, 2]), bagOf([2, 1, 1]))).toBe(true);
   expect(equal(bagOf([1, 1]), bagOf([1]))).toBe(false);
   expect(order.text(ImmutableSet(["s10", "s2"]))).toBe(order.text(ImmutableSet(["s2", "s10"])));
 });
 
-test("what does not fit says where and why", () => {
+test("a type mismatch reports its path and reason", () => {
   const entry: Type = { kind: "record", fields: [{ name: "term", type: integer(0, 2) }] };
   const log: Type = { kind: "seq", item: entry, max: 1 };
   const of = (term: number) => ImmutableMap([["term", term]]);
@@ -130,7 +133,7 @@ test("what does not fit says where and why", () => {
   });
 });
 
-test("types too large to go through are known before anyone tries", () => {
+test("the cardinality of a huge type is computed without enumerating it", () => {
   expect(cardinality({ kind: "set", item: integer(1, 64) })).toBeGreaterThan(2 ** 20);
   expect(cardinality({ kind: "seq", item: integer(0, 9), max: 100 })).toBeGreaterThan(2 ** 20);
   expect(cardinality({ kind: "map", key: integer(1, 9999), value: bool })).toBe(Number.POSITIVE_INFINITY);

@@ -1,4 +1,7 @@
-/** What both evaluators find of a refinement: the interpreter's search, and the engine's with one worker or several. */
+/**
+ * Runs a refinement check with the interpreter or with the compiled engine (one worker or two) and summarizes the
+ * result.
+ */
 import { compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
 import { type StartWorker, search } from "../../../../../src/checker/explore/index.ts";
 import { asSearchable, createMachine } from "../../../../../src/checker/interpreter/index.ts";
@@ -10,15 +13,15 @@ const now = () => performance.now();
 const sleep = (milliseconds: number) => new Promise<void>((resolve) => setTimeout(resolve, milliseconds));
 
 export interface Found {
-  /** `holds`, `violates Upper at depth 3`, `range`, `deadlock`. */
+  /** For example `holds`, `violates Upper at depth 3`, `range` or `deadlock`. */
   readonly verdict: string;
   readonly states: number;
   readonly transitions: number;
-  /** The labels on the way, with what they are of. */
+  /** The action names along the counterexample. */
   readonly path: readonly string[];
 }
 
-/** Of the last model in `text`. */
+/** Checks the first model in `text` with the interpreter. */
 export async function interpreted(text: string): Promise<Found> {
   const machine = createMachine(modelOf(text));
   const searchable = asSearchable(machine);

@@ -1,6 +1,6 @@
 /**
- * What is fair in the abstract model has to be done by whoever refines it: each pair of models has one thing that matters.
- * Both evaluators decide it, and the behaviour that is shown has been judged by the interpreter before anybody sees it.
+ * Tests that a refining model must satisfy the fairness assumptions of the abstract model. Each case isolates one rule
+ * and runs on both evaluators. The checker validates every counterexample with the interpreter before it reports it.
  */
 import { describe, expect, it } from "vitest";
 import { explainFinding } from "../../../../../src/checker/counterexample/index.ts";
@@ -25,14 +25,14 @@ const upperWithHigh = (fair: string) => `
   ${fair}
   terminal when True`;
 
-/** Goes up and down, and may leave for ever from where it is up. */
+/** Alternates between 0 and 1, and may jump from 1 to 2, where it stays forever. */
 const jumping = `
   state x: 0..2 = 0
   action move when x < 1 { x += 1 }
   action tock when x = 1 { x := 0 }
   action jump when x = 1 { x := 2 }`;
 
-/** The same, after so many states that no behaviour can stay in most of them. */
+/** Like `jumping`, but after a long prefix of states that no fair behaviour can stay in. */
 const jumpingLate = `
   state wait: 0..20 = 20
   state x: 0..2 = 0
@@ -48,22 +48,22 @@ interface Case {
 }
 
 const cases: Readonly<Record<string, Case>> = {
-  "nothing is fair above: whoever may stop may stop": {
+  "without abstract fairness, the concrete model may stop": {
     fair: "",
     lower: "state x: 0..2 = 0 action move when x < 2 { x += 1 }",
     verdict: "Upper: holds",
   },
-  "what is weakly fair above is forgotten below": {
+  "abstract weak fairness is violated without concrete fairness": {
     fair: "fair weak up",
     lower: "state x: 0..2 = 0 action move when x < 2 { x += 1 }",
     verdict: "Upper: violated 0+0",
   },
-  "weak fairness below is enough for weak fairness above": {
+  "concrete weak fairness implies abstract weak fairness": {
     fair: "fair weak up",
     lower: "state x: 0..2 = 0 action move when x < 2 { x += 1 } fair weak move",
     verdict: "Upper: holds",
   },
-  "below it may be stopped by what is not enabled": {
+  "a disabled concrete action violates abstract fairness": {
     fair: "fair weak up",
     lower: `
       state x: 0..2 = 0
@@ -73,7 +73,7 @@ const cases: Readonly<Record<string, Case>> = {
       fair weak move`,
     verdict: "Upper: violated 1+0",
   },
-  "steps that change nothing above do not count as taken": {
+  "steps that stutter in the abstract model do not count as taken": {
     fair: "fair weak up",
     lower: `
       state x: 0..2 = 0
@@ -83,7 +83,7 @@ const cases: Readonly<Record<string, Case>> = {
       fair weak turn`,
     verdict: "Upper: violated 0+2",
   },
-  "going up and down for ever does not go up at last, but goes up again and again": {
+  "a loop that takes the abstract action infinitely often is fair": {
     fair: "fair weak up",
     lower: `
       state x: 0..2 = 0
@@ -92,27 +92,27 @@ const cases: Readonly<Record<string, Case>> = {
       fair weak move, tock`,
     verdict: "Upper: holds",
   },
-  "late: strong fairness asks more than weak": {
+  "after a long prefix, weak fairness does not imply strong fairness": {
     fair: "fair strong high",
     lower: `${jumpingLate} fair weak begin, move, tock, jump`,
     verdict: "Upper: violated 20+2",
   },
-  "late: strong fairness below is enough": {
+  "after a long prefix, concrete strong fairness implies abstract strong fairness": {
     fair: "fair strong high",
     lower: `${jumpingLate} fair weak begin, move, tock fair strong jump`,
     verdict: "Upper: holds",
   },
-  "strong fairness asks more than weak": {
+  "weak fairness does not imply strong fairness": {
     fair: "fair strong high",
     lower: `${jumping} fair weak move, tock, jump`,
     verdict: "Upper: violated 0+2",
   },
-  "weak fairness does not mind what is not always enabled": {
+  "weak fairness ignores an action that is not continuously enabled": {
     fair: "fair weak high",
     lower: `${jumping} fair weak move, tock, jump`,
     verdict: "Upper: holds",
   },
-  "strong fairness below gives it": {
+  "concrete strong fairness implies abstract strong fairness": {
     fair: "fair strong high",
     lower: `${jumping} fair strong jump fair weak move, tock`,
     verdict: "Upper: holds",
@@ -122,12 +122,12 @@ const cases: Readonly<Record<string, Case>> = {
 describe.each(Object.entries(cases))("%s", (_, { fair, lower, verdict }) => {
   const above = fair.includes("high") ? upperWithHigh(fair) : upper(fair);
   const text = `model Lower\n${lower}\nrefines Upper with { level = x }\nterminal when True\n${above}`;
-  it.each(["compiled", "interpreter"] as const)("says the %s", async (engine) => {
+  it.each(["compiled", "interpreter"] as const)("engine: %s", async (engine) => {
     expect(summary(await check(text, { engine }))).toBe(verdict);
   });
 });
 
-describe("of several members", () => {
+describe("fairness of several processes", () => {
   const text = (fair: string) => `
     model Lower
     process Node as n[1..3] { durable lit: Bool = False  action light when ¬lit { lit := True } }
@@ -139,7 +139,7 @@ describe("of several members", () => {
     fair weak Node
     terminal when True`;
 
-  it("each has its own condition", async () => {
+  it("is a separate condition for each process", async () => {
     expect(summary(await check(text("fair weak Node")))).toBe("Upper: holds");
     const { machine, verdict } = await check(text("fair weak (Node.light) as Somebody"));
     expect(verdict.properties).toMatchObject([{ name: "Upper" }]);
@@ -147,7 +147,7 @@ describe("of several members", () => {
     for (const owed of told) expect(owed).toMatchObject({ model: "Upper", strength: "weak" });
   });
 
-  it("the card names the condition, and what could have been done", async () => {
+  it("is reported with the violated condition and the enabled steps", async () => {
     const { machine, verdict } = await check(text(""));
     const [finding] = verdict.findings;
     expect(verdict.findings).toMatchObject([{ kind: "liveness", property: { kind: "refinement" } }]);
@@ -160,7 +160,7 @@ describe("of several members", () => {
   });
 });
 
-describe("members that nothing tells apart", () => {
+describe("unordered processes", () => {
   const text = (fair: string) => `
     model Upper
     process Node as n[1..3] { shared on: Bool = False  action light when ¬on { on := True } }
@@ -171,11 +171,11 @@ describe("members that nothing tells apart", () => {
     refines Upper with { Node.on = lit }
     terminal when True`;
 
-  it("may stand for each other where only steps matter", () => {
+  it("are symmetric when the abstract model has no fairness", () => {
     expect(symmetryOf(modelOf(text(""))).sorts.map(({ name }) => name)).toEqual(["Node"]);
   });
 
-  it("and where something is fair to each", () => {
+  it("are symmetric when the abstract model is fair to each of them", () => {
     const model = modelOf(text("fair weak Node"));
     expect(symmetryOf(model).sorts.map(({ name }) => name)).toEqual(["Node"]);
   });

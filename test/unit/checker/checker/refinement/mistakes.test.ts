@@ -1,4 +1,4 @@
-/** What can be wrong about a mapping: every mistake is told with its place, and none of the others. */
+/** Tests the errors in refinement mappings. Each case must report exactly the expected rules. */
 import { describe, expect, it } from "vitest";
 import { diagnose } from "../../../language/ir/program.ts";
 
@@ -20,23 +20,20 @@ action tick when x < 3 { x += 1 }
 ${refinement}`;
 
 const cases: Readonly<Record<string, readonly [text: string, rules: readonly string[]]>> = {
-  "nothing is wrong": [lower("refines Upper with { level = x, Node.mode = if lit then On else Off }"), []],
-  "a model that is not there": [lower("refines Uper with { level = x }"), ["unknown-name"]],
-  "a variable is left out": [lower("refines Upper with { level = x }"), ["missing-symbol"]],
-  "a variable that the model has not": [
+  "a valid mapping": [lower("refines Upper with { level = x, Node.mode = if lit then On else Off }"), []],
+  "an unknown model": [lower("refines Uper with { level = x }"), ["unknown-name"]],
+  "an unmapped variable": [lower("refines Upper with { level = x }"), ["missing-symbol"]],
+  "a variable that the abstract model does not have": [
     lower("refines Upper with { level = x, depth = 1, Node.mode = Off }"),
     ["unknown-name"],
   ],
-  "a value of another type": [lower("refines Upper with { level = True, Node.mode = Off }"), ["type-mismatch"]],
-  "a process that nobody stands for": [
-    lower("refines Upper with { level = x, Node.mode = Off }", ""),
-    ["missing-symbol"],
-  ],
-  "more processes than the model has": [
+  "a value of the wrong type": [lower("refines Upper with { level = True, Node.mode = Off }"), ["type-mismatch"]],
+  "an unmapped process type": [lower("refines Upper with { level = x, Node.mode = Off }", ""), ["missing-symbol"]],
+  "more processes than the abstract model has": [
     lower("refines Upper with { level = x, Node.mode = Off }", "process Node as n[1..3] { durable lit: Bool = False }"),
     ["refinement"],
   ],
-  "one process for two": [
+  "two abstract process types mapped to the same concrete type": [
     `model Upper
 process A as a[1..2] { shared u: 0..1 = 0 }
 process B as b[1..2] { shared v: 0..1 = 0 }
@@ -49,11 +46,11 @@ refines Upper with { A = P, B = P, A.u = y, B.v = y }`,
     lower("refines Upper with { Most = x, level = x, Node.mode = Off }"),
     ["constant-expected"],
   ],
-  "what theories have": [
+  "clauses that only apply to theories": [
     lower('refines Upper only { Up } with { level = x, Node.mode = Off } except Up because "no"'),
     ["refinement", "refinement"],
   ],
-  "a model with messages": [
+  "an abstract model with messages": [
     `model Upper
 message Hello from P to P
 process P as p[1..2] { shared u: 0..1 = 0 on Hello { u := 1 } action say { broadcast Hello } }
@@ -62,7 +59,7 @@ process P as p[1..2] { durable y: 0..1 = 0 }
 refines Upper with { P.u = y }`,
     ["refinement"],
   ],
-  "a model with faults": [
+  "an abstract model with faults": [
     `model Upper
 process P as p[1..2] { shared u: 0..1 = 0 }
 fault crash { total: 1 }
@@ -71,10 +68,10 @@ process P as p[1..2] { durable y: 0..1 = 0 }
 refines Upper with { P.u = y }`,
     ["refinement"],
   ],
-  "the mapping of a step": [lower("refines Upper with { level = old(x), Node.mode = Off }"), ["old-outside-step"]],
+  "`old` in a mapping": [lower("refines Upper with { level = old(x), Node.mode = Off }"), ["old-outside-step"]],
 };
 
-describe("mistakes in a mapping", () => {
+describe("errors in a refinement mapping", () => {
   it.each(Object.entries(cases))("%s", (_, [text, rules]) => {
     expect(diagnose(text).map(({ rule }) => rule)).toEqual(rules);
   });

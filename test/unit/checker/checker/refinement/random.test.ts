@@ -1,7 +1,7 @@
 /**
- * Random pairs of machines, each a handful of numbered states with steps between them, and a random mapping. Whether the
- * one refines the other is decided here by walking over the tables that the texts are made from; both evaluators have to
- * find the same, at the same depth, and with several workers too.
+ * Tests refinement on random pairs of small state machines with random mappings. The expected result is computed
+ * directly from the transition tables. Both evaluators must report the same verdict at the same depth, also with
+ * several workers.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createGenerator } from "../../../../../src/checker/explore/simulation/generator.ts";
@@ -10,7 +10,7 @@ import { compiled, interpreted } from "./compare.ts";
 
 const runs = process.env.LOCKSTEP_FULL ? 400 : 40;
 
-/** Steps by source: each is a list of targets. */
+/** A state machine in which `steps[s]` lists the successors of state `s`. */
 interface Machine {
   readonly initial: readonly number[];
   readonly steps: readonly (readonly number[])[];
@@ -31,7 +31,7 @@ function pairOf(seed: number): Pair {
     initial: [draw(high), draw(high)],
     steps: Array.from({ length: high }, () => Array.from({ length: 1 + draw(3) }, () => draw(high))),
   };
-  // Steps that the upper machine has too, so that about half of the pairs refine; now and then one by chance.
+  // Prefer steps that the abstract machine allows, so that about half of the pairs refine. The other steps are random.
   const target = (from: number): number => {
     const fitting = [...mapping.keys()].filter((to) => {
       const [before, after] = [mapping[from]!, mapping[to]!];
@@ -47,7 +47,7 @@ function pairOf(seed: number): Pair {
   return { upper, lower, mapping };
 }
 
-/** The depth at which the refinement breaks, counted like the search: the initial state is at 1. */
+/** The depth of the first refinement violation, if any. As in the search, initial states have depth 1. */
 function breaksAt({ upper, lower, mapping }: Pair): number | undefined {
   const depths = new Map(lower.initial.map((state) => [state, 1]));
   if (lower.initial.some((state) => !upper.initial.includes(mapping[state]!))) return 1;
@@ -91,13 +91,13 @@ describe("random pairs of machines", () => {
 
   const all = Array.from({ length: runs }, (_, seed) => ({ seed, pair: pairOf(seed) }));
 
-  it("some refine and some do not", () => {
+  it("include both valid and invalid refinements", () => {
     const broken = all.filter(({ pair }) => breaksAt(pair) !== undefined).length;
     expect(broken).toBeGreaterThan(runs / 5);
     expect(broken).toBeLessThan((4 * runs) / 5);
   });
 
-  it("both evaluators find what the tables say", async () => {
+  it("get the expected verdict from both evaluators", async () => {
     for (const { seed, pair } of all) {
       const depth = breaksAt(pair);
       const expected = depth === undefined ? "holds" : `violates Upper at depth ${depth}`;
@@ -107,7 +107,7 @@ describe("random pairs of machines", () => {
     }
   });
 
-  it("two workers find it too", async () => {
+  it("get the same result from one worker and from two", async () => {
     for (const { seed, pair } of all.slice(0, 8)) {
       const text = textOf(pair);
       const [one, two] = [await compiled(text), await compiled(text, bundle)];

@@ -1,7 +1,4 @@
-/**
- * What refining means, in small: each pair of models has one thing that matters, and both evaluators see it. The upper model
- * comes first; the lower one refines it.
- */
+/** Tests the semantics of refinement on both evaluators. Each case isolates one rule; `Lower` refines `Upper`. */
 import { describe, expect, it } from "vitest";
 import { compiled, interpreted } from "./compare.ts";
 
@@ -28,7 +25,7 @@ interface Case {
 }
 
 const cases: Readonly<Record<string, Case>> = {
-  "steps that change nothing above are allowed, however many": {
+  "any number of stuttering steps is allowed": {
     lower: `
       state x: 0..7 = 0
       action tick when x < 7 { x += 1 }
@@ -36,7 +33,7 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { level = x div 2 }`,
     verdict: "holds",
   },
-  "a step of two is none of the upper model's": {
+  "one concrete step cannot cover two abstract steps": {
     lower: `
       state x: 0..3 = 0
       action one when x < 1 { x += 1 }
@@ -45,7 +42,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 3",
     path: ["one", "two"],
   },
-  "a step to a state that is known is looked at too": {
+  "a step to a visited state is checked": {
     lower: `
       state x: 0..3 = 0
       action tick when x < 3 { x += 1 }
@@ -54,7 +51,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 4",
     path: ["tick", "tick", "back"],
   },
-  "a step between states that are both allowed need not be": {
+  "a step between two allowed states can be invalid": {
     lower: `
       state x: 0..3 = 0
       action tick when x < 3 { x += 1 }
@@ -63,7 +60,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 5",
     path: ["tick", "tick", "tick", "back"],
   },
-  "a step out of the constraint is looked at": {
+  "a step that leaves the constraint is checked": {
     lower: `
       state x: 0..3 = 0
       action two when x = 0 { x := 2 }
@@ -72,7 +69,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 2",
     path: ["two"],
   },
-  "it starts where the upper model starts": {
+  "an initial state must map to an abstract initial state": {
     lower: `
       state x: 0..3 = 1
       action tick when x < 3 { x += 1 }
@@ -80,7 +77,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 1",
     path: [],
   },
-  "it may start in some of several initial states": {
+  "the initial states may be a subset of the abstract initial states": {
     upper: `
       model Upper
       state level: 0..3 in 1..2
@@ -92,7 +89,7 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { level = x }`,
     verdict: "holds",
   },
-  "but not in others": {
+  "every initial state must map to an abstract initial state": {
     upper: `
       model Upper
       state level: 0..3 in 1..2
@@ -105,7 +102,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 1",
     path: [],
   },
-  "the upper model's picks are searched": {
+  "every choice of an abstract `pick` is tried": {
     upper: jumps,
     lower: `
       state x: 0..9 = 0
@@ -114,7 +111,7 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { level = x }`,
     verdict: "holds",
   },
-  "a step that no pick gives": {
+  "a step that matches no choice of an abstract `pick` is invalid": {
     upper: jumps,
     lower: `
       state x: 0..9 = 0
@@ -124,7 +121,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 3",
     path: ["three", "four"],
   },
-  "parameters are what the mapping says": {
+  "the mapping sets abstract parameters": {
     lower: `
       param Rounds = 2
       state x: 0..6 = 0
@@ -132,7 +129,7 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { Most = Rounds * 3, level = x }`,
     verdict: "holds",
   },
-  "or have the value of their namesake": {
+  "an unmapped parameter takes the value of the concrete parameter with the same name": {
     lower: `
       param Most = 5
       state x: 0..5 = 0
@@ -140,14 +137,14 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { level = x }`,
     verdict: "holds",
   },
-  "a value that the upper variable can't have is a model error": {
+  "a value outside the abstract variable's type is a model error": {
     lower: `
       state x: 0..5 = 0
       action tick when x < 5 { x += 1 }
       refines Upper with { level = x }`,
     verdict: "range",
   },
-  "ghosts tell what the state has forgotten": {
+  "a mapping can read ghost variables": {
     lower: `
       ghost seen: 0..3 = 0
       state x: 0..1 = 0
@@ -155,7 +152,7 @@ const cases: Readonly<Record<string, Case>> = {
       refines Upper with { level = seen }`,
     verdict: "holds",
   },
-  "processes stand for processes, types for types": {
+  "process types and symmetric types can be mapped": {
     upper: `
       model Upper
       type Colour = symmetric c[1..2]
@@ -183,7 +180,7 @@ const cases: Readonly<Record<string, Case>> = {
       }`,
     verdict: "holds",
   },
-  "a member in the place of another one is noticed": {
+  "a step of a mapped process is checked against the abstract guard": {
     upper: `
       model Upper
       process Node as n[1..2] { shared on: Bool = False  action switch when ¬on ∧ (∀ m ∈ Node: m = self ∨ m.on = False) { on := True } }
@@ -195,7 +192,7 @@ const cases: Readonly<Record<string, Case>> = {
     verdict: "violates Upper at depth 3",
     path: ["light", "light"],
   },
-  "structured values are compared as values": {
+  "structured values are compared by value": {
     upper: `
       model Upper
       type Item = { key: 0..2, tags: Set<0..3> }
@@ -223,12 +220,12 @@ const cases: Readonly<Record<string, Case>> = {
 
 describe.each(Object.entries(cases))("%s", (_, { upper = counter, lower, verdict, path }) => {
   const text = `${upper}\nmodel Lower\n${lower}\nterminal when True`;
-  it("says the interpreter", async () => {
+  it("with the interpreter", async () => {
     const found = await interpreted(text);
     expect(found.verdict).toBe(verdict);
     if (path) expect(found.path).toEqual(path);
   });
-  it("says the engine, with the same figures", async () => {
+  it("with the compiled engine, with the same statistics", async () => {
     expect(await compiled(text)).toEqual(await interpreted(text));
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Coverage marks are the same with the interpreter, with the compiled engine, and with several workers: on the models of this
- * package and on random ones. Where a model warns although it is meant to be as it is, the reason stands here.
+ * Tests that the interpreter, the compiled engine and a worker pool produce the same coverage marks, on the bundled
+ * models and on random ones. Intended warnings are listed with their reasons.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
@@ -36,13 +36,13 @@ async function marksOfTeam(model: Model): Promise<Uint8Array> {
 
 interface Case {
   readonly path: string;
-  /** For LOCKSTEP_FULL only. */
+  /** Runs only with LOCKSTEP_FULL. */
   readonly slow?: true;
-  /** A rule that it warns of, and why it is meant to be so. */
+  /** A warning that the model is expected to produce, and the reason. */
   readonly warns?: { readonly rule: string; readonly because: string };
 }
 
-/** Models that hold. */
+/** Models whose properties hold. */
 const models: readonly Case[] = [
   { path: "models/byzantine-generals.spec", slow: true },
   { path: "models/conflict-resolution.spec", slow: true },
@@ -63,13 +63,16 @@ const models: readonly Case[] = [
   {
     path: "test/fixtures/models/pbft.spec",
     slow: true,
-    warns: { rule: "never-enabled", because: "the first primary is byzantine: it proposes nothing by itself" },
+    warns: {
+      rule: "never-enabled",
+      because: "the first primary is Byzantine, so it never runs the action that proposes",
+    },
   },
 ];
 
-describe("the models of this package", () => {
+describe("the bundled models", () => {
   it.each(models.filter(({ slow }) => full || !slow))(
-    "$path: both engines see the same, and it says what it seems to say",
+    "$path: both engines produce the same marks and no unexpected warnings",
     async ({ path, slow, warns }) => {
       const model = modelOf(path);
       const compiled = await examine(model);
@@ -88,7 +91,7 @@ describe("the models of this package", () => {
 describe("random models", () => {
   const runs = full ? 100 : 5;
 
-  it("show the same marks to both engines and to a team", async () => {
+  it("produce the same marks with both engines and with a worker pool", async () => {
     let [compared, warned] = [0, 0];
     for (let run = 0; compared < runs; run++) {
       const text = run % 2 === 0 ? livenessModel(91, run) : randomModel(91, run);
@@ -109,7 +112,7 @@ describe("random models", () => {
   });
 });
 
-/** Always true, about what the random models have: a flag, a level, and an x of each node. */
+/** Tautologies over the variables of the random models: `flag`, `level` and each node's `x`. */
 const claims = `define high(v: 0..9) = v > 1 => level + 1 > level
 invariant I0: flag => level > 0 or flag
 invariant I1: ∀ p ∈ Node: p.x > 1 => (level > 0 => p.x > 0)

@@ -1,4 +1,4 @@
-/** From the text of a model to the warnings about it, with either engine. */
+/** Checks a model with either engine and collects its vacuity warnings. */
 
 import { positionAt } from "../../../../../src/base/source/index.ts";
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
@@ -11,7 +11,7 @@ import { createFakeHost } from "../../../apps/cli/fake-host.ts";
 
 export interface Examined {
   readonly verdict: Verdict;
-  /** `never-enabled 12 leave is never enabled`. */
+  /** Each is formatted as rule, line and message: `never-enabled 12 leave is never enabled`. */
   readonly warnings: readonly string[];
 }
 
@@ -34,7 +34,7 @@ export async function examine(model: Model, request: Partial<SearchRequest> = {}
   return { verdict, warnings };
 }
 
-/** The warnings, which both engines give alike. */
+/** Returns the warnings for a model. Throws if the two engines disagree. */
 export async function warningsIn(text: string, request: Partial<SearchRequest> = {}): Promise<readonly string[]> {
   const model = modelIn(text);
   const compiled = await examine(model, request);

@@ -1,4 +1,4 @@
-/** Which properties can't fail, whatever the state is: found out by trying states, reached or not. */
+/** Tests the detection of trivially true properties, which evaluates them in both reachable and unreachable states. */
 import { describe, expect, it } from "vitest";
 import { couldFail } from "../../../../../src/checker/counterexample/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -25,7 +25,7 @@ ${property}`);
 
 const could = (property: string) => couldFail(model(property), "P");
 
-describe("a property that no state makes false", () => {
+describe("a property that is true in every state cannot fail", () => {
   it.each([
     "invariant P: ∀ n ∈ Node: n.seen ⊆ Link",
     "invariant P: ∀ n ∈ Node: n.seen ⊆ all",
@@ -38,7 +38,7 @@ describe("a property that no state makes false", () => {
   ])("%s", (property) => expect(could(property)).toBe(false));
 });
 
-describe("a property that holds, and of which some state could make a difference", () => {
+describe("a property that is false in some state could fail", () => {
   it.each([
     "invariant P: ∀ n ∈ Node: len(n.log) ≤ 5 ∨ n.log[1] = 1",
     "invariant P: sent(Hello from n1) → up(n1)",
@@ -47,6 +47,6 @@ describe("a property that holds, and of which some state could make a difference
   ])("%s", (property) => expect(could(property)).toBe(true));
 });
 
-it("is not known where there are too many states to go through", () => {
+it("the answer is unknown if there are too many states to enumerate", () => {
   expect(could("invariant P: ∀ n ∈ Node: len(n.log) ≤ 6")).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** What is warned of and what is not, one small model for each: with both engines, which have to say the same. */
+/** Tests each vacuity warning on a small model. Both engines must produce the same warnings. */
 import { describe, expect, it } from "vitest";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { examine, warningsIn } from "./examine.ts";
@@ -8,30 +8,30 @@ const counter = (...lines: readonly string[]) =>
   model("param N = 2", "state x: 0..3 = 0", "action up when x < N { x += 1 }", ...lines);
 
 describe("an action that is never enabled", () => {
-  it("is named with its place", async () => {
+  it("is reported with its location", async () => {
     expect(await warningsIn(counter("action leave when x = 3 { x := 0 }"))).toEqual([
       "never-enabled 5 leave is never enabled",
     ]);
   });
 
-  it("is one whose branches are all blocked, too", async () => {
+  it("includes an action whose branches are all blocked", async () => {
     expect(await warningsIn(counter("action leave { require x = 3; x := 0 }"))).toEqual([
       "never-enabled 5 leave is never enabled",
     ]);
   });
 
-  it("is enabled when a bound cuts it, or when it changes nothing", async () => {
+  it("does not include an action that is cut by a bound or changes nothing", async () => {
     expect(await warningsIn(counter("action cut when x = 2 bound x < 2 { x := 0 }"))).toEqual([]);
     expect(await warningsIn(counter("action idle when x = 2 { x := 2 }"))).toEqual([]);
   });
 
-  it("may be what the model claims, or what its parameters say", async () => {
+  it("is not reported if an invariant asserts it or a parameter disables the action", async () => {
     const leave = "action leave when x = 3 { x := 0 }";
     expect(await warningsIn(counter(leave, "invariant NeverLeaves: not enabled(leave)"))).toEqual([]);
     expect(await warningsIn(counter("action leave when N > 2 and x = 3 { x := 0 }"))).toEqual([]);
   });
 
-  it("is a step of a task that nobody comes to", async () => {
+  it("includes an unreachable step of a task", async () => {
     const text = model(
       "state x: 0..3 = 0",
       "process P as p[1..2] {",
@@ -41,7 +41,7 @@ describe("an action that is never enabled", () => {
     expect(await warningsIn(text)).toEqual(["never-enabled 4 P.b is never enabled"]);
   });
 
-  it("is said to be so within the bounds, where they cut anything", async () => {
+  it("is reported as `within the bounds` if a bound cut any step", async () => {
     const text = counter("action far when x = 3 { x := 0 }").replace("when x < N {", "bound x < N {");
     expect(await warningsIn(text)).toEqual(["never-enabled 5 within the bounds, far is never enabled"]);
   });
@@ -60,7 +60,7 @@ describe("a message that is never received", () => {
       "}",
     );
 
-  it("is never sent, or no handler is ever ready for it", async () => {
+  it("is reported if it is never sent or its handler is never enabled", async () => {
     expect(await warningsIn(network("busy", ""))).toEqual([]);
     expect(await warningsIn(network("busy and not busy", ""))).toEqual([
       "never-received 2 no Ask is ever received",
@@ -71,17 +71,17 @@ describe("a message that is never received", () => {
     ]);
   });
 
-  it("is not missed where a parameter leaves its handler out", async () => {
+  it("is not reported if a parameter disables its handler", async () => {
     const text = network("busy and Asks", "when Asks").replace("message Ask", "param Asks = False\nmessage Ask");
     expect(await warningsIn(text)).toEqual([]);
   });
 
-  it("is one of several handlers otherwise", async () => {
+  it("is reported as a disabled handler if another handler receives it", async () => {
     const text = network("busy", "when busy").replace("  on Ask", "  on Ask when busy and not busy { }\n  on Ask");
     expect(await warningsIn(text)).toEqual(["never-enabled 8 P.on Ask is never enabled"]);
   });
 
-  it("has no handler where `sent` finds it", async () => {
+  it("is not reported if it has no handler and `sent` reads it", async () => {
     const text = model(
       "message Vote from P to P",
       "network set",
@@ -95,7 +95,7 @@ describe("a message that is never received", () => {
   });
 });
 
-describe("the budget of a fault", () => {
+describe("an unused fault budget", () => {
   const faulty = (fault: string, act: string) =>
     model(
       "message Ask from P to P",
@@ -110,7 +110,7 @@ describe("the budget of a fault", () => {
       "}",
     );
 
-  it("is never used when there is nothing that it could befall", async () => {
+  it("is reported if the fault has nothing to affect", async () => {
     const both = "broadcast Ask";
     expect(await warningsIn(faulty("fault loss { total: 1, of: Tell }", both))).toEqual([
       "never-received 3 no Tell is ever received",
@@ -124,13 +124,13 @@ describe("the budget of a fault", () => {
     ]);
   });
 
-  it("of nothing is no budget", async () => {
+  it("is not reported if it is zero", async () => {
     expect(await warningsIn(faulty("fault loss { total: 0, of: Tell }", "broadcast Tell"))).toEqual([
       "never-received 2 no Ask is ever received",
     ]);
   });
 
-  it("is that of byzantine processes when nothing forged is received", async () => {
+  it("is reported for Byzantine faults if no forged message is received", async () => {
     const text = (guard: string) =>
       model(
         "message Vote from P to P",
@@ -148,17 +148,17 @@ describe("the budget of a fault", () => {
 });
 
 describe("a pick", () => {
-  it("that never has a choice is named", async () => {
+  it("that never has more than one choice is reported", async () => {
     const text = counter("action jump when x > 0 { pick v in {w for w in 0..3 where w + 1 = x} x := v }");
     expect(await warningsIn(text)).toEqual(["no-choice 5 there is never more than one choice for v"]);
     expect(await warningsIn(text.replace("w + 1 = x", "w + 1 <= x"))).toEqual([]);
   });
 
-  it("has no choice by the parameters alone: that is meant", async () => {
+  it("is not reported if the parameters alone leave one choice", async () => {
     expect(await warningsIn(counter("action jump { pick v in 1..N-1 x := v }"))).toEqual([]);
   });
 
-  it("in a procedure, or tried out only, counts where it happens", async () => {
+  it("in a procedure is reported at its own location, also when `enabled` evaluates it", async () => {
     const text = model(
       "state x: 0..3 = 0",
       "state sure: Bool = False",
@@ -175,7 +175,7 @@ describe("a pick", () => {
 describe("an implication", () => {
   const never = "this condition is never true, so the implication holds vacuously";
 
-  it("about nothing is named, in invariants of states and of steps", async () => {
+  it("whose premise is never true is reported in invariants and step invariants", async () => {
     const text = counter(
       "invariant A: x = 3 => x > 5",
       "step invariant B: old(x) = 3 => x = 3",
@@ -184,7 +184,7 @@ describe("an implication", () => {
     expect(await warningsIn(text)).toEqual([`empty-implication 5 ${never}`, `empty-implication 6 ${never}`]);
   });
 
-  it("is looked for under quantifiers, definitions, cases and other implications", async () => {
+  it("is checked inside quantifiers, definitions, conditionals and other implications", async () => {
     const text = counter(
       "define big(v: 0..3) = v = 3 => x = 0",
       "invariant A: ∀ v ∈ 0..2: x = v => big(x)",
@@ -200,7 +200,7 @@ describe("an implication", () => {
     ]);
   });
 
-  it("is never looked at where it would have no value", async () => {
+  it("is not evaluated where it is undefined", async () => {
     const text = counter(
       "state last: Option<0..3> = None",
       "action note { last := Some(x) }",
@@ -210,13 +210,13 @@ describe("an implication", () => {
     expect(await warningsIn(text)).toEqual([`empty-implication 8 ${never}`]);
   });
 
-  it("about parameters alone is no implication about nothing", async () => {
+  it("is not reported if its premise depends only on parameters", async () => {
     expect(await warningsIn(counter("invariant A: N = 3 => (x = 3 => False)", "invariant B: N > 2 => False"))).toEqual(
       [],
     );
   });
 
-  it("about behaviours has to be about one", async () => {
+  it("in a temporal property is reported if no behaviour satisfies its premise", async () => {
     const text = counter(
       "fair weak up",
       "property A: x = 3 leadsto x = 0",
@@ -236,8 +236,8 @@ describe("an implication", () => {
   });
 });
 
-describe("a property of behaviours", () => {
-  it("that bounds hold up is named", async () => {
+describe("a temporal property", () => {
+  it("that holds only because of bounds is reported", async () => {
     const text = model(
       "state x: 0..5 = 0",
       "action up bound x < 3 { x += 1 }",
@@ -249,7 +249,7 @@ describe("a property of behaviours", () => {
     ]);
   });
 
-  it("is said once of all members", async () => {
+  it("is reported once for all processes", async () => {
     const text = model(
       "process Node as n[1..2] { durable x: 0..5 = 0 action up bound x < 2 { x += 1 } action down bound x < 1 { x := 0 } }",
       "fair weak Node.up, Node.down",
@@ -261,15 +261,15 @@ describe("a property of behaviours", () => {
   });
 });
 
-describe("nothing is said", () => {
+describe("there are no warnings", () => {
   const leave = "action leave when x = 3 { x := 0 }";
 
-  it("of what was not visited to the end", async () => {
+  it("after an incomplete search", async () => {
     for (const limit of [{ maxStates: 1 }, { maxDepth: 2 }])
       expect((await examine(modelIn(counter(leave)), limit)).warnings).toEqual([]);
   });
 
-  it("where something is wrong", async () => {
+  it("when a property is violated", async () => {
     expect((await examine(modelIn(counter(leave, "invariant Low: x < 2")))).warnings).toEqual([]);
     expect((await examine(modelIn(counter(leave, "property Low: always x < 2")))).warnings).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** Properties of behaviours on orbits: who is followed, what is fair to each, and lassos with everybody's name. */
+/** Tests temporal properties under symmetry reduction: tracked members, per-member fairness, and concrete lassos. */
 import { describe, expect, it } from "vitest";
 import { symmetryOf, TrackedMembers } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -31,12 +31,12 @@ it.each([
   ["possible P: ∃ p ∈ Node: □ ◇ p.inside", 1],
   ["possible P: ∀ p ∈ Node: □ ◇ p.inside", "all"],
   ["invariant P: ∀ p ∈ Node: canReach(p.inside)", 1],
-])("%s follows %s of the members", (claim, count) => {
+])("%s tracks %s of the members", (claim, count) => {
   const model = modelIn(mutex(5, claim));
   expect(new TrackedMembers(model, symmetryOf(model).sorts, false).sorts[0]?.followed ?? "all").toBe(count);
 });
 
-describe("fairness to each of twelve, whose states are two orbits", () => {
+describe("per-process fairness with twelve processes and two orbits", () => {
   it.each([
     ["fair strong Node property P: ∀ p ∈ Node: □ ◇ p.inside", "P: holds"],
     ["fair weak Node property P: ∀ p ∈ Node: □ ◇ p.inside", "P: violated 0+2"],
@@ -47,7 +47,7 @@ describe("fairness to each of twelve, whose states are two orbits", () => {
   });
 });
 
-it("a step within an orbit is no pause, and a lasso goes round until everybody is back", async () => {
+it("a step within an orbit is not stuttering, and a lasso repeats until the concrete state recurs", async () => {
   const text = `model Queue
 process Node as n[1..3] { action join when self ∉ {first, second} { first := second; second := self } }
 state first: Node in Node
@@ -59,7 +59,7 @@ property Meet: ◇ first = second`;
   expect(summary(await onOrbits(text))).toBe("Moves: holds, Meet: violated 0+3");
 });
 
-describe("a beginning", () => {
+describe("a finite prefix", () => {
   const edge = (count: number, formula: string) => `model Edge
 process Node as n[1..${count}] { shared on: Bool in Bool }
 state late: Bool = False
@@ -67,25 +67,25 @@ action go bound late { late := True }
 fair weak go
 property P: ∀ p ∈ Node: ${formula}`;
 
-  it("may refute only what is said of several members together", async () => {
+  it("may refute only the conjunction over several members", async () => {
     const checked = await onOrbits(edge(3, "(p.on → ◇ late) ∧ (¬p.on → □ ¬late)"));
     expect(summary(checked)).toBe("P: violated 0…");
     expect(checked.verdict.symmetry?.refused).toMatchObject([{ type: "Node" }]);
   });
 
-  it("that refutes what is said of one is enough, however many others there are", async () => {
+  it("that refutes the property for one member suffices, regardless of the number of members", async () => {
     const text = edge(5, "□ ¬(p.on ∧ late) ∧ ◇ (p.on ∧ late)");
     expect([summary(await check(text)), summary(await onOrbits(text))]).toEqual(["P: violated 0…", "P: violated 0…"]);
   });
 });
 
-it("the graph grows beyond the first guess where all members are followed", async () => {
+it("the graph grows beyond its estimated size when all members are tracked", async () => {
   const text = `model Lamps process Node as n[1..11] { shared on: Bool = False action light { on := True } }
 fair weak Node property P: ∃ p ∈ Node: ◇ □ p.on`;
   expect(summary(await onOrbits(text))).toBe("P: holds");
 });
 
-it("what can be reached is known beside a refinement with fairness", async () => {
+it("`canReach` works together with a refinement that has fairness", async () => {
   const text = mutex(
     3,
     `fair weak Node invariant Back: canReach(free) refines Door with { open = free }
@@ -95,7 +95,7 @@ model Door state open: Bool = True action swing { open := ¬open } fair weak swi
     expect(summary(checked)).toBe("Door: holds, Back: holds");
 });
 
-it("random models are judged alike on orbits and on all states", async () => {
+it("random models get the same verdicts with and without symmetry reduction", async () => {
   for (let run = 0; run < (isFull ? 200 : 6); run++) {
     const again = `npm run soundness -- --only crowds --seed 1 --run ${run}`;
     expect(await compareBehaviours(crowdModel(1, run), run % 10 === 9), again).toEqual([]);

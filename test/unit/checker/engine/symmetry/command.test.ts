@@ -1,4 +1,4 @@
-/** `--symmetry`, as people and programs see it. */
+/** Tests the text and JSON output of `--symmetry`. */
 import { describe, expect, it } from "vitest";
 import { main } from "../../../../../src/apps/cli/main.ts";
 import { createFakeHost } from "../../../apps/cli/fake-host.ts";
@@ -33,7 +33,7 @@ const reason = "the initial value of line builds a sequence from a set of member
 const listed = { type: "Colour", reason, source: "counters.spec:8" };
 
 describe("--symmetry", () => {
-  it("auto counts orbits, and says whose names count", async () => {
+  it("auto counts orbits and lists the types that are not symmetric", async () => {
     const { code, output } = await run("--symmetry", "auto");
     expect(code).toBe(0);
     expect(output).toContain("5 orbits");
@@ -52,7 +52,7 @@ describe("--symmetry", () => {
     });
   });
 
-  it("is used where it is worth it when nobody says anything", async () => {
+  it("is skipped by default for small models", async () => {
     expect(await json()).toMatchObject({
       states: 16,
       symmetry: { types: [], refused: [{ reason: "the model is small, so all states were explored" }] },
@@ -61,13 +61,13 @@ describe("--symmetry", () => {
     expect(large).toMatchObject({ verdict: "inconclusive", symmetry: { types: [] } });
   });
 
-  it("is not used where the file counts states", async () => {
+  it("is not used if the file expects a state count", async () => {
     const reason = "the file expects a number of states or transitions";
     expect(await json("-c", "counted")).toMatchObject({ states: 16, symmetry: { types: [], refused: [{ reason }] } });
     expect((await run("--all", "--symmetry", "auto")).code).toBe(0);
   });
 
-  it("shows a real behaviour, with everybody's name", async () => {
+  it("shows a concrete counterexample", async () => {
     const { code, output } = await run("-c", "bad", "--symmetry", "auto");
     expect(code).toBe(12);
     const full = await run("-c", "bad", "--symmetry", "off");
@@ -79,12 +79,13 @@ describe("--symmetry", () => {
   it.each([
     [["--engine", "interpreter"], "the interpreter explores all states"],
     [["--profile"], "profiling and coverage measure all states"],
-  ])("%j goes without", async (args, reason) => {
+  ])("is not used with %j", async (args, reason) => {
     expect(await json("--symmetry", "auto", ...args)).toMatchObject({ symmetry: { types: [], refused: [{ reason }] } });
   });
 
-  it("is given up where it shows who was asked first", async () => {
-    // Some state holds the one who has no answer behind the one who is enough; its images hold them the other way round.
+  it("is abandoned if a result depends on the order of members", async () => {
+    // In one state, the quantifier finds a witness before it reaches the member for which its body is undefined. In a
+    // symmetric state, the order is reversed.
     const text = `model Order
 process Node as n[1..3] {
   shared queue: Seq<0..1, 1> = [1]
@@ -101,7 +102,7 @@ terminal when True`;
     expect(results[0].symmetry.refused[0].reason).toContain("depends on the order");
   });
 
-  it("knows no other word", async () => {
+  it("rejects an unknown mode", async () => {
     expect((await run("--symmetry", "full")).code).toBe(151);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * One model, searched through with symmetry and without it: the verdicts must be the same, there must be as many representatives
- * as orbits, and what is shown must be a behaviour of the model.
+ * Searches a model with and without symmetry reduction. The verdicts must match, the number of representatives must
+ * equal the number of orbits, and every counterexample must be a behaviour of the model.
  */
 import { compileAndSearch } from "../../../../../src/checker/checker/compiled.ts";
 import { toPlain } from "../../../../../src/checker/checker/plain-states.ts";
@@ -22,24 +22,26 @@ import { countOrbits } from "./orbits.ts";
 
 export interface Compared {
   readonly sorts: readonly Sort[];
-  /** What differs, one line each. */
+  /** One line per difference. */
   readonly differences: readonly string[];
   readonly verdict: string;
   readonly states: number;
-  /** Undefined where something ended the search before all states were known. */
+  /** Undefined if the search ended early or the orbits were not counted. */
   readonly orbits?: number;
 }
 
 const options = { now: () => performance.now(), memoryBytes: 2 ** 28, seed: 1, workers: 1, exact: false };
 
-/** `mostStates`: of a search; `maxCounted`: where orbits are counted one by one. */
+/**
+ * `maxStates` limits the search. Orbits are counted by brute force only for models with at most `maxCounted` states.
+ */
 export async function compareReduced(
   whole: Model,
   maxStates: number,
   maxCounted = maxStates,
   alsoExact = isFull,
 ): Promise<Compared> {
-  // What is said about behaviours is decided on the graph of all states, and keeps everything else from being reduced.
+  // Drop the temporal properties, which need the state graph and would prevent the reduction.
   const model: Model = { ...whole, behaviours: { ...whole.behaviours, properties: [], timelock: undefined } };
   const { sorts } = symmetryOf(model);
   if (sorts.length === 0) return { sorts, differences: [], verdict: "", states: 0 };
@@ -49,7 +51,7 @@ export async function compareReduced(
   const compared = { sorts, verdict, states: full.statistics.states };
   if (full.kind === "inconclusive") return { ...compared, differences: [] };
   const { outcome: reduced, resources } = await compileAndSearch(machine, { ...options, sorts, maxStates });
-  // Who asks for symmetry is given all states then.
+  // In this case the checker falls back to a search without symmetry.
   if (resources.orderShows) return { ...compared, differences: [] };
   const differences = [
     ...differing("verdict", verdict, verdictOf(reduced)),
@@ -66,7 +68,7 @@ export async function compareReduced(
     plainStates(machine, (state) => toPlain(layout, state)),
   );
   differences.push(...differing("orbits", count, reduced.statistics.states));
-  if (strangers > 0) differences.push(`${strangers} images of states cannot be reached`);
+  if (strangers > 0) differences.push(`${strangers} permuted states are unreachable`);
   if (alsoExact) {
     const { statistics } = await exploreReduced(machine, sorts, { exact: true });
     differences.push(...differing("representatives", count, statistics.states));
@@ -74,7 +76,10 @@ export async function compareReduced(
   return { ...compared, differences, orbits: count };
 }
 
-/** Without sorts, every state counts. With `exact`, representatives are kept and compared. */
+/**
+ * Searches with reduction over `sorts`, or without reduction if it is empty. With `exact`, whole representatives are
+ * stored and compared.
+ */
 export async function exploreReduced(
   machine: Machine,
   sorts: readonly Sort[],
@@ -108,7 +113,10 @@ function plainStates(machine: Machine, plainOf: (state: State) => PlainState): r
   return [...known.values()].map(plainOf);
 }
 
-/** What is wrong with a counterexample as a behaviour that ends badly. */
+/**
+ * Validates a counterexample and returns its problems: an invalid start, an invalid step, or an end that shows no
+ * violation.
+ */
 export function falseSteps(machine: Machine, violation: Violation<State, Step, Label, Failure>): readonly string[] {
   const path = "path" in violation ? violation.path : undefined;
   if (!path) return [];
@@ -116,25 +124,26 @@ export function falseSteps(machine: Machine, violation: Violation<State, Step, L
   const wrong: string[] = [];
   const isSame = (left: State, right: State) => machine.key(left) === machine.key(right);
   if (!machine.initialStates().states.some((state) => isSame(state, states[0]!)))
-    wrong.push("it does not start as it should");
+    wrong.push("the trace does not start in an initial state");
   for (const [at, { label, target }] of steps.entries()) {
     const others = machine.expand(states[at]!).steps;
     const isStep = others.some(
       (other) => other.label.action === label.action && other.label.self === label.self && isSame(other.target, target),
     );
-    if (!isStep || !isSame(target, states[at + 1]!)) wrong.push(`step ${at + 1} is none`);
+    if (!isStep || !isSame(target, states[at + 1]!)) wrong.push(`step ${at + 1} is not a step of the model`);
   }
   const last = states.at(-1)!;
   if (violation.kind === "property") {
     const property = machine.model.properties.find(({ name }) => name === violation.property)!;
     const answer = machine.property(property, last, property.kind === "step invariant" ? states.at(-2) : undefined);
-    if (!("value" in answer) || answer.value) wrong.push(`${violation.property} is not false at its end`);
-  } else if (violation.kind === "deadlock" && !machine.expand(last).deadlocked) wrong.push("its end is no deadlock");
+    if (!("value" in answer) || answer.value) wrong.push(`${violation.property} is not false in the last state`);
+  } else if (violation.kind === "deadlock" && !machine.expand(last).deadlocked)
+    wrong.push("the last state is not a deadlock");
   else if (violation.kind === "error" || violation.kind === "assertion") {
     const { label, failure } = violation;
     const isThere = ({ label: other, failure: found }: { label: Label; failure: Failure }) =>
       other.action === label?.action && other.self === label.self && found.span === failure.span;
-    if (label && !machine.expand(last).failures.some(isThere)) wrong.push("nothing fails at its end");
+    if (label && !machine.expand(last).failures.some(isThere)) wrong.push("no step fails in the last state");
   }
   return wrong;
 }

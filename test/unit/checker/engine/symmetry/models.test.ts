@@ -1,6 +1,6 @@
 /**
- * Every model of the package, searched with symmetry and without: the same verdicts, real behaviours as counterexamples, and as
- * many representatives as there are orbits. Small ones always, larger ones with `LOCKSTEP_FULL`.
+ * Searches every bundled model with and without symmetry reduction. The verdicts must match, counterexamples must be
+ * real behaviours, and there must be one representative per orbit. The larger models need `LOCKSTEP_FULL`.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ const paths = ["models", "models/as-written", "models/from-tla"].flatMap((folder
     .map((name) => `${folder}/${name}`),
 );
 
-describe("the models of the package", () => {
+describe("the bundled models", () => {
   let reduced = 0;
   let counted = 0;
   it.each(paths.filter((_, at) => isSampled(at, 6)))("%s", async (path) => {
@@ -34,14 +34,14 @@ describe("the models of the package", () => {
     }
   });
 
-  it.runIf(isFull)("have symmetry often enough for this to mean something", () => {
+  it.runIf(isFull)("include enough symmetric models to make the comparison meaningful", () => {
     expect(reduced).toBeGreaterThanOrEqual(20);
     expect(counted).toBeGreaterThanOrEqual(8);
   });
 });
 
 describe.runIf(isFull)("a large model", () => {
-  it("has as many representatives as the interpreter's states have orbits", async () => {
+  it("has one representative per orbit of the interpreter's states", async () => {
     const model = modelOf("models/raft.spec");
     const { differences, states, orbits } = await compareReduced(model, 200_000);
     expect(differences).toEqual([]);

@@ -1,6 +1,7 @@
 /**
- * Orbits counted without any normal form: all states are known, each is renamed by every exchange of two neighbours, and what comes
- * out is put together with it. Slow, sure, and sharing nothing with the engine's representatives but how states are written.
+ * Counts orbits by brute force, without a canonical form. Every adjacent transposition is applied to every state, and a
+ * union-find structure merges each state with its images. This is slow, but it shares only the state encoding with the
+ * engine.
  */
 import type { Layout, PlainCase, PlainState, PlainValue } from "../../../../../src/checker/engine/index.ts";
 import type { Sort, Type } from "../../../../../src/language/ir/index.ts";
@@ -9,7 +10,7 @@ type Names = ReadonlyMap<string, string>;
 
 export interface Orbits {
   readonly count: number;
-  /** How many images of states are no states: the members were not interchangeable. */
+  /** The number of permuted states that are unreachable. If it is not zero, the members are not symmetric. */
   readonly strangers: number;
 }
 
@@ -35,7 +36,7 @@ export function countOrbits(layout: Layout, sorts: readonly Sort[], states: read
   return { count: states.filter((_state, at) => root(at) === at).length, strangers };
 }
 
-/** Exchanges of neighbours, which all renamings are made of. */
+/** The adjacent transpositions, which generate all permutations. */
 function exchangesOf(sorts: readonly Sort[]): readonly Names[] {
   return sorts.flatMap(({ members }) =>
     members.slice(1).map((name, at) => {
@@ -50,7 +51,7 @@ function exchangesOf(sorts: readonly Sort[]): readonly Names[] {
 
 function keyOf(layout: Layout, state: PlainState): string {
   const words = layout.encode(state);
-  if ("crowded" in words) throw new Error("a state does not fit");
+  if ("crowded" in words) throw new Error("a state exceeds the layout's network slots");
   return words.join(",");
 }
 

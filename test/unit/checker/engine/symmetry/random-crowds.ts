@@ -1,15 +1,15 @@
 /**
- * Random models of three to five members that nothing tells apart, and that go round for ever: they take turns, point at each other
- * and send messages, so that a loop among orbits renames them. Fairness is owed to each, and formulas are about nobody, each, some
- * or pairs.
+ * Generates random non-terminating models with three to five symmetric processes. The processes take turns, refer to
+ * each other and send messages, so a cycle among orbits permutes them. Fairness applies to each process, and formulas
+ * quantify over zero, one or two processes.
  */
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 
-/** Model number `run` of the models of `seed`. */
+/** Returns model number `run` for `seed`. */
 export const crowdModel = (seed: number, run: number): string =>
   rolled(run % 3 === 0 ? writeModel : writeTurns, seed, run);
 
-/** What a model has beside a counter in each member. In `conditions`, @ is a member and # another. */
+/** A feature that a model has in addition to each member's counter. In `conditions`, @ and # stand for two members. */
 interface Trait {
   readonly declared?: string;
   readonly own: string;
@@ -117,8 +117,9 @@ function writeModel(dice: Dice): string {
 }
 
 /**
- * Quantifiers under and between temporal operators. The members take turns, so that what is true of each at some time is never true
- * of all at once. Whoever one claim follows is followed in all, so all have one shape.
+ * Generates quantifiers under and between temporal operators. The members take turns, so a condition that eventually
+ * holds for each member never holds for all at once. A member tracked for one property is tracked for all, so all
+ * properties have the same shape.
  */
 function writeTurns(dice: Dice): string {
   const sign = () => dice.one(["□", "◇", "□", "◇", "¬", "□ ◇", "◇ □", "¬ ◇", "¬ □", ""]);

@@ -1,13 +1,14 @@
 /**
- * Random models that take two or three steps, each of which puts members of two sorts into a value of a random type or into a
- * message. They have few states and claim little, so that all orbits are counted; some tell members apart in a hidden place.
+ * Generates random models that take two or three steps, each of which stores members of two sorts in a value of a
+ * random type or in a message. They have few states and few properties, so all orbits can be counted. Some break the
+ * symmetry in a subtle way.
  */
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 
-/** Model number `run` of the models of `seed`. */
+/** Returns model number `run` for `seed`. */
 export const relationModel = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
-/** A type, and a value of it that is made of `self`, `other` and `value`. */
+/** Returns a random type, and a value of that type built from `self`, `other` and `value`. */
 function mention(dice: Dice, depth: number, types: string[]): readonly [type: string, value: string] {
   if (depth === 0)
     return dice.one([

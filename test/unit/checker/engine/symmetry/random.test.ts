@@ -1,6 +1,7 @@
 /**
- * Random models, searched with symmetry and without. Most mention their members in several ways. Where it shows who was asked
- * first, there is nothing to compare: then all states are looked at (docs/symmetry.md).
+ * Searches random models with and without symmetry reduction. Most of them refer to their members in several ways. If a
+ * result depends on the order of members, the checker falls back to a full search (see docs/symmetry.md), and there is
+ * nothing to compare.
  */
 import { expect, it } from "vitest";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -11,7 +12,7 @@ const full = process.env.LOCKSTEP_FULL !== undefined;
 const runs = full ? 100 : 24;
 const seed = 31;
 
-it("random models are judged alike with symmetry and without", async () => {
+it("random models get the same verdicts with and without symmetry reduction", async () => {
   let reduced = 0;
   let counted = 0;
   let violated = 0;

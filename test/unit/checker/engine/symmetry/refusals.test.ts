@@ -1,4 +1,4 @@
-/** Where members have to keep their names, they do, and it is said why. */
+/** Tests which constructs break symmetry, and the reason that is reported. */
 import { describe, expect, it } from "vitest";
 import { symmetryOf } from "../../../../../src/language/ir/index.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
@@ -13,13 +13,13 @@ function symmetryIn(text: string): { readonly sorts: readonly string[]; readonly
   };
 }
 
-describe("what tells members apart", () => {
-  it("nothing: they may be renamed", () => {
+describe("symmetry", () => {
+  it("is found if nothing distinguishes the members", () => {
     expect(symmetryIn(`${head} terminal when True`)).toEqual({ sorts: ["Node"], reasons: [] });
   });
 
-  // People cannot name a member of an unordered type; what stands for their words now and then does.
-  it("a sequence made of a set", () => {
+  // A model cannot name a member of an unordered type, but the IR that some constructs lower to does.
+  it("is broken by a sequence built from a set", () => {
     const text = `${head} type V = symmetric {a, b} state s: Seq<V, 2> = [] action list { s := [v for v in V] }`;
     expect(symmetryIn(text)).toEqual({
       sorts: ["Node"],
@@ -27,22 +27,22 @@ describe("what tells members apart", () => {
     });
   });
 
-  it("a sequence made of a sequence does not", () => {
+  it("is not broken by a sequence built from a sequence", () => {
     const text = `${head} type V = symmetric {a, b} state s: Seq<V, 2> = [] action turn { s := [v for v in s] }`;
     expect(symmetryIn(text)).toEqual({ sorts: ["Node", "V"], reasons: [] });
   });
 
-  it("a partition, whose sides are told apart by the first process", () => {
+  it("is broken by a partition, whose sides are identified by the first process", () => {
     const { sorts, reasons } = symmetryIn(`${head} fault partition { total: 1 }`);
     expect(sorts).toEqual([]);
     expect(reasons).toEqual(["Node: partition names n1"]);
   });
 
-  it("an order: they were never interchangeable", () => {
+  it("does not apply to ordered members", () => {
     expect(symmetryIn(head.replace("n[1..3]", "n[1..3] ordered"))).toEqual({ sorts: [], reasons: [] });
   });
 
-  it("scenarios: they are run by themselves", () => {
+  it("is not broken by scenarios, which run separately", () => {
     expect(symmetryIn(`${head} run one { n1.go expect n1.up }`).sorts).toEqual(["Node"]);
   });
 });

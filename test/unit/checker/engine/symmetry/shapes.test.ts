@@ -1,6 +1,6 @@
 /**
- * Representatives of states in which members are mentioned in every way that types allow. Where mathematicians have counted the
- * orbits, their numbers are the oracle; elsewhere all states are put into orbits one by one.
+ * Tests canonical representatives for states that contain members in every way that the types allow. Published orbit
+ * counts serve as the oracle where they exist. Otherwise the orbits are counted by brute force.
  */
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
@@ -42,7 +42,7 @@ describe("relations between members", () => {
     expect(await orbitsOf(text)).toBe(count);
   });
 
-  it("many members whose images are all the same take no time", async () => {
+  it("a state with many automorphisms is canonicalized quickly", async () => {
     const text = `model Pairs type Node = symmetric n[1..20] state partner: Map<Node, Option<Node>> = { n: None for n in Node }
       action pair(a in Node, b in Node) when a != b and partner[a] = None and partner[b] = None {
         partner[a] := Some(b)
@@ -56,7 +56,7 @@ const kinds = (members: string, body: string): string => `model Shapes ${members
 const three = "type V = symmetric v[1..3]";
 const nodes = (code: string): string => `process Node as n[1..3] { ${code} }`;
 
-/** Each has transitions that make members differ in the way that its name says. */
+/** Models whose members differ in the way that the key describes. */
 const shapes: Readonly<Record<string, string>> = {
   "sets of sets": kinds(
     three,
@@ -82,7 +82,7 @@ const shapes: Readonly<Record<string, string>> = {
     three,
     "state score: Map<(V, V), 0..1> = { (x, y): 0 for x in V, y in V } action mark(a in V, b in V) when sum(1 for x in V, y in V where score[(x, y)] = 1) < 2 { score[(a, b)] := 1 }",
   ),
-  "two types of members in one place": kinds(
+  "two symmetric types in one variable": kinds(
     `${three} type W = symmetric w[1..2]`,
     "state owner: Map<V, Option<W>> = { v: None for v in V } state first: Option<V> = None action own(a in V, b in W) { owner[a] := Some(b) } action lead(a in V) { first := Some(a) }",
   ),
@@ -114,7 +114,7 @@ const shapes: Readonly<Record<string, string>> = {
       "durable voted: Bool = False durable votes: Set<Node> = {} action vote(q in Node, c in Node) when not voted and q != self { voted := True send Vote { candidate: c } to q } on Vote from p when msg.candidate = self { insert p into votes }",
     ),
   ),
-  "members in tables beside members in relations": kinds(
+  "one type in tables and another in relations": kinds(
     `${three} type W = symmetric w[1..3]`,
     "state seen: Set<W> = {} state rank: Map<W, 0..1> = { w: 0 for w in W } state likes: Map<V, Option<V>> = { v: None for v in V } action see(w in W) { insert w into seen } action rise(w in W) when rank[w] < 1 { rank[w] += 1 } action like(a in V, b in V) { likes[a] := Some(b) }",
   ),

@@ -1,4 +1,7 @@
-/** Two-phase commit up to renaming of its managers: as many orbits as were counted elsewhere, without going through N! renamings. */
+/**
+ * Tests that two-phase commit has the known number of orbits under permutation of its managers, without enumerating all
+ * N! permutations.
+ */
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../../../src/checker/interpreter/index.ts";
 import { symmetryOf } from "../../../../../src/language/ir/index.ts";
@@ -18,7 +21,7 @@ const counts: readonly (readonly [number, number])[] = [
   ...(full ? ([[20, 54_922]] as const) : []),
 ];
 
-describe("two-phase commit up to renaming", () => {
+describe("two-phase commit with symmetry reduction", () => {
   it.each(counts)("with %i managers has %i orbits", async (managers, orbits) => {
     const model = modelOf("bench/models/two-phase-commit.spec", { settings: `Managers = ${managers}` });
     const { sorts } = symmetryOf(model);
