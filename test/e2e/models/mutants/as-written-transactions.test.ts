@@ -1,23 +1,23 @@
-/** The twins of the documents' sketches of transactions, which hold, without one of their parts. */
+/** Mutants of the corrected (`twin`) configurations of the transaction models in `models/as-written`. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/as-written/two-phase-commit-error.spec", [
   {
-    what: "the twin does not abort those that are prepared",
+    what: "prepared participants are not aborted",
     edits: [["goto abort  // model only: part of the fix", "goto done"]],
     breaks: "NobodyWaits",
     config: "twin",
     only: ["NobodyWaits"],
   },
   {
-    what: "the twin goes on to commit after a refusal",
+    what: "the coordinator commits after a refusal",
     edits: [["goto abort  // model only: part of the fix", "goto commit"]],
     breaks: "Consent",
     config: "twin",
     only: ["Consent"],
   },
   {
-    what: "the twin passes over who did not answer the commit",
+    what: "a participant that does not answer the commit is skipped",
     edits: [
       [
         "goto commit  // model only: part of the fix",
@@ -29,7 +29,7 @@ mutants("models/as-written/two-phase-commit-error.spec", [
     only: ["AllOrNothing"],
   },
   {
-    what: "the twin aborts from the second participant on",
+    what: "the abort skips the first participant",
     edits: [["      p.vote := Aborted  // model only\n", "      if next > 1 { p.vote := Aborted }\n"]],
     breaks: "NobodyWaits",
     config: "twin",
@@ -39,21 +39,21 @@ mutants("models/as-written/two-phase-commit-error.spec", [
 
 mutants("models/as-written/execute-2pc.spec", [
   {
-    what: "the twin commits without looking at what was prepared",
+    what: "the manager commits without checking the votes",
     edits: [["      if able ≠ Participant { goto rollbackAll }  // execute_2pc, line 1252\n", ""]],
     breaks: "Durability",
     config: "twin",
     only: ["Durability"],
   },
   {
-    what: "the manager takes refusals for votes",
+    what: "the manager swaps yes and no votes",
     edits: [["if p ∈ able then Prepared else Aborted", "if p ∉ able then Prepared else Aborted"]],
     breaks: "Durability",
     config: "twin",
     only: ["Durability"],
   },
   {
-    what: "the twin rolls back instead of completing",
+    what: "the manager rolls back instead of completing",
     edits: [["      goto done  // execute_2pc, line 1264\n", "      goto rollbackAll\n"]],
     breaks: "Durability",
     config: "twin",
@@ -63,21 +63,21 @@ mutants("models/as-written/execute-2pc.spec", [
 
 mutants("models/as-written/execute-saga.spec", [
   {
-    what: "the twin does not keep what it has executed",
+    what: "executed actions are not recorded",
     edits: [["        append next to executed  // execute_saga, line 1279\n", ""]],
     breaks: "AllOrNothing",
     config: "twin",
     only: ["AllOrNothing"],
   },
   {
-    what: "the twin takes an action off the list before it is compensated",
+    what: "an action is removed from the list without being compensated",
     edits: [["        done_[executed[index]] := False  // compensate_actions, line 1283\n", ""]],
     breaks: "AllOrNothing",
     config: "twin",
     only: ["AllOrNothing"],
   },
   {
-    what: "the twin stops after one compensation",
+    what: "compensation stops after one action",
     edits: [
       [
         "      if executed = [] { goto done }  // execute_saga, line 1284\n      goto compensate",
@@ -92,7 +92,7 @@ mutants("models/as-written/execute-saga.spec", [
 
 mutants("models/as-written/merge-conflicts.spec", [
   {
-    what: "each node has a clock of its own",
+    what: "a version includes only the writer's own clock entry",
     edits: [
       [
         "data := Some(clock)  // write, line 235",
@@ -104,7 +104,7 @@ mutants("models/as-written/merge-conflicts.spec", [
     only: ["NeverInConflict"],
   },
   {
-    what: "the twin returns what it returned before",
+    what: "a merge returns its previous result",
     edits: [
       [
         "  merged := newest(if inConflict = {} then versions else inConflict)\n",
@@ -116,7 +116,7 @@ mutants("models/as-written/merge-conflicts.spec", [
     only: ["NewestIsReturned"],
   },
   {
-    what: "what was returned counts as current after a write",
+    what: "a merged result is still considered current after a write",
     edits: [["    current := False\n    broadcast", "    broadcast"]],
     breaks: "NewestIsReturned",
     config: "twin",

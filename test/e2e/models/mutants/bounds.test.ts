@@ -1,12 +1,12 @@
 /**
- * Mistakes that small bounds hide: they need a crash, a message that overtakes another, or a third leader. Each is noticed by the
- * check that its model has for that, as it stands in the file.
+ * Bugs that small bounds hide, because they need a crash, reordered messages or a third leader. Each is detected by one
+ * of the model's own checks, with unchanged settings.
  */
 import { mutants } from "./mutants.ts";
 
 mutants("models/paxos.spec", [
   {
-    what: "§2.5: an acceptor forgets in a crash what it has accepted",
+    what: "§2.5: an acceptor loses its accepted proposal in a crash",
     edits: [["durable accepted", "volatile accepted"]],
     breaks: "P2b",
     config: "restarts",
@@ -24,13 +24,13 @@ mutants("models/paxos.spec", [
     config: "restarts",
   },
   {
-    what: "§2.2: with a new number, the promises for the one before still count",
+    what: "§2.2: promises for the previous number count for a new number",
     edits: [["    promises := {}\n", ""]],
     breaks: "P2b",
     config: "anew",
   },
   {
-    what: "§2.2: of the reported proposals the lowest is taken",
+    what: "§2.2: the lowest reported proposal is adopted",
     edits: [["proposal.number > highest.value.number", "proposal.number < highest.value.number"]],
     breaks: "P2b",
     config: "ballots",
@@ -45,19 +45,19 @@ mutants("models/paxos.spec", [
 
 mutants("models/multi-paxos.spec", [
   {
-    what: "§2.5: an acceptor forgets in a crash what it has accepted",
+    what: "§2.5: an acceptor loses its accepted proposals in a crash",
     edits: [["durable accepted", "volatile accepted"]],
     breaks: "P2b",
     config: "restarts",
   },
   {
-    what: "§2.2: of the reported proposals the lowest is taken",
+    what: "§2.2: the lowest reported proposal is adopted",
     edits: [["other.value.number > one.value.number", "other.value.number < one.value.number"]],
     breaks: "P2b",
     config: "ballots",
   },
   {
-    what: "§2.2: who accepts a proposal may still accept earlier ones",
+    what: "§2.2: accepting a proposal does not raise the promise",
     edits: [
       [
         "  on Accept when msg.number ≥ promised {\n    promised := msg.number\n",
@@ -68,7 +68,7 @@ mutants("models/multi-paxos.spec", [
     config: "ballots",
   },
   {
-    what: "§2.2: with a new number, the promises for the one before still count",
+    what: "§2.2: promises for the previous number count for a new number",
     edits: [["    promises := {}\n", ""]],
     breaks: "P2b",
     config: "anew",
@@ -77,7 +77,7 @@ mutants("models/multi-paxos.spec", [
 
 mutants("models/raft.spec", [
   {
-    what: "§5.3: a follower cuts its log behind every message, not only where it conflicts",
+    what: "§5.3: a follower truncates its log after every message, even without a conflict",
     edits: [
       [
         "        let lastNewIndex = msg.prevLogIndex + len(msg.entries)\n",
@@ -88,7 +88,7 @@ mutants("models/raft.spec", [
     config: "reordered",
   },
   {
-    what: "§5.4.1: the longer log is the more up-to-date one, whatever its terms",
+    what: "§5.4.1: logs are compared by length only, ignoring terms",
     edits: [
       [
         "msg.lastLogTerm > lastLogTerm ∨ (msg.lastLogTerm = lastLogTerm ∧ msg.lastLogIndex ≥ lastLogIndex)",
@@ -99,13 +99,13 @@ mutants("models/raft.spec", [
     config: "terms",
   },
   {
-    what: "§5.2: a candidate counts the votes of its last election, too",
+    what: "§5.2: a candidate keeps the votes from its previous election",
     edits: [["    votesGranted := {self}\n", "    insert self into votesGranted\n"]],
     breaks: "ElectionSafety",
     config: "five",
   },
   {
-    what: "§5.2: who has voted in one term has no vote in the next",
+    what: "§5.2: votedFor is not reset in a new term",
     edits: [["    currentTerm := newTerm\n    votedFor := None\n", "    currentTerm := newTerm\n"]],
     breaks: "does not reach SecondLeader",
     config: "two",
@@ -114,7 +114,7 @@ mutants("models/raft.spec", [
 
 mutants("models/saga.spec", [
   {
-    what: "§4: a service forgets in a crash what it has done",
+    what: "§4: a service loses its outcomes in a crash",
     edits: [
       ["durable outcome", "volatile outcome"],
       ["durable free", "volatile free"],
@@ -125,13 +125,13 @@ mutants("models/saga.spec", [
 
 mutants("models/zab.spec", [
   {
-    what: "l.1.2: of the histories of the latest epoch, the first one is taken",
+    what: "l.1.2: the first history from the latest epoch is selected instead of the longest",
     edits: [["∨ (msg.currentEpoch = bestEpoch ∧ len(msg.history) > len(bestHistory))", ""]],
     breaks: "PrimaryIntegrity",
     config: "epochs",
   },
   {
-    what: "l.1.2: the longest history is taken, whatever its epoch",
+    what: "l.1.2: the longest history is selected regardless of its epoch",
     edits: [
       [
         "msg.currentEpoch > bestEpoch ∨ (msg.currentEpoch = bestEpoch ∧ len(msg.history) > len(bestHistory))",

@@ -1,4 +1,4 @@
-/** The Byzantine generals, without one of the parts of OM(m). */
+/** Mutants of the Byzantine generals model, each without one part of OM(m). */
 import { mutants } from "./mutants.ts";
 
 mutants("models/byzantine-generals.spec", [
@@ -13,12 +13,12 @@ mutants("models/byzantine-generals.spec", [
     breaks: "IC2",
   },
   {
-    what: "lieutenants tell each other nothing but retreats",
+    what: "lieutenants always relay Retreat",
     edits: [["if depth = 1 then order else obtained[depth - 1][self].value", "if depth = 1 then order else Retreat"]],
     breaks: "IC2",
   },
   {
-    what: "lieutenants do not wait until everybody has told what he has heard",
+    what: "lieutenants decide before all values have been relayed",
     edits: [[" ∧ called[depth] = lieutenants ∧ ¬hasResult {", " ∧ called[depth] ≠ {} ∧ hasHeard ∧ ¬hasResult {"]],
     breaks: "IC2",
   },

@@ -1,9 +1,12 @@
-/** The ways out of CAP, FLP and n > 3f need their rules: the theorems are not true because the models are broken anyway. */
+/**
+ * Mutants of the protocols that avoid CAP, FLP and n > 3f. They show that the impossibility results do not come from
+ * models that are broken anyway.
+ */
 import { mutants } from "./mutants.ts";
 
 mutants("models/cap.spec", [
   {
-    what: "who hands the register over still owns it",
+    what: "a replica still owns the register after handing it over",
     edits: [
       ["    holding := Copy(value)\n", "    require self = r1\n"],
       ["capacity 1", "capacity 1 overflow block"],
@@ -32,7 +35,7 @@ mutants("models/flp.spec", [
 
 mutants("models/three-generals.spec", [
   {
-    what: "lieutenants pass on nothing but retreats",
+    what: "lieutenants always relay Retreat",
     edits: [["relays[told]", "Retreat"]],
     only: ["IC2"],
     breaks: "IC2",

@@ -1,41 +1,41 @@
-/** Multi-Paxos without one of its rules, by the section of "Paxos Made Simple" that gives the rule. */
+/** Mutants of Multi-Paxos, each labelled with the section of "Paxos Made Simple" whose rule it breaks. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/multi-paxos.spec", [
   {
-    what: "§3: a leader leads with one promise",
+    what: "§3: one promise is enough to lead",
     edits: [["phase = Preparing ∧ isQuorum(promises)", "phase = Preparing ∧ promises ≠ {}"]],
     breaks: "P2b",
   },
   {
-    what: "§3: a leader does not look at what the promises speak of",
+    what: "§3: a leader ignores the proposals reported in promises",
     edits: [["highest[i] := higher(highest[i], msg.accepted[i])", "highest[i] := highest[i]"]],
     breaks: "P2b",
   },
   {
-    what: "§3: a leader fills slots with nothing, whatever the promises speak of",
+    what: "§3: a leader proposes no-ops instead of the reported values",
     edits: [["Some(proposal): proposal.value, None: NoOp", "Some(_): NoOp, None: NoOp"]],
     breaks: "P2b",
   },
   {
-    what: "§3: a leader goes on after the last slot that it knows, not after the last that the promises speak of",
+    what: "§3: a leader continues after its last known slot instead of the last reported slot",
     edits: [["next := lastReported + 1", "next := firstUnknown"]],
     breaks: "OneProposalPerNumber",
   },
   {
-    what: "§3: the promise holds for the slots that were asked for only in words: nothing is written down",
+    what: "§3: an acceptor does not record its promise",
     edits: [["    promised := msg.number\n    reply", "    reply"]],
     breaks: "P2b",
   },
   {
-    what: "§3: an acceptor tells of the first slot only",
+    what: "§3: an acceptor reports only the first slot",
     edits: [["if i ≥ msg.first then accepted[i]", "if i = msg.first then accepted[i]"]],
     breaks: "P2b",
     config: "again",
     only: ["P2b"],
   },
   {
-    what: "§2.2: an acceptor accepts in spite of its promise",
+    what: "§2.2: an acceptor ignores its promise",
     edits: [
       [
         "  on Accept when msg.number ≥ promised {\n    promised := msg.number",
@@ -45,33 +45,33 @@ mutants("models/multi-paxos.spec", [
     breaks: "P2b",
   },
   {
-    what: "§2.3: a server believes the first acceptor",
+    what: "§2.3: a server learns a value from a single acceptor",
     edits: [["log[msg.slot] = None ∧ acceptedByMajority(msg.number, msg.slot, msg.value)", "log[msg.slot] = None"]],
     breaks: "SameSequence",
     only: ["SameSequence", "Agreement"],
   },
   {
-    what: "§2.2: a server that comes back uses its number again",
+    what: "§2.2: a restarted server reuses its proposal number",
     edits: [["durable round", "volatile round"]],
     breaks: "OneProposalPerNumber",
     config: "restarts",
     only: ["OneProposalPerNumber"],
   },
   {
-    what: "§2.3: a server executes what the first acceptor has accepted",
+    what: "§2.3: a server executes a value that a single acceptor accepted",
     edits: [["log[msg.slot] = None ∧ acceptedByMajority(msg.number, msg.slot, msg.value)", "log[msg.slot] = None"]],
     breaks: "ReplicatedLog",
     only: ["ReplicatedLog"],
   },
   {
-    what: "§3: a leader does not go on to the next slot",
+    what: "§3: a leader does not advance to the next slot",
     edits: [["    next += 1\n", ""]],
     breaks: "does not reach Learned",
     settings: "Acceptors = 2, Servers = 1",
     only: ["Learned"],
   },
   {
-    what: "§3: a new leader leaves to others what the promises speak of",
+    what: "§3: a new leader does not repropose the reported values",
     edits: [
       [
         "for i in firstUnknown..lastReported where log[i] = None {",
@@ -82,7 +82,7 @@ mutants("models/multi-paxos.spec", [
     only: ["OneLeaderFinishes"],
   },
   {
-    what: "§3: a leader does not wait for the slots before, whatever α is",
+    what: "§3: a leader ignores the window α",
     edits: [["next ≤ Slots ∧ next < firstUnknown + Window", "next ≤ Slots"]],
     breaks: "GapsAreBounded",
   },
@@ -90,20 +90,20 @@ mutants("models/multi-paxos.spec", [
 
 mutants("models/multi-paxos-service.spec", [
   {
-    what: "§2.3: a learner is told of the wrong slot",
+    what: "§2.3: a learner is sent the value of the wrong slot",
     edits: [["Chosen { slot, value: log[slot].value }", "Chosen { slot, value: log[1].value }"]],
     breaks: "Agreement",
     config: "pipeline",
     only: ["Agreement"],
   },
   {
-    what: "§2.5: a number is used again",
+    what: "§2.5: a proposal number is reused",
     edits: [["round += skipped + 1", "round := 1"]],
     breaks: "OneProposalPerNumber",
     config: "restarts",
   },
   {
-    what: "§2.2: with a new number, the promises for the one before still count",
+    what: "§2.2: promises for the previous number count for a new number",
     edits: [["    promises := {}\n", ""]],
     breaks: "P2b",
     config: "restarts",

@@ -1,7 +1,15 @@
-/** Oral messages, without one of the rules that generals need who make all calls at once. */
+/** Mutants of the oral messages model, each without a rule that concurrent calls need. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/oral-messages.spec", [
-  { what: "anybody may speak in any call", edits: [[" ∧ sender = commanderOf(msg.call)", ""]], breaks: "IC2" },
-  { what: "a restart forgets what was heard", edits: [["durable heardAttack", "volatile heardAttack"]], breaks: "IC2" },
+  {
+    what: "any general may send the order of any call",
+    edits: [[" ∧ sender = commanderOf(msg.call)", ""]],
+    breaks: "IC2",
+  },
+  {
+    what: "a restart loses the received orders",
+    edits: [["durable heardAttack", "volatile heardAttack"]],
+    breaks: "IC2",
+  },
 ]);

@@ -1,4 +1,4 @@
-/** PBFT without one of its rules, by the section of the paper that gives the rule. */
+/** Mutants of PBFT, each labelled with the section of the paper whose rule it breaks. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/pbft.spec", [
@@ -33,7 +33,7 @@ mutants("models/pbft.spec", [
     only: ["CommittedForAllViews", "Agreement"],
   },
   {
-    what: "§4.4: a view change says nothing of what has prepared",
+    what: "§4.4: a view-change message omits the prepared certificates",
     edits: [
       [
         "broadcast ViewChange { view, stable, prepared }",
@@ -44,25 +44,25 @@ mutants("models/pbft.spec", [
     only: ["CommittedForAllViews", "Agreement"],
   },
   {
-    what: "§4.4: certificates are believed without their prepares",
+    what: "§4.4: certificates are accepted without their prepares",
     edits: [["\n  ∧ proven(v, n, certificate)", ""]],
     breaks: "Validity",
     only: ["CommittedForAllViews", "Agreement", "Validity"],
   },
   {
-    what: "§4.4: a backup believes every new view",
+    what: "§4.4: a backup accepts a new view without verifying it",
     edits: [["¬active ∧ justified(view, stable, msg.ordered) {", "¬active {"]],
     breaks: "CommittedForAllViews",
     only: ["CommittedForAllViews", "Agreement"],
   },
   {
-    what: "§4.1: the client believes the first answer",
+    what: "§4.1: the client accepts the first reply",
     edits: [["from q) }) ≥ F + 1\n", "from q) }) ≥ 1\n"]],
     breaks: "ClientIsRight",
     only: ["ClientIsRight"],
   },
   {
-    what: "§4.4: a replica waits for its view change for ever",
+    what: "§4.4: the new primary never becomes active",
     edits: [["stable, order) {\n    active := True\n", "stable, order) {\n"]],
     breaks: "StableViewExecutes",
     only: ["StableViewExecutes"],
@@ -75,13 +75,13 @@ mutants("models/pbft.spec", [
     only: ["ExecutedOnce"],
   },
   {
-    what: "§4.4: of the certificates any one is taken, not that of the latest view",
+    what: "§4.4: any certificate is used instead of the one from the latest view",
     edits: [["∃ u ∈ 0..w-1, y ∈ Ordered:", "∃ u ∈ View, y ∈ Ordered:"]],
     breaks: "CommittedForAllViews",
     config: "views",
   },
   {
-    what: "§4.4: the null request takes the place of a request that has prepared",
+    what: "§4.4: the null request replaces a prepared request",
     edits: [["(x = NullRequest ∧ nothingPrepared(voters, v, n) ∧ ∃ i", "(x = NullRequest ∧ ∃ i"]],
     breaks: "CommittedForAllViews",
     config: "gap",

@@ -1,16 +1,16 @@
-/** Changes of Raft's membership without one of their rules, by the section of Ongaro's thesis that gives the rule. */
+/** Mutants of Raft's membership changes, each labelled with the section of Ongaro's thesis whose rule it breaks. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/raft-membership.spec", [
   {
-    what: "§4.1: a change of any size in one step",
+    what: "§4.1: one step may change any number of members",
     edits: [["len((wanted ∖ members) ∪ (members ∖ wanted)) = 1", "True"]],
     breaks: "LeaderCompleteness",
     settings: "loss.total = 0, MaxLog = 3",
     only: ["LeaderCompleteness", "ElectionSafety"],
   },
   {
-    what: "§4.1: a change begins before the one before is committed",
+    what: "§4.1: a change starts before the previous one is committed",
     edits: [["        ∧ configurationIndex ≤ commitIndex\n        ∧ wanted", "        ∧ wanted"]],
     breaks: "OneChangeAtATime",
     settings: "MaxLog = 3, MaxChanges = 2, loss.total = 0",
@@ -32,7 +32,7 @@ mutants("models/raft-membership.spec", [
     noticedBy: "twoLeaders",
   },
   {
-    what: "§4.3: the leader does not wait for the joint configuration",
+    what: "§4.3: the leader does not wait for the joint configuration to commit",
     edits: [["configuration is Joint ∧ configurationIndex ≤ commitIndex", "configuration is Joint"]],
     breaks: "LeaderCompleteness",
     config: "joint",
@@ -41,17 +41,17 @@ mutants("models/raft-membership.spec", [
     noticedBy: "joint",
   },
   {
-    what: "§3.6: a vote for whoever asks, up-to-date or not",
+    what: "§3.6: a server votes for a candidate whose log is out of date",
     edits: [["votedFor ∈ {None, Some(candidate)} ∧ upToDate", "votedFor ∈ {None, Some(candidate)}"]],
     breaks: "LeaderCompleteness",
   },
   {
-    what: "§3.4: a server votes for everybody who asks",
+    what: "§3.4: a server does not record its vote",
     edits: [["    if grant { votedFor := Some(candidate) }\n", ""]],
     breaks: "ElectionSafety",
   },
   {
-    what: "§3.5: a leader does not take answers into account",
+    what: "§3.5: a leader does not update matchIndex",
     edits: [
       [
         "matchIndex[follower] := max(matchIndex[follower], msg.matchIndex)",
@@ -62,7 +62,7 @@ mutants("models/raft-membership.spec", [
     only: ["StableLeaderCommits"],
   },
   {
-    what: "§3.5: after a failure, a leader does not try an earlier entry",
+    what: "§3.5: a leader does not decrement nextIndex after a rejection",
     edits: [["nextIndex[follower] := max(1, nextIndex[follower] - 1)", "nextIndex[follower] := nextIndex[follower]"]],
     breaks: "StableLeaderCommits",
     config: "goesBack",

@@ -1,4 +1,4 @@
-/** Raft without one of its rules, by the section of the paper that gives the rule and the reason. */
+/** Mutants of Raft, each labelled with the section of the paper whose rule it breaks. */
 import { describe, expect, it } from "vitest";
 import { isSampled } from "../../../sample.ts";
 import { exploreMachine, follow, machineOf } from "../model.ts";
@@ -17,7 +17,7 @@ const sends = (leader: string, follower: string) => [
   `${leader}.on AppendEntriesResponse from ${follower}`,
 ];
 
-/** Figure 8 of the paper, with three servers instead of five, up to its (c): s1's old entry is on a majority again. */
+/** Figure 8 of the paper with three servers instead of five, up to (c), where a majority stores s1's old entry. */
 const figure8 = [
   ...elects("s1", "s3"),
   "s1.clientRequest(v1)", // (a): an entry of term 1 on s1
@@ -26,12 +26,12 @@ const figure8 = [
   ...asks("s3", "s2"),
   "s3.clientRequest(v1)", // (b): an entry of term 2 on s3
   ...elects("s1", "s2"),
-  ...sends("s1", "s2"), // refused: s2 lacks the entry before
+  ...sends("s1", "s2"), // rejected, because s2 lacks the preceding entry
   "s1.appendEntries(s2)",
   "s2.on AppendEntries from s1", // (c): s1 leads in term 3, and the entry of term 1 is on s1 and s2
 ];
 
-/** The logs of s1 and of the others differ at index 1; s3 leads and has committed what it has there. */
+/** s1's log differs from the other logs at index 1. s2 is the leader and has committed its entry at that index. */
 const divergent = [
   ...elects("s1", "s2"),
   "s1.clientRequest(v1)", // term 1, on s1 only
@@ -39,13 +39,15 @@ const divergent = [
   "s2.clientRequest(v1)", // term 2
   ...sends("s2", "s3"),
   "s2.apply",
-  ...sends("s2", "s3"), // and s3 knows that it is committed
+  ...sends("s2", "s3"), // tells s3 that the entry is committed
 ];
 
-/** A leader that knows two entries to be committed, and has applied none. */
+/** A leader that has committed two entries and applied neither. */
 const twoCommitted = [...elects("s1", "s2"), "s1.clientRequest(v1)", "s1.clientRequest(v2)", ...sends("s1", "s2")];
 
-/** What s2 has committed is on s2 and s3; an entry that s1 sent as the leader of the term before is still on its way to s3. */
+/**
+ * s2 has committed an entry on s2 and s3, while an entry that s1 sent as the previous leader is still in flight to s3.
+ */
 const delayed = [
   ...elects("s1", "s2"),
   "s1.clientRequest(v1)",
@@ -63,7 +65,7 @@ mutants("models/raft.spec", [
     settings: quiet,
   },
   {
-    what: "§5.2: a server votes for everybody who asks",
+    what: "§5.2: a server votes for several candidates in one term",
     edits: [
       ["msg.term = currentTerm ∧ votedFor ∈ {None, Some(candidate)} ∧ upToDate", "msg.term = currentTerm ∧ upToDate"],
     ],
@@ -71,7 +73,7 @@ mutants("models/raft.spec", [
     settings: quiet,
   },
   {
-    what: "§5.2: a server does not remember its vote",
+    what: "§5.2: a server does not record its vote",
     edits: [["    if grant { votedFor := Some(candidate) }\n", ""]],
     breaks: "ElectionSafety",
     settings: quiet,
@@ -106,14 +108,14 @@ mutants("models/raft.spec", [
     only: ["LeaderCompleteness"],
   },
   {
-    what: "§5.2: votes of an earlier term count",
+    what: "§5.2: votes from an earlier term count",
     edits: [["role = Candidate ∧ msg.term = currentTerm ∧ msg.voteGranted", "role = Candidate ∧ msg.voteGranted"]],
     breaks: "ElectionSafety",
     settings: `MaxElections = 3, ${quiet}`,
     noticedBy: "terms",
   },
   {
-    what: "§5.4.1: anybody gets a vote, up-to-date or not",
+    what: "§5.4.1: a server votes for a candidate whose log is out of date",
     edits: [["votedFor ∈ {None, Some(candidate)} ∧ upToDate", "votedFor ∈ {None, Some(candidate)}"]],
     breaks: "LeaderCompleteness",
     settings: quiet,
@@ -132,7 +134,7 @@ mutants("models/raft.spec", [
     noticedBy: "terms",
   },
   {
-    what: "§5.3: a follower takes an entry whose predecessor differs from its own",
+    what: "§5.3: a follower appends an entry after a mismatched previous entry",
     edits: [
       [
         "if msg.prevLogIndex > lastLogIndex ∨ termAt(msg.prevLogIndex) ≠ msg.prevLogTerm {",
@@ -158,7 +160,7 @@ mutants("models/raft.spec", [
     only: ["StateMachineSafety"],
   },
   {
-    what: "§5.1: a follower listens to a leader of an earlier term",
+    what: "§5.1: a follower accepts entries from a leader of an earlier term",
     edits: [["if msg.term < currentTerm {", "if False {"]],
     breaks: "LeaderCompleteness",
     settings: `MaxTerm = 3, MaxElections = 3, InFlight = 2, ${quiet}`,
@@ -180,7 +182,7 @@ mutants("models/raft.spec", [
     only: ["StateMachineSafety"],
   },
   {
-    what: "§5.3: what is committed is applied from its end",
+    what: "§5.3: committed entries are applied in reverse order",
     edits: [
       [
         "applied[lastApplied] := Some(log[lastApplied])",
@@ -193,7 +195,7 @@ mutants("models/raft.spec", [
     noticedBy: "logs",
   },
   {
-    what: "§5.3: only the last of what is committed is applied",
+    what: "§5.3: only the last committed entry is applied",
     edits: [["    lastApplied += 1\n", "    lastApplied := commitIndex\n"]],
     breaks: "AppliedInOrder",
     settings: `MaxLog = 2, Values = 2, ${quiet}`,
@@ -201,7 +203,7 @@ mutants("models/raft.spec", [
     noticedBy: "logs",
   },
   {
-    what: "§5.3: the entry applied is the one before",
+    what: "§5.3: the preceding entry is applied instead",
     edits: [
       ["    lastApplied += 1\n", ""],
       ["Some(log[lastApplied])\n", "Some(log[max(1, lastApplied)])\n    lastApplied += 1\n"],
@@ -213,7 +215,7 @@ mutants("models/raft.spec", [
     noticedBy: "logs",
   },
   {
-    what: "figure 2: what was applied counts as applied after a failure, although the log's commit index is not known",
+    what: "figure 2: lastApplied survives a restart although commitIndex does not",
     edits: [["volatile lastApplied", "durable lastApplied"]],
     breaks: "AppliedInOrder",
     settings: "restart.total = 1, loss.total = 0",
@@ -228,26 +230,29 @@ mutants("models/raft.spec", [
     noticedBy: "terms",
   },
   {
-    what: "§5.1: a leader that sees a newer term goes on leading",
+    what: "§5.1: a leader does not step down when it sees a higher term",
     edits: [["    votedFor := None\n    becomeFollower()\n", "    votedFor := None\n"]],
     breaks: "ElectionSafety",
     settings: quiet,
   },
 ]);
 
-/** The rules that the mutants above drop are what keeps the properties: with them, the same states lead to nothing bad. */
-describe("models/raft.spec as it is", () => {
+/** Controls for the mutants above: from the same states, the unmodified model violates no property. */
+describe("models/raft.spec without mutations", () => {
   const settled = [
     ["figure 8", figure8, `MaxTerm = 4, MaxElections = 4, ${quiet}`],
-    ["logs that differ", divergent, `MaxTerm = 3, MaxElections = 3, ${quiet}`],
+    ["divergent logs", divergent, `MaxTerm = 3, MaxElections = 3, ${quiet}`],
     ["a delayed message", delayed, `MaxTerm = 3, MaxElections = 3, InFlight = 2, ${quiet}`],
   ] as const;
-  it.each(settled.filter((_, at) => isSampled(at, 3)))("keeps its properties after %s", async (_, steps, settings) => {
-    const machine = machineOf("models/raft.spec", { settings });
-    const safety = machine.model.properties
-      .filter(({ kind }) => !["reachable", "refinement"].includes(kind))
-      .map(({ name }) => name);
-    const found = await exploreMachine(machine, { only: safety, maxStates: 4_000 }, [follow(machine, steps)]);
-    expect(["holds", "inconclusive"]).toContain(found.verdict);
-  });
+  it.each(settled.filter((_, at) => isSampled(at, 3)))(
+    "satisfies its properties after %s",
+    async (_, steps, settings) => {
+      const machine = machineOf("models/raft.spec", { settings });
+      const safety = machine.model.properties
+        .filter(({ kind }) => !["reachable", "refinement"].includes(kind))
+        .map(({ name }) => name);
+      const found = await exploreMachine(machine, { only: safety, maxStates: 4_000 }, [follow(machine, steps)]);
+      expect(["holds", "inconclusive"]).toContain(found.verdict);
+    },
+  );
 });

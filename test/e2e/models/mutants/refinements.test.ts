@@ -1,6 +1,6 @@
 /**
- * The refinements of the models say something: without a guard, a message's condition or a quorum, a step is none of the
- * abstract model any more. And each of them holds as it stands, by both evaluators.
+ * The refinement checks are not vacuous: removing a guard or a quorum produces a step that the abstract model does not
+ * allow. The unmodified models satisfy their refinements.
  */
 import { describe, expect, it } from "vitest";
 import { exploreFast } from "../compiled.ts";
@@ -15,19 +15,19 @@ const refinements = [
   ["models/raft.spec", "ReplicatedLog", "logs"],
 ] as const;
 
-describe("the models as they are", () => {
+describe("the unmodified models", () => {
   it.each(refinements)("%s refines %s (%s)", async (path, name, config) => {
     const found = await exploreFast(path, { config }, [name]);
     expect(found.verdict).toBe("holds");
   });
 
-  it.each([refinements[0], refinements[3]])("%s refines %s, says the interpreter", async (path, name, config) => {
+  it.each([refinements[0], refinements[3]])("%s refines %s in the interpreter", async (path, name, config) => {
     const found = await explore(path, { config }, { only: [name] });
     expect(found.verdict).toBe("holds");
   });
 });
 
-/** Only the refinement is looked at: properties of the model's own might notice the same earlier. */
+/** Checks only the refinement, because the model's own properties might detect the mutant first. */
 const mutants = (path: string, list: readonly Mutant[]): void =>
   mutantsOf(
     path,
@@ -36,7 +36,7 @@ const mutants = (path: string, list: readonly Mutant[]): void =>
 
 mutants("models/two-phase-commit.spec", [
   {
-    what: "the coordinator commits without hearing from everybody",
+    what: "the coordinator commits before all managers have voted",
     edits: [["decision = Open ∧ prepared = ResourceManager", "decision = Open ∧ prepared ≠ {}"]],
     breaks: "TCommit",
   },
@@ -46,7 +46,7 @@ mutants("models/two-phase-commit.spec", [
     breaks: "TCommit",
   },
   {
-    what: "whoever comes back forgets that it has voted",
+    what: "a restarted manager loses its vote",
     edits: [["durable vote: Vote = Working", "volatile vote: Vote = Working"]],
     config: "recovers",
     breaks: "TCommit",
@@ -55,12 +55,12 @@ mutants("models/two-phase-commit.spec", [
 
 mutants("models/paxos.spec", [
   {
-    what: "an acceptor accepts what it has promised not to (P1a)",
+    what: "an acceptor ignores its promise (P1a)",
     edits: [["on Accept when msg.number ≥ promised", "on Accept"]],
     breaks: "Voting",
   },
   {
-    what: "a proposer does not look at what was accepted before (P2c)",
+    what: "a proposer ignores previously accepted values (P2c)",
     edits: [["match highest { Some(proposal): proposal.value, None: wanted }", "wanted"]],
     breaks: "Voting",
   },
@@ -73,7 +73,7 @@ mutants("models/paxos.spec", [
 
 mutants("models/voting.spec", [
   {
-    what: "a value need not be safe",
+    what: "an acceptor votes for a value that is not safe",
     edits: [["\n           ∧ (∃ Q ∈ quorums: showsSafeAt(Q, b, v))", ""]],
     breaks: "Consensus",
   },
@@ -83,7 +83,7 @@ mutants("models/voting.spec", [
     breaks: "Consensus",
   },
   {
-    what: "what is skipped counts as silent",
+    what: "skipped ballots are assumed to have no votes",
     edits: [["c < d ∧ d < b → a.silentAt(d)", "c < d ∧ d < b → True"]],
     breaks: "Consensus",
   },
@@ -97,7 +97,7 @@ mutants("models/raft.spec", [
     breaks: "ReplicatedLog",
   },
   {
-    what: "§5.2: a server votes for everybody who asks",
+    what: "§5.2: a server votes for several candidates in one term",
     edits: [
       ["msg.term = currentTerm ∧ votedFor ∈ {None, Some(candidate)} ∧ upToDate", "msg.term = currentTerm ∧ upToDate"],
     ],

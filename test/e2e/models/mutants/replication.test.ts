@@ -1,4 +1,4 @@
-/** Chain, primary–backup and multi-primary replication, without one rule each. */
+/** Mutants of chain, primary–backup and multi-primary replication, each without one rule. */
 import { describe } from "vitest";
 import { isFull } from "../../../sample.ts";
 import { brokenRules } from "./mutants.ts";
@@ -7,7 +7,7 @@ const without: typeof brokenRules = (model, rows) => describe.runIf(isFull)(mode
 
 without("chain-replication", [
   ["the head answers queries", "query when isTail", "query when isHead", "Linearizable"],
-  ["any server takes updates", "when isHead ∧ update", "when phase = Serving ∧ update", "UpdatePropagation"],
+  ["any server accepts updates", "when isHead ∧ update", "when phase = Serving ∧ update", "UpdatePropagation"],
   [
     "the head replies",
     "    append update to hist",
@@ -21,24 +21,56 @@ without("chain-replication", [
     "UpdatePropagation",
     "twoUpdates",
   ],
-  ["an update of an earlier epoch counts", "msg.epoch = epoch ∧ msg.number = ", "msg.number = ", "UpdatePropagation"],
-  ["Sent is not kept", "to chain[place + 1] }", "to chain[place + 1] }\n acked := len(hist)", "InprocessRequests"],
-  ["a failed head stays", "∧ server ∈ chain ∧", "∧ server ∈ tail(chain) ∧", "does not reach Reordered"],
-  ["a new tail does not answer Sent", "passOn(acked + 1)", "if ¬isTail { passOn(acked + 1) }", "Settles"],
-  ["a new successor does not get Sent", "passOn(acked + 1)", "if isTail { passOn(acked + 1) }", "Settles"],
-  ["a new predecessor gets no acknowledgement", "acknowledge(acked)", "", "Settles"],
-  ["a new tail serves at once", "then Copying else", "then Serving else", "SameEverywhere"],
-  ["a new tail is left alone", "complete ≠ {server}", "len(chain) > 1", "SomebodyIsComplete", "newServers"],
-  ["two servers join at once", " ∧ (server ∈ chain ∨ ¬extending)", "", "InprocessRequests", "newServers"],
-  ["a copy of an earlier epoch counts", "Copying ∧ msg.epoch = epoch", "Copying", "InprocessRequests", "newServers"],
   [
-    "a server believes what it was told before it failed",
+    "an update from an earlier epoch is accepted",
+    "msg.epoch = epoch ∧ msg.number = ",
+    "msg.number = ",
+    "UpdatePropagation",
+  ],
+  [
+    "the Sent list is not kept",
+    "to chain[place + 1] }",
+    "to chain[place + 1] }\n acked := len(hist)",
+    "InprocessRequests",
+  ],
+  ["a failed head is not removed", "∧ server ∈ chain ∧", "∧ server ∈ tail(chain) ∧", "does not reach Reordered"],
+  [
+    "a new tail does not reply to the updates in Sent",
+    "passOn(acked + 1)",
+    "if ¬isTail { passOn(acked + 1) }",
+    "Settles",
+  ],
+  [
+    "a new successor does not receive the updates in Sent",
+    "passOn(acked + 1)",
+    "if isTail { passOn(acked + 1) }",
+    "Settles",
+  ],
+  ["a new predecessor gets no acknowledgement", "acknowledge(acked)", "", "Settles"],
+  ["a new tail serves before it has copied the history", "then Copying else", "then Serving else", "SameEverywhere"],
+  [
+    "the last server with a complete history is removed",
+    "complete ≠ {server}",
+    "len(chain) > 1",
+    "SomebodyIsComplete",
+    "newServers",
+  ],
+  ["two servers join at once", " ∧ (server ∈ chain ∨ ¬extending)", "", "InprocessRequests", "newServers"],
+  [
+    "a copy from an earlier epoch is accepted",
+    "Copying ∧ msg.epoch = epoch",
+    "Copying",
+    "InprocessRequests",
+    "newServers",
+  ],
+  [
+    "a server accepts a configuration sent before its restart",
     "msg.incarnation = incarnation ∧ ",
     "",
     "SameEverywhere",
     "twoFailures",
   ],
-  ["the history is not on the disk", "durable hist", "volatile hist", "UpdatePropagation"],
+  ["the history is not durable", "durable hist", "volatile hist", "UpdatePropagation"],
 ]);
 
 without("primary-backup", [
@@ -57,7 +89,12 @@ without("primary-backup", [
     "rivals",
   ],
   ["every proposal is installed", "= config.version + 1", "≥ config.version", "CommitInvariant"],
-  ["a deposed primary is listened to", "on Prepare when msg.version = version ∧", "on Prepare when", "CatchesUp"],
+  [
+    "a backup accepts requests from a deposed primary",
+    "on Prepare when msg.version = version ∧",
+    "on Prepare when",
+    "CatchesUp",
+  ],
   [
     "an old version's acknowledgement counts",
     "msg.version = version ∧ msg.serial ≥",
@@ -68,14 +105,14 @@ without("primary-backup", [
   ["a candidate need not catch up", " ∧ msg.serial ≥ committed", "", "CommitInvariant"],
   ["a proposed backup does not count yet", "else proposal.value.backups", "else config.backups", "CommitInvariant"],
   [
-    "a suspected backup counts no more",
+    "a suspected backup is no longer awaited",
     "config.backups ∪ (if proposal = None then {}",
     "(if proposal = None then config.backups",
     "CommitInvariant",
   ],
   ["a proposal is forgotten", "durable proposal", "volatile proposal", "CommitInvariant", "candidate"],
   [
-    "a new version drops what is not committed",
+    "a new version drops uncommitted requests",
     "reconciled := isPrimary",
     "reconciled := isPrimary; prepared := prepared[1..committed]",
     "CommitInvariant",
@@ -85,8 +122,13 @@ without("primary-backup", [
 ]);
 
 without("multi-primary", [
-  ["one clock makes a write stable", "∀ p ∈ Primary: w.time ≤", "∃ p ∈ Primary: w.time ≤", "StableIsFinal"],
-  ["a clock stays behind", "vector[self] := max({ vector[p] for p in Primary })", "", "Stabilizes"],
+  [
+    "one primary's clock is enough to make a write stable",
+    "∀ p ∈ Primary: w.time ≤",
+    "∃ p ∈ Primary: w.time ≤",
+    "StableIsFinal",
+  ],
+  ["a primary does not advance its clock", "vector[self] := max({ vector[p] for p in Primary })", "", "Stabilizes"],
   [
     "writes are ordered by their origin first",
     "v.time < w.time ∨ (v.time = w.time ∧ v.origin < w.origin)",
@@ -94,18 +136,18 @@ without("multi-primary", [
     "StableIsFinal",
   ],
   [
-    "only its own writes are passed on",
+    "a primary forwards only its own writes",
     "w in log where w.time >",
     "w in own where w.time >",
     "PrefixProperty",
     "three",
   ],
   [
-    "a clock is no news",
+    "an advanced clock is not treated as new information",
     "∃ p ∈ Primary: vector[p] > msg.vector[p]",
     "∃ w ∈ log: w.time > msg.vector[w.origin]",
     "Stabilizes",
   ],
-  ["a vector goes back", "max(vector[p], msg.vector[p])", "msg.vector[p]", "PrefixProperty"],
-  ["the log is not on the disk", "durable log", "volatile log", "PrefixProperty"],
+  ["a version vector can decrease", "max(vector[p], msg.vector[p])", "msg.vector[p]", "PrefixProperty"],
+  ["the log is not durable", "durable log", "volatile log", "PrefixProperty"],
 ]);

@@ -1,13 +1,13 @@
 /**
- * The rules of the papers that the other files leave alone, each broken once. A check of the model notices it, as it stands in the
- * file. One rule has no mutant: a follower that takes the snapshot of an earlier leader (figure 5.3 of Ongaro's thesis) does no
- * harm, since snapshots hold what is committed.
+ * One mutant for each rule of the papers that the other files do not cover. Each is detected by one of the model's own
+ * checks, with unchanged settings. One rule has no mutant: installing a snapshot from an earlier leader (figure 5.3 of
+ * Ongaro's thesis) is harmless, because snapshots contain only committed entries.
  */
 import { brokenRules } from "./mutants.ts";
 
 brokenRules("three-phase-commit", [
-  ["a site that votes no says yes", "reply Vote { yes }", "reply Vote { yes: True }", "deadlocks"],
-  ["a vote against counts", "self = s1 ∧ msg.yes {", "self = s1 {", "deadlocks"],
+  ["a site that aborts votes yes", "reply Vote { yes }", "reply Vote { yes: True }", "deadlocks"],
+  ["a no vote counts as yes", "self = s1 ∧ msg.yes {", "self = s1 {", "deadlocks"],
   [
     "votes count as acknowledgements",
     "    answers := {}\n    broadcast Prepare",
@@ -15,7 +15,7 @@ brokenRules("three-phase-commit", [
     "NobodyIsAhead",
   ],
   ["the coordinator waits for the vote of a site that has failed", " ∨ p ∉ operational ∪ answers", "", "deadlocks"],
-  ["the coordinator does not abort after a vote against", "sent(Vote { yes: False } from p) ∨ ", "", "deadlocks"],
+  ["the coordinator does not abort after a no vote", "sent(Vote { yes: False } from p) ∨ ", "", "deadlocks"],
   [
     "a site acknowledges without being prepared",
     "    phase := Prepared\n    reply Ack",
@@ -23,34 +23,34 @@ brokenRules("three-phase-commit", [
     "NobodyIsAhead",
   ],
   ["a backup waits for sites that have failed", "= operational ∖ {self} ⊆", "= Site ∖ {self} ⊆", "deadlocks"],
-  ["a site is taken to have failed while it runs", " ∧ (¬up(site) ∨ partitioned(self, site))", "", "NobodyIsAhead"],
-  ["anybody takes over", " ∧ (∀ p ∈ operational: self ≤ p)", "", "Termination"],
+  ["a running site is considered failed", " ∧ (¬up(site) ∨ partitioned(self, site))", "", "NobodyIsAhead"],
+  ["any site may take over", " ∧ (∀ p ∈ operational: self ≤ p)", "", "Termination"],
   [
-    "a backup that has decided keeps it to itself",
+    "a backup does not announce its decision",
     "{ broadcast Decision { commit: phase = Committed } }",
     "{ }",
     "deadlocks",
   ],
   [
-    "a site that has decided takes the backup's state",
+    "a site that has decided adopts the backup's state",
     "if ¬decided { phase := msg.phase }",
     "phase := msg.phase",
     "Durability",
   ],
-  ["a site keeps its state when the backup tells its own", "if ¬decided { phase := msg.phase }", "", "NobodyIsAhead"],
+  ["a site does not adopt the backup's state", "if ¬decided { phase := msg.phase }", "", "NobodyIsAhead"],
   ["a backup that is prepared aborts", "decide(phase = Prepared)", "decide(False)", "Atomicity"],
   [
-    "a site that has voted aborts when it comes back",
+    "a site that has voted aborts when it restarts",
     "if phase = Initial { phase := Aborted }",
     "if ¬decided { phase := Aborted }",
     "Atomicity",
   ],
   ["a site forgets its state in a crash", "durable phase", "volatile phase", "Durability"],
-  ["a site that comes back does not say that it has failed", "    broadcast Recovered\n", "", "deadlocks"],
+  ["a restarted site does not announce its recovery", "    broadcast Recovered\n", "", "deadlocks"],
 ]);
 
 brokenRules("saga", [
-  ["§4: the log does not say how the saga stands", "durable status", "volatile status", "Durability"],
+  ["§4: the saga's status is not logged", "durable status", "volatile status", "Durability"],
   [
     "§4: a request that is lost is not repeated",
     "ended < begun { send Execute to Service[begun] }",
@@ -58,20 +58,25 @@ brokenRules("saga", [
     "Termination",
   ],
   [
-    "§1: the answer to an earlier transaction ends this one",
+    "§1: the response to an earlier transaction completes the current one",
     "if status = Running ∧ index(service) = begun { ended",
     "if status = Running { ended",
     "AllOrNothing",
     "doubled",
   ],
   [
-    "§4: the answer to a later compensation ends this one",
+    "§4: the response to another compensation completes the current one",
     "Compensating ∧ index(service) = begun",
     "Compensating ∧ begun > 0",
     "AllOrNothing",
     "doubled",
   ],
-  ["§4: a saga is aborted before all is compensated", "Compensating ∧ begun = 0", "Compensating", "AllOrNothing"],
+  [
+    "§4: a saga is aborted before all compensations have run",
+    "Compensating ∧ begun = 0",
+    "Compensating",
+    "AllOrNothing",
+  ],
   [
     "§2: a saga that has ended is aborted",
     "abortSaga when status = Running",
@@ -88,22 +93,22 @@ brokenRules("byzantine-generals", [
     "if depth = 1 then Attack else",
     "IC2",
   ],
-  ["A2: a lieutenant does not know who has sent a message", "when sender = commander ∧ ", "when ", "IC2"],
+  ["A2: a lieutenant does not check the sender of a message", "when sender = commander ∧ ", "when ", "IC2"],
   ["A3: a missing message is not noticed", "miss when byzantine(commander)", "miss when False", "deadlocks"],
   [
-    "A1: the message of a loyal general is changed on its way",
+    "A1: a loyal general's message is altered in transit",
     "{ hear(msg.order) }",
     "{ pick heard in Order; hear(heard) }",
     "IC2",
   ],
   [
-    "step (3): a lieutenant leaves out what he has from the commander",
+    "step (3): a lieutenant ignores the commander's value",
     "where obtained[d][g] =",
     "where g ≠ self ∧ obtained[d][g] =",
     "IC2",
   ],
   [
-    "step (3): without a majority, each obeys what he has heard",
+    "step (3): a lieutenant breaks a tie with the commander's value",
     "> len(lieutenants) then Attack else Retreat",
     "+ (if obtained[d][self] = Some(Attack) then 1 else 0) > len(lieutenants) then Attack else Retreat",
     "IC1",
@@ -120,38 +125,38 @@ brokenRules("byzantine-generals", [
 
 brokenRules("optimistic-transactions", [
   [
-    "§4: the beginning is noted at the end of the read phase",
+    "§4: the start number is read at the end of the read phase",
     "    finishNumber := counter\n",
     "    finishNumber := counter\n    startNumber := counter\n",
     "SerialEquivalence",
   ],
   [
-    "§4: the last one that has finished is not looked at",
+    "§4: validation skips the last finished transaction",
     "t.number ≤ finishNumber",
     "t.number < finishNumber",
     "SerialEquivalence",
   ],
   [
-    "condition 3: only what is written is compared with what is being written",
+    "condition 3: only the write set is compared with concurrent writes",
     "(readSet ∪ writeSet)",
     "writeSet",
     "SerialEquivalence",
     "parallel",
   ],
   [
-    "§5: a transaction that validates is not among the active ones",
+    "§5: a validating transaction is not added to the active set",
     "    insert self into active\n",
     "",
     "SerialEquivalence",
   ],
   [
-    "§5: a transaction that is not valid stays among the active ones",
+    "§5: an invalid transaction stays in the active set",
     "¬isValid {\n    remove self from active",
     "¬isValid {",
     "deadlocks",
   ],
   [
-    "§3.2: a transaction has the number of the one before",
+    "§3.2: a transaction reuses the previous transaction's number",
     "number := counter\n    remove",
     "number := counter - 1\n    remove",
     "SerialEquivalence",
@@ -167,13 +172,13 @@ brokenRules("optimistic-transactions", [
 brokenRules("conflict-resolution", [
   ["a write does not advance the time", "    time += 1\n", "", "LastWins"],
   [
-    "a replica does not take over what others have seen",
+    "a replica does not merge the sender's vector clock",
     "    clock := { r: max(clock[r], msg.clock[r]) for r in Replica }\n",
     "",
     "StrongConvergence",
   ],
   [
-    "a write replaces one that it has not seen",
+    "a write replaces a concurrent write",
     "w ∈ mine ∪ theirs: ¬replaces(w, v)",
     "w ∈ mine ∪ theirs: ¬isLater(w, v)",
     "NoLostWrite",
@@ -181,7 +186,7 @@ brokenRules("conflict-resolution", [
   ],
   ["the last write loses", "w ∈ mine ∪ theirs: ¬isLater(w, v) }", "w ∈ mine ∪ theirs: ¬isLater(v, w) }", "LastWins"],
   ["the first write loses", "¬isLater(v, w) }", "¬isLater(w, v) }", "FirstWins", "firstWrite"],
-  ["a merge keeps what was replaced", "where ∀ w ∈ mine ∪ theirs: ¬replaces(w, v)", "", "OnlyConflictsStay", "merge"],
+  ["a merge keeps superseded versions", "where ∀ w ∈ mine ∪ theirs: ¬replaces(w, v)", "", "OnlyConflictsStay", "merge"],
 ]);
 
 brokenRules("raft-membership", [
@@ -200,14 +205,14 @@ brokenRules("raft-membership", [
     "twoLeaders",
   ],
   [
-    "§4.2.2: servers outside of the configuration count",
+    "§4.2.2: servers outside the configuration count towards a quorum",
     "isQuorum(servers ∩ all, all)",
     "2 * len(servers) > len(all)",
     "LeaderCompleteness",
     "twoLeaders",
   ],
   [
-    "§4.2.2: a leader that was removed stays",
+    "§4.2.2: a removed leader does not step down",
     "if role = Leader ∧ self ∉ members ∧ configurationIndex ≤ commitIndex { becomeFollower() }",
     "",
     "RemovedLeaderLeaves",
@@ -224,20 +229,20 @@ brokenRules("raft-membership", [
 brokenRules("raft-compaction", [
   ["§5.1: the snapshot is lost in a crash", "durable snapshot", "volatile snapshot", "CommittedIsKept", "restarts"],
   [
-    "figure 5.3: entries are kept behind a snapshot that they conflict with",
+    "figure 5.3: entries that conflict with a snapshot are kept",
     " ∧ termAt(lastIndex) = msg.snapshot.lastTerm",
     "",
     "LogFollowsTheSnapshot",
     "conflicts",
   ],
   [
-    "figure 5.3: what a snapshot covers is not known to be committed",
+    "figure 5.3: installing a snapshot does not advance commitIndex",
     "        commitIndex := max(commitIndex, lastIndex)\n",
     "",
     "MachineFollowsTheLog",
   ],
   [
-    "§5.1: a leader sends no snapshot to who lacks just its last entry",
+    "§5.1: a follower that lacks only the snapshot's last entry is not sent the snapshot",
     "nextIndex[follower] ≤ snapshot.lastIndex",
     "nextIndex[follower] < snapshot.lastIndex",
     "StableLeaderBringsUpToDate",

@@ -1,16 +1,22 @@
-/** Optimistic transactions over several stores, without one rule each. */
+/** Mutants of sharded optimistic transactions, each without one rule. */
 import { mutants } from "./mutants.ts";
 
 const rows = [
   ["versions are not compared", "msg.copies[p] = Some(versionOf(p))", "True", "SerialEquivalence"],
   ["active writers are overlooked", "other.writes ∩ reads = {} ∧ ", "", "SerialEquivalence"],
   ["active readers are overlooked", " ∧ other.reads ∩ msg.writes = {}", "", "SerialEquivalence"],
-  ["a vote against counts", "from store when msg.valid", "from store", "AllOrNothing"],
+  ["a no vote counts as yes", "from store when msg.valid", "from store", "AllOrNothing"],
   ["a commit is presumed", "commit: committed[store] = msg.attempt", "commit: True", "AllOrNothing"],
   ["an abort is presumed despite the record", "committed[store] = msg.attempt", "False", "AllOrNothing"],
-  ["a decision is taken for any attempt", " ∧ msg.attempt = validated[coordinator]", "", "AllOrNothing", "again"],
-  ["a store forgets who is active", "durable active", "volatile active", "AllOrNothing", "again"],
-  ["an attempt displaces the one before it", "active[coordinator] = None\n", "True\n", "AllOrNothing", "oneStore"],
+  ["a decision applies to any attempt", " ∧ msg.attempt = validated[coordinator]", "", "AllOrNothing", "again"],
+  ["a store loses its active transactions in a restart", "durable active", "volatile active", "AllOrNothing", "again"],
+  [
+    "a new attempt replaces the previous one while it is active",
+    "active[coordinator] = None\n",
+    "True\n",
+    "AllOrNothing",
+    "oneStore",
+  ],
 ] as const;
 
 mutants(

@@ -1,4 +1,4 @@
-/** Quorums, the key–value store, vector clocks and the handoff of shards, each without one of its rules. */
+/** Mutants of quorum replication, the key–value store, vector clocks and shard handoff, each without one rule. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/quorum-replication.spec", [
@@ -13,14 +13,18 @@ mutants("models/quorum-replication.spec", [
     breaks: "AcknowledgedByEnough",
   },
   {
-    what: "the last answer counts",
+    what: "the last response wins instead of the newest",
     edits: [["if isNewer(msg.copy, newest)", "if msg.copy ≠ newest"]],
     breaks: "NoStaleRead",
   },
-  { what: "a write keeps the version", edits: [["newest.version + 1", "newest.version"]], breaks: "NoLostWrite" },
-  { what: "writers are not told apart", edits: [["a.writer > b.writer", "False"]], breaks: "Repairable" },
   {
-    what: "rounds are not told apart",
+    what: "a write does not increment the version",
+    edits: [["newest.version + 1", "newest.version"]],
+    breaks: "NoLostWrite",
+  },
+  { what: "versions are not ordered by writer", edits: [["a.writer > b.writer", "False"]], breaks: "Repairable" },
+  {
+    what: "versions are not ordered by round",
     edits: [["a.round > b.round", "False"]],
     breaks: "Repairable",
     config: "repairable",
@@ -31,8 +35,12 @@ mutants("models/quorum-replication.spec", [
     breaks: "NoInversion",
     config: "three",
   },
-  { what: "a replica takes any copy", edits: [["isNewer(msg.copy, copy)", "True"]], breaks: "AcknowledgedByEnough" },
-  { what: "a late answer counts", edits: [[" ∨ msg.round ≠ round", ""]], breaks: "NoStaleRead", config: "faults" },
+  {
+    what: "a replica accepts an older copy",
+    edits: [["isNewer(msg.copy, copy)", "True"]],
+    breaks: "AcknowledgedByEnough",
+  },
+  { what: "a late response counts", edits: [[" ∨ msg.round ≠ round", ""]], breaks: "NoStaleRead", config: "faults" },
   {
     what: "a late acknowledgement counts",
     edits: [[" ∧ msg.round = round", ""]],
@@ -61,13 +69,13 @@ mutants("models/key-value-store.spec", [
     config: "afterReads",
   },
   {
-    what: "any replica serves",
+    what: "a replica that is behind the session serves it",
     edits: [[" ∧ covers(clock, waiting[s].value.needs)", ""]],
     breaks: "MonotonicWrites",
     config: "afterWrites",
   },
   {
-    what: "a write is not ordered after those that are there",
+    what: "a write is not ordered after the existing writes",
     edits: [["max({ w.time for w in log } ∪ {0})", "clock[self]"]],
     breaks: "MonotonicWrites",
     config: "afterWrites",
@@ -79,7 +87,7 @@ mutants("models/key-value-store.spec", [
     config: "causal",
   },
   {
-    what: "a write leaves its session's needs behind",
+    what: "a write omits its session's dependencies",
     edits: [["put.needs with { [self]: clock[self] }", "{ r: if r = self then clock[r] else 0 for r in Replica }"]],
     breaks: "MonotonicWrites",
     config: "afterWrites",
@@ -117,14 +125,14 @@ mutants("models/vector-clocks.spec", [
     breaks: "ClockCondition",
   },
   {
-    what: "a receiver takes only the sender's entry",
+    what: "a receiver merges only the sender's entry",
     edits: [["clock := join(clock, msg.clock)", "clock[sender] := max(clock[sender], msg.clock[sender])"]],
     breaks: "ClockCondition",
   },
   { what: "an event does not advance the clock", edits: [["clock[self] += 1", ""]], breaks: "ClockCondition" },
-  { what: "an update does not count", edits: [["version[self] += 1", ""]], breaks: "VersionsAreExact" },
+  { what: "an update does not increment the version", edits: [["version[self] += 1", ""]], breaks: "VersionsAreExact" },
   {
-    what: "a copy gives way to any that is not older",
+    what: "a copy is replaced by any copy that is not older",
     edits: [["if covers(msg.version, version)", "if ¬covers(version, msg.version)"]],
     breaks: "NoLostUpdate",
   },
@@ -135,7 +143,7 @@ mutants("models/vector-clocks.spec", [
     breaks: "VersionsAreExact",
   },
   {
-    what: "a conflict stays when it is reconciled elsewhere",
+    what: "a conflict remains after another site has reconciled it",
     edits: [["covers(version, rival.value)", "False"]],
     breaks: "NoFalseConflict",
     config: "longer",

@@ -1,4 +1,4 @@
-/** Three-phase commit, sagas, optimistic transactions and conflict resolution without one of their rules. */
+/** Mutants of three-phase commit, sagas, optimistic transactions and conflict resolution, each without one rule. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/three-phase-commit.spec", [
@@ -29,13 +29,13 @@ mutants("models/three-phase-commit.spec", [
     only: ["Atomicity"],
   },
   {
-    what: "a backup that waits commits",
+    what: "a backup commits from the waiting state",
     edits: [["decide(phase = Prepared)", "decide(phase ∈ {Waiting, Prepared})"]],
     breaks: "Atomicity",
     only: ["Atomicity"],
   },
   {
-    what: "a site listens to a coordinator that has been replaced",
+    what: "a site obeys a coordinator that has been replaced",
     edits: [
       [
         "on Prepare from site when phase = Waiting ∧ site = coordinator ∧",
@@ -46,19 +46,19 @@ mutants("models/three-phase-commit.spec", [
     only: ["Atomicity"],
   },
   {
-    what: "answers to the coordinator before count for the backup",
+    what: "a backup counts responses that it never received",
     edits: [["    coordinator := self\n    answers := {}\n", "    coordinator := self\n    answers := operational\n"]],
     breaks: "Atomicity",
     only: ["Atomicity"],
   },
   {
-    what: "a site that has been down takes part again",
+    what: "a restarted site rejoins the protocol",
     edits: [["    recovering := True\n", ""]],
     breaks: "Atomicity",
     only: ["Atomicity"],
   },
   {
-    what: "nobody takes over",
+    what: "no backup takes over",
     edits: [
       [
         "action takeOver when coordinator ∉ operational ∧",
@@ -71,7 +71,7 @@ mutants("models/three-phase-commit.spec", [
 
 mutants("models/saga.spec", [
   {
-    what: "the next transaction begins before the one before has ended",
+    what: "a transaction starts before the previous one has ended",
     edits: [["begun = ended ∧ begun < Steps {", "begun < Steps {"]],
     breaks: "PrefixInEffect",
   },
@@ -81,7 +81,7 @@ mutants("models/saga.spec", [
     breaks: "PrefixInEffect",
   },
   {
-    what: "what was begun last is not compensated",
+    what: "the unfinished transaction is not compensated",
     edits: [
       [
         "action abortSaga when status = Running { status := Compensating }",
@@ -91,12 +91,12 @@ mutants("models/saga.spec", [
     breaks: "AllOrNothing",
   },
   {
-    what: "a service does not remember what it has done",
+    what: "a service executes a request twice",
     edits: [["if outcome[saga_] = Unknown {", "if outcome[saga_] ∈ {Unknown, Done} {"]],
     breaks: "ExactlyOnce",
   },
   {
-    what: "a compensation that was done already is done again",
+    what: "a compensation is applied twice",
     edits: [
       [
         "if outcome[saga_] = Done { free += 1 }",
@@ -107,7 +107,7 @@ mutants("models/saga.spec", [
     settings: "InFlight = 2",
   },
   {
-    what: "a compensation of what was not done leaves no mark",
+    what: "compensating a transaction that has not run leaves no record",
     edits: [
       ["    outcome[saga_] := Compensated\n", "    if outcome[saga_] = Done { outcome[saga_] := Compensated }\n"],
     ],
@@ -116,13 +116,13 @@ mutants("models/saga.spec", [
     noticedBy: "doubled",
   },
   {
-    what: "the log does not say what was begun",
+    what: "started transactions are not logged",
     edits: [["durable begun", "volatile begun"]],
     breaks: "AllOrNothing",
     only: ["AllOrNothing"],
   },
   {
-    what: "the saga ends when the last one has begun",
+    what: "the saga ends as soon as its last transaction starts",
     edits: [["status = Running ∧ ended = Steps {", "status = Running ∧ begun = Steps {"]],
     breaks: "AllOrNothing",
   },
@@ -130,7 +130,7 @@ mutants("models/saga.spec", [
 
 mutants("models/optimistic-transactions.spec", [
   {
-    what: "condition 2: what finished while it was reading is not looked at",
+    what: "condition 2: transactions that finished during the read phase are ignored",
     edits: [
       [
         "    (∀ t ∈ Transaction: startNumber < t.number ∧ t.number ≤ finishNumber → writeSetOf(t) ∩ readSet = {})\n    ∧ (∀ t",
@@ -141,7 +141,7 @@ mutants("models/optimistic-transactions.spec", [
     only: ["SerialEquivalence"],
   },
   {
-    what: "condition 3: what is being written is not looked at",
+    what: "condition 3: concurrent writers are ignored",
     edits: [["(∀ t ∈ finishActive: writeSetOf(t) ∩ (readSet ∪ writeSet) = {})", "True"]],
     breaks: "SerialEquivalence",
     settings: "Parallel = True",
@@ -149,7 +149,7 @@ mutants("models/optimistic-transactions.spec", [
     noticedBy: "parallel",
   },
   {
-    what: "condition 3: only what was read is compared with what is being written",
+    what: "condition 3: only the read set is compared with concurrent writes",
     edits: [["writeSetOf(t) ∩ (readSet ∪ writeSet) = {}", "writeSetOf(t) ∩ readSet = {}"]],
     breaks: "SerialEquivalence",
     settings: "Parallel = True",
@@ -157,19 +157,19 @@ mutants("models/optimistic-transactions.spec", [
     noticedBy: "parallel",
   },
   {
-    what: "nothing is validated, and there is a circle of dependences",
+    what: "without validation, dependencies form a cycle",
     edits: [["action validate when phase = Validating ∧ isValid {", "action validate when phase = Validating {"]],
     breaks: "Isolation",
     only: ["Isolation"],
   },
   {
-    what: "nothing is validated, and the last object is deleted",
+    what: "without validation, the last object is deleted",
     edits: [["action validate when phase = Validating ∧ isValid {", "action validate when phase = Validating {"]],
     breaks: "Consistency",
     only: ["Consistency"],
   },
   {
-    what: "a transaction remembers no beginning",
+    what: "a transaction records the wrong start number",
     edits: [["    startNumber := counter\n", "    startNumber := max(counter, 1)\n"]],
     breaks: "SerialEquivalence",
     only: ["SerialEquivalence"],
@@ -180,13 +180,13 @@ mutants("models/optimistic-transactions.spec", [
     breaks: "CommittedIsWritten",
   },
   {
-    what: "an abort keeps the copies",
+    what: "an aborted transaction keeps its local copies",
     edits: [["    copies := { o: None for o in Object }\n", ""]],
     breaks: "SerialEquivalence",
     only: ["SerialEquivalence"],
   },
   {
-    what: "nothing is validated, and no serial execution does the same",
+    what: "without validation, there is no equivalent serial execution",
     edits: [["action validate when phase = Validating ∧ isValid {", "action validate when phase = Validating {"]],
     breaks: "SerialExecution",
     only: ["SerialExecution"],
@@ -201,7 +201,7 @@ mutants("models/optimistic-transactions.spec", [
 
 mutants("models/conflict-resolution.spec", [
   {
-    what: "of equal times, each replica prefers what it has",
+    what: "each replica prefers its own version when timestamps are equal",
     edits: [
       [
         "LastWrite: { v for v in mine ∪ theirs where ∀ w ∈ mine ∪ theirs: ¬isLater(w, v) },",
@@ -211,25 +211,25 @@ mutants("models/conflict-resolution.spec", [
     breaks: "StrongConvergence",
   },
   {
-    what: "a replica does not take over the time of others",
+    what: "a replica does not advance its time on receiving a message",
     edits: [["    time := max(time, msg.time)\n", ""]],
     breaks: "LastWins",
   },
   {
-    what: "a merge keeps only what both have",
+    what: "a merge keeps only the versions that both replicas have",
     edits: [["Merge: { v for v in mine ∪ theirs where", "Merge: { v for v in mine ∩ theirs where"]],
     breaks: "NoLostWrite",
     config: "merge",
   },
   {
-    what: "a merge forgets what it has",
+    what: "a merge discards the local versions",
     edits: [["Merge: { v for v in mine ∪ theirs where ∀ w ∈ mine ∪ theirs: ¬replaces(w, v) },", "Merge: theirs,"]],
     breaks: "NoLostWrite",
     config: "merge",
     only: ["NoLostWrite"],
   },
   {
-    what: "a write does not count itself",
+    what: "a write does not advance the vector clock",
     edits: [["    clock[self] += 1\n    let version", "    let version"]],
     breaks: "StrongConvergence",
   },

@@ -1,9 +1,9 @@
-/** Two-phase commit and Paxos without one of their parts, and models that break what the theories say about systems and faults. */
+/** Mutants of two-phase commit and Paxos, and mutants that violate the system and fault theories. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/two-phase-commit.spec", [
   {
-    what: "the coordinator commits without waiting for anybody",
+    what: "the coordinator commits without waiting for votes",
     edits: [["decision = Open ∧ prepared = ResourceManager", "decision = Open"]],
     breaks: "Consent",
   },
@@ -44,14 +44,14 @@ mutants("models/two-phase-commit.spec", [
     breaks: "Consent",
   },
   {
-    what: "the coordinator does not write down that it has committed",
+    what: "the coordinator does not persist its commit",
     edits: [["    committed := True\n", ""]],
     breaks: "Atomicity",
     settings: "Managers = 2, crash.total = 1",
     noticedBy: "recovers",
   },
   {
-    what: "a coordinator that comes back collects votes again",
+    what: "a restarted coordinator collects votes again",
     edits: [["on restart { if decision = Open { decideToAbort() } }", ""]],
     breaks: "Atomicity",
     settings: "Managers = 2, crash.total = 1",
@@ -68,7 +68,7 @@ mutants("models/two-phase-commit.spec", [
 
 mutants("models/paxos.spec", [
   {
-    what: "a proposer goes on without promises",
+    what: "a proposer continues without promises",
     edits: [["phase = Preparing ∧ isQuorum(promises)", "phase = Preparing"]],
     breaks: "P2b",
     only: ["P2b"],
@@ -80,19 +80,19 @@ mutants("models/paxos.spec", [
     only: ["P2b"],
   },
   {
-    what: "a proposer proposes what it wants, whatever the promises say",
+    what: "a proposer ignores the values reported in promises",
     edits: [["Some(proposal): proposal.value, None: wanted", "Some(proposal): wanted, None: wanted"]],
     breaks: "P2b",
     only: ["P2b"],
   },
   {
-    what: "a promise does not tell what was accepted",
+    what: "a promise omits the accepted proposal",
     edits: [["reply Promise { number: msg.number, accepted }", "reply Promise { number: msg.number, accepted: None }"]],
     breaks: "P2b",
     only: ["P2b"],
   },
   {
-    what: "an acceptor does not keep its promise",
+    what: "an acceptor does not record its promise",
     edits: [["    promised := msg.number\n    reply", "    reply"]],
     breaks: "P2b",
     only: ["P2b"],
@@ -103,7 +103,7 @@ mutants("models/paxos.spec", [
     breaks: "PromisesAreKept",
   },
   {
-    what: "an acceptor accepts in spite of its promise",
+    what: "an acceptor ignores its promise",
     edits: [
       [
         "  on Accept when msg.number ≥ promised {\n    promised := msg.number",
@@ -114,23 +114,23 @@ mutants("models/paxos.spec", [
     only: ["P2b"],
   },
   {
-    what: "a learner believes the first acceptor",
+    what: "a learner decides on a single acceptor's value",
     edits: [["on Accepted when acceptedByMajority(msg.number, msg.value)", "on Accepted"]],
     breaks: "Agreement",
   },
 ]);
 
-/** The theories of faults and of the system say something too: these models would break them. */
+/** These mutants show that the fault and system theories are not vacuous. */
 mutants("models/raft.spec", [
   {
-    what: "§2.2 of the document: a crash takes the log",
+    what: "fault theory: a crash erases the log",
     edits: [["durable log", "volatile log"]],
     breaks: "CrashKeepsMemory",
     settings: "crash.total = 1, restart.total = 0, loss.total = 0",
     only: ["CrashKeepsMemory"],
   },
   {
-    what: "§2.2 of the document: what was written to the log is lost in coming back",
+    what: "fault theory: a restart erases the log",
     edits: [
       [
         "  // ---------------------------------------------------------------------------------------- §5.2 leader",
@@ -142,13 +142,13 @@ mutants("models/raft.spec", [
     only: ["CrashedIsSilent"],
   },
   {
-    what: "§2.2 of the document: two of three servers may be down",
+    what: "fault theory: two of three servers may be down",
     edits: [["fault crash { atOnce: 1, total: 0 }", "fault crash { atOnce: 2, total: 2 }"]],
     breaks: "MajorityIsCorrect",
     settings: "restart.total = 0, loss.total = 0",
   },
   {
-    what: "§1.1 of the document: a server that is down still leads",
+    what: "system theory: a crashed server is still the leader",
     edits: [["volatile role", "durable role"]],
     breaks: "ServedByTheLiving",
     settings: "crash.total = 1, restart.total = 0, loss.total = 0",
@@ -156,7 +156,7 @@ mutants("models/raft.spec", [
     noticedBy: "crashes",
   },
   {
-    what: "§1.1 of the document: a server comes back as a leader",
+    what: "system theory: a server restarts as the leader",
     edits: [
       [
         "  // ---------------------------------------------------------------------------------------- §5.2 leader",
@@ -170,13 +170,13 @@ mutants("models/raft.spec", [
 ]);
 mutants("models/two-phase-commit.spec", [
   {
-    what: "§1.1 of the document: a manager commits before anybody told it",
+    what: "system theory: a manager commits without receiving a decision",
     edits: [["    send Ready to coordinator", "    send Ready to coordinator\n    vote := Committed"]],
     breaks: "NothingFromNowhere",
     only: ["NothingFromNowhere"],
   },
   {
-    what: "§2.2 of the document: a manager commits while it is cut off",
+    what: "fault theory: a manager commits while it is partitioned",
     edits: [["    send Ready to coordinator", "    send Ready to coordinator\n    vote := Committed"]],
     breaks: "CutIsSilent",
     config: "partitioned",

@@ -1,15 +1,15 @@
-/** Zab without one of its rules, by the step of the paper's §IV that gives the rule. */
+/** Mutants of Zab, each labelled with the step in §IV of the paper whose rule it breaks. */
 import { mutants } from "./mutants.ts";
 
 mutants("models/zab.spec", [
   {
-    what: "f.1.2: a follower does not write down what it has promised",
+    what: "f.1.2: a follower does not record its promise",
     edits: [["      acceptedEpoch := msg.epoch\n      reply AckEpoch", "      reply AckEpoch"]],
     breaks: "does not reach EveryoneDelivers",
     only: ["EveryoneDelivers"],
   },
   {
-    what: "f.1.2: a follower promises the same epoch again, to whoever asks",
+    what: "f.1.2: a follower promises the same epoch twice",
     edits: [["msg.epoch > acceptedEpoch {", "msg.epoch ≥ acceptedEpoch {"]],
     breaks: "OnePrimaryPerEpoch",
     settings: "MaxGivingUp = 2, MaxLog = 1",
@@ -29,13 +29,13 @@ mutants("models/zab.spec", [
     only: ["PrefixOfTheEpoch"],
   },
   {
-    what: "f.2.1: a follower does not write down whose epoch it has accepted",
+    what: "f.2.1: a follower does not record the epoch that it accepted",
     edits: [["      currentEpoch := msg.epoch\n", ""]],
     breaks: "does not reach EveryoneDelivers",
     only: ["EveryoneDelivers"],
   },
   {
-    what: "l.3.2: the primary commits what it has proposed",
+    what: "l.3.2: the primary delivers a proposal without waiting for acknowledgements",
     edits: [
       [
         "    acked[self] := len(history)\n    broadcast Propose",
@@ -46,7 +46,7 @@ mutants("models/zab.spec", [
     only: ["OneIsAhead"],
   },
   {
-    what: "l.3.3: who comes later is sent the history in which the epoch began, not what was proposed since",
+    what: "l.3.3: a late follower is sent the epoch's initial history without the later proposals",
     edits: [
       [
         "insert follower into promised\n    send NewLeader { epoch: acceptedEpoch, history }",
@@ -57,13 +57,13 @@ mutants("models/zab.spec", [
     only: ["StableLeaderDelivers"],
   },
   {
-    what: "f.3.1: a follower accepts a proposal behind one that was lost",
+    what: "f.3.1: a follower accepts a proposal after a gap",
     edits: [["    if msg.transaction.counter ≠ counter + 1 { return }\n", ""]],
     breaks: "PrefixOfTheEpoch",
     config: "losses",
   },
   {
-    what: "f.3.1: a follower accepts what the leader of another epoch proposes",
+    what: "f.3.1: a follower accepts a proposal from another epoch's leader",
     edits: [
       [
         "    if leader = Some(sender) ∧ phase ∈ {Synchronization, Broadcast} ∧ msg.epoch = currentEpoch {\n      append",
@@ -74,7 +74,7 @@ mutants("models/zab.spec", [
     only: ["PrefixOfTheEpoch"],
   },
   {
-    what: "l.3.4: what a late follower has accepted with the history is not counted",
+    what: "l.3.4: a late follower's acknowledgement does not cover the history",
     edits: [
       ["reply AckLeader { epoch: msg.epoch, upTo: len(history) }", "reply AckLeader { epoch: msg.epoch, upTo: 0 }"],
     ],
@@ -82,14 +82,14 @@ mutants("models/zab.spec", [
     only: ["StableLeaderDelivers"],
   },
   {
-    what: "f.p is not on stable storage",
+    what: "the promised epoch (f.p) is not on stable storage",
     edits: [["durable acceptedEpoch", "volatile acceptedEpoch"]],
     breaks: "OnePrimaryPerEpoch",
     config: "restarts",
     only: ["OnePrimaryPerEpoch"],
   },
   {
-    what: "f.a is not on stable storage",
+    what: "the accepted epoch (f.a) is not on stable storage",
     edits: [["durable currentEpoch", "volatile currentEpoch"]],
     breaks: "OneIsAhead",
     settings: "restart.total = 1, InFlight = 2",
