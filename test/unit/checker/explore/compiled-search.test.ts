@@ -1,4 +1,7 @@
-/** The search with a compiled model: the same outcome as the search over the machine, whatever is wrong and however many look. */
+/**
+ * Tests that the compiled search has the same outcome as the interpreter's search, for every kind of violation and
+ * limit.
+ */
 import { describe, expect, it } from "vitest";
 import {
   type CompiledSearchOptions,
@@ -41,42 +44,42 @@ describe("a compiled search", () => {
   it.each<[string, Toy, Options?]>([
     ["counts states, transitions and depth", grid],
     ["finds a violated invariant", { ...grid, badSum: 5 }],
-    ["finds one in the initial state", { ...grid, badSum: 0 }],
-    ["finds one in the last state", { ...grid, badSum: 27 }],
+    ["finds a violation in the initial state", { ...grid, badSum: 0 }],
+    ["finds a violation in the last state", { ...grid, badSum: 27 }],
     ["finds a violated step invariant", { ...grid, badStepSum: 4 }],
     ["prefers the invariant that is declared first", { ...grid, badSum: 5, badStepSum: 5 }],
-    ["prefers the violation that is nearer", { ...grid, badSum: 6, badStepSum: 5 }],
+    ["prefers the shallower violation", { ...grid, badSum: 6, badStepSum: 5 }],
     ["finds a deadlock", { ...grid, terminal: false }],
-    ["finds a deadlock nearer than a violation", { ...grid, limit: 2, terminal: false, badSum: 6 }],
-    ["does not mind deadlocks when told so", { ...grid, terminal: false }, { deadlock: false }],
+    ["finds a deadlock and a violation in the same state", { ...grid, limit: 2, terminal: false, badSum: 6 }],
+    ["ignores deadlocks on request", { ...grid, terminal: false }, { deadlock: false }],
     ["finds a failure", { ...grid, failingSum: 3 }],
     ["finds a failure and a violation at once", { ...grid, failingSum: 3, badSum: 4 }],
     ["finds a violation before a failure", { ...grid, failingSum: 4, badSum: 4 }],
-    ["leaves out what the constraints exclude", { ...grid, maxSum: 7 }],
-    ["looks at what it leaves out", { ...grid, maxSum: 7, badSum: 8 }],
-    ["finds that something is reachable", { ...grid, wantedSum: 11 }],
-    ["finds what is reachable outside the constraints only", { ...grid, wantedSum: 8, maxSum: 7 }],
-    ["finds that something is not reachable", { ...grid, wantedSum: 99 }],
-    ["counts what is cut", { ...grid, cutSum: 6 }],
+    ["does not expand states outside the constraints", { ...grid, maxSum: 7 }],
+    ["checks states outside the constraints", { ...grid, maxSum: 7, badSum: 8 }],
+    ["finds a reachable state", { ...grid, wantedSum: 11 }],
+    ["finds a reachable state outside the constraints", { ...grid, wantedSum: 8, maxSum: 7 }],
+    ["reports an unreachable state", { ...grid, wantedSum: 99 }],
+    ["counts cut steps", { ...grid, cutSum: 6 }],
     [
-      "goes on after a violation",
+      "continues after a violation",
       { ...grid, badSum: 5, badStepSum: 9, failingSum: 12 },
       { continueAfterViolation: true },
     ],
-    ["stops at a number of states", grid, { maxStates: 100 }],
-    ["stops at a depth", grid, { maxDepth: 4 }],
-    ["sees what is wrong at the depth where it stops", { ...grid, badSum: 3 }, { maxDepth: 4 }],
-    ["looks at chosen properties only", { ...grid, badSum: 3, badStepSum: 5 }, { only: ["Good"] }],
+    ["stops at the state limit", grid, { maxStates: 100 }],
+    ["stops at the depth limit", grid, { maxDepth: 4 }],
+    ["finds a violation at the depth limit", { ...grid, badSum: 3 }, { maxDepth: 4 }],
+    ["checks only the selected properties", { ...grid, badSum: 3, badStepSum: 5 }, { only: ["Good"] }],
   ])("%s", async (_name, toy, options) => {
     await compare(toy, options);
   });
 
-  it("finds the shortest path, through the states of the machine", async () => {
+  it("returns a shortest trace of interpreter states", async () => {
     const outcome = await compare({ ...grid, badSum: 5 });
     expect(outcome).toMatchObject({ violations: [{ kind: "property", depth: 6, path: { steps: { length: 5 } } }] });
   });
 
-  it("finds nothing twice and misses nothing while the table grows", async () => {
+  it("counts every state exactly once while the table grows", async () => {
     const { outcome, resources } = await compiled({ counters: 6, limit: 9 });
     expect(outcome.statistics.states).toBe(10 ** 6);
     expect(resources.bytesPerState).toBeLessThan(24);
@@ -90,7 +93,7 @@ describe("a compiled search", () => {
     expect(outcome.statistics.states).toBe(8 ** 6);
   });
 
-  it("says that its memory is used up, and what it covered", async () => {
+  it("reports running out of memory, with the statistics so far", async () => {
     const { outcome } = await compiled({ counters: 6, limit: 9 }, { memoryBytes: 4 * 2 ** 20 });
     expect(outcome).toMatchObject({ kind: "inconclusive", limit: "memory" });
     expect(outcome.statistics.states).toBeGreaterThan(10_000);
@@ -105,7 +108,7 @@ describe("a compiled search", () => {
     expect(result).toMatchObject({ kind: "done", outcome: { kind: "inconclusive", limit: "interrupted" } });
   });
 
-  it("does not show what the machine does not confirm", async () => {
+  it("throws if the interpreter does not confirm a violation", async () => {
     const { outcome } = await compiled({ ...grid, badSum: 5 });
     expect(outcome.kind).toBe("violated");
     const options: CompiledSearchOptions = { now: () => 0, memoryBytes: 2 ** 30, seed: 1, workers: 1 };
@@ -116,20 +119,20 @@ describe("a compiled search", () => {
 });
 
 describe("fingerprints", () => {
-  it.each([0, 8, 16, 22, 26])("lose none of the states that differ in bits %i and up of their words", async (shift) => {
+  it.each([0, 8, 16, 22, 26])("distinguish states that differ only in bits %i and up of their words", async (shift) => {
     const toy = { counters: 4, limit: 31, shift };
     const { outcome } = await compiled(toy);
     expect(outcome.statistics.states).toBe(32 ** 4);
   });
 
-  it("count the same with other keys", async () => {
+  it("give the same count with other seeds", async () => {
     for (const seed of [1, 2, 3, 4]) {
       const { outcome } = await compiled({ counters: 5, limit: 7 }, { seed });
       expect(outcome.statistics.states).toBe(8 ** 5);
     }
   });
 
-  it("may be weak, for a test: then states are lost, unless they are compared", async () => {
+  it("lose states when deliberately weakened, except in exact mode", async () => {
     const toy = { counters: 3, limit: 9 };
     const fingerprintMask = 0xff000000n << 32n;
     const weak = await compiled(toy, {}, toyEngine(toy, { fingerprintMask }));
@@ -139,7 +142,7 @@ describe("fingerprints", () => {
     expect(exact.resources.collision).toBe(0);
   });
 
-  it("are not needed when states are compared", async () => {
+  it("are not relied on in exact mode", async () => {
     const toy = { counters: 6, limit: 6 };
     const { outcome } = await compiled(toy, {}, toyEngine(toy, { exact: true }));
     expect(outcome.statistics.states).toBe(7 ** 6);

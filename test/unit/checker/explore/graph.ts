@@ -1,4 +1,7 @@
-/** Graphs written down as machines: `{ a: ["b", "c"] }`. What a state is, fails or satisfies is told by its name. */
+/**
+ * Builds a searchable machine from a graph such as `{ a: ["b", "c"] }`. States are strings, and formulas are functions
+ * of them.
+ */
 import type { Evaluation, PropertyOutline, Searchable } from "../../../../src/checker/explore/index.ts";
 
 export interface Step {
@@ -11,7 +14,7 @@ type Formula = (state: string, old?: string) => boolean | string;
 export interface Graph {
   readonly initial?: readonly string[];
   readonly edges: Readonly<Record<string, readonly string[]>>;
-  /** Labels of steps that fail, by the state that they start from. */
+  /** The labels of failing steps, by source state. */
   readonly failing?: Readonly<Record<string, readonly string[]>>;
   readonly invariants?: Readonly<Record<string, Formula>>;
   readonly stepInvariants?: Readonly<Record<string, Formula>>;
@@ -21,7 +24,7 @@ export interface Graph {
   readonly cut?: Readonly<Record<string, number>>;
 }
 
-/** A formula that returns a text fails with it. */
+/** A formula that returns a string fails with that message. */
 const answer = (result: boolean | string): Evaluation<string> =>
   typeof result === "string" ? { failure: result } : { value: result };
 

@@ -1,4 +1,7 @@
-/** Several workers: the same figures, verdict and path as one, and an error rather than a hang when one of them ends. */
+/**
+ * Tests the parallel search. Several workers must give the same statistics, verdict and trace as one, and a worker that
+ * exits must cause an error instead of a hang.
+ */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
   type CompiledSearchOptions,
@@ -35,18 +38,18 @@ async function run(toy: Toy, workers: number, options: Partial<CompiledSearchOpt
 describe("several workers", () => {
   const large: Toy = { counters: 6, limit: 9 };
   it.each<[string, Toy]>([
-    ["nothing is wrong", large],
+    ["there is no violation", large],
     ["an invariant is violated", { ...large, badSum: 20 }],
     ["the last state is a deadlock", { counters: 4, limit: 9, terminal: false }],
     ["a step fails", { ...large, failingSum: 12 }],
-    ["something is reachable", { ...large, wantedSum: 30, maxSum: 40, cutSum: 35 }],
-  ])("agree with one when %s", async (_name, toy) => {
+    ["a `reachable` property is satisfied", { ...large, wantedSum: 30, maxSum: 40, cutSum: 35 }],
+  ])("agree with one worker when %s", async (_name, toy) => {
     const alone = await run(toy, 1);
     for (const workers of isFull ? [2, 3, 8] : [2]) expect(await run(toy, workers)).toEqual(alone);
   });
 
-  it("keep to the time also while one of them looks for the way to what they found", async () => {
-    // Time stands still until something is found: then there is none left.
+  it("respect the time limit while the trace to a violation is being reconstructed", async () => {
+    // The clock is frozen until a violation is found, and then jumps past the limit.
     let found = false;
     let seconds = 10;
     const toy = { ...large, badSum: 20 };
@@ -68,7 +71,7 @@ describe("several workers", () => {
     expect(outcome).toMatchObject({ kind: "inconclusive", limit: "time", found: ["Good"] });
   });
 
-  it("stop when memory is used up", async () => {
+  it("stop when memory runs out", async () => {
     const outcome = await run({ counters: 7, limit: 9 }, 3, { memoryBytes: 8 * 2 ** 20 });
     expect(outcome).toMatchObject({ kind: "inconclusive", limit: "memory" });
   });
@@ -91,7 +94,7 @@ describe("several workers", () => {
     expect("outcome" in result && result.outcome.statistics.states, "of 10⁸").toBeLessThan(5e7);
   });
 
-  it("end the search with an error when one of them ends", async () => {
+  it("fail the search when one of them exits", async () => {
     const start = bundle.startWorker;
     const dying: StartWorker = <Order, Sent>(task: Task) => {
       const worker = start<Order, Sent>(task);

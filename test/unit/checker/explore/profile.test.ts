@@ -1,6 +1,6 @@
 /**
- * A profile is about the same states as the search: its sums are the search's figures. Coverage is about what happened in
- * them, and not about what was only tried out.
+ * Tests profiling and coverage. A profile covers the same states as the search, so its totals must equal the search's
+ * statistics. Coverage must count real steps only, not speculative evaluation.
  */
 import { describe, expect, test } from "vitest";
 import { positionAt, spanText } from "../../../../src/base/source/index.ts";
@@ -26,7 +26,7 @@ const request = {
 const models = ["chang-roberts", "dining-philosophers", "ewd840", "nbacc-ray97", "peterson", "tcommit", "two-phase"];
 
 describe("a profile", () => {
-  test.each(models)("of %s adds up to the figures of its search", async (name) => {
+  test.each(models)("of %s adds up to the statistics of its search", async (name) => {
     const machine = createMachine(modelOf(`models/from-tla/${name}.spec`));
     const host = createFakeHost(new Map());
     const { verdict } = await checkSafety(machine, request, host);
@@ -66,7 +66,7 @@ invariant Low: forall p in P: p.n < 3
   });
 });
 
-test("known states are numbered in their order, each once", () => {
+test("interned rows are numbered in insertion order, without duplicates", () => {
   const known = new RowInterner(2);
   for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(true);
   for (let at = 0; at < 5000; at++) expect(known.add(Uint32Array.of(at, at * 7))).toBe(false);
@@ -100,11 +100,16 @@ ${rest}
 `;
 
   test.each([
-    ["nothing is missing", "  action up when n < 2 { n += 1 }\n  action down when n > 0 { n -= 1 }", "", []],
-    ["a guard", "  action up when n > 2 and ok { n -= 1 }", "", ["3:18 never true P.up"]],
-    ["the second part of a guard", "  action up when n < 2 and ok { n += 1 }", "", ["3:28 never true P.up"]],
     [
-      "the way not taken",
+      "no gaps in a fully covered model",
+      "  action up when n < 2 { n += 1 }\n  action down when n > 0 { n -= 1 }",
+      "",
+      [],
+    ],
+    ["a guard that is never true", "  action up when n > 2 and ok { n -= 1 }", "", ["3:18 never true P.up"]],
+    ["the second conjunct of a guard", "  action up when n < 2 and ok { n += 1 }", "", ["3:28 never true P.up"]],
+    [
+      "a branch that is never taken",
       "  action up when n < 2 { if n < 2 { n += 1 } else { n := 0; ok := True } }",
       "",
       ["3:53 never executed"],
@@ -116,18 +121,23 @@ ${rest}
       ["3:57 never evaluated"],
     ],
     [
-      "an empty premise",
+      "a premise that is never true",
       "  action up when n < 2 { n += 1 }",
       "invariant I: forall p in P: p.ok => p.n = 0",
       ["4:29 never true"],
     ],
-    ["what must not be", "  action up when n < 2 { n += 1 }", "invariant I: not (exists p in P: p.ok)", []],
+    [
+      "no gap in a negated condition",
+      "  action up when n < 2 { n += 1 }",
+      "invariant I: not (exists p in P: p.ok)",
+      [],
+    ],
   ])("finds %s", async (_name, body, rest, expected) => {
     expect(await gapsOf(model(body, rest))).toEqual(expected);
   });
 
-  test("does not count what was only tried out", async () => {
-    // Loops over members without an order run backwards too, to see that nobody can tell.
+  test("does not count speculative evaluation", async () => {
+    // A loop over unordered members also runs in reverse, to check that the order does not matter.
     const text = `model Loop
 type Key = symmetric k[1..2]
 process P as p[1..1] { durable seen: Set<Key> = {}

@@ -1,6 +1,7 @@
 /**
- * Counters that go up, with tens or hundreds of thousands of states: tables grow, caches forget, and workers share levels. All
- * figures are products, and each claim hangs on a single state or step somewhere inside.
+ * Generates grids of counters with up to hundreds of thousands of states, enough to grow tables, evict cache entries
+ * and split levels among workers. The expected statistics have closed forms, and each property depends on a single
+ * state or step inside the grid.
  */
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { checkModel } from "../../../../src/checker/checker/check-model.ts";
@@ -15,7 +16,7 @@ function writeGrid(dice: Dice) {
   const [count, size] = [dice.between(2, 6), dice.one([3000, 30_000, 70_000, 70_000, 300_000])];
   const axes = Array.from({ length: count }, (_none, at) => {
     const most = Math.round(size ** (1 / count)) - dice.between(0, 1);
-    // Long strides make a state several words wide.
+    // Large strides make a state several words wide.
     return {
       name: `x${at}`,
       most,
@@ -30,7 +31,7 @@ function writeGrid(dice: Dice) {
     `state ${name}: 0..${most * stride} = 0`,
     `action up${name} when ${name} < ${most * stride} { ${name} += ${stride} }`,
   ]);
-  // From the end back to the start: then all states are one component.
+  // A step from the end back to the start makes the graph strongly connected.
   const isRing = dice.chance(35);
   const isStrong = dice.chance(50);
   const claims = dice.some<readonly [text: string, holds: boolean]>(
@@ -109,7 +110,7 @@ export async function lookAtGrid(seed: number, run: number, print: boolean, star
     ...Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict])),
   };
   const differences = Object.entries(wanted).flatMap(([name, value]) =>
-    value === found[name] ? [] : [`${name}: ${value} by definition, ${found[name]} found`],
+    value === found[name] ? [] : [`${name}: expected ${value}, found ${found[name]}`],
   );
   return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
 }

@@ -1,4 +1,6 @@
-/** The rules of the search, each on the smallest graph that would give another answer if the rule were broken. */
+/**
+ * Tests the rules of the search, each on the smallest graph that would give a different answer if the rule were broken.
+ */
 import { expect, test } from "vitest";
 import { type SearchOptions, search } from "../../../../src/checker/explore/index.ts";
 import { type Graph, graph } from "./graph.ts";
@@ -8,12 +10,12 @@ const find = (description: Graph, options: Partial<SearchOptions> = {}) =>
 
 const ring = { a: ["b"], b: ["c"], c: ["a"] };
 
-test("known states are not counted again, transitions are", async () => {
+test("a revisited state counts as a transition but not as a state", async () => {
   const outcome = await find({ edges: { a: ["b", "b", "a"], b: ["a"] } });
   expect(outcome).toMatchObject({ kind: "holds", statistics: { states: 2, transitions: 5, depth: 2, queue: 0 } });
 });
 
-test("each initial state counts as a transition, known ones too", async () => {
+test("each initial state counts as a transition, including duplicates", async () => {
   const outcome = await find({ initial: ["a", "b", "a"], edges: { a: ["a"], b: ["b"] } });
   expect(outcome).toMatchObject({ kind: "holds", statistics: { states: 2, transitions: 5, depth: 1 } });
 });
@@ -60,20 +62,20 @@ test("a violation has a shortest path, and its level is completed", async () => 
   });
 });
 
-test("of the violations in one level the property that is declared first is shown", async () => {
+test("among violations in one level, the property declared first is reported", async () => {
   const invariants = { Late: (state: string) => state !== "c", Early: (state: string) => state !== "b" };
   const outcome = await find({ edges: { a: ["b", "c"], b: ["a"], c: ["a"] }, invariants });
   expect(outcome).toMatchObject({ violations: [{ property: "Late", path: { states: ["a", "c"] } }] });
 });
 
-test("step invariants are checked on every step, also to known states and of loops", async () => {
+test("step invariants are checked on every step, including steps to visited states and self-loops", async () => {
   const back = await find({ edges: ring, stepInvariants: { Forwards: (state, old) => old! <= state } });
   expect(back).toMatchObject({ violations: [{ depth: 4, path: { states: ["a", "b", "c", "a"] } }] });
   const loop = await find({ edges: { a: ["a"] }, stepInvariants: { Moves: (state, old) => old !== state } });
   expect(loop).toMatchObject({ violations: [{ path: { states: ["a", "a"] } }] });
 });
 
-test("what nothing reaches is a violation without a path, when all was explored", async () => {
+test("an unsatisfied `reachable` is a violation without a trace, but only after a complete search", async () => {
   const reachable = { Known: (state: string) => state === "c", Never: (state: string) => state === "x" };
   expect(await find({ edges: ring, reachable })).toMatchObject({
     kind: "violated",
@@ -87,7 +89,7 @@ test("what nothing reaches is a violation without a path, when all was explored"
   });
 });
 
-test("a state without a step is a deadlock, unless it is terminal or something was cut", async () => {
+test("a state without steps is a deadlock, unless it is terminal or a step was cut", async () => {
   const edges = { a: ["b"], b: [] };
   expect(await find({ edges })).toMatchObject({
     violations: [{ kind: "deadlock", depth: 2, path: { states: ["a", "b"] } }],
@@ -112,7 +114,7 @@ test("properties come before assertions, errors and deadlocks of the same depth"
   expect(early).toMatchObject({ violations: [{ kind: "deadlock", depth: 2 }] });
 });
 
-test("of failures in one place the one with the shortest path is kept", async () => {
+test("among failures at one location, the one with the shortest trace is kept", async () => {
   const outcome = await find({
     initial: ["a", "b"],
     edges: { a: ["a"], b: [] },
@@ -133,7 +135,7 @@ test("a formula that can't be evaluated is a failure in that state", async () =>
   });
 });
 
-test("going on after a violation collects the first of each property and covers everything", async () => {
+test("continuing after a violation reports the first violation of each property and visits every state", async () => {
   const description: Graph = {
     edges: { ...ring, b: ["c", "d"], d: [] },
     invariants: { A: (state) => state === "a", B: () => true, C: (state) => state !== "c" },
@@ -154,7 +156,7 @@ test("going on after a violation collects the first of each property and covers 
   });
 });
 
-test("only the wanted properties are looked at", async () => {
+test("only the selected properties are checked", async () => {
   const invariants = { A: (state: string) => state !== "b", B: (state: string) => state !== "c" };
   expect(await find({ edges: ring, invariants }, { only: ["B"] })).toMatchObject({
     violations: [{ property: "B" }],
@@ -183,7 +185,7 @@ test("a limit never hides a violation that was found", async () => {
   expect(outcome).toMatchObject({ kind: "violated", violations: [{ property: "P" }] });
 });
 
-test("time and the user can end it; the figures so far remain", async () => {
+test("a timeout or an interrupt ends the search and keeps the statistics so far", async () => {
   let clock = 0;
   const now = () => (clock += 60);
   const seen: number[] = [];

@@ -1,4 +1,7 @@
-/** Random walks: the same for every number of workers, only real behaviours, and nothing overlooked that they came through. */
+/**
+ * Tests random walks: they are identical for any number of workers, follow real behaviours, and report every violation
+ * that they pass through.
+ */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findingOf } from "../../../../src/checker/checker/findings.ts";
 import { toPlain } from "../../../../src/checker/checker/plain-states.ts";
@@ -43,7 +46,10 @@ async function walk(machine: Machine, options: Partial<SimulationOptions> = {}) 
   });
 }
 
-/** Tokens that are passed on and lost; something is wrong in many ways, and most of what happens has no part in it. */
+/**
+ * Nodes pass tokens over a lossy network. Many paths violate the properties, and most steps are irrelevant to the
+ * violation.
+ */
 const tokens = `
 model Tokens
 message Token { worth: 0..3 } from Node to Node
@@ -66,7 +72,7 @@ const withProperty = (property: string) => machineOf(tokens.replace("PROPERTY", 
 const poor = "invariant NobodyPoor: forall n in Node: n.worth > 0";
 
 describe("walks", () => {
-  it("are the same, with the same figures, for any number of workers", async () => {
+  it("are identical, with the same statistics, for any number of workers", async () => {
     const machine = withProperty(`${poor}\nreachable Rich: exists n in Node: n.worth = 5`);
     const alone = await walk(machine);
     for (const workers of [2, 3, 8]) {
@@ -98,7 +104,7 @@ describe("walks", () => {
     expect(statistics.steps).toBe(300 * 40);
   });
 
-  it("see every state of a small model, and nothing else", async () => {
+  it("visit exactly the states of a small model", async () => {
     const { statistics } = await walk(
       machineOf("model Ring\nstate x: 0..6 = 0\naction on { x := (x + 1) mod 7 }\naction back { x := (x + 6) mod 7 }"),
     );
@@ -106,7 +112,7 @@ describe("walks", () => {
     expect(statistics.taken.reduce((sum, times) => sum + times, 0)).toBe(statistics.steps - statistics.walks);
   });
 
-  it("are taken again with more room when a branch has more choices than there was room for", async () => {
+  it("are rerun with larger buffers when a branch has too many choices", async () => {
     const { statistics } = await walk(
       machineOf(`model Sum
         state total: 0..2000 = 0
@@ -126,7 +132,7 @@ describe("walks", () => {
     ],
     ["an initial state", "invariant Empty: forall n in Node: n.worth = 0", { kind: "property", property: "Empty" }],
   ];
-  it.each(bad)("find what is wrong with %s", async (_what, property, violation) => {
+  it.each(bad)("find a violation in %s", async (_what, property, violation) => {
     const { outcome } = await walk(withProperty(property));
     expect(outcome).toMatchObject({ kind: "violated", violations: [violation] });
   });
@@ -145,7 +151,7 @@ describe("walks", () => {
     expect(terminal.outcome.kind).toBe("inconclusive");
   });
 
-  it("end outside of the constraints, after a look", async () => {
+  it("check a state outside the constraints and stop there", async () => {
     const model = "model M\nstate x: 0..9 = 0\naction up when x < 9 { x += 1 }\nconstraint x < 3\n";
     expect((await walk(machineOf(model))).outcome.statistics.depth).toBe(4);
     expect((await walk(machineOf(`${model}invariant Low: x < 3`))).outcome).toMatchObject({ kind: "violated" });
@@ -153,8 +159,8 @@ describe("walks", () => {
   });
 });
 
-describe("a shortened trace", () => {
-  it("has no step too many, is a behaviour, and ends as badly", async () => {
+describe("a minimized trace", () => {
+  it("has no redundant steps, is a valid behaviour, and ends in the same violation", async () => {
     const machine = withProperty(poor);
     const { outcome } = await walk(machine);
     if (outcome.kind !== "violated") throw new Error("nothing found");
@@ -175,18 +181,18 @@ describe("a shortened trace", () => {
 });
 
 describe("random numbers", () => {
-  it("are spread over what is asked for, and differ from walk to walk", () => {
+  it("are uniform over the requested range across walks", () => {
     const counts = new Array<number>(10).fill(0);
     for (let walkNumber = 0; walkNumber < 1000; walkNumber++) {
       const draw = createGenerator(3, walkNumber);
       for (let at = 0; at < 10; at++) counts[draw(10)]! += 1;
     }
-    // A fair count of 1,000 strays by less than 5 standard deviations, which is 150.
+    // The expected count is 1,000, and 150 is five standard deviations.
     for (const count of counts) expect(Math.abs(count - 1000)).toBeLessThan(150);
   });
 });
 
-describe("states that were seen", () => {
+describe("visited states", () => {
   it("are counted once each", () => {
     const seen = new SeenStates();
     const pairs = Array.from({ length: 20_000 }, (_, at) => [Math.imul(at, 0x9e3779b9) >>> 0, at] as const);

@@ -1,4 +1,4 @@
-/** The worker of the compiled search as a file of its own, built where a test needs threads; `end` removes it. */
+/** Bundles the search worker into a temporary file for tests that need real threads. `end` deletes the file. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

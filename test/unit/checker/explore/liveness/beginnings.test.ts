@@ -1,11 +1,14 @@
-/** Formulas that a finite beginning decides, at the edge of what a model looks at, whatever is fair. */
+/** Tests formulas that a finite prefix refutes at the boundary of the explored states, regardless of fairness. */
 import { describe, expect, it } from "vitest";
 import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
 import { check, summary } from "./check.ts";
 import { compare, type Sample } from "./compare.ts";
 import { edgeModel } from "./random-edges.ts";
 
-/** x goes up to 9 and y flips; nobody looks beyond x = 3. Everything is fair, so that no behaviour may stop there. */
+/**
+ * `x` counts up to 9 and `y` flips, but exploration stops at x = 3. Both actions are fair, so no behaviour can stop
+ * there.
+ */
 const edge = (cut: string, claims: string) => `
 model Edge
 state x: 0..9 = 0
@@ -31,11 +34,11 @@ const decided: readonly (readonly [formula: string, verdict: string])[] = [
   ["◇ x = 9 ∧ □ (x = 1 → y = 0)", "violated 2…"],
   ["□ x < 3 ∨ □ y = 0", "violated 4…"],
   ["∀ v ∈ 0..2: □ x ≠ v + 1", "violated 1…"],
-  // Neither part is refuted by itself.
+  // Neither conjunct is refuted on its own.
   ["◇ y = 1 ∧ □ (x = 2 → □ ¬(y = 1))", "violated 2…"],
 ];
 
-describe.each(["constraint", "bound"])("at the edge of a %s", (cut) => {
+describe.each(["constraint", "bound"])("at the boundary of a %s", (cut) => {
   it.each(decided)("%s", async (formula, expected) => {
     const text = edge(cut, `property Wanted: ${formula}`);
     for (const request of [{ engine: "interpreter" }, {}, { exact: true }] as const)
@@ -43,7 +46,7 @@ describe.each(["constraint", "bound"])("at the edge of a %s", (cut) => {
   });
 });
 
-it("a refinement that only a bound holds up is told like any other property", async () => {
+it("a refinement that holds only because of a bound is reported like any other property", async () => {
   const text = `model Edge state x: 0..9 = 0 constraint x < 3 action up when x < 9 { x += 1 } fair weak up
     refines Above with { n = x } terminal when True
     model Above state n: 0..9 = 0 action inc when n < 9 { n += 1 } fair weak inc terminal when True`;
@@ -55,7 +58,7 @@ it("a refinement that only a bound holds up is told like any other property", as
 const full = process.env.LOCKSTEP_FULL !== undefined;
 const runs = full ? 1000 : 40;
 
-it("random formulas are decided at random edges as by hand", async () => {
+it("random formulas at random boundaries agree with the reference procedure", async () => {
   const samples: Sample[] = [];
   for (let run = 0; samples.length < runs; run++) {
     const text = edgeModel(2026, run);

@@ -1,6 +1,6 @@
 /**
- * What can be reached, and what some fair behaviour does: small models by hand; random ones against a search of the
- * interpreter from every single state, and against the property that says the opposite.
+ * Tests `canReach` and `possible`. Small models have fixed expectations. On random models, `canReach` is compared with
+ * an interpreter search from every state, and `possible` with the negated property.
  */
 import { describe, expect, it } from "vitest";
 import { holdsOn, reachingBySearch, type Trace } from "../../../../../src/checker/counterexample/index.ts";
@@ -22,7 +22,7 @@ ${claims}
 `;
 
 describe("canReach", () => {
-  it("of all states: the first state without a way ends the trace", async () => {
+  it("in an invariant gives a trace to the first state that cannot reach the goal", async () => {
     const { verdict } = await check(small("invariant CanGrow: canReach(x = N)"));
     const [finding] = verdict.findings;
     expect(finding?.kind).toBe("liveness");
@@ -34,12 +34,12 @@ describe("canReach", () => {
     expect(finding?.kind === "liveness" && finding.trace.loop).toBeUndefined();
   });
 
-  it("says nothing about what is fair", async () => {
+  it("ignores fairness", async () => {
     const claims = "invariant R: stuck or canReach(stuck)\nproperty P: eventually stuck";
     expect(summary(await check(small(claims)))).toBe("R: holds, P: violated 0+2");
   });
 
-  it("may stand inside of formulas about behaviours, of definitions and of itself", async () => {
+  it("can be nested in temporal formulas, in definitions and in itself", async () => {
     const claims = [
       "define free = canReach(x = N)",
       "invariant A: stuck <=> not free",
@@ -51,7 +51,7 @@ describe("canReach", () => {
     expect(summary(await check(small(claims)))).toBe("A: holds, B: holds, C: holds, D: violated 0+2, E: holds");
   });
 
-  it("is open where a bound hides the answer, and no violation", async () => {
+  it("is unknown, not violated, if a bound hides the answer", async () => {
     const hidden = await check(small("invariant CanGrow: stuck or canReach(x = N)", "bound x < 2"));
     expect(summary(hidden)).toBe("CanGrow: unknown");
     expect(hidden.verdict.limit).toBe("bounds");
@@ -65,21 +65,21 @@ describe("canReach", () => {
 });
 
 describe("possible", () => {
-  it("holds with a witness, which is fair", async () => {
+  it("holds with a fair witness", async () => {
     const { verdict } = await check(small("possible Low: always x <= 1"));
     expect(verdict.properties[0]?.verdict).toBe("holds");
     expect(verdict.properties[0]?.witness?.loop).toBe(0);
     expect(verdict.properties[0]?.witness?.steps.length).toBe(2);
   });
 
-  it("fails when no fair behaviour is so", async () => {
+  it("is violated if no fair behaviour satisfies it", async () => {
     expect(summary(await check(small("possible Idle: always x = 0")))).toBe("Idle: violated");
     expect(summary(await check(small("possible Idle: always x = 0").replace("fair weak up\n", "")))).toBe(
       "Idle: holds",
     );
   });
 
-  it("is open where a bound may hide the behaviour", async () => {
+  it("is unknown if a bound may hide the behaviour", async () => {
     const { verdict } = await check(small("possible High: eventually x = N", "bound x < 2"));
     expect(verdict.properties[0]?.verdict).toBe("unknown");
     expect(verdict.limit).toBe("bounds");
@@ -88,7 +88,7 @@ describe("possible", () => {
 
 const runs = isFull ? 60 : 10;
 
-/** Claims about what the random models have: a flag, a level and an x of each node. */
+/** Properties over the variables of the random models: `flag`, `level` and each node's `x`. */
 const reaching = [
   "invariant R0: canReach(flag and level > 0)",
   "invariant R1: level = 0 or canReach(level = 0)",
@@ -112,10 +112,10 @@ async function compareReaching(text: string): Promise<"left out" | number> {
   const { behaviours } = machine.model;
   let open = 0;
   for (const { name, formula } of behaviours.properties) {
-    // A state in which nothing more happens shows what holds in it.
+    // Evaluate the formula in each state, as a trace without steps.
     const isFalse = (doubt: boolean) =>
       graph.places.some(({ state, isInside }) => {
-        // Just outside the constraints, only what is certain counts.
+        // In a state just outside the constraints, only definite results count.
         if (!doubt && !isInside) return false;
         const trace: Trace = { model: machine.model, initial: state, steps: [] };
         return holdsOn(trace, formula, behaviours, machine, bySearch, doubt) === false;
@@ -129,7 +129,7 @@ async function compareReaching(text: string): Promise<"left out" | number> {
 }
 
 describe("random models", () => {
-  it("reach what a search from every state reaches, with both engines", async () => {
+  it("agree on `canReach` with a search from every state, with both engines", async () => {
     let [compared, open] = [0, 0];
     for (let run = 0; compared < runs; run++) {
       const result = await compareReaching(livenessModel(77, run, "small"));
@@ -140,7 +140,7 @@ describe("random models", () => {
     expect(open).toBeGreaterThan(0);
   });
 
-  it("have a behaviour of a kind just when not all are of the other kind", async () => {
+  it("satisfy `possible ¬P` exactly when they violate `property P`", async () => {
     let compared = 0;
     for (let run = 0; compared < runs; run++) {
       const text = livenessModel(78, run);

@@ -1,4 +1,4 @@
-/** From the text of a model to what becomes of its properties of behaviours, with either engine. */
+/** Helpers that check a model's temporal properties with either engine and summarize the results. */
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
 import type { SearchRequest } from "../../../../../src/checker/checker/request.ts";
 import type { Finding, Verdict } from "../../../../../src/checker/counterexample/index.ts";
@@ -12,7 +12,7 @@ export interface Checked {
   readonly verdict: Verdict;
 }
 
-/** All states, by one worker of the engine, and no look at deadlocks. */
+/** A full search with one worker of the compiled engine, without deadlock checking. */
 export const usualRequest: SearchRequest = {
   continue: true,
   deadlock: false,
@@ -28,7 +28,10 @@ export async function check(model: string | Model, request: Partial<SearchReques
   return { machine, verdict };
 }
 
-/** `Live: holds, Quick: violated 3+2, Late: holds, held up by tick`: with the lengths of prefix and loop; `3…`: whatever follows. */
+/**
+ * Summarizes the results, as in `Live: holds, Quick: violated 3+2, Late: holds, held up by tick`. `3+2` gives the
+ * lengths of a lasso's prefix and loop, and `3…` is a finite prefix of three steps.
+ */
 export function summary({ verdict }: Checked): string {
   const wanted = verdict.properties.map(({ name, verdict: found, heldUp = [] }) => {
     const finding = verdict.findings.find((item) => item.kind === "liveness" && item.property.name === name);

@@ -1,7 +1,8 @@
 /**
- * One random model judged three times: by the automata on the interpreter's graph, by the same on the compiled engine's graph
- * (written by its search, and by a second visit), and by the slow procedure that knows no automata. All must agree, also about
- * what only bounds hold up; every violation has been judged as a trace already.
+ * Compares three decision procedures on one random model: automata on the interpreter's graph, automata on the compiled
+ * engine's graph (recorded during the search, and built in a second pass), and a slow reference procedure without
+ * automata. They must agree on the verdict and on whether it depends on bounds. The checker has already validated each
+ * counterexample.
  */
 import { check, summary } from "./check.ts";
 import { decideSlowly, temporalParts } from "./slow.ts";
@@ -12,30 +13,30 @@ export interface Sample {
   readonly violated: boolean;
   readonly states: number;
   readonly conditions: number;
-  /** Temporal operators of the formula, written out. */
+  /** The number of temporal operators in the expanded formula. */
   readonly operators: number;
-  /** It holds, but only because steps were cut. */
+  /** The property holds only because steps were cut. */
   readonly heldUp: boolean;
-  /** No lasso shows that it is violated: its beginning does. */
+  /** The property is refuted by a finite prefix, but by no lasso. */
   readonly isLost: boolean;
-  /** Messages, faults. */
+  /** The features that the model uses: "messages" and "faults". */
   readonly has: readonly string[];
 }
 
 export type Comparison =
   | { readonly kind: "compared"; readonly sample: Sample; readonly differences: readonly string[] }
-  /** Too small to be interesting, too large to be judged slowly, or no model. */
+  /** The model is too small to be interesting, too large for the reference procedure, or invalid. */
   | { readonly kind: "left out" };
 
 const maxStates = 2500;
-/** Guesses are the powers of two of it. */
+/** The reference procedure is exponential in this number. */
 const maxOperators = 12;
 
-/** Small models are easily made, and soon all alike: most of the others are wanted. */
+/** Small models are common and similar to each other, so only one in `smallOnesToo` is kept. */
 const fewStates = 60;
 const smallOnesToo = 5;
 
-/** Model number `run`. */
+/** Compares the procedures on `text`, which is random model number `run`. */
 export async function compare(text: string, run: number): Promise<Comparison> {
   const compiled = await check(text, { maxStates });
   const { machine, verdict } = compiled;
@@ -49,22 +50,22 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   const graph = operators > maxOperators ? undefined : graphOf(machine, maxStates);
   const lasting = graph ? decideSlowly(graph, property.formula, fairness, false) : "too large";
   if (!graph || lasting === "too large") return { kind: "left out" };
-  // Where steps are cut, no lasso may be left of a behaviour that is lost from its beginning on.
+  // If steps are cut, a finite prefix may refute the formula although no lasso does.
   const isLost = lasting === "holds" && graph.isCut && isLostSomewhere(graph, property.formula);
   if (isLost === "too large") return { kind: "left out" };
   const slowly = isLost ? "violated" : lasting;
   const found = verdict.properties.find(({ name }) => name === property.name);
   const differences: string[] = [];
-  if (found?.verdict !== slowly) differences.push(`automata: ${found?.verdict}, slowly: ${slowly}`);
+  if (found?.verdict !== slowly) differences.push(`automata: ${found?.verdict}, reference: ${slowly}`);
   const heldUp = (found?.heldUp ?? []).length > 0;
   const loosely = slowly === "holds" ? decideSlowly(graph, property.formula, fairness, true) : "holds";
   if (heldUp !== (loosely === "violated"))
     differences.push(
-      `automata: held up by ${found?.heldUp?.join() ?? "nothing"}, slowly without what was cut: ${loosely}`,
+      `automata: held up by ${found?.heldUp?.join() ?? "nothing"}, reference without cut steps: ${loosely}`,
     );
   const unbounded = text.replace(/^constraint .*$/m, "").replace(/ bound (x < \d|not flag|level = 0) /g, " ");
   if (slowly === "violated" && unbounded !== text) {
-    // Bounds hide behaviours; they never make any.
+    // Bounds can hide behaviours, but never add any.
     const { verdict: whole } = await check(unbounded, { maxStates: 10 * maxStates });
     const same = whole.properties.find(({ name }) => name === property.name);
     if (whole.limit === undefined && same?.verdict !== "violated")
@@ -73,10 +74,10 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   const interpreted = await check(text, { engine: "interpreter" });
   if (summary(compiled) !== summary(interpreted))
     differences.push(`interpreter: ${summary(interpreted)}; compiled: ${summary(compiled)}`);
-  // Where states are compared, the graph is written by a second visit.
+  // In exact mode, the graph is built in a second pass.
   const again = await check(text, { exact: true });
   if (summary(compiled) !== summary(again))
-    differences.push(`by a second visit: ${summary(again)}; by the first one: ${summary(compiled)}`);
+    differences.push(`second pass: ${summary(again)}; recorded during the search: ${summary(compiled)}`);
   const sample = {
     violated: slowly === "violated",
     states: graph.places.length,

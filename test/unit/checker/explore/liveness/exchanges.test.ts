@@ -1,6 +1,6 @@
 /**
- * Where nothing tells members apart, one case of a property stands for its images: how many are left to look at, and that
- * nothing changes where something does tell them apart.
+ * Tests that only one of several symmetric cases of a property is checked, and that no case is skipped if the members
+ * are distinguishable.
  */
 import { describe, expect, it } from "vitest";
 import { casesOf } from "../../../../../src/checker/explore/liveness/formulas/cases.ts";
@@ -20,58 +20,62 @@ property Wanted: ${property}
 terminal when True
 `;
 
-/** How many cases the negated property has, and how many are looked at. */
+/** Returns "m of n": the number of cases that are checked, out of all cases of the negated property. */
 function casesIn(model: string): string {
   const lowered = modelIn(model);
   const [property] = lowered.behaviours.properties;
   const { formula } = property!;
-  if (formula.kind === "canReach") throw new Error("this has no cases");
+  if (formula.kind === "canReach") throw new Error("`canReach` has no cases");
   const all = casesOf(normalForm(formula as Parameters<typeof normalForm>[0], true));
   return `${representatives(all, symmetricSwaps(lowered)).length} of ${all.length}`;
 }
 
-describe("cases that are images of each other", () => {
+describe("symmetric cases", () => {
   it.each([
-    ["one member stands for all", text("∀ q ∈ P: q.x = 0 ⇝ q.x > 0"), "1 of 4"],
-    ["of pairs, one of the same and one of different members", text("∀ q, r ∈ P: q.x > 0 ⇝ r.x > 0"), "2 of 16"],
-    ["steps are renamed with the members", text("∀ q ∈ P: q.x = 0 ⇝ taken(q.up)"), "1 of 4"],
-    ["members that have an order are not the same", text("∀ q ∈ P: ◇ q.x > 0", { ordered: "ordered" }), "4 of 4"],
+    ["one member represents all", text("∀ q ∈ P: q.x = 0 ⇝ q.x > 0"), "1 of 4"],
     [
-      "nor members that are put into a sequence",
+      "pairs need one case for equal members and one for distinct members",
+      text("∀ q, r ∈ P: q.x > 0 ⇝ r.x > 0"),
+      "2 of 16",
+    ],
+    ["steps are permuted with the members", text("∀ q ∈ P: q.x = 0 ⇝ taken(q.up)"), "1 of 4"],
+    ["ordered members are not symmetric", text("∀ q ∈ P: ◇ q.x > 0", { ordered: "ordered" }), "4 of 4"],
+    [
+      "members in a sequence are not symmetric",
       text("∀ q ∈ P: ◇ q.x > 0", { more: "state row: Seq<P, 4> = [q for q in P]" }),
       "4 of 4",
     ],
     [
-      "nor those of whom a partition names one",
+      "members are not symmetric under a partition, which names one of them",
       text("∀ q ∈ P: ◇ q.x > 0", { more: "fault partition { total: 1 }" }),
       "4 of 4",
     ],
     [
-      "who is chosen at the start is the same as others",
+      "choosing a member initially preserves symmetry",
       text("∀ q ∈ P: ◇ q.x > 0", { more: "state leader: P in P", where: "∧ self = leader" }),
       "1 of 4",
     ],
-    ["what a numbered value tells apart is not the same", text("∀ i ∈ 0..1: ∀ q ∈ P: ◇ q.x > i"), "2 of 8"],
+    ["cases with different integer values are not symmetric", text("∀ i ∈ 0..1: ∀ q ∈ P: ◇ q.x > i"), "2 of 8"],
   ])("%s", (_name, model, expected) => {
     expect(casesIn(model)).toBe(expected);
   });
 
-  it("members are the same if nothing but their type's order could tell them apart", () => {
+  it("members are interchangeable unless their type is ordered", () => {
     expect(interchangeableMembers(modelIn(text("◇ ∃ q ∈ P: q.x > 0")))).toEqual([["p1", "p2", "p3", "p4"]]);
     expect(interchangeableMembers(modelIn(text("◇ ∃ q ∈ P: q.x > 0", { ordered: "ordered" })))).toEqual([]);
   });
 });
 
 describe("a property of every member", () => {
-  // Only the leader moves: of each of the others, and by another choice of the leader, it is false.
+  // Only the leader moves, so the property is false for every other member.
   const leader = text("∀ q ∈ P: ◇ q.x = 2", { more: "state leader: P in P", where: "∧ self = leader" });
-  // p1 leads: what is true of it is not true of p2.
+  // p1 is the leader, so the property is true for p1 but not for p2.
   const first = text("∀ q ∈ P: ◇ q.x = 2", { more: "state row: Seq<P, 4> = [q for q in P]", where: "∧ self = row[1]" });
 
   it.each([
-    ["holds of all when it holds of one", text("∀ q ∈ P: ◇ q.x = 2"), "Wanted: holds"],
-    ["is violated by whoever is not chosen", leader, "Wanted: violated 2+0"],
-    ["is violated by those that one member is not the same as", first, "Wanted: violated 2+0"],
+    ["holds for all members if it holds for one", text("∀ q ∈ P: ◇ q.x = 2"), "Wanted: holds"],
+    ["is violated by a member that is not the leader", leader, "Wanted: violated 2+0"],
+    ["is violated by members that are not symmetric to the first", first, "Wanted: violated 2+0"],
   ])("%s", async (_name, model, expected) => {
     for (const engine of ["interpreter", "compiled"] as const)
       expect(summary(await check(model, { engine }))).toBe(expected);

@@ -1,4 +1,4 @@
-/** Formulas that say something of each of many members, on a single behaviour: the shapes that people write. */
+/** Tests common formula shapes, quantified over many members, on a graph with a single behaviour. */
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -11,7 +11,7 @@ const leadsTo = (left: Formula, right: Formula): Formula => always(implies(left,
 const each = (members: number, of: (member: number) => Formula) =>
   Array.from({ length: members }, (_none, at) => of(at));
 
-/** Said of a member; a and b are two predicates of it, c is one of the next member. */
+/** Formulas about one member. `a` and `b` are its predicates, and `c` is a predicate of the next member. */
 const said: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Formula>> = {
   "◇□a": (a) => eventually(always(a)),
   "□◇a": (a) => always(eventually(a)),
@@ -31,14 +31,16 @@ const said: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Form
   "□◇(a ∧ (b until c))": (a, b, c) => always(eventually(and(a, until(b, c)))),
 };
 const names = Object.keys(said);
-/** Twelve of it are more than the checker takes. */
+/** Twelve instances of this formula exceed the checker's limit. */
 const wide = "□◇(a ∧ (b until c))";
 
-/** Of one member, of `members`. */
+/** Instantiates the named formula for one of `members` members. */
 const ofMember = (name: string, members: number) => (member: number) =>
   said[name]!(state(member), state(members + member), state((member + 1) % members));
 
-/** `few`: of a and of b one is true at each place, as with `x = v`; otherwise anything may be. */
+/**
+ * With `few`, exactly one `a` and one `b` are true at each position, as with `x = v`. Otherwise any combination can be.
+ */
 function randomLine(dice: Dice, members: number, few: boolean): Line {
   const length = dice.between(3, 14);
   const truths = Array.from({ length }, () =>
@@ -49,7 +51,9 @@ function randomLine(dice: Dice, members: number, few: boolean): Line {
   return { truths, loop: dice.between(0, length - 1) };
 }
 
-/** Whether a behaviour is found that is so, and whether one that is not; there is only one. */
+/**
+ * Searches for a behaviour that satisfies the formula and for one that violates it. The graph has only one behaviour.
+ */
 async function answers(line: Line, members: number, formula: Formula): Promise<readonly string[]> {
   const graph = graphOf(line, 2 * members);
   const ask = (negated: boolean) =>
@@ -74,6 +78,8 @@ async function compare(name: string, members: number, few: boolean): Promise<voi
 }
 
 describe("formulas about each member", () => {
-  it.each(names)("of three: %s", (name) => compare(name, 3, false));
-  it.each(names.filter((name) => name !== wide))("of twelve that take turns: %s", (name) => compare(name, 12, true));
+  it.each(names)("three members: %s", (name) => compare(name, 3, false));
+  it.each(names.filter((name) => name !== wide))("twelve members that take turns: %s", (name) =>
+    compare(name, 12, true),
+  );
 });

@@ -1,7 +1,10 @@
-/** Graphs with a single fair behaviour, where the value of a formula can be computed from its meaning, place by place. */
+/**
+ * Graphs with a single fair behaviour, on which a formula can be evaluated directly from its semantics at each
+ * position.
+ */
 import { type Formula, GraphDraft, type StateGraph } from "../../../../../src/checker/explore/index.ts";
 
-/** Places, the last of which is followed by `loop`; by place, which predicates are true. */
+/** A lasso. `truths` holds the true predicates at each position, and the last position is followed by `loop`. */
 export interface Line {
   readonly truths: readonly ReadonlySet<number>[];
   readonly loop: number;
@@ -22,7 +25,7 @@ export function graphOf({ truths, loop }: Line, atoms: number): StateGraph {
   return draft.finish();
 }
 
-/** The value at each place: fixed points, found by going round often enough. */
+/** The formula's value at each position. Two backward passes over the lasso reach the fixed points. */
 export function valuesOn(line: Line, formula: Formula): readonly boolean[] {
   const places = line.truths;
   const next = (at: number) => (at + 1 < places.length ? at + 1 : line.loop);

@@ -1,7 +1,7 @@
 /**
- * Verdicts of published TLA+ modules (tlaplus/Examples), as their authors state them and TLC checks them: termination
- * detection (ewd840, ewd998's AsyncTerminationDetection), leader election, philosophers, readers and writers. Without the
- * fairness that a module asks for, each of them fails.
+ * Tests the liveness verdicts of published TLA+ modules (tlaplus/Examples), as stated by their authors and checked by
+ * TLC: termination detection (ewd840, and AsyncTerminationDetection from ewd998), leader election, dining philosophers,
+ * and readers and writers. Each property is violated without the module's fairness.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -12,7 +12,7 @@ const folder = path.resolve(import.meta.dirname, "../../../../../models/from-tla
 const textOf = (file: string) => readFileSync(path.join(folder, file), "utf8");
 const unfair = (text: string) => text.replaceAll(/^fair .*$/gm, "");
 
-/** What becomes of the property, with the fairness of the module and without. */
+/** Properties that hold with the module's fairness and are violated without it. */
 const published: readonly (readonly [file: string, property: string])[] = [
   ["ewd840.spec", "Liveness"],
   ["async-termination-detection.spec", "Live"],
@@ -30,7 +30,7 @@ describe("published modules", () => {
     expect(other.verdict.properties.find(({ name }) => name === property)?.verdict).toBe("violated");
   });
 
-  it("readers and writers: nobody starves while reading and writing are fair to each", async () => {
+  it("readers and writers: no actor starves if fairness applies to each actor", async () => {
     const text = textOf("readers-writers.spec").replace("param Actors = 3", "param Actors = 2");
     expect(summary(await check(text))).toBe("Safety: holds, Liveness: holds");
     const forOne = text.replaceAll(" for each actor", "");
@@ -38,7 +38,7 @@ describe("published modules", () => {
     expect(verdict.properties.find(({ name }) => name === "Liveness")?.verdict).toBe("violated");
   });
 
-  it("EWD840: that all are quiet again and again is not enough, and that they fall silent neither", async () => {
+  it("EWD840: Liveness holds, and FalseLiveness and QuietNodesStop are violated", async () => {
     const text = textOf("../../test/fixtures/models/ewd840.spec");
     const { verdict } = await check(text);
     const verdicts = Object.fromEntries(verdict.properties.map(({ name, verdict: found }) => [name, found]));

@@ -1,10 +1,10 @@
 /**
- * Random models in which everything goes on, so that behaviours leave what is looked at: a formula is then decided by how
- * they begin, or not at all. Formulas are about few predicates, which contradict each other often.
+ * Generates random models whose fair behaviours leave the explored states, so a formula is decided by a finite prefix
+ * or not at all. The formulas use few predicates, which often contradict each other.
  */
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 
-/** Model number `run` of the models of `seed`. */
+/** Returns model number `run` for `seed`. */
 export const edgeModel = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
 function writeModel(dice: Dice): string {
@@ -36,7 +36,7 @@ function writeModel(dice: Dice): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** `taken`: it may be said right here. */
+/** `taken` is whether `taken(…)` is allowed at this position. */
 function formula(dice: Dice, depth: number, taken: boolean): string {
   if (depth === 0)
     return dice.one([

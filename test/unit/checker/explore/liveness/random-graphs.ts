@@ -1,6 +1,6 @@
 /**
- * Random formulas on graphs that no model stands behind, so that they are very many: deep ones on a single behaviour, where each
- * rule of rewriting shows, and small ones on graphs with fairness, events and steps that are cut.
+ * Checks random formulas on synthetic graphs, which need no model and so allow many more runs. Deep formulas on a
+ * single behaviour exercise each rewrite rule. Small formulas run on graphs with fairness, events and cut steps.
  */
 import { type Formula, findBehaviour, GraphDraft } from "../../../../../src/checker/explore/index.ts";
 import { range } from "../../../../fuzz/reference/types.ts";
@@ -36,7 +36,7 @@ interface Question {
   readonly graph: Parameters<typeof findBehaviour>[0];
   readonly fairness: Parameters<typeof findBehaviour>[3];
   readonly formula: Formula;
-  /** Whether it is true of all fair behaviours. */
+  /** Whether the formula holds on all fair behaviours. */
   readonly holds: boolean;
 }
 
@@ -44,7 +44,8 @@ function onLines(dice: Dice): readonly Question[] {
   const atoms = range(0, dice.one([2, 4, 4, 39]));
   const leaf = (): Formula => (dice.chance(4) ? { kind: "constant", value: true } : state(dice.one(atoms)));
   const part = (most: number) => formulaOf(dice, dice.between(1, most), leaf);
-  // A long conjunction of alternatives has more cases and predicates than are told apart one by one.
+  // A long conjunction of disjunctions exceeds the number of cases and predicates that the checker handles
+  // individually.
   const formula = dice.chance(1) ? and(...range(1, 7).map(() => or(part(1), part(1)))) : part(7);
   return range(1, 3).flatMap(() => {
     const truths = range(0, dice.between(1, 6)).map(() => new Set(dice.some(atoms, 50)));
@@ -69,7 +70,7 @@ function onGraph(dice: Dice): readonly Question[] {
       label: dice.between(0, 5),
     })),
   }));
-  // States are numbered as a breadth-first search finds them.
+  // Number the states in breadth-first order.
   const initial = range(0, dice.one([0, 0, 1]));
   const order = [...initial];
   for (const spot of order) for (const { to } of about[spot]!.steps) if (to >= 0 && !order.includes(to)) order.push(to);
@@ -116,7 +117,7 @@ export async function lookAtFormulas(seed: number, run: number, print = false) {
     const { kind } = await findBehaviour(graph, question.formula, true, question.fairness, async () => false);
     if (kind !== "large" && (kind === "none") !== holds)
       return {
-        differences: [`${holds ? "holds" : "violated"} by definition, and not by automata`],
+        differences: [`the reference says ${holds ? "holds" : "violated"}, but the automata disagree`],
         shrunk: async () => JSON.stringify(question),
       };
   }

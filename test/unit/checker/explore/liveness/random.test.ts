@@ -1,6 +1,6 @@
 /**
- * Random models with random formulas: automata and the slow procedure decide the same, with both engines; a sample here, 500
- * with `LOCKSTEP_FULL`, any number by `npm run soundness`.
+ * Tests that the automata and the reference procedure agree on random models and formulas, with both engines.
+ * `LOCKSTEP_FULL` raises the number of models, and `npm run soundness` runs any number.
  */
 import { describe, expect, it } from "vitest";
 import { check } from "./check.ts";
@@ -11,8 +11,8 @@ const full = process.env.LOCKSTEP_FULL !== undefined;
 const runs = full ? 150 : 6;
 const seed = 2026;
 
-describe("random properties of behaviours", () => {
-  it("are decided alike with and without automata, by both engines", async () => {
+describe("random temporal properties", () => {
+  it("get the same verdict with and without automata, from both engines", async () => {
     const samples: Sample[] = [];
     for (let run = 0; samples.length < runs; run++) {
       const result = await compare(livenessModel(seed, run), run);
@@ -21,7 +21,7 @@ describe("random properties of behaviours", () => {
       expect(result.differences, again).toEqual([]);
       samples.push(result.sample);
     }
-    // A few models say nothing about the mix of many.
+    // The distribution is only meaningful for a large sample.
     if (!full) return;
     const violated = samples.filter((sample) => sample.violated).length / samples.length;
     expect(violated).toBeGreaterThanOrEqual(0.3);
@@ -34,11 +34,11 @@ describe("random properties of behaviours", () => {
     expect(sizes[samples.length >> 1]).toBeGreaterThanOrEqual(100);
   });
 
-  it("never hold together with what contradicts them", async () => {
+  it("never hold together with their negation", async () => {
     let compared = 0;
     for (let run = 0; compared < (full ? 30 : 3); run++) {
       const text = livenessModel(seed + 1, run);
-      // Where bounds cut every fair behaviour, everything is true of all of them.
+      // If bounds cut every fair behaviour, every property holds vacuously.
       if (/\b(constraint|bound)\b/.test(text)) continue;
       compared += 1;
       const [, wanted = ""] = /^property Wanted: (.*)$/m.exec(text) ?? [];

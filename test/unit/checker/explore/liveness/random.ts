@@ -1,20 +1,19 @@
 /**
- * Random models with random properties of behaviours: small systems of processes that count, wait, send and crash, some of
- * it fair, and formulas with temporal operators nested three deep and more over what they can see. All text is made from
- * dice, so that a model has a seed and a number.
+ * Generates random models with random temporal properties. The processes count, wait, send and crash, some actions are
+ * fair, and formulas nest temporal operators at least three deep. A model is determined by a seed and a run number.
  */
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 
-/** small: a few dozen states, for what looks at all of them again and again. */
+/** A "small" model has a few dozen states, for tests that search from every state. */
 export type Size = "small" | "large";
 
-/** Model number `run` of the models of `seed`. */
+/** Returns model number `run` for `seed`. */
 export const livenessModel = (seed: number, run: number, size: Size = "large"): string =>
   rolled((dice) => writeModel(dice, size), seed, run);
 
 interface Hand {
   readonly dice: Dice;
-  /** Undefined: they have no order and can't be named. */
+  /** The process names, or undefined if the processes are unordered and cannot be named. */
   readonly members: readonly string[] | undefined;
   readonly most: number;
   readonly messages: boolean;
@@ -39,7 +38,7 @@ function writeModel(dice: Dice, size: Size): string {
         )
         .slice(0, 4 - count)
     : [];
-  // Nothing keeps a loss or a crash from coming again; two of what has no end would be too many.
+  // Give each fault a budget to keep the model small.
   const faults = kinds.map((kind) => {
     const restart = kind === "crash" && dice.chance(30) ? ", restart: False" : "";
     return `fault ${kind} { total: ${dice.between(1, 2)}${restart} }`;
@@ -134,7 +133,7 @@ function action(hand: Hand, name: string): string {
 
 // -------------------------------------------------------------------------------------------------------- formulas
 
-/** Where a formula stands, for `taken`: see `taken-position`. */
+/** Whether `taken` is allowed at a position in a formula; see the rule `taken-position`. */
 type Position = "no" | "yes";
 
 function property(hand: Hand, hasTurn: boolean): string {
@@ -144,7 +143,7 @@ function property(hand: Hand, hasTurn: boolean): string {
   return formula(hand, 3, "no", undefined, hasTurn);
 }
 
-/** A formula with temporal operators nested `depth` deep on at least one branch. `taken`: it may be said right here. */
+/** Generates a formula with temporal operators nested `depth` deep on at least one branch. */
 function formula(hand: Hand, depth: number, taken: Position, bound: string | undefined, hasTurn: boolean): string {
   const { dice } = hand;
   if (depth === 0) return atom(hand, taken, bound, hasTurn);

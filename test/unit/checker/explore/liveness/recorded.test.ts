@@ -1,7 +1,6 @@
 /**
- * The graph that a search writes down while it visits the states for the first time is the one that a second visit writes:
- * the same numbers, steps in the same order, the same predicates. And where there is no memory for it, the second visit or
- * nobody decides; the states are judged all the same.
+ * Tests that the state graph recorded during the search equals the one built in a second pass: the same numbering, step
+ * order and predicates. If there is not enough memory to record the graph, the safety check must still complete.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -27,7 +26,7 @@ import { livenessModel } from "./random.ts";
 const folder = path.resolve(import.meta.dirname, "../../../../..");
 const textOf = (file: string) => readFileSync(path.join(folder, file), "utf8");
 
-/** Everything that a graph says, without what is kept free. */
+/** A comparable digest of a graph, without its spare capacity. */
 function contentOf(graph: StateGraph | undefined) {
   if (!graph) return undefined;
   const { initial, size, labels, shift, offsets, steps, valuation, valuations } = graph;
@@ -55,13 +54,13 @@ async function bothGraphs(machine: Machine, asked: SearchRequest) {
   return { verdict, recorded: graph, written: typeof written === "object" ? written : undefined };
 }
 
-describe("a graph that is written down while states are visited", () => {
+describe("a graph recorded during the search", () => {
   it.each([
     "models/from-tla/acp-nb.spec",
     "models/from-tla/chang-roberts.spec",
     "models/from-tla/ewd840.spec",
     "models/from-tla/dining-philosophers.spec",
-  ])("%s: is the one that a second visit writes", async (file) => {
+  ])("%s: equals the graph from a second pass", async (file) => {
     const machine = createMachine(modelIn(textOf(file)));
     const { recorded, written } = await bothGraphs(machine, usualRequest);
     expect(recorded).toBeDefined();
@@ -70,11 +69,11 @@ describe("a graph that is written down while states are visited", () => {
       expect(recorded?.numberOf(state)).toBe(written?.numberOf(state));
   });
 
-  it("random models: is the one that a second visit writes, until a predicate has no value", async () => {
+  it("random models: equals the graph from a second pass, unless a predicate is undefined", async () => {
     let compared = 0;
     for (let run = 0; compared < (isFull ? 25 : 8); run++) {
       const machine = createMachine(modelIn(livenessModel(77, run)));
-      // Just outside of constraints, only a second visit finds out what is enabled.
+      // Only a second pass computes which actions are enabled just outside the constraints.
       if (!needsGraph(machine.model) || machine.model.constraints.length > 0) continue;
       const { verdict, recorded, written } = await bothGraphs(machine, { ...usualRequest, maxStates: 2500 });
       if (verdict.limit !== undefined || !written) continue;
@@ -84,7 +83,7 @@ describe("a graph that is written down while states are visited", () => {
     }
   });
 
-  it("is the same when a team writes its large levels", async () => {
+  it("is the same when a worker pool records the large levels", async () => {
     const { startWorker, end } = await bundleWorker();
     const large = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
     const random = Array.from({ length: isFull ? 12 : 0 }, (_none, run) => livenessModel(78, run));
@@ -110,7 +109,7 @@ describe("a graph that is written down while states are visited", () => {
     end();
   });
 
-  it("is given up where there is no memory for it, and the states are judged without", async () => {
+  it("is dropped when memory runs out, and the safety check continues without it", async () => {
     const text = textOf("bench/models/two-phase-commit-live.spec").replace("= 8\n", "= 6\n");
     const machine = createMachine(modelIn(text));
     const host = createFakeHost(new Map());
@@ -130,7 +129,7 @@ describe("a graph that is written down while states are visited", () => {
     expect([...outcomes]).toEqual(["memory", "states alone", "graph"]);
   });
 
-  it("is not there when something was found, or when not everything was visited", async () => {
+  it("is missing after an incomplete search, in exact mode and with constraints", async () => {
     const machine = createMachine(modelIn(textOf("models/from-tla/ewd840.spec")));
     const host = createFakeHost(new Map());
     const classes = stepClasses(machine.model);
@@ -143,7 +142,7 @@ describe("a graph that is written down while states are visited", () => {
     expect((await checkSafety(constrained, usualRequest, host, others)).graph).toBeUndefined();
   });
 
-  it("says the same as a second visit about what violates, with one worker and with two", async () => {
+  it("gives the same violations as a second pass, with one worker and with two", async () => {
     const text = textOf("models/from-tla/ewd840.spec").replaceAll(/^fair .*$/gm, "");
     const found = await check(text);
     expect(summary(found)).toContain("violated");
@@ -152,7 +151,7 @@ describe("a graph that is written down while states are visited", () => {
   });
 });
 
-describe("a second visit writes with workers what it writes alone", () => {
+describe("a second pass builds the same graph with one worker and with two", () => {
   const grid = (actions: string) => `model Grid
 state x: 0..99 in 0..99
 state y: 0..999 = 0
@@ -160,12 +159,12 @@ ${actions}
 property Back: always eventually x = 0`;
   const up = "action up when y < 9 { y += 1 }\nfair weak up";
   const cases: readonly (readonly [string, string, Partial<SearchRequest>?])[] = [
-    ["of orbits", textOf("bench/models/two-phase-commit-live.spec")],
+    ["with symmetry reduction", textOf("bench/models/two-phase-commit-live.spec")],
     ["with a constraint", grid(`${up}\nconstraint x + y < 100`)],
-    ["of whole states", grid(up), { exact: true }],
-    ["in several pieces for a chunk", grid("action jump(far in 1..400) when y = 0 { y := far }")],
-    ["with more successors than a worker has room for", grid("action jump(far in 1..999) when y = 0 { y := far }")],
-    ["up to a predicate that has no value", grid(`${up}\nproperty Fails: eventually 1 mod (5 - y) = 7`)],
+    ["in exact mode", grid(up), { exact: true }],
+    ["when a chunk is returned in several pieces", grid("action jump(far in 1..400) when y = 0 { y := far }")],
+    ["with more successors than fit in a worker's buffer", grid("action jump(far in 1..999) when y = 0 { y := far }")],
+    ["up to an undefined predicate", grid(`${up}\nproperty Fails: eventually 1 mod (5 - y) = 7`)],
   ];
 
   for (const [what, text, more] of isFull ? cases : cases.slice(0, 1))
@@ -191,7 +190,7 @@ property Back: always eventually x = 0`;
     });
 });
 
-it("what nobody knows of a state outside the constraints is not asked of behaviours", async () => {
+it("a temporal property ignores an unknown `canReach` outside the constraints", async () => {
   const text = `model M
 state x: 0..9 = 0
 action up when x < 9 { x += 1 }

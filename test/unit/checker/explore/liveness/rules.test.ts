@@ -1,4 +1,7 @@
-/** The rules of fairness, pausing and bounds, each by a model of its own; and that the tests notice when one is broken. */
+/**
+ * Tests each rule of fairness, stuttering and bounds on its own model, and checks that these models detect bugs planted
+ * in the source.
+ */
 import { mkdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
@@ -9,7 +12,7 @@ import { rules } from "./rules.ts";
 
 const root = path.resolve(import.meta.dirname, "../../../../..");
 
-describe("fairness and pausing", () => {
+describe("fairness and stuttering", () => {
   it.each(rules.map((rule) => [rule.rule, rule] as const))("%s", async (_name, { text, expected }) => {
     expect(summary(await check(text, { engine: "interpreter" }))).toBe(expected);
     expect(summary(await check(text))).toBe(expected);
@@ -17,41 +20,41 @@ describe("fairness and pausing", () => {
   });
 });
 
-/** What is changed in the sources, and the rule that must notice. */
+/** The planted bugs, each with the rule whose model must detect it. */
 const mutants: readonly {
   readonly name: string;
   readonly rule: string;
   readonly changes: readonly (readonly [file: string, from: string, to: string])[];
 }[] = [
   {
-    name: "fairness met by a state instead of an edge",
-    rule: "a fairness condition is met by an edge inside of the cycle, not by its states",
+    name: "fairness is satisfied by a state instead of an edge",
+    rule: "a fairness condition is satisfied by an edge inside the cycle, not by its states",
     changes: [["fairness-checker.ts", "staying > 0 && ", ""]],
   },
   {
-    name: "the step that changes nothing is dropped",
-    rule: "every state has a step that changes nothing: a behaviour may stop",
+    name: "the stuttering step is dropped",
+    rule: "every state has a stuttering step, so a behaviour may stop",
     changes: [
       ["fairness-checker.ts", "#recordTransitions(stutterMoves,", "#recordTransitions([],"],
       ["region.ts", "moves.length > 0 &&", "moves.length > 1e9 &&"],
     ],
   },
   {
-    name: "enabledness is computed after a constraint has pruned",
-    rule: "under a constraint, what is enabled is what would be without it",
+    name: "enabledness is computed after pruning by a constraint",
+    rule: "a constraint does not affect which actions are enabled",
     changes: [
       ["fairness-checker.ts", "strictly |= bits;", "if (graph.target(step) !== 0) strictly |= bits;"],
       ["region.ts", "else if (target === 0) isCut = true;", "else if (target === 0) continue;"],
     ],
   },
   {
-    name: "strong fairness is taken for weak",
-    rule: "a fairness condition is met by an edge inside of the cycle, not by its states",
+    name: "strong fairness is treated as weak",
+    rule: "a fairness condition is satisfied by an edge inside the cycle, not by its states",
     changes: [["fairness-checker.ts", 'if (strength === "weak") add', "add"]],
   },
   {
-    name: "a step that changes nothing counts as a fair one",
-    rule: "a step that changes nothing is no fair step",
+    name: "a stuttering step satisfies fairness",
+    rule: "a stuttering step does not satisfy fairness",
     changes: [
       ["fairness-checker.ts", "if (!graph.changes(state, step)) continue;", ""],
       ["fairness-checker.ts", " && graph.changes(state, step)", ""],
@@ -59,23 +62,23 @@ const mutants: readonly {
     ],
   },
   {
-    name: "a promise may be put off for ever",
-    rule: "what is put off for ever is no promise kept",
+    name: "an eventuality may be postponed forever",
+    rule: "an eventuality that is postponed forever is not fulfilled",
     changes: [["automaton.ts", "((untils[at] as bigint) & without) === 0n", "true"]],
   },
   {
-    name: "what is the same for all members is taken to be so although a sequence has an order",
-    rule: "members that stand in a row are not the same",
+    name: "members in a sequence are treated as symmetric",
+    rule: "members in a sequence are not symmetric",
     changes: [["symmetry.ts", 'node.kind === "sequenceOf" &&', "false &&"]],
   },
   {
-    name: "where a behaviour could stay is found without what bounds cut",
-    rule: "what only a bound holds up is told, also of one case out of many",
+    name: "the fair core is computed with cut steps counted as enabled",
+    rule: "a property that holds only because of a bound is reported, even if it has many cases",
     changes: [["fair-core.ts", 'this.#conditions, stop, "loosely"', "this.#conditions, stop"]],
   },
 ];
 
-describe("a broken rule is noticed", () => {
+describe("a planted bug is detected", () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))("%s", async (name, { rule, changes }) => {
     const wanted = rules.find((item) => item.rule === rule);
     if (!wanted) throw new Error(`there is no rule "${rule}"`);

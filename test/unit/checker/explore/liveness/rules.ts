@@ -1,9 +1,9 @@
-/** Small models, each about one rule of fairness and pausing, with the verdict that the rule gives. */
+/** Small models, one for each rule of fairness and stuttering, with the expected verdicts. */
 
 export interface Rule {
   readonly rule: string;
   readonly text: string;
-  /** As `summary` tells it. */
+  /** In the format of `summary`. */
   readonly expected: string;
 }
 
@@ -27,7 +27,7 @@ property Reaches: ${property}
 terminal when True
 `;
 
-/** Two steps, one after the other, both fair. */
+/** Two consecutive steps, both fair. */
 const stairs = (properties: string) => `
 model Stairs
 state x: 0..2 = 0
@@ -40,42 +40,42 @@ terminal when True
 
 export const rules: readonly Rule[] = [
   {
-    rule: "a fairness condition is met by an edge inside of the cycle, not by its states",
+    rule: "a fairness condition is satisfied by an edge inside the cycle, not by its states",
     text: toggle("fair weak go, back\nfair strong leave", "◇ at_ = Away"),
     expected: "Leaves: holds",
   },
   {
-    rule: "weak fairness is met where the action is disabled now and then",
+    rule: "weak fairness is satisfied if the action is disabled infinitely often",
     text: toggle("fair weak go, back, leave", "◇ at_ = Away"),
     expected: "Leaves: violated 0+2",
   },
   {
-    rule: "every state has a step that changes nothing: a behaviour may stop",
+    rule: "every state has a stuttering step, so a behaviour may stop",
     text: counter("{ x := x + 1 }", "◇ x = 1"),
     expected: "Reaches: violated 0+0",
   },
   {
-    rule: "fairness makes it go on",
+    rule: "fairness forces progress",
     text: counter("{ x := x + 1 }\nfair weak count", "◇ x = 9"),
     expected: "Reaches: holds",
   },
   {
-    rule: "under a constraint, what is enabled is what would be without it",
+    rule: "a constraint does not affect which actions are enabled",
     text: counter("{ x := x + 1 }\nfair weak count\nconstraint x < 3", "◇ x = 5"),
     expected: "Reaches: holds, held up by count",
   },
   {
-    rule: "under a bound, what is cut is enabled",
+    rule: "a step that a bound cuts still counts as enabled",
     text: counter("bound x < 3 { x := x + 1 }\nfair weak count", "◇ x = 5"),
     expected: "Reaches: holds, held up by count",
   },
   {
-    rule: "a fringe may stop where nothing fair is enabled",
+    rule: "a behaviour may stop under a constraint if no fair action is enabled",
     text: counter("{ x := x + 1 }\nconstraint x < 3", "◇ x = 2"),
     expected: "Reaches: violated 0+0",
   },
   {
-    rule: "a step that changes nothing is no fair step",
+    rule: "a stuttering step does not satisfy fairness",
     text: `
 model Idle
 state x: 0..1 = 0
@@ -88,7 +88,7 @@ terminal when True
     expected: "Rises: holds",
   },
   {
-    rule: "steps of different processes between the same states are told apart",
+    rule: "steps of different processes between the same states are distinct",
     text: `
 model Two
 state x: 0..1 = 0
@@ -101,7 +101,7 @@ terminal when True
     expected: "Both: holds, First: holds",
   },
   {
-    rule: "where a step ends an `until`, what holds until then holds there too: a behaviour may pause before the step",
+    rule: "when a step ends an `until`, the left operand must hold before it, because a behaviour may stutter there",
     text: stairs(`
 property Late: x = 0 until taken(second)
 property Same: x = 0 until (x = 1 ∧ taken(second))
@@ -116,7 +116,7 @@ possible First: x = 0 until taken(first)
       "Late: violated 2+0, Same: violated 2+0, Never: holds, InTime: holds, Either: holds, Quiet: holds, Shown: violated, First: holds",
   },
   {
-    rule: "without `for each` one value is enough, with it every value gets its turn",
+    rule: "without `for each`, any one parameter value satisfies fairness",
     text: `
 model Choice
 state last: 0..2 = 0
@@ -140,7 +140,7 @@ terminal when True
     expected: "Second: holds",
   },
   {
-    rule: "a message that is sent again and again arrives over a fair lossy channel",
+    rule: "a message that is resent forever arrives over a fair lossy channel",
     text: `
 model Lossy
 message Ping from A to B
@@ -157,7 +157,7 @@ terminal when True
     expected: "Arrives: holds",
   },
   {
-    rule: "over a channel that is fair weakly only, it may be lost for ever",
+    rule: "a weakly fair lossy channel may lose every copy of a message",
     text: `
 model Lossy
 message Ping from A to B
@@ -174,7 +174,7 @@ terminal when True
     expected: "Arrives: violated 0+2",
   },
   {
-    rule: "what is put off for ever is no promise kept",
+    rule: "an eventuality that is postponed forever is not fulfilled",
     text: `
 model Blink
 state on_: Bool = False
@@ -186,7 +186,7 @@ terminal when True
     expected: "Shines: holds",
   },
   {
-    rule: "time goes on by itself",
+    rule: "ticks are implicitly fair",
     text: `
 model Clock
 process P as p { durable timer t: 0..3
@@ -200,7 +200,7 @@ terminal when True
     expected: "Rings: holds",
   },
   {
-    rule: "members that stand in a row are not the same",
+    rule: "members in a sequence are not symmetric",
     text: `
 model Row
 process P as p[1..3] { durable served: Bool = False
@@ -215,7 +215,7 @@ terminal when True
     expected: "Served: violated 1+0",
   },
   {
-    rule: "what only a bound holds up is told, also of one case out of many",
+    rule: "a property that holds only because of a bound is reported, even if it has many cases",
     text: `
 model Many
 process P as p[1..3] ordered { durable x: 0..5 = 0
@@ -228,7 +228,7 @@ terminal when True
     expected: "Reaches: holds, held up by p1: P and p2: P and p3: P",
   },
   {
-    rule: "what a bound holds up for one of several alike, it holds up for each",
+    rule: "a dependence on a bound is reported for every symmetric member",
     text: `
 model Alike
 process P as p[1..3] { durable x: 0..5 = 0
@@ -240,7 +240,7 @@ terminal when True
     expected: "Reaches: holds, held up by p1: P and p2: P and p3: P",
   },
   {
-    rule: "under strong fairness that nothing cut would have met, nothing is held up",
+    rule: "strong fairness without cut steps does not depend on bounds",
     text: `
 model Nothing
 state x: 0..1 = 0
@@ -254,7 +254,7 @@ terminal when True
     expected: "Leaves: holds",
   },
   {
-    rule: "of twelve values, none stays, and each comes again",
+    rule: "formulas quantified over twelve recurring values",
     text: `
 model Turns
 state x: 0..11 = 0
@@ -272,7 +272,7 @@ terminal when True
     expected: "Settles: violated 0+12, Returns: holds, Copied: violated 2+12, Followed: holds, Nested: holds",
   },
   {
-    rule: "nobody owes what a byzantine process does: a forged message need not arrive, whatever is fair",
+    rule: "fairness never forces the delivery of a forged message",
     text: `
 model Forged
 message Ping from P to P

@@ -1,4 +1,7 @@
-/** Cases of formulas that workers search side by side come out as if one thread had searched them in their order. */
+/**
+ * Tests that searching the cases of a formula in parallel gives the same result as searching them in order on one
+ * thread.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { checkModel } from "../../../../../src/checker/checker/check-model.ts";
@@ -13,7 +16,7 @@ import { crowdModel } from "../../engine/symmetry/random-crowds.ts";
 import { bundleWorker } from "../worker-bundle.ts";
 import { usualRequest } from "./check.ts";
 
-/** Few states in each level, so that nobody is started for the first visit. */
+/** Each level has so few states that the safety search starts no workers. */
 const ring = `model Ring
 state x: 0..49 = 0
 action turn { x := (x + 1) mod 50 }
@@ -38,7 +41,7 @@ async function decided(
     sleep,
     startWorker,
   };
-  // Whole states are visited by one thread.
+  // Exact mode runs the safety search on one thread.
   const request = { ...usualRequest, workers, exact: true, spreadFrom: 10, renaming: allSymmetry(machine.model) };
   const world = { ...createFakeHost(new Map()), computer, ...more };
   const { properties, findings, limit } = await checkModel(machine, request, world);
@@ -46,7 +49,7 @@ async function decided(
   return { verdicts: properties.map(({ name, verdict, heldUp }) => [name, verdict, heldUp]), traces, limit };
 }
 
-it("random models, on orbits too, when later cases are done first", async () => {
+it("random models give the same results when later cases finish first, also with symmetry reduction", async () => {
   let started = 0;
   const inThisThread: StartWorker = (task) => {
     const carryOut = createTaskHandler(structuredClone(task));
@@ -72,7 +75,7 @@ it("random models, on orbits too, when later cases are done first", async () => 
   expect(started).toBeGreaterThan(models / 2);
 });
 
-it("in real threads", async () => {
+it("real threads give the same results", async () => {
   const { startWorker, end } = await bundleWorker();
   const found = await decided(ring, 2, startWorker);
   expect(found).toEqual(await decided(ring, 1, startWorker));
@@ -82,7 +85,7 @@ it("in real threads", async () => {
 
 const silent = { send: () => {}, onReport: () => {}, onEnd: () => {}, end: async () => {} };
 
-it("an interrupt ends workers that are still at it, and nothing is called true", async () => {
+it("an interrupt terminates busy workers and leaves every verdict unknown", async () => {
   let [interrupt, ended] = [() => {}, 0];
   const onInterrupt = (handler: () => void) => {
     interrupt = handler;

@@ -1,14 +1,14 @@
 /**
- * Whether some finite way through a graph makes a formula false whatever follows, decided as plainly as possible: all guesses
- * of which temporal parts are true are carried along; the formula is lost when none is left that anything at all could make
- * come true.
+ * A simple reference procedure that decides whether some finite path makes a formula false regardless of what follows.
+ * It tracks every guess of which temporal subformulas are true. The formula is refuted when no satisfiable guess
+ * remains.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
 import { onwardFrom, temporalIn, type Walkable } from "./slow.ts";
 import { edgesOf, partsOf } from "./slow-parts.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
-/** Whether a predicate or an event is so. */
+/** The truth value of each predicate and event at one position. */
 type Letter = (part: Extract<Formula, { readonly kind: "state" | "taken" }>) => boolean;
 
 const maxTemporal = 6;
@@ -51,7 +51,8 @@ export function isLostSomewhere({ places, initial }: Walkable, formula: Formula)
     (at: number, events: ReadonlySet<number>): Letter =>
     (part) =>
       part.kind === "state" ? places[at]!.truth[part.atom]! : events.has(part.event);
-  // `left`: what may be true in a place; undefined at the start, where only the formula has to be.
+  // `left` holds the remaining guesses at this node. It is undefined at the start, where any guess that satisfies the
+  // formula is allowed.
   const after = (at: number, events: ReadonlySet<number>, left: readonly number[] | undefined): readonly number[] => {
     const letter = letterOf(at, events);
     const found = new Set<number>();
@@ -59,7 +60,7 @@ export function isLostSomewhere({ places, initial }: Walkable, formula: Formula)
       for (const next of onward(guess, letter).guesses) if (possible.has(next)) found.add(next);
     return [...found].sort((a, b) => a - b);
   };
-  // Each behaviour may pause where it starts.
+  // A behaviour may stutter in its initial state.
   for (const at of initial) enter(at, after(at, new Set(), undefined));
   for (const { at, left } of waiting) {
     if (left.length === 0) return true;
@@ -88,7 +89,7 @@ function literalsIn(formula: Formula): readonly string[] {
   }
 }
 
-/** Guesses that come true of something, if anything may be so at any time. */
+/** The guesses that some infinite word satisfies, if predicates and events can take any values. */
 function possibleAmong(
   guesses: readonly number[],
   literals: readonly string[],

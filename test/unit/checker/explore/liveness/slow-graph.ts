@@ -1,40 +1,40 @@
 /**
- * The graph of a model for the slow procedure: the interpreter's states and steps, with what formulas and fairness say of
- * each of them found by the meaning of their patterns. Conditions of fairness are bits of a number.
+ * Builds the state graph for the reference procedure from the interpreter's states and steps. Events and fairness
+ * conditions are matched directly against their patterns. Sets of fairness conditions are bit masks.
  */
 import type { Label, Machine, State } from "../../../../../src/checker/interpreter/index.ts";
 
 export interface SlowStep {
   readonly to: number;
   readonly events: ReadonlySet<number>;
-  /** Conditions that it is a step of; none if it changes nothing. */
+  /** The fairness conditions that this step satisfies. A stuttering step satisfies none. */
   readonly fair: number;
 }
 
 export interface Place {
   readonly state: State;
-  /** The constraints are true of it. */
+  /** Whether the state satisfies the constraints. */
   readonly isInside: boolean;
-  /** Which atoms are true. */
+  /** The truth value of each atom. */
   readonly truth: readonly boolean[];
   readonly steps: readonly SlowStep[];
-  /** Conditions of which a step that changes something is enabled. */
+  /** The fairness conditions that have an enabled non-stuttering step. */
   readonly enabled: number;
-  /** The same without steps that a bound or a constraint cuts. */
+  /** Like `enabled`, but without the steps that a bound or a constraint cuts. */
   readonly enabledInside: number;
 }
 
 export interface SlowGraph {
   readonly places: readonly Place[];
   readonly initial: readonly number[];
-  /** Some steps lead to where nobody looked. */
+  /** Whether some step leads to an unexplored state. */
   readonly isCut: boolean;
 }
 
-/** As many bits as a number has without its sign. */
+/** The number of non-sign bits in a 32-bit integer. */
 const maxConditions = 31;
 
-/** Undefined when there are more states than that, more conditions than bits, or something is wrong with the model. */
+/** Returns undefined if the model has more than `maxStates` states, too many fairness conditions, or a model error. */
 export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
   const { fairness, events, atoms } = machine.model.behaviours;
   if (fairness.length > maxConditions) return undefined;
@@ -66,11 +66,11 @@ export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
   for (const state of states) {
     if (states.length > most) return undefined;
     const expansion = machine.expand(state);
-    // A state outside the constraints is looked at; nobody goes on from it.
+    // A state outside the constraints is included, but its successors are not.
     const isInside = inside(state);
     if (expansion.failures.length > 0 && isInside) return undefined;
     const own = machine.key(state);
-    // The behaviour may pause.
+    // Every state has a stuttering step.
     const pause: SlowStep = { to: places.length, events: new Set(), fair: 0 };
     const steps = new Map([[textOf(pause), pause]]);
     let [enabled, enabledInside] = [expansion.failures.length > 0 ? -1 : 0, 0];

@@ -1,9 +1,13 @@
 /**
- * Strongly connected parts of a graph, found with reachability alone: what a node reaches and what reaches it is its part,
- * and the rest is looked at again. Nodes that nothing leads to, or that lead nowhere, are set aside first.
+ * Finds strongly connected components with the forward-backward algorithm: the component of a pivot is the intersection
+ * of its descendants and ancestors, and the remaining nodes are processed again. Nodes without predecessors or
+ * successors are trimmed first.
  */
 
-/** Edges by number; `other` ends by node as rows: those of node n are `rows[offsets[n]]` up to `offsets[n + 1]`. */
+/**
+ * Adjacency lists in CSR form: the edges of node n are `rows[offsets[n]]` up to, but not including,
+ * `rows[offsets[n + 1]]`.
+ */
 export interface Rows {
   readonly offsets: Int32Array;
   readonly rows: Int32Array;
@@ -12,7 +16,7 @@ export interface Rows {
 export interface Edges {
   readonly from: readonly number[];
   readonly to: readonly number[];
-  /** Edges that leave a node, and those that lead to it. */
+  /** The outgoing and incoming edges of each node. */
   readonly leaving: Rows;
   readonly arriving: Rows;
   readonly nodes: number;
@@ -32,9 +36,9 @@ function rowsBy(ends: readonly number[], nodes: number): Rows {
   return { offsets, rows };
 }
 
-/** The parts that these nodes fall into, with the edges between them. */
+/** Yields the strongly connected components of the subgraph induced by `members`. */
 export function* partsOf(members: readonly number[], edges: Edges): Generator<readonly number[]> {
-  /** 0: not to be looked at; else the number of what is still together. */
+  /** For each node, the id of the subset that is being split, or 0 if the node is excluded. */
   const together = new Int32Array(edges.nodes);
   const waiting: (readonly number[])[] = [members];
   let number = 0;
@@ -61,7 +65,7 @@ export function* partsOf(members: readonly number[], edges: Edges): Generator<re
   }
 }
 
-/** Nodes that are on no loop because nothing else leads to them, or they to nothing else, also when others are gone. */
+/** Repeatedly removes the nodes that have no other predecessors or no other successors, and returns them. */
 function loose(members: readonly number[], edges: Edges, together: Int32Array): readonly number[] {
   const found: number[] = [];
   const isFound = new Set<number>();

@@ -1,8 +1,8 @@
 /**
- * Decides formulas of behaviours a second time, as plainly as possible and without any automaton: over the interpreter's
- * explicit graph, states are paired with guesses of which temporal subformulas are true there (Lichtenstein and Pnueli,
- * 1985). Steps must agree with the guesses; a behaviour that is false of the formula, fair and keeps all promises lies in a
- * part of the graph that is searched for with reachability alone.
+ * A simple reference procedure for temporal formulas that uses no automata. It pairs each state of the interpreter's
+ * graph with a guess of which temporal subformulas are true there (Lichtenstein and Pnueli, 1985), and keeps the steps
+ * that are consistent with the guesses. A counterexample exists if a reachable strongly connected component is fair and
+ * fulfils all eventualities.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
 import type { SlowGraph, SlowStep } from "./slow-graph.ts";
@@ -10,7 +10,7 @@ import { type Edges, edgesOf, partsOf } from "./slow-parts.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
 
-/** How many temporal subformulas a formula has: the number of guesses is exponential in it. */
+/** The number of temporal subformulas. The number of guesses is exponential in it. */
 export const temporalParts = (formula: Formula): number => temporalIn(formula).length;
 
 export const temporalIn = (formula: Formula): Formula[] => [...new Set(occurrencesIn(formula))];
@@ -32,30 +32,33 @@ function occurrencesIn(formula: Formula): Formula[] {
   }
 }
 
-/** A graph whose states need not be known. */
+/** A graph without concrete states. */
 export interface Walkable extends Pick<SlowGraph, "initial"> {
   readonly places: readonly Omit<SlowGraph["places"][number], "state">[];
 }
 
-/** States with guesses, as far as they can be reached from a start where the formula is false. */
+/** The product of states and guesses that is reachable from an initial node where the formula is false. */
 interface Guessed {
-  /** By node. */
+  /** The graph vertex of each product node. */
   readonly place: readonly number[];
   readonly edges: Edges;
-  /** By edge, in bits: conditions of fairness, and promises that the step does not put off. */
+  /**
+   * Bit masks for each edge: the fairness conditions that it satisfies, and the eventualities that it does not
+   * postpone.
+   */
   readonly fair: readonly number[];
   readonly kept: readonly number[];
 }
 
-/** More nodes or edges than that are too many. */
+/** Size limits, beyond which the result is "too large". */
 const maxNodes = 60_000;
 const maxEdges = 600_000;
 
 export type Slowly = "holds" | "violated" | "too large";
 
 /**
- * Whether the formula is true of all fair behaviours. `ignoringCuts`: steps that a bound or a constraint cuts do not count
- * as enabled.
+ * Decides whether the formula holds on all fair behaviours. With `ignoringCuts`, steps that a bound or a constraint
+ * cuts do not count as enabled.
  */
 export function decideSlowly(
   graph: Walkable,
@@ -102,7 +105,7 @@ export function decideSlowly(
   return "holds";
 }
 
-/** Undefined when it gets too large. */
+/** Builds the product, or returns undefined if it is too large. */
 function guess({ places, initial }: Walkable, formula: Formula): Guessed | undefined {
   const temporal = temporalIn(formula);
   const positions = new Map(temporal.map((part, at) => [part, at]));
@@ -140,7 +143,7 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
   for (const at of initial)
     for (let guessed = 0; guessed < guesses; guessed++) if (!value(formula, at, pause, guessed)) enter(at, guessed);
   const [from, to, fair, kept]: number[][] = [[], [], [], []];
-  // What may be guessed next depends on the guess, on what is true here and on the events of the step.
+  // The possible next guesses depend on the current guess, the true atoms and the step's events.
   const truths = places.map(({ truth }) => truth.map(Number).join(""));
   const known = new Map<string, Onward>();
   for (let node = 0; node < place.length; node++) {
@@ -162,13 +165,13 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
 }
 
 export interface Onward {
-  /** What the temporal subformulas may be in the next place, in bits. */
+  /** The possible guesses at the next position, as bit masks. */
   readonly guesses: readonly number[];
-  /** Promises that are not put off. */
+  /** The eventualities that are not postponed. */
   readonly kept: number;
 }
 
-/** What may be guessed next, given what is guessed here, and what is true here if that is right. */
+/** Computes the possible next guesses from the current guess and the truth values that it implies. */
 export function onwardFrom(temporal: readonly Formula[], now: number, isTrue: (part: Formula) => boolean): Onward {
   let kept = 0;
   let guesses: readonly number[] = [0];

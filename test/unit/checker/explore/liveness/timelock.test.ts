@@ -1,11 +1,11 @@
-/** Time that stands still for ever is a model error: where it is one, where it is none, and that both engines say the same. */
+/** Tests timelock detection with both engines. A state from which time can never advance is a model error. */
 import { describe, expect, it } from "vitest";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
 import { check } from "./check.ts";
 
 interface Parts {
-  /** When polling is urgent, beyond that the timer runs. */
+  /** The guard of the urgent action, in addition to the timer running. */
   readonly when?: string;
   readonly poll?: string;
   readonly bound?: string;
@@ -27,7 +27,7 @@ ${more}
 terminal when True
 `;
 
-/** The rule of the first error, and the steps that lead to it. */
+/** Returns the rule of the first error and the steps that lead to it. */
 async function errorIn(text: string): Promise<string> {
   const told: string[] = [];
   for (const engine of ["interpreter", "compiled"] as const) {
@@ -43,53 +43,53 @@ async function errorIn(text: string): Promise<string> {
   return told[0] ?? "";
 }
 
-describe("time stands still", () => {
+describe("a timelock", () => {
   it.each([
-    ["an urgent action that never ends what makes it urgent", alarm(), "timelock after begin"],
-    ["one that ends it lets time pass", alarm({ when: "polls = 0", poll: "polls := 1" }), "nothing"],
+    ["occurs if an urgent action never disables itself", alarm(), "timelock after begin"],
     [
-      "one that may end it lets time pass, fair or not",
+      "does not occur if the urgent action disables itself",
+      alarm({ when: "polls = 0", poll: "polls := 1" }),
+      "nothing",
+    ],
+    [
+      "does not occur if the urgent action can disable itself, regardless of fairness",
       alarm({ poll: "pick stop_ in Bool if stop_ { stop patience }" }),
       "nothing",
     ],
     [
-      "another action may end it",
+      "does not occur if another action can disable the urgent one",
       alarm({ inside: "action snooze when running(patience) { stop patience }" }),
       "nothing",
     ],
+    ["occurs if the urgent action changes nothing", alarm({ poll: "polls := polls" }), "timelock after begin"],
     [
-      "an urgent action that changes nothing stops time, too",
-      alarm({ poll: "polls := polls" }),
-      "timelock after begin",
-    ],
-    [
-      "only what is for ever counts: the first state without a way out is shown",
+      "is reported at the first state that cannot escape it",
       alarm({ when: "polls > 0", poll: "polls := 3", inside: "action err when running(patience) { polls := 1 }" }),
       "timelock after begin, err",
     ],
-    ["a fault does not hide it", alarm({ more: "fault crash { total: 1 }" }), "timelock after begin"],
+    ["is not hidden by a fault", alarm({ more: "fault crash { total: 1 }" }), "timelock after begin"],
     [
-      "where a bound cuts a step, nobody knows",
+      "is not reported if a bound cuts a step",
       alarm({ when: "polls < 3", poll: "polls := polls + 1", bound: "bound polls < 2" }),
       "nothing",
     ],
     [
-      "nor where a constraint does",
+      "is not reported if a constraint cuts a step",
       alarm({ when: "polls < 3", poll: "polls := polls + 1", more: "constraint clock.polls < 2" }),
       "nothing",
     ],
-    ["without a timer that runs, time need not pass", alarm({ when: "False" }), "nothing"],
+    ["does not occur if the urgent action is never enabled", alarm({ when: "False" }), "nothing"],
   ])("%s", async (_name, text, expected) => {
     expect(await errorIn(text)).toBe(expected);
   });
 
-  it("is found among orbits", async () => {
+  it("is found with symmetry reduction", async () => {
     const two = modelIn(alarm().replaceAll(" as clock ", " as clock[1..2] "));
     const { verdict } = await check(two, { renaming: allSymmetry(two) });
     expect(verdict).toMatchObject({ symmetry: { refused: [] }, findings: [{ failure: { rule: "timelock" } }] });
   });
 
-  it("is told with the urgent action", async () => {
+  it("is reported with the urgent action", async () => {
     const { verdict } = await check(alarm());
     const [first] = verdict.findings;
     expect(first?.kind === "error" && first.failure.message).toContain("clock.poll takes priority");
