@@ -1,6 +1,6 @@
 /**
- * The models of this package, explored by the compiled engine: for what takes the interpreter long. Which actions were taken
- * is counted in a second pass over the same states. That both evaluators agree is what `test/unit/checker/engine` holds.
+ * Explores the bundled models with the compiled engine, for searches that are too slow in the interpreter. The tests in
+ * `test/unit/checker/engine` verify that the two agree.
  */
 import { compileAndSearch } from "../../../src/checker/checker/compiled.ts";
 import { toPlain } from "../../../src/checker/checker/plain-states.ts";
@@ -12,7 +12,7 @@ import { type Explored, machineOf, nameOf, type Variation } from "./model.ts";
 const memoryBytes = 2 ** 31;
 const now = () => performance.now();
 
-/** Verdicts are `holds`, `violates P`, `does not reach P`, `deadlocks`, a model error's message. */
+/** The verdict is `holds`, `violates P`, `does not reach P`, `deadlocks`, or the message of a model error. */
 export async function exploreFast(
   path: string,
   variation?: Variation,
@@ -29,7 +29,7 @@ export async function exploreFast(
   return report(first.kind === "deadlock" ? "deadlocks" : first.failure.message);
 }
 
-/** Every action that is ever taken. */
+/** The actions that fire in at least one reachable state. */
 export async function firedFast(machine: Machine): Promise<ReadonlySet<string>> {
   const { model } = machine;
   const layout = layOut(model);

@@ -1,6 +1,6 @@
 /**
- * The saved counterexamples of the documents' sketches: each is still a behaviour of its model and still ends badly, and
- * is none of the twin, which differs from the sketch in one named line and holds.
+ * Tests the saved counterexamples in `counterexamples/`. Each must still reproduce on its model. For the models in
+ * `models/as-written`, it must not reproduce on the corrected configuration, `twin`.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, normalize } from "node:path";
@@ -19,17 +19,17 @@ function open(name: string) {
 describe.each(saved)("counterexamples/%s", (name) => {
   const { document, origin, path } = open(name);
 
-  it("is named by its model and what it violates", () => {
+  it("is named after its model and the violated property", () => {
     const config = origin.configuration === "default" ? [] : [origin.configuration];
     const wrong = origin.kind === "deadlock" ? "deadlock" : origin.property;
     expect(name).toBe([basename(path, ".spec"), ...config, wrong, "itf.json"].join("."));
   });
 
-  it("still ends badly", () => {
+  it("still reproduces", () => {
     expect(replay(document, origin, machineOf(path, { config: origin.configuration })).kind).toBe("confirmed");
   });
 
-  it("shows what its configuration expects", () => {
+  it("shows the violation that its configuration expects", () => {
     const expected = configurationsOf(path).find((configuration) => configuration.name === origin.configuration)
       ?.outcomes[0];
     if (origin.kind === "deadlock") expect(expected?.kind).toBe("deadlocks");
@@ -37,7 +37,7 @@ describe.each(saved)("counterexamples/%s", (name) => {
       expect(expected?.kind === "violates" && expected.properties.map(({ text }) => text)).toContain(origin.property);
   });
 
-  it.runIf(path.includes("as-written"))("is no behaviour of the twin that ends badly", () => {
+  it.runIf(path.includes("as-written"))("does not reproduce on the corrected configuration", () => {
     expect(replay(document, origin, machineOf(path, { config: "twin" })).kind).toBe("stale");
   });
 });

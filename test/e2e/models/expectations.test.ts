@@ -1,7 +1,6 @@
 /**
- * What the models say about themselves is true: each small configuration ends as it expects to, the scenarios pass, every
- * action happens, and every theory is kept by some model, and broken by one. The largest configurations are explored only with
- * `LOCKSTEP_FULL`.
+ * Checks the models' own expectations: each configuration has its expected verdict, the scenarios pass, and each theory
+ * is satisfied by one model and violated by another. Configurations other than `default` run only with `LOCKSTEP_FULL`.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -24,11 +23,11 @@ const specs = (folder: string) =>
     .map((name) => `${folder}/${name}`);
 const models = [...specs("models"), ...specs("models/as-written")];
 
-/** Configurations that take the engine seconds or a minute. */
+/** Configurations that take the compiled engine up to a minute. */
 const slow = ["two-phase-commit seven", "paxos again", "multi-paxos again", "multi-paxos pipeline", "pbft gap"];
 const configuration = (path: string, name: string) => `${path.replace(/^models\/|\.spec$/g, "")} ${name}`;
 const isSlow = (path: string, name: string) => name === "deep" || slow.includes(configuration(path, name));
-/** Those that take a minute and more are explored by hand: `npx check models/raft.spec --config deep`. */
+/** Configurations that take over a minute, and are only run manually: `npx check models/raft.spec --config deep`. */
 const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep"];
 
 describe.each(models)("%s", (path) => {
@@ -40,7 +39,7 @@ describe.each(models)("%s", (path) => {
   for (const own of configurationsOf(path)) {
     const { name, checks, outcomes, family } = own;
     if (byHand.includes(configuration(path, name))) continue;
-    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(`${name}: ends as it expects`, async () => {
+    it.runIf(isFull || (name === "default" && !isSlow(path, name)))(`${name}: has the expected verdict`, async () => {
       for (const settings of membersOf(path, own)) {
         const model = modelOf(path, { config: name, settings });
         const verdict = await verdictOf(model, { only: checks });
@@ -61,7 +60,7 @@ describe("models/raft.spec default", () => {
     expect(states).toBeLessThanOrEqual(200_000);
   });
 
-  it("takes every action, runs every handler and suffers every fault", async () => {
+  it("exercises every action, handler and fault", async () => {
     const fired = await firedFast(machineOf("models/raft.spec"));
     expect(fired).toEqual(new Set(modelOf("models/raft.spec").actions.map(nameOf)));
     for (const name of [
@@ -77,7 +76,7 @@ describe("models/raft.spec default", () => {
 });
 
 describe("models/raft.spec deep", () => {
-  it("has three terms, two entries, two values, a crash, and losses without a limit", () => {
+  it("has three terms, two entries, two values, a crash, and unlimited message loss", () => {
     const { parameters, faults } = modelOf("models/raft.spec", { config: "deep" });
     const value = (name: string) => Number(parameters.find((parameter) => parameter.name === name)?.shown);
     expect(value("MaxTerm")).toBeGreaterThanOrEqual(3);
@@ -98,7 +97,7 @@ describe("the theories in spec/", () => {
   );
   const units = [...models, ...specs("models/known-bugs")].map(unitOf);
 
-  // By what the files expect; `test/e2e/docs/traceability.test.ts` asks the same of the verdicts.
+  // This test uses the `expect` clauses; `test/e2e/docs/traceability.test.ts` checks the actual verdicts.
   it.each(theories.map((theory) => [theory.name.text, theory] as const))(
     "%s has a model that satisfies it and one that does not, or says why there is none",
     (name, theory) => {
@@ -119,7 +118,7 @@ describe("the theories in spec/", () => {
     },
   );
 
-  it("cite the documents", () => {
+  it("cite their source articles", () => {
     const titles = [
       "Day 49: 高级分布式系统语义分析",
       "分布式系统深度分析",

@@ -1,6 +1,6 @@
 /**
- * The known bugs are what they say: each is the correct model with one step changed, which says so; its saved trace shows what
- * it expects to be violated, and is no behaviour of the correct model that ends badly.
+ * Tests the models in `models/known-bugs`. Each must differ from the correct model in one documented declaration. Its
+ * saved trace must reproduce the expected violation, and must not reproduce on the correct model.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -31,10 +31,10 @@ describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) =
   const [, correct = "no base"] = textsOf(path);
   const saved = join(root, savedTraces(name)[0] ?? "");
 
-  it("is the correct model with one step changed, which says so", () => {
+  it("differs from the correct model in one documented declaration", () => {
     const { variant, declarations } = textUnitOf(path);
     const [opened, ...others] = variant?.edits ?? [];
-    if (opened?.kind !== "open process") throw new Error("the step is one of a process");
+    if (opened?.kind !== "open process") throw new Error("the change must be inside a process");
     const [change, ...further] = opened.edits;
     const said = declarations.filter(({ kind }) => kind !== "property" && kind !== "run" && kind !== "check");
     expect([...others, ...further, ...opened.body, ...said].map(({ kind }) => kind)).toEqual([]);
@@ -42,7 +42,7 @@ describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) =
   });
 
   for (const { name: config, checks, outcomes } of configurationsOf(path)) {
-    it(`${config}: ends as it expects`, async () => {
+    it(`${config}: has the expected verdict`, async () => {
       const model = modelOf(path, { config });
       const verdict = await verdictOf(model, { only: checks });
       const { found, expected } = expectationText(checkExpectation(outcomes, verdict), verdict);
@@ -51,11 +51,11 @@ describe.each(bugs.filter((_, at) => isSampled(at, 6)))(`${folder}/%s`, (name) =
   }
 
   const machine = machineOf(path);
-  it.each(machine.model.runs.map((run) => [run.name, run] as const))("tells the story %s", (_, run) => {
+  it.each(machine.model.runs.map((run) => [run.name, run] as const))("passes the scenario %s", (_, run) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
 
-  it("has a trace in counterexamples/, which is none of the correct model", () => {
+  it("has a saved trace that does not reproduce on the correct model", () => {
     expect(existsSync(saved)).toBe(true);
     const opened = readDocument(readFileSync(saved, "utf8"));
     if ("failure" in opened) throw new Error(opened.failure);

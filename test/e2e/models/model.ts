@@ -24,7 +24,7 @@ import { type File, parse, type Setting, type Unit } from "../../../src/language
 
 export const root = fileURLToPath(new URL("../../../", import.meta.url));
 
-/** The counterexamples that are kept of the model in this file: MODEL.PROPERTY.itf.json, with the configuration between. */
+/** The saved counterexamples of a model, named MODEL.PROPERTY.itf.json or MODEL.CONFIG.PROPERTY.itf.json. */
 export const savedTraces = (spec: string): readonly string[] =>
   readdirSync(join(root, "counterexamples"))
     .filter((file) => file.startsWith(`${basename(spec, ".spec")}.`))
@@ -40,11 +40,11 @@ export interface Variation {
 }
 
 export interface Explored {
-  /** `holds`, `violates P`, `deadlocks`, a model error's message, `inconclusive`. */
+  /** `holds`, `violates P`, `deadlocks`, `inconclusive`, or the message of a model error. */
   readonly verdict: string;
   readonly states: number;
   readonly transitions: number;
-  /** Every action that was ever taken: `Server.timeout`, `Server.on RequestVote`, `loss`. */
+  /** The actions that fired, such as `Server.timeout`, `Server.on RequestVote` and `loss`. */
   readonly fired: ReadonlySet<string>;
 }
 
@@ -56,7 +56,7 @@ function read(path: string): File {
   return file;
 }
 
-/** The files that hold the text of a model: its own and, of a variant, that of its base, and so on. */
+/** The files that define a model: its own file and, for a variant, the files of its bases. */
 export function textsOf(path: string): readonly string[] {
   const { uses, units } = read(path);
   const bases = units.flatMap(({ variant }) => (variant ? [variant.base.text] : []));
@@ -65,7 +65,9 @@ export function textsOf(path: string): readonly string[] {
   return [path, ...(bases.length === 0 ? [] : used.filter(holds).flatMap(textsOf))];
 }
 
-/** Those of these files that `edits` change. Each edit fits one place, in the first file that has it. */
+/**
+ * Applies `edits` and returns the changed files. Each edit must match exactly once in the first file that contains it.
+ */
 function edited(path: string, edits: readonly Edit[]): ReadonlyMap<string, File> {
   const texts = new Map(edits.length === 0 ? [] : textsOf(path).map((file) => [file, read(file).span.source.text]));
   const changed = new Set<string>();
@@ -88,15 +90,15 @@ function must<T>({ value, diagnostics }: Phase<T>): T {
 
 function modelUnit({ units }: Pick<File, "units">): Unit {
   const unit = units.find(({ kind }) => kind === "model");
-  if (!unit) throw new Error("there is no model in it");
+  if (!unit) throw new Error("the file contains no model");
   return unit;
 }
 
-/** With the properties that `--all` looks at as their `checks`. */
+/** The file's configurations, with `checks` set to the properties that `--all` would check. */
 export const configurationsOf = (path: string): readonly Configuration[] =>
   configurations(modelUnit(read(path))).map((one) => ({ ...one, checks: expectedViolations(one) ?? one.checks }));
 
-/** The settings of each member of a family; any other configuration has one member, which sets nothing. */
+/** The settings of each member of a family. Any other configuration has one member with no settings. */
 export const membersOf = (path: string, configuration: Configuration): readonly string[] =>
   must(membersOfFamily(programOf(path), unitOf(path), configuration)).map((member) => member.join(", "));
 
@@ -116,13 +118,13 @@ function programOf(path: string, edits: readonly Edit[] = []): Program {
   return must(link(path, library));
 }
 
-/** The syntax tree of a file's model: of a variant, all that it consists of. */
+/** The syntax tree of a file's model. For a variant, this includes the inherited declarations. */
 export const unitOf = (path: string): Unit => modelUnit(programOf(path));
 
-/** What the file itself says, which of a variant is what it changes. */
+/** The syntax tree as written in the file. For a variant, this contains only its changes. */
 export const textUnitOf = (path: string): Unit => modelUnit(read(path));
 
-/** The model that a changed syntax tree means, without its scenarios. */
+/** Compiles a modified syntax tree, without its scenarios. */
 export function modelOfUnit(path: string, changed: Unit, settings: readonly Setting[]): Model {
   const unit = { ...changed, declarations: changed.declarations.filter(({ kind }) => kind !== "run") };
   return must(lower(programOf(path), unit, settings));
@@ -175,7 +177,10 @@ export const explore = (path: string, variation?: Variation, options?: Partial<S
 export const nameOf = (action: Model["actions"][number]): string =>
   action.process ? `${action.process.name}.${action.name}` : action.name;
 
-/** The state behind these steps, each said as `s1.timeout`, `s1.requestVote(s2)` or `s2.on RequestVote from s1`. */
+/**
+ * Returns the state after these steps, each written like `s1.timeout`, `s1.requestVote(s2)` or
+ * `s2.on RequestVote from s1`.
+ */
 export function follow(machine: Machine, steps: readonly string[]): State {
   const [first] = machine.initialStates().states;
   if (!first) throw new Error("there is no initial state");

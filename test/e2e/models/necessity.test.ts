@@ -1,7 +1,6 @@
 /**
- * Every part of every model is needed. Without an action, or with a variable that keeps its first value, some configuration
- * no longer ends as the file expects: a property breaks, something is not reached, an abstract machine does not follow.
- * All of it with `LOCKSTEP_FULL`; otherwise a few parts of each small model.
+ * Checks that every part of every model is needed. If an action is disabled or a variable keeps its initial value, some
+ * configuration must no longer have its expected verdict. Without `LOCKSTEP_FULL`, only a sample is tested.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +15,7 @@ const models = readdirSync(join(root, "models"))
   .filter((name) => name.endsWith(".spec"))
   .map((name) => `models/${name}`);
 
-/** Beyond this a configuration is left to the next one. */
+/** The state limit for each configuration. If it is reached, the next configuration is tried. */
 const maxStates = 400_000;
 /** Without `LOCKSTEP_FULL`: every so many parts. */
 const stride = 97;
@@ -46,7 +45,7 @@ let position = 0;
 describe.each(models)("%s", (path) => {
   for (const reduced of reductions(unitOf(path))) {
     position += 1;
-    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(`${reduced.what}: not the same any more`, async () =>
+    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(`${reduced.what}: changes a verdict`, async () =>
       expect(await difference(path, reduced)).toBeDefined(),
     );
   }

@@ -1,6 +1,5 @@
 /**
- * Models without one of their parts: in goes a model's syntax tree, out come copies of it in which one action never happens,
- * or one variable keeps its first value. Whatever of a model makes no difference to any verdict is not worth reading.
+ * Generates copies of a model's syntax tree, each with one action disabled or one variable fixed at its initial value.
  */
 import type {
   Block,
@@ -13,7 +12,7 @@ import type {
 } from "../../../src/language/syntax/index.ts";
 
 export interface Reduced {
-  /** `without Server.timeout`, `Server.term fixed`. */
+  /** A label, such as `without Server.timeout` or `Server.term fixed`. */
   readonly what: string;
   readonly unit: Unit;
 }
@@ -44,7 +43,10 @@ function withoutActions(unit: Unit): readonly Reduced[] {
   return reduced;
 }
 
-/** The code with a guard that is never true: for a task, each of its steps by itself. What comes with a restart does nothing. */
+/**
+ * Returns copies of the declaration with a false guard, one for each step of a task. A handler of any event other than
+ * a message gets an empty body instead.
+ */
 function disabled<T extends Declaration>(
   item: T,
 ): readonly { readonly what: string; readonly code: T | CodeDeclaration }[] {
@@ -75,7 +77,7 @@ function withFixedVariables(unit: Unit): readonly Reduced[] {
   );
 }
 
-/** Whether some statement assigns to a variable of this name: what keeps its first value anyhow is chosen by the configuration. */
+/** Whether any statement assigns to a variable with this name. */
 function isAssigned(node: unknown, name: string): boolean {
   if (Array.isArray(node)) return node.some((item) => isAssigned(item, name));
   if (typeof node !== "object" || node === null) return false;
@@ -84,7 +86,7 @@ function isAssigned(node: unknown, name: string): boolean {
   return Object.entries(node).some(([key, item]) => key !== "span" && isAssigned(item, name));
 }
 
-/** Whether the name is read outside of a `bound`: a variable that only limits what is explored is no part of the protocol. */
+/** Whether the name is read outside a `bound`. A variable that only bounds the search is not part of the protocol. */
 function isRead(node: unknown, name: string): boolean {
   if (Array.isArray(node)) return node.some((item) => isRead(item, name));
   if (typeof node !== "object" || node === null) return false;
@@ -94,14 +96,14 @@ function isRead(node: unknown, name: string): boolean {
   return Object.entries(node).some(([key, item]) => key !== "bound" && key !== "span" && isRead(item, name));
 }
 
-/** Nothing is assigned to the variable any more. Names are not shadowed, so a name in another process is another variable. */
+/** Removes all assignments to the variable. The same name in another process refers to a different variable. */
 function fix(unit: Unit, { name }: FieldDeclaration, owner?: string): Reduced & { readonly variable: string } {
   const variables = namesOfVariables(unit);
   const assigns = (inside: string | undefined) => (statement: Statement) => {
     const place = placeOf(statement);
     if (place === undefined) return false;
     if (variables.has(place.root)) return place.root === name.text && (owner === undefined || inside === owner);
-    return owner !== undefined && place.field === name.text; // of somebody else: `a.promised`, `Server[1].load`
+    return owner !== undefined && place.field === name.text; // another process's field, such as `a.promised` or `Server[1].load`
   };
   const pruneAll = (item: Declaration): Declaration =>
     item.kind === "process"
@@ -119,7 +121,7 @@ function namesOfVariables({ declarations }: Unit): ReadonlySet<string> {
   return new Set(fields.flatMap((item) => (item.kind === "field" ? [item.name.text] : [])));
 }
 
-/** What a statement assigns to: the name that the place begins with, and the first field after it. */
+/** The target of an assignment: its root name, and the first field after it. */
 function placeOf(statement: Statement): { readonly root: string; readonly field?: string } | undefined {
   switch (statement.kind) {
     case "start":

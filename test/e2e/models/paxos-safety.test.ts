@@ -1,6 +1,6 @@
 /**
- * The theorem of `spec/paxos-safety.spec` is true: wherever proposers and acceptors are valid, one value is chosen. And a Paxos
- * in which something else is chosen as well breaks one of its hypotheses.
+ * Checks the theorem of `spec/paxos-safety.spec`: if proposers and acceptors are valid, at most one value is chosen.
+ * Also checks that unsafe Paxos mutants violate one of its hypotheses.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import type { Edit } from "./model.ts";
 import { modelOf, root } from "./model.ts";
 import { judge } from "./verdicts.ts";
 
-/** Anything may be proposed under each of three numbers, and accepted or not by each of three acceptors: all such states. */
+/** A model that reaches every combination of proposals for three numbers and acceptances by three acceptors. */
 const anything = `model Anything
 process Acceptor as a[1..3] {
   shared accepted: Set<1..3> = {}
@@ -47,7 +47,7 @@ describe("theorem 49.1", () => {
   });
 });
 
-describe("a Paxos that is not safe has a party that is not valid", () => {
+describe("an unsafe Paxos mutant violates a hypothesis", () => {
   it.each<[string, string, readonly Edit[]]>([
     [
       "proposers that ignore the values in their promises",

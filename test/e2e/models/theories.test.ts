@@ -1,4 +1,4 @@
-/** Every axiom of `spec/` can hold and can fail: an axiom that nothing could break would say nothing. */
+/** Checks that every axiom in `spec/` can both hold and fail, so that none is vacuous. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -7,7 +7,7 @@ import { createSession } from "../docs/session.ts";
 import { root } from "./model.ts";
 import { type Symbols, type TheoryBehaviours, theoryBehaviours } from "./theory-behaviours.ts";
 
-/** A machine that goes through these states, and stays in the last. */
+/** The source of a model that steps through these states and then stays in the last one. */
 function machineOf({ file, theory, types }: TheoryBehaviours, states: readonly Symbols[]): string {
   const whole: Symbols[] = [];
   for (const state of states) whole.push({ ...whole.at(-1), ...state });
@@ -54,7 +54,7 @@ describe.each(theoryBehaviours.map((item) => [item.theory, item] as const))("%s"
   });
 });
 
-it("no axiom is left out", () => {
+it("every axiom has a violating behaviour", () => {
   const theories = readdirSync(join(root, "spec")).filter((name) => name.endsWith(".spec"));
   const axioms = theories.flatMap((name) => {
     const source = { path: name, text: readFileSync(join(root, "spec", name), "utf8") };

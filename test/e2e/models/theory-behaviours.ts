@@ -1,16 +1,16 @@
 /**
- * Of each theory of `spec/` a behaviour that keeps all of its axioms, and for each axiom one that breaks it. A behaviour is a
- * list of states, each said as what the theory's symbols are in it; the last one lasts for ever.
+ * For each theory in `spec/`, one behaviour that satisfies all its axioms, and one that violates each axiom. A
+ * behaviour is a list of states that give values to the theory's symbols; the last state repeats forever.
  */
 export type Symbols = Readonly<Record<string, string>>;
 
 export interface TheoryBehaviours {
   readonly file: string;
   readonly theory: string;
-  /** The theory's own types, as these behaviours have them: `Node` is `n1`, `n2`. */
+  /** The members of the theory's types in these behaviours, such as `n1 | n2` for `Node`. */
   readonly types: Readonly<Record<string, string>>;
   readonly good: readonly Symbols[];
-  /** By axiom, what is different from the first good state; a symbol that is not mentioned stays as it was. */
+  /** For each axiom, a violating behaviour that starts from the first good state. Omitted symbols keep their values. */
   readonly bad: Readonly<Record<string, readonly Symbols[]>>;
 }
 
@@ -21,7 +21,7 @@ export const theoryBehaviours: readonly TheoryBehaviours[] = [
     file: "cap",
     theory: "CAP",
     types: { Client: "c1 | c2" },
-    // One behaviour can be lucky: the theorem is about all behaviours of a system.
+    // A single behaviour can satisfy all three axioms; the theorem is about all behaviours of a system.
     good: [{ consistent: "True", waiting: none, split: "True" }, { waiting: "{c1}" }, { waiting: none }],
     bad: {
       Consistency: [{ consistent: "False" }],

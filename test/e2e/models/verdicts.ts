@@ -1,6 +1,6 @@
 /**
- * What the checker says of a model, as `npx check` would: all states by the compiled engine, refinements, then properties of
- * behaviours. In goes a machine; out comes one line, such as `holds`, `violates P`, `deadlocks` or a model error's message.
+ * Checks a model as `npx check` does, with the compiled engine, including refinements and temporal properties. `judge`
+ * summarizes the result as `holds`, `violates P`, `deadlocks` or the message of a model error.
  */
 
 import { checkModel } from "../../../src/checker/checker/check-model.ts";
@@ -12,12 +12,12 @@ import { createFakeHost } from "../../unit/apps/cli/fake-host.ts";
 import { allSymmetry } from "../../unit/checker/engine/symmetry/behaviours.ts";
 
 export interface Limits {
-  /** The properties that are looked at, `deadlock` among them; all when absent. */
+  /** The properties to check, which may include `deadlock` (default: all). */
   readonly only?: readonly string[];
   readonly maxStates?: number;
 }
 
-/** The properties that a configuration names, of the theories' ones also without the theory's name. */
+/** Restricts a model to the named properties. An axiom may be named without its theory. */
 export function narrow(model: Model, only: readonly string[] | undefined): Model {
   if (only === undefined) return model;
   const wanted = ({ name }: { readonly name: string }) =>
@@ -42,7 +42,7 @@ export async function verdictOf(whole: Model, { only, maxStates }: Limits = {}):
     seed: 1,
     memory: 2 ** 31,
     maxStates,
-    // No file expects a larger number of states.
+    // No model's `expect states` clause exceeds this count.
     renaming: needsGraph(machine.model) ? undefined : { ...allSymmetry(machine.model), fewStates: 500_000 },
   } as const;
   return checkModel(machine, request, host);

@@ -1,4 +1,4 @@
-/** Mutants as in `mutants.ts`, explored by the interpreter, which can start from the state behind given steps. */
+/** Like `mutants.ts`, but uses the interpreter, which can start a search from the state after given steps. */
 import { describe, expect, it } from "vitest";
 import type { Machine } from "../../../../src/checker/interpreter/index.ts";
 import { isSampled } from "../../../sample.ts";
@@ -6,7 +6,7 @@ import { exploreMachine, follow, machineOf } from "../model.ts";
 import { areNoticed, type Mutant } from "./mutants.ts";
 
 export interface MutantAfter extends Mutant {
-  /** Steps that lead to the states that are explored: where the paper tells what happens before. */
+  /** The steps that lead to the start of the search, usually from a scenario in the paper. */
   readonly after?: readonly string[];
 }
 
@@ -25,6 +25,6 @@ export function mutants(path: string, list: readonly MutantAfter[]): void {
   });
 }
 
-/** A refinement mostly notices first what a property explains better. */
+/** Excludes refinements, which often fail before the more specific property does. */
 const lookedAt = ({ model }: Machine): readonly string[] =>
   model.properties.filter(({ kind }) => kind !== "refinement").map(({ name }) => name);

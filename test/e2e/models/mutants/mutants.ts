@@ -1,9 +1,10 @@
 /**
- * Every part of the models is needed: without a guard, with a weaker quorum, or with an assignment moved or left out, a
- * property breaks, and the test names which. A mutant is an edit of the model's text, with the smallest parameters that show
- * it; what is said of it is what `npx check` would say. Constants are no mutants: they change what is explored, not the protocol.
+ * The harness for mutation tests of the models. A mutant is an edit of a model's text, such as a removed guard or a
+ * weaker quorum, together with the property that it must violate. Constants are not mutated, because they change the
+ * bounds and not the protocol.
  *
- * Users have the settings of the file: what needs others here is noticed by one of the file's own checks as well.
+ * A mutant may use its own settings to keep the search small. It must then also be detected by one of the model's own
+ * checks, because those are what users run.
  */
 import { describe, expect, it } from "vitest";
 import { checkExpectation, withoutCounts } from "../../../../src/checker/checker/expectation.ts";
@@ -14,7 +15,7 @@ import { judge, verdictOf } from "../verdicts.ts";
 export interface Mutant {
   readonly what: string;
   readonly edits: readonly Edit[];
-  /** A property, or what the verdict is when it is no violation of one: `deadlocks`, `does not reach P`. */
+  /** The violated property, or another verdict such as `deadlocks` or `does not reach P`. */
   readonly breaks: string;
   readonly config?: string;
   readonly settings?: string;
@@ -27,7 +28,7 @@ export function mutants(path: string, list: readonly Mutant[]): void {
   describe(path, () => {
     const looked = list.filter((_, at) => isSampled(at, 5));
     it.each(looked.map((mutant) => [mutant.what, mutant] as const))(
-      "%s: breaks something",
+      "%s: is detected",
       async (_, { edits, breaks, config, settings, only }) => {
         const checked = only ?? configurationsOf(path).find(({ name }) => name === config)?.checks;
         const found = await judge(modelOf(path, { edits, config, settings }), { only: checked });
@@ -52,7 +53,7 @@ export const brokenRules = (model: string, rows: readonly Row[]): void =>
     })),
   );
 
-/** As `check FILE --all` would, for `npm run test:full`. */
+/** Verifies, in full mode only, that `check FILE --all` would detect the mutants that have their own settings. */
 export function areNoticed(path: string, list: readonly Mutant[]): void {
   const others = list.filter(({ settings }) => isFull && settings !== undefined);
   it.each(others.map((mutant) => [mutant.what, mutant] as const))(
@@ -65,7 +66,7 @@ export function areNoticed(path: string, list: readonly Mutant[]): void {
         const verdict = await verdictOf(model, { only: own.checks });
         if (checkExpectation(withoutCounts(own.outcomes), verdict).met === false) return;
       }
-      expect.fail(`${noticedBy} ends as it expects`);
+      expect.fail(`${noticedBy} still has its expected verdict`);
     },
   );
 }
