@@ -180,7 +180,7 @@ reachable Reordered: head(master.chain) > last(master.chain) ∧ ∀ s ∈ Serve
 terminal when True
 
 /// The head, the middle server or the tail fails, and may rejoin as the new tail.
-check default { } expect holds
+check default { Updates = 2 } expect holds
 check twoUpdates { Servers = 2, Updates = 2 } checks Linearizable, UpdatePropagation expect holds
 /// Two servers ask to join, and any server may fail in the meantime.
 check newServers { Founders = 1, crash.restart = False }
@@ -194,3 +194,5 @@ check cutOff { Servers = 2, crash.total = 0, partition.total = 1 } expect violat
 check deep { Founders = 1, Updates = 2, restart.total = 1 }
   checks Linearizable, UpdatePropagation, InprocessRequests, SameEverywhere
   expect holds
+/// Like `default`, but with one update, for a quick search.
+check small { } expect holds

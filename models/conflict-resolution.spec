@@ -128,7 +128,7 @@ reachable InConflict: ∃ v, w ∈ written: v ≠ w ∧ ¬replaces(v, w) ∧ ¬r
 reachable Replaced: ∃ v, w ∈ written: replaces(v, w)
 reachable EveryoneHasSeenAll: ∀ r, q ∈ Replica: r.clock[q] = Writes
 
-check default { } expect holds
+check default { InFlight = 2 } expect holds
 check firstWrite { policy = FirstWrite } expect holds
 check merge { policy = Merge } expect holds
 check custom { policy = Custom } expect holds
@@ -138,3 +138,5 @@ check diverges { policy = LastArrival } expect violates Convergence
 /// Both sides accept writes during a partition, and converge after it heals.
 check partitioned { policy = Merge, Replicas = 2, Writes = 2, partition.total = 1, duplication.total = 1 } expect holds
 check deep { policy = Merge, Writes = 2 } expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { } expect holds

@@ -98,8 +98,12 @@ fair strong deliver Heartbeat when FairLinks for each from, to
 reachable Adapted: ∃ p, q ∈ Node: p.timeout[q] = Longest
 reachable SeenBack: Recovers → ∃ p, q ∈ Node: p.epochs[q] > 0
 
-check default { } checks StrongCompleteness, ArrivesAtLast, OnlyMistakesCount, Adapted, SeenBack, deadlock expect holds
+check default { InFlight = 2 }
+  checks StrongCompleteness, ArrivesAtLast, OnlyMistakesCount, Adapted, SeenBack, deadlock
+  expect holds
 /// A heartbeat sent before a crash arrives after one sent later.
 check overtaken { InFlight = 2, Longest = 1, duplication.total = 1 } checks EpochsGrow expect holds
 check inaccurate { Crashes = 0 } checks EventualWeakAccuracy expect violates EventualWeakAccuracy
 check unfair { Crashes = 0, FairLinks = False } checks ArrivesAtLast expect violates ArrivesAtLast
+/// Like `default`, but with one message in flight per link, for a quick search.
+check small { } checks StrongCompleteness, ArrivesAtLast, OnlyMistakesCount, Adapted, SeenBack, deadlock expect holds

@@ -242,7 +242,7 @@ satisfies SessionGuarantees with {
 }
 
 /// The strong level provides all session guarantees, even if sessions do not request them.
-check default { Guarantees = False } expect holds
+check default { Guarantees = False, InFlight = 2 } expect holds
 check strong { Guarantees = False, Sessions = 2, Operations = 3 } checks Linearizable expect holds
 check faults { Keys = 2, restart.total = 1 } checks Linearizable, SeenForEver expect holds
 check unavailable { Connected = False, Operations = 1 } expect violates BasicallyAvailable
@@ -269,3 +269,5 @@ check noWFR { level = Eventual, WFR = False, MW = False, Operations = 3 } expect
 check deep { Guarantees = False, Sessions = 2, Operations = 3, Values = 2, restart.total = 1 }
   checks Linearizable, SameEverywhere
   expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { Guarantees = False } expect holds

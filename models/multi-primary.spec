@@ -118,7 +118,7 @@ fair strong deliver News for each from, to
 
 reachable AllStable: ∀ p ∈ Primary: len(p.stable) = Primaries * Writes
 
-check default { partition.total = 1, restart.total = 1 }
+check default { InFlight = 2, partition.total = 1, restart.total = 1 }
   checks PrefixProperty, StableIsFinal, Convergence, OnlyWhatWasAsked, BasicallyAvailable, Stabilizes, AllStable
   expect holds
 /// Replying immediately is available during a partition, but is not linearizable even without one.
@@ -131,4 +131,8 @@ check unavailable { Waits = True, partition.total = 1, Heals = False } expect vi
 check three { Waits = True, Primaries = 3, Writes = 1 } checks PrefixProperty, StableIsFinal, Linearizable expect holds
 check deep { Waits = True, Primaries = 3, Writes = 1, InFlight = 2 }
   checks PrefixProperty, StableIsFinal, Linearizable
+  expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { partition.total = 1, restart.total = 1 }
+  checks PrefixProperty, StableIsFinal, Convergence, OnlyWhatWasAsked, BasicallyAvailable, Stabilizes, AllStable
   expect holds

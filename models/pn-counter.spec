@@ -105,7 +105,9 @@ fair strong deliver Ack for each from, to
 
 reachable Apart: ∃ r, q ∈ Replica: r.value > 0 ∧ q.value < 0
 
-check default { } checks Monotonic, NothingCountsTwice, Exact, FallsQuiet, Convergence, Apart, deadlock expect holds
+check default { InFlight = 2 }
+  checks Monotonic, NothingCountsTwice, Exact, FallsQuiet, Convergence, Apart, deadlock
+  expect holds
 check three { Replicas = 3, MaxCount = 2, restart.total = 0 } checks Monotonic, NothingCountsTwice, Exact expect holds
 check partitioned {
   MaxCount = 2,
@@ -123,3 +125,5 @@ check overdrawn { Guarded = True } checks NeverNegative expect violates NeverNeg
 check deep { MaxCount = 5, InFlight = 2, restart.total = 0 }
   checks Monotonic, NothingCountsTwice, Exact, Convergence
   expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { } checks Monotonic, NothingCountsTwice, Exact, FallsQuiet, Convergence, Apart, deadlock expect holds

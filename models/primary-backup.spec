@@ -218,7 +218,7 @@ reachable AdmittedWhileIdle: r2 ∈ members ∧ r1.prepared = []
 terminal when True
 
 /// A failover, after which the old primary rejoins as a backup.
-check default { Requests = 1 } expect holds
+check default { } expect holds
 /// The old and the new primary have different prepared lists during the failover.
 check rivals { Versions = 1 } checks CommitInvariant, Linearizable expect holds
 check three { Replicas = 3, Requests = 1, Versions = 1 } checks CommitInvariant expect holds
@@ -229,3 +229,5 @@ check answersEarly { AnswersEarly = True } expect violates Linearizable
 /// A deposed primary serves a stale read, because it does not know that it was replaced.
 check readsAlone { ReadsAlone = True, Requests = 1 } expect violates Linearizable
 check deep { Versions = 3, restart.total = 1 } checks CommitInvariant, Linearizable expect holds
+/// Like `default`, but with one request, for a quick search.
+check small { Requests = 1 } expect holds

@@ -185,7 +185,7 @@ run readRepair {
   expect r3.copy.value = Some(v1)
 }
 
-check default { } expect holds
+check default { InFlight = 2 } expect holds
 /// Three operations, enough for two reads during an unfinished write.
 check three { Operations = 3 } checks Linearizable, NoInversion expect holds
 check faults { Coordinators = 1, InFlight = 2, restart.total = 1 } expect holds
@@ -200,3 +200,5 @@ check repairable { reads = One, writes = One, Coordinators = 1 } checks Repairab
 /// R + W > N is not enough if reads do not wait for their repair.
 check inversion { AwaitsRepair = False, Replicas = 2, reads = One, Operations = 3 } expect violates NoInversion
 check deep { Operations = 3, InFlight = 2 } expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { } expect holds

@@ -448,7 +448,7 @@ run onlyTheUpToDateAreElected {
   deliver RequestVoteResponse { voteGranted: False } from s2 to s3
 }
 
-check default { } expect holds
+check default { InFlight = 2 } expect holds
 /// Longer logs without restarts: followers can lack several entries, and logs can differ in more than one entry.
 check logs { MaxLog = 2, restart.total = 0 } expect holds
 /// A server crashes and stays down for a while.
@@ -478,6 +478,8 @@ check deep {
   crash.total = 1
 }
   expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { } expect holds
 /// With four servers, half of the votes are not a majority.
 check four { Servers = 4, MaxTerm = 1, restart.total = 0, loss.total = 0 } checks ElectionSafety expect holds
 /// With five servers, an entry that only the leader and one follower store is not yet committed.

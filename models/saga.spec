@@ -201,10 +201,12 @@ run compensatesWhatWasNotDone {
   expect saga1.status = Aborted ∧ t1.outcome[saga1] = Compensated
 }
 
-check default { } expect holds
+check default { InFlight = 2 } expect holds
 /// Messages can be duplicated, and two can be in flight at once.
 check doubled { Sagas = 1, InFlight = 2, duplication.total = 1 }
   checks PrefixInEffect, AllOrNothing, ExactlyOnce, Atomicity, Durability, Termination, deadlock
   expect holds
 /// Three services, and three messages in flight.
 check deep { Steps = 3, InFlight = 3, crash.total = 0 } expect holds
+/// Like `default`, but with one message in flight, for a quick search.
+check small { } expect holds

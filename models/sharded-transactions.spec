@@ -178,7 +178,7 @@ refines SerialExecution with {
 reachable AllWriteAll: ∀ c ∈ Coordinator: c.hasWritten = Page ∧ pagesOf(c.hasRead) = Page
 reachable GivenUp: ∃ c ∈ Coordinator, s ∈ Store: ¬c.hasCommitted ∧ s.validated[c] > 0 ∧ s.active[c] = None
 
-check default { } expect holds
+check default { restart.total = 1 } expect holds
 /// Messages from one attempt arrive during the next.
 check again { Coordinators = 1, Attempts = 2, GoesOn = True, restart.total = 1 }
   checks SerialEquivalence, AllOrNothing
@@ -187,3 +187,5 @@ check again { Coordinators = 1, Attempts = 2, GoesOn = True, restart.total = 1 }
 check oneStore { Coordinators = 1, Stores = 1, Attempts = 2, GoesOn = True } checks AllOrNothing expect holds
 /// Two coordinators may abort each other and retry.
 check deep { Stores = 1, Pages = 1, Attempts = 2, restart.total = 3 } expect holds
+/// Like `default`, but without restarts, for a quick search.
+check small { } expect holds

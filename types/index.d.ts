@@ -378,6 +378,11 @@ export type Me<K extends Kind = Untyped> = NodeContext<K>;
  */
 export interface Model<Kinds = UntypedKinds> {
   readonly file: string | URL;
+  /**
+   * The `check` of this file to use when neither the protocol nor the options name one. Unlike a protocol's `config`,
+   * it is not inherited by a protocol that copies the definition and replaces its `model`.
+   */
+  readonly config?: string;
   /** Used for type inference only; undefined at run time. */
   readonly kinds?: Kinds;
 }

@@ -11,6 +11,10 @@ import type { Host } from "./host.ts";
 export const fileOfModel = (of: string | URL | Model): string | URL =>
   typeof of === "object" && "file" in of ? of.file : of;
 
+/** The name of the `check` that a protocol selects, if any. */
+export const configOf = ({ config, model }: Pick<Protocol, "config" | "model">): string | undefined =>
+  config ?? (typeof model === "object" && "file" in model ? model.config : undefined);
+
 /** `program` is the file that names the model, if known. */
 export function pathOfModel(
   of: string | URL | Model,

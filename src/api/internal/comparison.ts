@@ -12,6 +12,7 @@ import {
 import type { Protocol } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../node/files.ts";
+import { configOf } from "../../node/model-path.ts";
 import { type ComparisonResult, comparisonResult } from "../../output/report/conform/index.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 
@@ -55,8 +56,8 @@ export async function compareFile(request: ComparisonRequest): Promise<
   | ComparedFile
 > {
   const { protocol, path, choice, files, name, replay, runner, legacy, stateLimitHint } = request;
-  const { config, set, processes, contract = {}, goal, partial } = protocol;
-  const selection = { config, set, ...choice };
+  const { set, processes, contract = {}, goal, partial } = protocol;
+  const selection = { config: configOf(protocol), set, ...choice };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
   if ("diagnostics" in selected.value) return selected.value;

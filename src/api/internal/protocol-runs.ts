@@ -13,6 +13,7 @@ import { boundingParameters } from "../../conformance/logs/index.ts";
 import { hasRules, type Models, type Simulator, simulatorOf } from "../../conformance/simulation/index.ts";
 import { link, type Model } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
+import { configOf } from "../../node/model-path.ts";
 import { describeDefinitionError } from "./comparison.ts";
 import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
@@ -75,7 +76,7 @@ export function prepareRuns(
 
 export function protocolModels(
   { model: path, protocol }: Pick<Definition, "model" | "protocol">,
-  { config = protocol.config, set, fault, nodes, nodesInAll }: RunOptions,
+  { config = configOf(protocol), set, fault, nodes, nodesInAll }: RunOptions,
   files: Files,
 ): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
   const lowered = (more: readonly string[], given = set) => {

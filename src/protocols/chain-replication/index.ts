@@ -20,7 +20,7 @@ const inputs = ({ name, parameters }: NodeContext) => [
 ];
 
 const chainReplication: Protocol = {
-  model: ChainReplication,
+  model: { ...ChainReplication, config: "small" },
   runs: { "restart.total": 1 },
   processes: {
     Master: { ...master, inputs: () => [{ type: "announce", from: "master" }] },

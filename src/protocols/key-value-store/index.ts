@@ -38,7 +38,7 @@ const log = ({ writes }: Replica) => Object.values(writes).flat();
 const server = ({ request, caller }: Session) => (request && request.value !== null ? caller!.replica : null);
 
 const keyValueStore: Protocol = {
-  model: KeyValueStore,
+  model: { ...KeyValueStore, config: "small" },
   set: { Guarantees: true },
   runs: { Replicas: 3, Sessions: 3, "restart.total": 1, "duplication.total": 1 },
   processes: {

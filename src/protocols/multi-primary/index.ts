@@ -25,7 +25,7 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 ];
 
 const multiPrimary: Protocol = {
-  model: MultiPrimary,
+  model: { ...MultiPrimary, config: "small" },
   set: { "partition.total": 0, "restart.total": 0 },
   runs: { Primaries: 3, "duplication.total": 1, "partition.total": 1, "restart.total": 1 },
   processes: { Primary: { ...primary, inputs, shows: { log: ({ log }: State) => stamps(writesOf(log)) } } },

@@ -22,7 +22,7 @@ const transactions = [
 ];
 
 const optimisticTransactions: Protocol = {
-  model: ShardedTransactions,
+  model: { ...ShardedTransactions, config: "small" },
   set: { GoesOn: true, "restart.total": 1 },
   runs: { Stores: 3, Pages: 6 },
   processes: {

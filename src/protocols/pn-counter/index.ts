@@ -18,7 +18,7 @@ const inputs = ({ name, peers }: NodeContext) => [
 ];
 
 const pnCounter: Protocol = {
-  model: PnCounter,
+  model: { ...PnCounter, config: "small" },
   set: { MaxCount: 2, InFlight: 1 },
   runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
   processes: { Replica: { ...replica, inputs } },

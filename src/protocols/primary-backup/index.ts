@@ -27,7 +27,7 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 ];
 
 const primaryBackup: Protocol = {
-  model: PrimaryBackup,
+  model: { ...PrimaryBackup, config: "small" },
   runs: { Replicas: 3, "restart.total": 1 },
   processes: {
     Manager: { ...manager, inputs: () => [{ type: "announce", from: "manager" }] },

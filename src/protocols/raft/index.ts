@@ -14,7 +14,7 @@ import { timingOf, waits } from "./timing.ts";
 import { workload } from "./workload.ts";
 
 const raft: Protocol = {
-  model: Raft,
+  model: { ...Raft, config: "small" },
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
   runs: { Servers: 3, "duplication.total": 1 },

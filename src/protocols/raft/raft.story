@@ -2,7 +2,7 @@
 # The code conforms.
 
 $ check lockstep raft --set MaxElections=1
-| ✓ raft conforms to Raft for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
+| ✓ raft conforms to Raft (small) for Servers=2, MaxTerm=2, MaxLog=1, Values=1,
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
 |   restart ≤ 1, loss, network ≤ 1 (within bounds: 378 steps cut)
 |   298 product states · 368 steps of the code · 0.0 s

@@ -10,7 +10,7 @@ import { workload } from "./traveller.ts";
 const from = "traveller";
 
 const saga: Protocol = {
-  model: Saga,
+  model: { ...Saga, config: "small" },
   runs: { Steps: 3, Sagas: 3, Places: 2, "duplication.total": 1 },
   processes: {
     Coordinator: {

@@ -31,7 +31,7 @@ const isSlow = (path: string, name: string) => name === "deep" || slow.includes(
 const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft deep", "paxos deep"];
 
 describe.each(models)("%s", (path) => {
-  const machine = machineOf(path);
+  const machine = machineOf(path, { config: "default" });
   it.each(machine.model.runs.map((run) => [run.name, run] as const))("tells the story %s", (_, run) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
@@ -53,6 +53,15 @@ describe.each(models)("%s", (path) => {
 });
 
 describe("models/raft.spec default", () => {
+  it("allows two messages in flight, while variants inherit one", () => {
+    const inFlight = (path: string) =>
+      modelOf(path, { config: "default" }).parameters.find(({ name }) => name === "InFlight")?.shown;
+    expect(inFlight("models/raft.spec")).toBe("2");
+    expect(inFlight("models/raft-membership.spec")).toBe("1");
+  });
+});
+
+describe("models/raft.spec small", () => {
   it("holds, and its size is one that the interpreter still explores", async () => {
     const { verdict, states } = await exploreFast("models/raft.spec");
     expect(verdict).toBe("holds");

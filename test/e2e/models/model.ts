@@ -1,7 +1,7 @@
 /**
  * The models of this package, explored: from a file's path, with edits to its text and settings of its parameters, to what
  * the checker finds. Edits are asserted: one that does not apply exactly once is a mistake in the test. Outside of the
- * configuration `default`, scenarios are left out, because they may name what other settings do not have.
+ * configurations `default` and `small`, scenarios are left out, because they may name what other settings do not have.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -34,6 +34,7 @@ export type Edit = readonly [from: string, to: string];
 
 export interface Variation {
   readonly edits?: readonly Edit[];
+  /** Defaults to `quickCheckOf(path)`. */
   readonly config?: string;
   /** As on the command line: `MaxTerm = 3, loss.total = 0`. */
   readonly settings?: string;
@@ -130,10 +131,14 @@ export function modelOfUnit(path: string, changed: Unit, settings: readonly Sett
   return must(lower(programOf(path), unit, settings));
 }
 
-export function modelOf(path: string, { edits, config = "default", settings = "" }: Variation = {}): Model {
+/** `small` if the file has that check, otherwise `default`. Tests that search a model often or slowly use it. */
+export const quickCheckOf = (path: string): string =>
+  configurationsOf(path).some(({ name }) => name === "small") ? "small" : "default";
+
+export function modelOf(path: string, { edits, config = quickCheckOf(path), settings = "" }: Variation = {}): Model {
   const program = programOf(path, edits);
   const whole = modelUnit(program);
-  const plain = config === "default" && settings === "";
+  const plain = ["default", "small"].includes(config) && settings === "";
   const unit = plain ? whole : { ...whole, declarations: whole.declarations.filter(({ kind }) => kind !== "run") };
   const configuration = configurations(unit).find(({ name }) => name === config);
   if (!configuration) throw new Error(`${path} has no configuration ${config}`);

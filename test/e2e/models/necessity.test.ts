@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
-import { configurationsOf, membersOf, modelOfUnit, root, settingsOf, unitOf } from "./model.ts";
+import { configurationsOf, membersOf, modelOfUnit, quickCheckOf, root, settingsOf, unitOf } from "./model.ts";
 import { type Reduced, reductions } from "./necessity.ts";
 import { verdictOf } from "./verdicts.ts";
 
@@ -20,11 +20,13 @@ const maxStates = 400_000;
 /** Without `LOCKSTEP_FULL`: every so many parts. */
 const stride = 97;
 
-/** The configurations that tell the difference soonest: `default` first, and those for large machines never. */
-const cheapFirst = (path: string) =>
-  configurationsOf(path)
+/** The configurations in the order to try them: the quick check first, a larger `default` last, and `deep` never. */
+function cheapFirst(path: string) {
+  const rank = ({ name }: { readonly name: string }) => (name === quickCheckOf(path) ? 0 : name === "default" ? 2 : 1);
+  return configurationsOf(path)
     .filter(({ name }) => name !== "deep")
-    .sort((a, b) => Number(b.name === "default") - Number(a.name === "default"));
+    .sort((a, b) => rank(a) - rank(b));
+}
 
 /** The first configuration that does not end as it should, with what was found. */
 async function difference(path: string, { unit }: Reduced): Promise<string | undefined> {

@@ -75,7 +75,7 @@ describe.runIf(isFull)("the state space view", () => {
   });
 
   it("groups all of Raft's states, and pages through the states of a group", async () => {
-    await open("models/raft.spec&at=states");
+    await open("models/raft.spec&check=Raft.small&at=states");
     // On a busy machine, the search pauses before it is complete.
     await sees(".extent", /all|Continue search/);
     if (await page.getByText("Continue search").count()) await push("Continue search");

@@ -1,10 +1,12 @@
 /** Keeps the `check lockstep` command lines of release 0f38c42 working. */
+
 import { type Command, Option } from "commander";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { jobsOf } from "../../../api/internal/jobs.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import type { LegacyOptions } from "../../../conformance/lockstep/index.ts";
 import type { Files } from "../../../node/files.ts";
+import { configOf } from "../../../node/model-path.ts";
 import { atLeast } from "../invocation/subcommand.ts";
 
 export const addLegacyOptions = (command: Command): Command =>
@@ -48,9 +50,10 @@ export const legacyArguments = ({ leftOut, progress }: LegacyOptions): readonly 
  */
 export function withLegacyConfig<Request extends { readonly model?: string; readonly config?: string }>(
   request: Request,
-  { model, protocol: { config } }: Definition,
+  { model, protocol }: Definition,
   files: Files,
 ): Request {
+  const config = configOf(protocol);
   if (request.model === undefined || request.config !== undefined || config === undefined) return request;
   if ("jobs" in jobsOf(model, { config }, files)) return request;
   const usual = jobsOf(model, {}, files);

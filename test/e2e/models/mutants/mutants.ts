@@ -9,7 +9,7 @@
 import { describe, expect, it } from "vitest";
 import { checkExpectation, withoutCounts } from "../../../../src/checker/checker/expectation.ts";
 import { isFull, isSampled } from "../../../sample.ts";
-import { configurationsOf, type Edit, membersOf, modelOf } from "../model.ts";
+import { configurationsOf, type Edit, membersOf, modelOf, quickCheckOf } from "../model.ts";
 import { judge, verdictOf } from "../verdicts.ts";
 
 export interface Mutant {
@@ -20,7 +20,7 @@ export interface Mutant {
   readonly config?: string;
   readonly settings?: string;
   readonly only?: readonly string[];
-  /** With settings that are not the file's: which of its own checks notices the mutant, if not `default`. */
+  /** With settings that are not the file's: which of its own checks notices the mutant, if not `quickCheckOf(path)`. */
   readonly noticedBy?: string;
 }
 
@@ -45,7 +45,7 @@ type Row = readonly [what: string, before: string, after: string, breaks: string
 export const brokenRules = (model: string, rows: readonly Row[]): void =>
   mutants(
     `models/${model}.spec`,
-    rows.map(([what, before, after, breaks, config = "default"]) => ({
+    rows.map(([what, before, after, breaks, config = quickCheckOf(`models/${model}.spec`)]) => ({
       what,
       edits: [[before, after]],
       breaks,
@@ -58,7 +58,7 @@ export function areNoticed(path: string, list: readonly Mutant[]): void {
   const others = list.filter(({ settings }) => isFull && settings !== undefined);
   it.each(others.map((mutant) => [mutant.what, mutant] as const))(
     "%s: a check of the file notices it",
-    async (_, { edits, noticedBy = "default" }) => {
+    async (_, { edits, noticedBy = quickCheckOf(path) }) => {
       const own = configurationsOf(path).find(({ name }) => name === noticedBy);
       if (own === undefined) throw new Error(`${path} has no check ${noticedBy}`);
       for (const settings of membersOf(path, own)) {
