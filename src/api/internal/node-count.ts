@@ -83,7 +83,7 @@ export function resized(system: Resizable, nodes: number, requested = nodes): Re
   const others = nearest
     .slice(-2)
     .map(({ settings, model }) => `${countIn(model) + requested - nodes} with ${settings}`);
-  return impossible(`the closest sizes are ${others.join(", and ")}`);
+  return impossible(`the closest ${others.length === 1 ? "size is" : "sizes are"} ${others.join(", and ")}`);
 }
 
 /** The roles of the model's numbered nodes. Empty if several groups of nodes are numbered independently. */
