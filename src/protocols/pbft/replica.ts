@@ -28,7 +28,7 @@ const internalActions = [prepare, commit, execute, stabilize, follow, startView,
 const maxActionsPerStep = 2;
 
 function proceed(turn: Turning, left = maxActionsPerStep): void {
-  const due = internalActions.reduce<(() => void) | undefined>((found, duty) => found ?? duty(turn), undefined);
+  const due = internalActions.reduce<(() => void) | undefined>((found, action) => found ?? action(turn), undefined);
   if (!due) return;
   if (left === 0) turn.later({ type: "proceed", after: 0 });
   else {

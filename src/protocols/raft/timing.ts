@@ -17,7 +17,7 @@ export const waits = {
 } as const;
 
 export const timingOf =
-  (dues: Obligations, times: NonNullable<Protocol["waits"]> = waits) =>
+  (obligations: Obligations, times: NonNullable<Protocol["waits"]> = waits) =>
   (now: () => number) => {
     /** The earliest time at which each timer may fire, by server. */
     const timers: { [server: string]: { type: string; about?: string; earliest: number }[] } = {};
@@ -36,7 +36,7 @@ export const timingOf =
       "§5.2, §5.6: no server starts an election or retransmits before its timeout": (call: ServerCall) => {
         const { me, input } = call;
         const early = input?.from === me.name ? timerOf(me, input).earliest - now() : 0;
-        for (const timer of dues.timers(call)) {
+        for (const timer of obligations.timers(call)) {
           const wait = timer.after === 0 ? 0 : times[timer.after]![0];
           timerOf(me, timer).earliest = now() + wait;
         }

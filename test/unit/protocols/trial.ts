@@ -115,7 +115,7 @@ export async function trial(name: string): Promise<void> {
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
     });
 
-    it.each(sample(Object.entries(mistakes)))("fails when %s", async (_what, mistake) => {
+    it.each(sample(Object.entries(mistakes)))("has its planted bug detected: %s", async (_what, mistake) => {
       const { edits, processes, shows, by, lacks } = mistake;
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };

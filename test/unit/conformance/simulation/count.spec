@@ -1,4 +1,4 @@
-/// Nodes that count together.
+/// Nodes that share a counter.
 model Count
 
 param Nodes = 2

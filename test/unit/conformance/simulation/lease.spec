@@ -1,4 +1,4 @@
-/// A lock that ends by itself when its holder is not heard of.
+/// A lock that expires unless its holder releases it in time.
 model Lease
 
 param Clients = 2

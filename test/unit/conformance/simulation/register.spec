@@ -1,4 +1,4 @@
-/// A register on several replicas, of which one writes: a majority has every value before it is answered
+/// A replicated register with a single writer. A majority stores each value before it is returned
 /// (Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", 1995).
 model Register
 

@@ -1,4 +1,4 @@
-/// Nodes that notice who is gone.
+/// Nodes that detect the failure of a peer.
 model Watch
 
 process Node as n[1..2] {
