@@ -6,7 +6,7 @@ import type { Ask, Workload } from "lockstep";
 import { type Balances, isDecided, type Phase } from "./state.ts";
 
 export type Request =
-  | { readonly type: "write"; readonly explanation: string; readonly balance: number }
+  | { readonly type: "write"; readonly account: string; readonly balance: number }
   | { readonly type: "outcome" };
 
 export type Answer = { readonly to: string } & (
@@ -20,7 +20,7 @@ const maxTries = 300;
 export const workload: Workload = function* (_transaction, { name: account, nodes: { Site: sites = [] }, random }) {
   const [coordinator, ...others] = sites;
   const balance = random() < 0.05 ? -1 : Math.floor(random() * 10);
-  const write = { type: "write", explanation: account, balance };
+  const write = { type: "write", account, balance };
   const written = new Set<string>();
   const outcomes = new Map<string, Phase>();
 

@@ -17,7 +17,7 @@ export const contract = {
     const { me, input, before, after } = call;
     if (input?.type !== "write") return undefined;
     const isOpen = after.phase === "Initial" && me.name !== me.nodes.Site[0];
-    const workspace = { ...before!.workspace, ...(isOpen && { [input.explanation]: input.balance }) };
+    const workspace = { ...before!.workspace, ...(isOpen && { [input.account]: input.balance }) };
     return responseOf(call)?.type === (isOpen ? "written" : "refused") && isSame(after.workspace, workspace)
       ? undefined
       : `${me.name} does not ${isOpen ? "accept" : "refuse"} the write`;

@@ -18,8 +18,8 @@ const inputs = ({ name, nodes }: NodeContext) =>
     { type: "begin" },
     { type: "outcome" },
     { type: "repeat" },
-    ...(nodes.Site.length === 2 ? [{ type: "write", explanation: "y", balance: 0 }] : []),
-    ...(name === nodes.Site.at(-1) ? [{ type: "write", explanation: "x", balance: -1 }] : []),
+    ...(nodes.Site.length === 2 ? [{ type: "write", account: "y", balance: 0 }] : []),
+    ...(name === nodes.Site.at(-1) ? [{ type: "write", account: "x", balance: -1 }] : []),
   ].map((request) => ({ ...request, from: "application" }));
 
 const threePhaseCommit: Protocol = {

@@ -42,7 +42,7 @@ export const site: Process<Site, Own> = {
       case "write":
         if (phase !== "Initial" || rankOf(me.name, me) === 0) return { send: { type: "refused", to: input.from } };
         return {
-          state: { ...state, workspace: { ...workspace, [input.explanation]: input.balance } },
+          state: { ...state, workspace: { ...workspace, [input.account]: input.balance } },
           send: { type: "written", to: input.from },
         };
 
