@@ -37,7 +37,7 @@ describe("--symmetry", () => {
     const { code, output } = await run("--symmetry", "auto");
     expect(code).toBe(0);
     expect(output).toContain("5 orbits");
-    expect(output).toContain("no symmetry of Colour: the initial value of line builds a sequence");
+    expect(output).toContain("symmetry not used for Colour: the initial value of line builds a sequence");
     expect(await json("--symmetry", "auto")).toMatchObject({
       states: 5,
       symmetry: { types: ["Node"], exact: true, refused: [listed] },

@@ -35,7 +35,7 @@ describe("symmetry", () => {
   it("is broken by a partition, whose sides are identified by the first process", () => {
     const { sorts, reasons } = symmetryIn(`${head} fault partition { total: 1 }`);
     expect(sorts).toEqual([]);
-    expect(reasons).toEqual(["Node: partition names n1"]);
+    expect(reasons).toEqual(["Node: partition refers to n1 by name"]);
   });
 
   it("does not apply to ordered members", () => {
