@@ -65,7 +65,7 @@ it("does not enumerate all messages that a Byzantine node could have sent", () =
 });
 
 it("rejects a Byzantine implementation for an unknown process type", () => {
-  expect(() => simulatorIn({ ...rumour(2), liars: { Sever: liar } })).toThrow("`liars` has Sever");
+  expect(() => simulatorIn({ ...rumour(2), liars: { Sever: liar } })).toThrow("`liars` has an entry for Sever");
 });
 
 it("runs a Byzantine node as a real process", async () => {

@@ -49,5 +49,5 @@ it.each(Object.entries(services))("checks a server against %s", async (object, s
 });
 
 it("lists the available objects for an unknown name", async () => {
-  await expect(simulate(served("heap", () => 0))).rejects.toThrow(/no object `heap`.*leased-lock/s);
+  await expect(simulate(served("heap", () => 0))).rejects.toThrow(/cannot find the object `heap`.*leased-lock/s);
 });

@@ -97,7 +97,7 @@ describe("a failing run", () => {
       };
     };
     const { failure } = await runs({ ...but({ step: forgetful }), properties }, 20);
-    expect(failure).toMatchObject({ violation: { rule: "Grows" }, account: { run: { needed: ["1 crash"] } } });
+    expect(failure).toMatchObject({ violation: { rule: "Grows" }, explanation: { run: { needed: ["1 crash"] } } });
     expect(JSON.stringify(failure?.explanation)).toContain("restarts");
   });
 });
