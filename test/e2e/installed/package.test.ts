@@ -125,7 +125,7 @@ it("runs every command with nothing else installed", async () => {
     [0, "model OneWriter", "show", "mine.spec"],
     [0, "explain RULE", "explain"],
     [0, "lock.spec", "new", "lock"],
-    [0, "✓ run.jsonl is a behaviour of OneWriter", "conform", "mine.spec", "run.jsonl"],
+    [0, "✓ run.jsonl conforms to OneWriter", "conform", "mine.spec", "run.jsonl"],
     [0, "export const OneWriter", "types", "mine.spec"],
     [0, "✓ two-phase-commit conforms to", "lockstep", "two-phase-commit", "--set", "Managers=1"],
     [151, 'npm install --save-dev "ts-morph@', "code", "main.ts", "--model", "mine.spec"],
@@ -155,7 +155,7 @@ export const mapping: Mapping = { events: { choose: Names.choose }, variables: o
   for (const type of ["module", "commonjs"]) {
     const folder = folderWith({ ...files, "package.json": JSON.stringify({ type }) });
     const { code, text } = await program.run(folder, ["conform", "mine.spec", "run.jsonl", "--map", "log.map.ts"]);
-    expect([code, text], type).toEqual([0, expect.stringContaining("✓ run.jsonl is a behaviour of OneWriter")]);
+    expect([code, text], type).toEqual([0, expect.stringContaining("✓ run.jsonl conforms to OneWriter")]);
   }
 });
 
