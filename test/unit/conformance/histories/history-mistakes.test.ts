@@ -36,6 +36,8 @@ function firstError(variant: Variant, seeds = 3000): string | undefined {
         const reached = partitions.reduce((sum, item) => sum + item.reached, 0);
         if (verdict !== right || reached !== best) return `${object}, seed ${seed}`;
       } catch (error) {
+        // These mean that the planted snippet no longer fits the source, not that the bug was found.
+        if (error instanceof ReferenceError || error instanceof TypeError) throw error;
         return `${object}, seed ${seed}: ${error instanceof Error ? error.message : error}`;
       }
     }
@@ -107,8 +109,9 @@ const mistakes: readonly PlantedBug[] = [
   {
     what: "failed operations take effect",
     file: "operation-table.ts",
-    replace: '    if (operation.outcome === "fail") continue;\n',
-    by: "",
+    // A narrowing has no entries for failed operations, so passing one to it would only crash.
+    replace: 'if (operation.outcome === "fail") continue;',
+    by: 'if (operation.outcome === "fail" && narrowing) continue;',
   },
   {
     what: "lookahead ignores operations that shrink the state",
