@@ -57,7 +57,8 @@ describe("a state space", () => {
     ...Object.keys(texts),
     ...inFull("raft", "two-phase-commit", "from-tla/ewd998-small", "as-written/two-phase-commit-majority"),
   ])("matches the checker's counts, in total and by action: %s", async (name) => {
-    const { job, space } = spaceOf(texts[name] ?? `models/${name}.spec`);
+    // Raft's default configuration exceeds the view's memory limit.
+    const { job, space } = spaceOf(texts[name] ?? `models/${name}.spec`, name === "raft" ? "small" : undefined);
     const { extent, bands } = chartOf(space, "action");
     const { verdict, profile } = await check(job);
     const { states, transitions, depth, cut } = verdict.statistics;
