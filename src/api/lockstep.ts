@@ -65,11 +65,11 @@ async function compare(
   if ("limit" in compared) throw errorWhileLoading(caller, "lockstep", path, compared);
   if ("problem" in compared) throw fail(compared.problem);
   if ("diagnostics" in compared) throw diagnosticsError(caller, compared.diagnostics);
-  const { result, way } = compared;
+  const { result, replaySteps } = compared;
   if (result.kind === "inconclusive") signal?.throwIfAborted();
   if (result.kind !== "holds") {
     // `replay` is not enumerable: test runners would print it, and the message already shows the trace.
-    const error = Object.defineProperty(fail(comparisonText(result, paint, width)), "replay", { value: way });
+    const error = Object.defineProperty(fail(comparisonText(result, paint, width)), "replay", { value: replaySteps });
     throw withChecks(error, result.checks);
   }
   const { pairs, steps, cut, unsent, never, warnings } = result.statistics;

@@ -37,8 +37,8 @@ export interface ComparedFile {
   /** Warnings about the deprecated forms in the model. */
   readonly deprecations: readonly Diagnostic[];
   /** The trace to a violation, in the format of `replay`. */
-  readonly way?: readonly string[] | undefined;
-  readonly scene?: DivergenceContext | undefined;
+  readonly replaySteps?: readonly string[] | undefined;
+  readonly divergenceContext?: DivergenceContext | undefined;
 }
 
 /** Describes an error that a function of the definition raised before the first step. Any other error is rethrown. */
@@ -70,7 +70,7 @@ export async function compareFile(request: ComparisonRequest): Promise<
     describeDefinitionError,
   );
   if ("limit" in outcome || "problem" in outcome) return outcome;
-  const { explanation, isComplete, way, scene } = outcome;
+  const { explanation, isComplete, replaySteps, divergenceContext } = outcome;
   const result = comparisonResult({
     code: name ?? Object.keys(processes).join(", "),
     model,
@@ -88,5 +88,5 @@ export async function compareFile(request: ComparisonRequest): Promise<
       stateLimitHint,
     },
   });
-  return { result, isComplete, way, scene, deprecations: model.deprecations };
+  return { result, isComplete, replaySteps, divergenceContext, deprecations: model.deprecations };
 }

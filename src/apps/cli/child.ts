@@ -13,7 +13,7 @@ import { guardedEraseLine } from "../../output/report/index.ts";
 import type { ToolCall } from "../mcp/call.ts";
 import { main, mainOfProcess } from "./main.ts";
 
-const sendToParent = (news: ChildMessage) => new Promise<void>((sent) => process.send?.(news, () => sent()));
+const sendToParent = (update: ChildMessage) => new Promise<void>((sent) => process.send?.(update, () => sent()));
 
 function withInputReporting(host: Host): Host {
   const folders: string[] = [];

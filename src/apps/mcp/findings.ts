@@ -91,7 +91,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           },
         ],
         differences: differencesOf(explanation),
-        places: event.scene?.places.map(answerLocation),
+        places: event.divergenceContext?.places.map(answerLocation),
         next: repairs
           ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
           : explanation && (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),

@@ -36,15 +36,15 @@ export async function examineImplementation(
   failure: CodeResultEvent,
   host: Host,
 ): Promise<ExaminedImplementation | undefined> {
-  const { file, scene, result } = failure;
-  if (!scene || file === undefined || isOwn(resolve(file))) return undefined;
+  const { file, divergenceContext, result } = failure;
+  if (!divergenceContext || file === undefined || isOwn(resolve(file))) return undefined;
   const copies = new InstrumentedCopies(file, await createLoader(resolve(file)), host);
   const copy = copies.load([]);
   if (!copy) return undefined;
   const nodes = [...copies.scripts.values()].flatMap(descendants);
   const branches = new Map<ScriptNode, number>();
   const places: Suspect[] = [];
-  for (const [at, call] of scene.calls.entries())
+  for (const [at, call] of divergenceContext.calls.entries())
     for (const branch of branchesOf(call, copy, copies, nodes)) {
       if (branches.has(branch)) continue;
       // Rank the most recently executed branches first: they are closest to the bug.
@@ -58,11 +58,14 @@ export async function examineImplementation(
     if (isConstant(node) && used.has(spanText(childOf(node, "id")!.span))) branches.set(node, 0.5);
   const { differences = [], rows = [] } = result.explanation ?? {};
   const reported = [...differences, rows.at(-1) ?? {}].flatMap((part) => Object.values(part).map(String));
-  const words = wordsOf([...reported, ...scene.places.map(({ span }) => spanText(span).replace(/\/\/.*/g, ""))]);
+  const words = wordsOf([
+    ...reported,
+    ...divergenceContext.places.map(({ span }) => spanText(span).replace(/\/\/.*/g, "")),
+  ]);
   const candidates = () => editsOfScripts({ model: result.model, words, branches });
   return {
     places,
-    repair: (watch) => searchFixes(candidates(), createValidator(failure, scene, copies, watch), watch),
+    repair: (watch) => searchFixes(candidates(), createValidator(failure, divergenceContext, copies, watch), watch),
   };
 }
 
@@ -96,13 +99,13 @@ function branchesOf(call: CodeCall, copy: Protocol, copies: InstrumentedCopies, 
 }
 
 function createValidator(
-  { question, result: failure, way }: CodeResultEvent,
-  scene: DivergenceContext,
+  { question, result: failure, replaySteps }: CodeResultEvent,
+  divergenceContext: DivergenceContext,
   copies: InstrumentedCopies,
   watch: RepairWatch,
 ) {
-  const traces = way ? [way] : [];
-  const resultsOf = (protocol: Protocol) => scene.calls.map((call) => resultOf(call, protocol));
+  const traces = replaySteps ? [replaySteps] : [];
+  const resultsOf = (protocol: Protocol) => divergenceContext.calls.map((call) => resultOf(call, protocol));
   const before = resultsOf(question.protocol);
   const runner = pollingRunner(() => {
     copies.resetBranchCount();
@@ -124,16 +127,16 @@ function createValidator(
     const protocol = { ...question.protocol, processes: copy.processes };
     for (const known of traces) {
       const again = await compare(protocol, known);
-      if (!again || (again.scene && !again.scene.isLost)) return undefined;
+      if (!again || (again.divergenceContext && !again.divergenceContext.isLost)) return undefined;
     }
     const compared = await compare(protocol);
     if (!compared) return undefined;
     const { kind, statistics, model, explanation } = compared.result;
-    if (compared.way && traces.length < 4) traces.push(compared.way);
+    if (compared.replaySteps && traces.length < 4) traces.push(compared.replaySteps);
     if (explanation) return statistics.pairs > failure.statistics.pairs ? { progress: statistics.pairs } : undefined;
     // Reject edits that pass only because the code takes fewer actions.
     const doesLess = statistics.never.some(
-      (name) => !failure.statistics.never.includes(name) || scene.actions.includes(name),
+      (name) => !failure.statistics.never.includes(name) || divergenceContext.actions.includes(name),
     );
     if (kind !== "holds" || doesLess) return undefined;
     if ((await compare({ ...copy, pairs: protocol.pairs }))?.result.kind !== "holds") return undefined;

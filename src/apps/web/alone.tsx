@@ -75,7 +75,7 @@ const Page = () => (
       {shown.value === "model" && <h1 class="hidden phone-only">Model</h1>}
       <Model />
       {visibleLines.value && <Splitter />}
-      <Result reader={reader} onPlace={paths.length > 0 ? showLines : undefined} />
+      <Result reader={reader} onLocation={paths.length > 0 ? showLines : undefined} />
     </main>
     {paths.length > 0 && <PaneSwitch shown={shown} />}
   </>

@@ -35,11 +35,11 @@ export interface ComparisonOutcome extends Compared {
   readonly isNarrowed: boolean;
   /** The explanation of the divergence, if there is one. */
   readonly explanation?: DivergenceExplanation;
-  readonly scene?: DivergenceContext;
+  readonly divergenceContext?: DivergenceContext;
   /** The explanation of `goal.givenUp`, unless there is a violation. */
-  readonly givenUpAccount?: DivergenceExplanation;
+  readonly undecidedGoalExplanation?: DivergenceExplanation;
   /** The path to the divergence, for replay. Undefined if the problem shows only across many calls. */
-  readonly way?: readonly string[] | undefined;
+  readonly replaySteps?: readonly string[] | undefined;
 }
 
 const defaultMaxProductStates = 100_000;
@@ -99,14 +99,16 @@ async function compare(
   const compared = { ...explored, isNarrowed };
   const { divergence, goal } = compared;
   if (!divergence)
-    return goal.givenUp ? { ...compared, givenUpAccount: explainDivergence(goal.givenUp, nodes, side) } : compared;
-  const way = pathTo(divergence, side.machine);
+    return goal.givenUp
+      ? { ...compared, undecidedGoalExplanation: explainDivergence(goal.givenUp, nodes, side) }
+      : compared;
+  const replaySteps = pathTo(divergence, side.machine);
   // The explanation enumerates the model's steps again, which may take longer than the search did.
   const brief = explainDivergenceBriefly(divergence, nodes, side);
   const explained = runner.runBriefly(() => {
     const account = explainDivergence(divergence, nodes, side);
     const [codes, differing] = [members.map(({ code }) => code), account.differences.map(({ what }) => what)];
-    return { explanation: account, scene: divergenceContextOf(divergence, nodes, codes, differing, side) };
+    return { explanation: account, divergenceContext: divergenceContextOf(divergence, nodes, codes, differing, side) };
   });
-  return { ...compared, way, ...("value" in explained ? explained.value : { explanation: brief }) };
+  return { ...compared, replaySteps, ...("value" in explained ? explained.value : { explanation: brief }) };
 }

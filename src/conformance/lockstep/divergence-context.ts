@@ -31,8 +31,8 @@ export function divergenceContextOf(
   differing: readonly string[],
   model: ModelSide,
 ): DivergenceContext {
-  const { pair, event, complaint, breach, overdue, lost } = divergence;
-  const step = event?.kind === "code" && !complaint && !breach ? event : undefined;
+  const { pair, event, implementationError, breach, overdue, lost } = divergence;
+  const step = event?.kind === "code" && !implementationError && !breach ? event : undefined;
   const actions = (step && nearestTo(step, pair, model)[0]?.steps.map(({ label }) => label.action)) ?? [];
   const refusals = step ? refusalsOf(step, pair, model).refusals : [];
   const words = differing.flatMap((what) => what.split(/[ .[]/));

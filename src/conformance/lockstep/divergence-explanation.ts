@@ -78,20 +78,20 @@ export function explainDivergenceBriefly(
   nodes: readonly CodeNode[],
   model: ModelSide,
 ): DivergenceExplanation {
-  const { pair, event, complaint, breach } = divergence;
+  const { pair, event, implementationError, breach } = divergence;
   const { machine } = model;
   const course = () => ({ divergence, machine, lastSteps: [] });
   if (!event) return { ...describeDivergence(divergence, nodes, model), course };
   const rows = [...rowsTo(pair, machine), rowOf(pair.depth + 1, event, [], [], machine)];
   if (breach) return { ...explainContractViolation(breach), rows, course };
   const notes = [{ label: "note", text: "a limit was reached before the last step could be explained" }];
-  const title = complaint?.message ?? "the code takes a step that the model does not allow";
+  const title = implementationError?.message ?? "the code takes a step that the model does not allow";
   return {
-    kind: complaint ? "call" : "model",
+    kind: implementationError ? "call" : "model",
     title,
     rows,
     notes,
-    details: complaint?.details,
+    details: implementationError?.details,
     differences: [],
     course,
   };
@@ -116,10 +116,10 @@ function describeDivergence(
   nodes: readonly CodeNode[],
   model: ModelSide,
 ): DivergenceExplanation {
-  const { pair, event, complaint, breach, livelock, lost, overdue } = divergence;
+  const { pair, event, implementationError, breach, livelock, lost, overdue } = divergence;
   const rows = rowsTo(pair, model.machine);
   if (livelock) {
-    const { missing, breach: broken, complaint: failed } = livelock;
+    const { missing, breach: broken, implementationError: failed } = livelock;
     const calm = formatFaultFreeRun(livelock, rows.length);
     if (broken) return { ...explainContractViolation(broken), rows, calm };
     const goalFailure = livelock.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
@@ -143,13 +143,13 @@ function describeDivergence(
   if (overdue) return { ...explainMissedUrgentAction(overdue, model), rows };
   const last = event ? [lastRow(divergence, nodes, model)] : [];
   if (breach) return { ...explainContractViolation(breach), rows: [...rows, ...last] };
-  if (complaint)
+  if (implementationError)
     return {
       kind: "call",
-      title: complaint.message,
+      title: implementationError.message,
       rows: [...rows, ...last],
       notes: [],
-      details: complaint.details,
+      details: implementationError.details,
       differences: [],
     };
   if (event?.kind === "code") return { ...explainCodeStep(event, pair, nodes, model), rows: [...rows, ...last] };
@@ -218,10 +218,10 @@ function* differencesWithout(
 }
 
 /** Returns the model's steps that come closest to the diverging step. */
-function lastSteps({ pair, event, complaint, breach }: Divergence, model: ModelSide): readonly Step[] {
+function lastSteps({ pair, event, implementationError, breach }: Divergence, model: ModelSide): readonly Step[] {
   if (event?.kind === "round") return nearestRound(model, pair, event).steps;
   if (event?.kind === "crash") return model.crash({ state: pair.states[0]!, steps: [] }, event.node)[0]?.steps ?? [];
-  if (event?.kind !== "code" || complaint || !event.effects) return [];
+  if (event?.kind !== "code" || implementationError || !event.effects) return [];
   const { node, effects: stepEffects, opening } = event;
   const [followed] = breach ? model.follow(pair.states, node, opening, stepEffects) : nearestTo(event, pair, model);
   return followed?.steps ?? [];

@@ -122,9 +122,9 @@ export class GoalChecker {
         if (!faultFreeRun.isWaiting) return stuck("rest");
         faultFreeRun.wait();
       }
-    } catch (complaint) {
-      if (complaint instanceof ImplementationError) return stuck("complaint", { complaint });
-      throw complaint;
+    } catch (implementationError) {
+      if (implementationError instanceof ImplementationError) return stuck("complaint", { implementationError });
+      throw implementationError;
     }
     const total = steps + (remaining ?? 0);
     for (const [key, before] of seen) this.#stepsToGoal.set(key, total - before);

@@ -49,7 +49,7 @@ export interface Divergence {
   readonly pair: ProductState;
   readonly event?: ProductEvent;
   /** Set if the code failed before it could be compared with the model. */
-  readonly complaint?: ImplementationError;
+  readonly implementationError?: ImplementationError;
   /** Set if a node fails to take an urgent action, which the model requires before time passes. */
   readonly overdue?: { readonly node: CodeNode; readonly action: Action };
   /** Set if the model can follow the step, but the step violates the contract. */

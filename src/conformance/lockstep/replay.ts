@@ -14,8 +14,11 @@ import type { Successors } from "./successors.ts";
 /**
  * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.
  */
-export function pathTo({ pair, event, complaint, lost }: Divergence, machine: Machine): readonly string[] | undefined {
-  if (complaint && !event && pair.nodes.length > 0) return undefined;
+export function pathTo(
+  { pair, event, implementationError, lost }: Divergence,
+  machine: Machine,
+): readonly string[] | undefined {
+  if (implementationError && !event && pair.nodes.length > 0) return undefined;
   const path: string[] = [];
   for (let at = pair; at.from; at = at.from.pair) path.unshift(textOf(at.from.event, at.from.steps, machine));
   if (lost) return [...path, lost.text];

@@ -50,7 +50,7 @@ export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor
         taken.push([{ node, input, effects: whole }, ...failed]);
       } catch (problem) {
         const event: ProductEvent = { kind: "code", node, input, opening: undefined };
-        yield { kind: "divergence", divergence: { pair, event, complaint: asImplementationError(problem) } };
+        yield { kind: "divergence", divergence: { pair, event, implementationError: asImplementationError(problem) } };
         return;
       }
     }

@@ -14,7 +14,7 @@ export interface SavedTest {
   /** For each process type, the command of the program that implements it. */
   readonly programs?: { readonly [kind: string]: string };
   readonly options: Pick<Options, "config" | "set">;
-  readonly way: readonly string[];
+  readonly replaySteps: readonly string[];
 }
 
 /** Increase it when the texts of `replay.ts` change, and keep reading the older ones. Tests without a format have version 1. */
@@ -30,7 +30,7 @@ export function validateReplayFormat(format: unknown = replayFormat): string | u
   return `this test was saved in the format \`${format}\` by a newer version of Lockstep, and this version reads \`${replayFormat}\`; upgrade Lockstep, or save the test again with \`--test-out\``;
 }
 
-export function savedTestText({ runner, title, report, code, programs = {}, options, way }: SavedTest): string {
+export function savedTestText({ runner, title, report, code, programs = {}, options, replaySteps }: SavedTest): string {
   const text = (value: unknown) => JSON.stringify(value);
   const isDefinition = "definition" in code;
   const model = code.model === undefined ? "" : text(code.model);
@@ -53,7 +53,7 @@ test(${text(title)}, () =>
   lockstep(${isDefinition ? whole : model}, {${programEntries.length > 0 ? ` ${programEntries.join(", ")} ` : ""}}, {
 ${given.map(([name, value]) => `    ${name}: ${text(value)},\n`).join("")}    replayFormat: ${text(replayFormat)},
     replay: [
-${way.map((step) => `      ${text(step)},\n`).join("")}    ],
+${replaySteps.map((step) => `      ${text(step)},\n`).join("")}    ],
   }));
 `;
 }

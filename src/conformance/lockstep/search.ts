@@ -110,10 +110,10 @@ class PairSearch {
       this.#initialRestartCauses = this.#restartCauses();
       try {
         yield* this.#explore();
-      } catch (complaint) {
+      } catch (implementationError) {
         // Thrown by a function of the definition that is not part of a step, such as `inputs`.
-        if (!(complaint instanceof ImplementationError) || !this.#current) throw complaint;
-        this.#found.divergence = { pair: this.#current, complaint };
+        if (!(implementationError instanceof ImplementationError) || !this.#current) throw implementationError;
+        this.#found.divergence = { pair: this.#current, implementationError };
       }
       if (this.#isPassValid()) break;
       this.#found = nothingFound();
@@ -177,7 +177,9 @@ class PairSearch {
 
   /** Repeats all calls to detect impurity, which would invalidate any other finding. */
   #impurity(found?: Divergence): Divergence | undefined {
-    return found?.complaint ? undefined : this.#firstErrorOf((node) => node.repeat(), this.#pairs[0] ?? found?.pair);
+    return found?.implementationError
+      ? undefined
+      : this.#firstErrorOf((node) => node.repeat(), this.#pairs[0] ?? found?.pair);
   }
 
   /** Replays a single path. */
@@ -280,9 +282,9 @@ class PairSearch {
     try {
       for (const node of this.#search.nodes) act(node);
       return undefined;
-    } catch (complaint) {
-      if (complaint instanceof ImplementationError) return { pair, complaint };
-      throw complaint;
+    } catch (implementationError) {
+      if (implementationError instanceof ImplementationError) return { pair, implementationError };
+      throw implementationError;
     }
   }
 }

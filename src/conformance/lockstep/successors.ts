@@ -83,7 +83,7 @@ export class Successors {
         }))
         .filter(({ states }) => states.length > 0);
     } catch (problem) {
-      return { pair: none, complaint: asImplementationError(problem) };
+      return { pair: none, implementationError: asImplementationError(problem) };
     }
   }
 
@@ -236,7 +236,10 @@ export class Successors {
       }
       if (!isNothing) for (const successor of this.#interrupted(pair, at, event, taken)) found.push(successor);
     } catch (problem) {
-      found.push({ kind: "divergence", divergence: { pair, event, complaint: asImplementationError(problem) } });
+      found.push({
+        kind: "divergence",
+        divergence: { pair, event, implementationError: asImplementationError(problem) },
+      });
     }
     return found;
   }
@@ -347,7 +350,7 @@ export class Successors {
           : reachedBy(this.#sides.model, pair, event, found, pair.nodes.with(at, after));
       }
     } catch (problem) {
-      yield { kind: "divergence", divergence: { pair, event, complaint: asImplementationError(problem) } };
+      yield { kind: "divergence", divergence: { pair, event, implementationError: asImplementationError(problem) } };
     }
   }
 

@@ -227,9 +227,9 @@ export class Moves {
         : lost + known - messages.latest(envelope, searchNode.sends, known);
     };
     return explanations
-      .map((explanation) => ({ way: explanation, rank: rank(explanation), later: Number(isLater(explanation)) }))
+      .map((explanation) => ({ explanation, rank: rank(explanation), later: Number(isLater(explanation)) }))
       .sort((one, other) => one.later - other.later || one.rank - other.rank)
-      .map(({ way: explanation }) => explanation);
+      .map(({ explanation }) => explanation);
   }
 
   // ------------------------------------------------------------------------------------------------------- gaps

@@ -131,17 +131,18 @@ export class ModelWalk {
         }
         pair = next.pair;
       }
-    } catch (complaint) {
-      if (complaint instanceof ImplementationError) return this.#ended({ pair, complaint });
-      throw complaint;
+    } catch (implementationError) {
+      if (implementationError instanceof ImplementationError) return this.#ended({ pair, implementationError });
+      throw implementationError;
     }
     return { steps: this.#steps, isActive: this.#isActive, path: this.#path };
   }
 
   #ended(divergence: Divergence): WalkOutcome {
-    const { breach, complaint } = divergence;
+    const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
-    else if (complaint) this.#checker.recordViolation("code", complaint.message, complaint.details.join("\n"), []);
+    else if (implementationError)
+      this.#checker.recordViolation("code", implementationError.message, implementationError.details.join("\n"), []);
     else this.#checker.recordViolation("model", "model", "the code takes a step that the model does not allow", []);
     return {
       violation: this.#checker.violation!,

@@ -62,10 +62,10 @@ export class Results {
     if (result.coverage) this.#lcov += lcovText(result.job.name, result.coverage);
     this.#saveFirstTrace(result);
     const asked = { ...request, again: reproduceCommand(result.job, request, this.#context.host.command, false) };
-    const news: ModelResultEvent = { kind: "model", result, checks, asked };
+    const event: ModelResultEvent = { kind: "model", result, checks, asked };
     if (result.job.member.length > 0 && (isShown || (!this.#member && result.verdict.findings.length > 0)))
-      this.#member = news;
-    this.#context.listener?.(news);
+      this.#member = event;
+    this.#context.listener?.(event);
   }
 
   /** Removes deprecation warnings that were already printed, so that each appears once for all configurations. */
@@ -85,7 +85,7 @@ export class Results {
   saveCoverage(): void {
     const path = this.#request.coverage;
     if (path && this.#lcov !== "")
-      this.#tell(saveText(this.#lcov, path, this.#context.host), `coverage saved to ${path}`);
+      this.#reportSaved(saveText(this.#lcov, path, this.#context.host), `coverage saved to ${path}`);
   }
 
   #saveFirstTrace({ job, verdict }: JobResult): void {
@@ -94,11 +94,11 @@ export class Results {
     const [trace] = verdict.findings.flatMap((finding) => traceDocument(finding, job, this.#request));
     if (!trace) return;
     this.#traceOut = undefined;
-    this.#tell(saveTrace(trace, path, this.#context.host), `trace saved to ${path}`);
+    this.#reportSaved(saveTrace(trace, path, this.#context.host), `trace saved to ${path}`);
   }
 
   /** Prints `note` if a file was written, or reports the failure. */
-  #tell(failure: Diagnostic | undefined, note: string): void {
+  #reportSaved(failure: Diagnostic | undefined, note: string): void {
     const { printDiagnostics, print, paint } = this.#context;
     if (failure) {
       printDiagnostics([failure]);

@@ -190,7 +190,7 @@ async function runSession(
     log: (line) => records?.add(line),
     traceOf: (client) => records?.traceOf(client),
     played: records?.old ?? [],
-    tell: context.printLine,
+    printLine: context.printLine,
     answerTimeout: request.answerTimeout === undefined ? undefined : 1000 * request.answerTimeout,
   });
   if (nodes) context.print([...addresses].map(([node, address]) => `${node} ${showAddress(address)}`).join(" · "));

@@ -87,7 +87,17 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   const keyFile = request.key ?? relative("", join(dirname(resolve(folder)), "key"));
   const key = openKey(keyFile, true);
   if (isFailure(key)) return fail(key);
-  const settings = { node: own, addresses, key: key.bytes, folder, trace, loseUnsynced, dieAfter, waits, tell: log };
+  const settings = {
+    node: own,
+    addresses,
+    key: key.bytes,
+    folder,
+    trace,
+    loseUnsynced,
+    dieAfter,
+    waits,
+    printLine: log,
+  };
   // Install the signal handlers first: the parent may stop the node as soon as it listens.
   const shutdown = new AbortController();
   const release = onShutdown(context, () => shutdown.abort(), request.untilInputEnds ?? false);

@@ -129,7 +129,7 @@ class Phases {
       else if (otherCheck.verdict !== check.verdict)
         return { diagnostics: [other.disagreement(otherCheck.verdict === "linearizable")] };
     }
-    const accountOf = (more: Partial<HistoryReport> = {}): HistoryReport => ({
+    const reportOf = (more: Partial<HistoryReport> = {}): HistoryReport => ({
       path,
       object: about.specification.name,
       events: input.history.events,
@@ -141,9 +141,9 @@ class Phases {
       isInterrupted: watch.limit === "interrupted",
       ...more,
     });
-    if (deciding.verdict === "linearizable") return { diagnostics, explanation: accountOf() };
+    if (deciding.verdict === "linearizable") return { diagnostics, explanation: reportOf() };
     if (deciding.verdict === "unknown")
-      return { diagnostics, explanation: accountOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
+      return { diagnostics, explanation: reportOf({ limit: reasons[watch.limit ?? deciding.limit ?? "time"] }) };
 
     // An operation that the object does not support suggests the wrong object, so an earlier violation proves nothing.
     if (input.hasInvalidOperations) return { diagnostics };
@@ -166,7 +166,7 @@ class Phases {
       if (!(error instanceof Cancelled)) throw error;
       explained = { ...explained, limit: reasons[error.limit] };
     }
-    return { diagnostics, explanation: accountOf(explained) };
+    return { diagnostics, explanation: reportOf(explained) };
   }
 
   /** Runs synchronous work as a cancellable phase. Throws `Cancelled` when a limit is reached. */

@@ -88,7 +88,7 @@ async function compare(
   return conclude(request, context, {
     checks: result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
     errors: result.explanation
-      ? saveTest({ wanted, definition: found, result, way: compared.way }, request, context)
+      ? saveTest({ wanted, definition: found, result, replaySteps: compared.replaySteps }, request, context)
       : [],
     errorCode: exitCodes.usage,
     json: (conclusion) => comparisonJson(result, [], conclusion),
@@ -97,14 +97,17 @@ async function compare(
 
 /** Saves the test for `--test-out`. Returns the error if it could not be saved. */
 function saveTest(
-  { way, ...found }: Omit<Parameters<typeof testText>[1], "way"> & { readonly way?: readonly string[] | undefined },
+  {
+    replaySteps,
+    ...found
+  }: Omit<Parameters<typeof testText>[1], "replaySteps"> & { readonly replaySteps?: readonly string[] | undefined },
   request: LockstepRequest,
   { host, printDiagnostics, print, paint }: CommandContext,
 ): readonly Diagnostic[] {
   const { testOut, json, quiet } = request;
   if (testOut === undefined) return [];
-  const failure: Diagnostic | undefined = way
-    ? saveText(testText(testOut, { ...found, way }, request, host), testOut, host)
+  const failure: Diagnostic | undefined = replaySteps
+    ? saveText(testText(testOut, { ...found, replaySteps }, request, host), testOut, host)
     : {
         rule: "usage",
         message: "cannot save a test: this violation appears only when many calls are compared, not in a single trace",

@@ -16,13 +16,13 @@ interface Saved {
   readonly wanted: string;
   readonly definition: Definition;
   readonly result: ComparisonResult;
-  readonly way: readonly string[];
+  readonly replaySteps: readonly string[];
 }
 
 /** Generates the test for vitest if it is installed or the file is TypeScript, and for `node:test` otherwise. */
 export function testText(
   path: string,
-  { wanted, definition, result, way }: Saved,
+  { wanted, definition, result, replaySteps }: Saved,
   { run, set, fault, model, config }: LockstepRequest,
   host: Host,
 ): string {
@@ -47,7 +47,7 @@ export function testText(
       ...(config === undefined ? {} : { config }),
       ...(set.length + fault.length === 0 ? {} : { set: Object.fromEntries([...set, ...fault].map(splitSetting)) }),
     },
-    way,
+    replaySteps,
   });
 }
 

@@ -12,12 +12,12 @@ import {
 } from "../../../output/view/conform/index.ts";
 import {
   type Coloured,
+  executeScenario,
   type LiveResult,
   liveFamily,
   liveReplay,
   liveResult,
   mermaid,
-  playScenario,
   type ResultData,
   standalone,
 } from "../../../output/view/run/index.ts";
@@ -32,7 +32,7 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
     case "replay":
       return liveReplay(event.finding, event.machine, event.job.name);
     case "scenario":
-      return playScenario(event.job, event.name).live;
+      return executeScenario(event.job, event.name).live;
     case "code":
       return comparisonData(event.result);
     case "runs":

@@ -68,7 +68,7 @@ function FileTools({ workspace, live, editor }: PageSession) {
 }
 
 /** Notices about things that are not visible in the current file. */
-function Notices({ workspace, live, action, showPlace }: PageSession) {
+function Notices({ workspace, live, action, showLocation }: PageSession) {
   const { shownPath, isEdited, areKept, isOvertaken } = workspace;
   const path = shownPath.value;
   const lines = action.value;
@@ -86,7 +86,7 @@ function Notices({ workspace, live, action, showPlace }: PageSession) {
       )}
       {edited && <p>Checked with your edits to {link(fileName(edited), () => (shownPath.value = edited))}</p>}
       {lines && lines.path !== path && (
-        <p>This step is in {link(`${fileName(lines.path)}:${lines.first}`, () => showPlace(lines))}</p>
+        <p>This step is in {link(`${fileName(lines.path)}:${lines.first}`, () => showLocation(lines))}</p>
       )}
     </div>
   );

@@ -45,7 +45,7 @@ function Status({ session: { live }, canIsolate }: Props) {
   );
 }
 
-function Notice({ session: { live, showPlace }, notice }: Pick<Props, "session"> & { readonly notice: NoVerdict }) {
+function Notice({ session: { live, showLocation }, notice }: Pick<Props, "session"> & { readonly notice: NoVerdict }) {
   const { title, isError, place, aside, detail } = notice;
   return (
     <>
@@ -54,7 +54,7 @@ function Notice({ session: { live, showPlace }, notice }: Pick<Props, "session">
           {isError && <VerdictSymbol tone="bad" />}
           {title}
         </h1>
-        <ShowLocation.Provider value={(lines) => showPlace(lines, true)}>
+        <ShowLocation.Provider value={(lines) => showLocation(lines, true)}>
           <LocationLink place={place} />
         </ShowLocation.Provider>
         <span class="soft">{aside}</span>
@@ -69,7 +69,7 @@ function Notice({ session: { live, showPlace }, notice }: Pick<Props, "session">
 }
 
 export function ResultPane(props: Props) {
-  const { live, workspace, showPlace } = props.session;
+  const { live, workspace, showLocation } = props.session;
   const { reader, explorer, notice } = live;
   // The statistics change five times a second; only `Status` should re-render for them.
   const showsProgress = useComputed(() => live.status.value !== undefined).value;
@@ -83,7 +83,7 @@ export function ResultPane(props: Props) {
   return (
     <Result
       reader={reader}
-      onPlace={showPlace}
+      onLocation={showLocation}
       notice={notice.value ? <Notice session={props.session} notice={notice.value} /> : waiting}
       status={showsProgress && <Status {...props} />}
       tools={isCutShort && <StartButton label="Run without limits" start={() => live.run("full")} />}

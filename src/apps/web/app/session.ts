@@ -72,5 +72,5 @@ export function createPageSession(workspace: OpenFiles, live: LiveCheck, firstVe
     requestAnimationFrame(() => editor.goToLine(isCurrent ? first : (lineNow.value(first) ?? first)));
   }
 
-  return { workspace, live, editor, part: pane, action, showPlace: showLines };
+  return { workspace, live, editor, part: pane, action, showLocation: showLines };
 }

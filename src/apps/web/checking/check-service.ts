@@ -59,7 +59,7 @@ export function createCheckService() {
   }));
   const world = {
     ...host,
-    breathe() {
+    yieldToEventLoop() {
       hasPaused = true;
       return host.yieldToEventLoop();
     },

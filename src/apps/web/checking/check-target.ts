@@ -18,7 +18,13 @@ import {
 } from "../../../checker/checker/index.ts";
 import { link, lower } from "../../../language/ir/index.ts";
 import { FamilySummary } from "../../../output/report/index.ts";
-import { type LiveResult, liveFamily, liveResult, playScenario, type TextLibrary } from "../../../output/view/index.ts";
+import {
+  executeScenario,
+  type LiveResult,
+  liveFamily,
+  liveResult,
+  type TextLibrary,
+} from "../../../output/view/index.ts";
 import type { CheckRequest, Target } from "./protocol.ts";
 
 export interface CheckedTarget {
@@ -54,7 +60,7 @@ export async function checkTarget(
   const request = { ...defaultRequest, ...limits };
   if (!isJob(job)) return checkWholeFamily(job, request, world);
   if (target?.kind !== "run") return checkConfiguration(job, request, world, command);
-  const { live, machine } = playScenario(job, target.name);
+  const { live, machine } = executeScenario(job, target.name);
   return { value: { live, subject: { job, machine } }, diagnostics };
 }
 

@@ -28,7 +28,7 @@ export function createBrowserEnvironment(showProgress?: CheckerEnvironment["show
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
-    yieldToEventLoop: breathe,
+    yieldToEventLoop,
     cancellable: (work) => ({ value: work() }),
     showProgress,
     computer: {
@@ -43,7 +43,7 @@ export function createBrowserEnvironment(showProgress?: CheckerEnvironment["show
 }
 
 /** Yields through a message channel, because a timer takes at least four milliseconds. */
-const breathe = (): Promise<void> =>
+const yieldToEventLoop = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => resolve(port1.close());

@@ -13,7 +13,7 @@ import { Why } from "./why.tsx";
 
 interface Props {
   readonly reader: Reader;
-  readonly onPlace?: (place: LineRange) => void;
+  readonly onLocation?: (place: LineRange) => void;
   /** Replaces the verdict's second line. */
   readonly status?: ComponentChildren;
   /** Replaces the verdict, and must have its own `<h1>`. The content below stays visible but dimmed. */
@@ -49,7 +49,7 @@ function Body({ reader, states, levels, onTakeOver }: Props) {
   );
 }
 
-export function Result({ reader, onPlace, status, notice, tools, states, levels, onTakeOver }: Props) {
+export function Result({ reader, onLocation, status, notice, tools, states, levels, onTakeOver }: Props) {
   const result = reader.result.value;
   const views = {
     ...(reader.run.value && { steps: "Steps" }),
@@ -57,7 +57,7 @@ export function Result({ reader, onPlace, status, notice, tools, states, levels,
     ...(states ? { states: "States" } : {}),
   };
   return (
-    <ShowLocation.Provider value={onPlace}>
+    <ShowLocation.Provider value={onLocation}>
       <section class={notice ? "result stale" : "result"} aria-label="Result">
         <header class="verdict" data-area>
           <div class="said" aria-live="polite">

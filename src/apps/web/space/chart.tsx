@@ -145,7 +145,7 @@ export function ChartPane({ explorer, chart }: { readonly explorer: SpaceExplore
             />
           ) : (
             <>
-              <Bars chart={chart} grid={grid} way={path} onChoose={choose} />
+              <Bars chart={chart} grid={grid} route={path} onChoose={choose} />
               {place && <rect class="chosen" {...boxOf(grid, place)} />}
             </>
           )}

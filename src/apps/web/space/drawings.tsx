@@ -203,12 +203,12 @@ export function boxOf({ left, pitch, strips }: Grid, { band, column }: Fold) {
 
 interface BarsProps extends GridProps {
   /** The folds that the walk passes through. */
-  readonly way?: readonly (Fold | null)[];
+  readonly route?: readonly (Fold | null)[];
   readonly onChoose?: (fold: Fold) => void;
 }
 
 /** Draws the bars on a common scale, with a minimum height so that each is visible. */
-export function Bars({ chart, grid, way: route = [], onChoose }: BarsProps) {
+export function Bars({ chart, grid, route = [], onChoose }: BarsProps) {
   const maxCount = Math.max(...chart.bands.map(({ counts }) => Math.max(...counts)));
   const walked = new Set(route.map((fold) => `${fold?.band} ${fold?.column}`));
   return chart.bands.map(({ counts, flawed }, band) =>

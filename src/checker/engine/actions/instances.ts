@@ -280,10 +280,10 @@ function differsFromPrevious(plan: SlotsPlan, at: Address): Code {
 /** Visits each distinct envelope that can be lost or duplicated. */
 function eachFaultTarget(action: Action, late: readonly Expr[], scope: Scope, visitor: Visitor): Code {
   const { routine } = scope;
-  const befalls = action.affectedMessages ?? [];
+  const affected = action.affectedMessages ?? [];
   const visit = (origin: Origin): Code => checkInstance(action, late, { forged: false, origin }, scope, visitor);
   return routine.unit.plan.networks.map((plan): Code => {
-    const messages = plan.messages.filter((message) => befalls.includes(message));
+    const messages = plan.messages.filter((message) => affected.includes(message));
     if (messages.length === 0) return [];
     if (plan.kind === "slots") {
       return eachSlot(routine, scope.state, plan, (at, position) => {

@@ -57,15 +57,12 @@ export function knownBits(
     const { offset } = shapes.fieldOffset(contentType(message), name);
     return (plan.codes.get(message)?.leaves ?? [])
       .filter(({ cell }) => offset <= cell && cell < offset + shapes.cells(type))
-      .map((leaf) => ({ place: leaf.field, bits: leafBits(leaf, value, offset) }));
+      .map((leaf) => ({ field: leaf.field, bits: leafBits(leaf, value, offset) }));
   });
-  const ends = [...(from ? [{ place: plan.from, bits: from }] : []), ...(to ? [{ place: plan.to, bits: to }] : [])];
-  const known = [...ends, ...leaves].filter(({ place: field }) => field.bits > 0);
+  const ends = [...(from ? [{ field: plan.from, bits: from }] : []), ...(to ? [{ field: plan.to, bits: to }] : [])];
+  const known = [...ends, ...leaves].filter(({ field }) => field.bits > 0);
   return [
-    maskOfFields([plan.tag, ...known.map(({ place: field }) => field)]),
-    known.reduce(
-      (code, { place: field, bits }) => i32.or(code, placed(bits, field)),
-      i32.const(tagBits(plan, message)),
-    ),
+    maskOfFields([plan.tag, ...known.map(({ field }) => field)]),
+    known.reduce((code, { field, bits }) => i32.or(code, placed(bits, field)), i32.const(tagBits(plan, message))),
   ];
 }

@@ -144,7 +144,7 @@ export class ClientTransport {
   #refuse(client: string, node: string, problem: string): void {
     const wait = this.#waiting.get(client);
     if (wait) wait.refuse(problem);
-    else this.#settings.reach.tell?.(`${node} rejected a request from ${client}: ${problem}`);
+    else this.#settings.reach.printLine?.(`${node} rejected a request from ${client}: ${problem}`);
   }
 
   #receive(client: string, from: string, { message: packed, clock }: NodeMessage): void {

@@ -13,7 +13,7 @@ export interface ConnectionSettings {
   readonly key: Uint8Array;
   /** Whether a node's process is running, if that is known locally. */
   isRunning?(node: string): boolean;
-  tell?(line: string): void;
+  printLine?(line: string): void;
 }
 
 export class NodeLinks<Request, Answer> {
@@ -74,7 +74,7 @@ export class NodeLinks<Request, Answer> {
     return new Link(address, this.#reach.key, hello, {
       down: () => this.#cuts.set(node, this.cutsOf(node) + 1),
       refused: (reason) =>
-        this.#reach.tell?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
+        this.#reach.printLine?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),
       frame: (frame) => {
         const found = this.#shape(frame);
         if (found) this.#listeners.get(found.client)?.(node, found.answer);

@@ -199,7 +199,7 @@ class SystemShell implements Shell {
     const { type, from, ...fields } = message;
     const fieldTexts = Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
     const receiver = this.#names.isAnonymous(to) ? [] : [to];
-    this.#settings.tell?.([`${from}:`, type, ...fieldTexts, ...receiver].join(" "));
+    this.#settings.printLine?.([`${from}:`, type, ...fieldTexts, ...receiver].join(" "));
   }
 
   /** Reports errors in the workload as ordinary feedback. */

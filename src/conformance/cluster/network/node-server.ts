@@ -25,7 +25,7 @@ export interface ConnectionHandlers {
   disconnected(answer: Answer): void;
   /** A peer's connection has closed, and no newer one has replaced it. */
   lost?(peer: string): void;
-  tell(text: string): void;
+  printLine(text: string): void;
 }
 
 export interface Quotas extends Timeouts {
@@ -135,7 +135,7 @@ export class NodeServer {
 
   #disconnect(channel: Channel, caller: Greeted | undefined): void {
     const who = caller?.kind === "peer" ? caller.name : "a client";
-    if (caller) this.#handlers.tell(`${who} sent invalid data; connection closed`);
+    if (caller) this.#handlers.printLine(`${who} sent invalid data; connection closed`);
     channel.end({ refused: "invalid data" });
   }
 
@@ -152,7 +152,7 @@ export class NodeServer {
 
   /** Logs a message only once, so that repeated connection attempts do not flood the terminal. */
   #logOnce(text: string): void {
-    if (!this.#logged.has(text)) this.#handlers.tell(text);
+    if (!this.#logged.has(text)) this.#handlers.printLine(text);
     this.#logged.add(text);
   }
 }

@@ -37,7 +37,7 @@ export interface NodeFileOptions {
   /** If given, files of release 0f38c42 are migrated. */
   readonly legacy?: LegacyProtocol | undefined;
   /** Receives status lines for the user. */
-  tell(line: string): void;
+  printLine(line: string): void;
 }
 
 export interface NodeFiles<R> {
@@ -80,7 +80,7 @@ export function openNodeFiles<R>(
 }
 
 function open<R>(
-  { folder, trace: traceFile, loseUnsynced, legacy, tell }: NodeFileOptions,
+  { folder, trace: traceFile, loseUnsynced, legacy, printLine }: NodeFileOptions,
   identity: Identity,
   shape: Shape<R>,
   processes: readonly string[],
@@ -91,7 +91,7 @@ function open<R>(
     legacy && attempt("data", `cannot migrate \`${path}\``, () => migrateJournal(path, identity, legacy));
   if (isFailure(migration)) return migration;
   if (migration)
-    tell(
+    printLine(
       `has migrated its log to ${identity.lockstep}; the original is ${migration.original}${tornText(migration.torn)}`,
     );
   const log = attempt("data", `cannot use \`${path}\``, () => {

@@ -44,7 +44,7 @@ export interface NodeResources {
   readonly waits: { readonly [name: string]: Wait };
   readonly crashPoint: CrashPoint;
   /** Receives status lines for the user. */
-  tell(line: string): void;
+  printLine(line: string): void;
 }
 
 export class ProcessNode implements NodeBackend {
@@ -70,7 +70,7 @@ export class ProcessNode implements NodeBackend {
 
   /** Throws an `ImplementationError` if the log cannot be decoded. */
   constructor(resources: NodeResources) {
-    const { own, identity, key, system, log, trace, tell } = resources;
+    const { own, identity, key, system, log, trace, printLine } = resources;
     this.#resources = resources;
     this.#name = own.me.name;
     this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
@@ -97,7 +97,7 @@ export class ProcessNode implements NodeBackend {
       connected: (answer) => this.#clients.addConnection(answer),
       disconnected: (answer) => this.#clients.removeConnection(answer),
       lost: (peer) => this.#reportFailure(peer),
-      tell,
+      printLine,
     });
   }
 
@@ -151,16 +151,16 @@ export class ProcessNode implements NodeBackend {
   }
 
   #call(peer: string, address: Address): Link {
-    const { identity, key, tell } = this.#resources;
+    const { identity, key, printLine } = this.#resources;
     const { protocol, nodes } = identity;
     const hello = { protocol, nodes, from: this.#name, to: peer };
     return new Link(address, key, hello, {
-      up: () => tell(`is connected to ${peer}`),
+      up: () => printLine(`is connected to ${peer}`),
       down: () => {
-        tell(`has lost its connection to ${peer}`);
+        printLine(`has lost its connection to ${peer}`);
         this.#reportFailure(peer);
       },
-      refused: (reason) => tell(`was rejected by ${peer}: ${reason}`),
+      refused: (reason) => printLine(`was rejected by ${peer}: ${reason}`),
     });
   }
 
@@ -247,7 +247,7 @@ export class ProcessNode implements NodeBackend {
 
   /** Reports each distinct message only once, so that a repeated error does not flood the terminal. */
   #reportOnce(text: string): void {
-    if (!this.#reported.has(text)) this.#resources.tell(text);
+    if (!this.#reported.has(text)) this.#resources.printLine(text);
     this.#reported.add(text);
   }
 

@@ -22,7 +22,7 @@ export interface StartSettings extends NodeFileOptions {
 }
 
 export async function startNode(system: System, settings: StartSettings): Promise<ProcessNode | Failure> {
-  const { node, addresses, key, waits, dieAfter: performed, tell } = settings;
+  const { node, addresses, key, waits, dieAfter: performed, printLine } = settings;
   const own = system.nodes.find(({ me }) => me.name === node);
   if (!own) return { about: "usage", failure: `${system.name} has no node ${node}` };
   const nodes = system.nodes.map(({ me }) => me.name);
@@ -30,16 +30,16 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
-  if (log.starts.length > 0) tell(`has recovered its stored state${tornText(log.torn)}`);
+  if (log.starts.length > 0) printLine(`has recovered its stored state${tornText(log.torn)}`);
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
-  const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, tell };
+  const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, printLine };
   try {
     const running = new ProcessNode({ ...resources, waits: { ...system.waits, ...waits } });
     running.ended.then(release, release);
     const failure = await running.begin();
     if (failure) running.stop();
     const address = addresses.get(node);
-    if (!failure && address) tell(`listens at ${address.host}:${address.port}`);
+    if (!failure && address) printLine(`listens at ${address.host}:${address.port}`);
     return failure ?? running;
   } catch (problem) {
     release();

@@ -126,7 +126,7 @@ export class CodeNode {
     this.#sender = new Sender(this, model, values);
     const kinds = this.parts.map(({ kind }) => kind);
     this.#actions = model.actions.filter((one) => one.process && kinds.includes(one.process));
-    const textOf = ({ from: _whoever, ...input }: object & { readonly from?: unknown }) =>
+    const textOf = ({ from: _sender, ...input }: object & { readonly from?: unknown }) =>
       canonicalText(input, "an input");
     const own = this.ownInputs()?.map(textOf);
     this.#redundantTimers = new RedundantTimers(

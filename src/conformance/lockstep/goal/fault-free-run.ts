@@ -51,11 +51,11 @@ export interface Livelock {
   readonly missing: string;
   /**
    * How the run ends: it becomes quiescent (`rest`), cycles (`round`), exceeds `Goal.maxSteps` (`endless`), or its last
-   * step violates the contract (`breach`) or throws (`complaint`).
+   * step violates the contract (`breach`) or throws (`implementationError`).
    */
   readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
   readonly breach?: ContractViolation;
-  readonly complaint?: ImplementationError;
+  readonly implementationError?: ImplementationError;
 }
 
 export class FaultFreeRun {

@@ -54,12 +54,14 @@ export function comparisonContent(result: ComparisonResult) {
 
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
   const { explanation, checks, again, statistics } = result;
-  const { givenUpAccount } = statistics;
+  const { undecidedGoalExplanation } = statistics;
   const mark = verdictMark(checks, paint);
   const { verdict, notes } = comparisonContent(result);
   return [
     ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
-    ...(givenUpAccount ? formatDivergence(givenUpAccount, { again, isUndecided: true }, paint, width) : []),
+    ...(undecidedGoalExplanation
+      ? formatDivergence(undecidedGoalExplanation, { again, isUndecided: true }, paint, width)
+      : []),
     ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
     ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
     ...undecidedCheckLines(checks, paint, width),

@@ -15,13 +15,13 @@ interface DivergenceOptions {
   /** The command that reproduces it. */
   readonly again?: string | undefined;
   /** Where the trace came from, such as `seed 7`. Defaults to `shortest`. */
-  readonly way?: string;
+  readonly origin?: string;
   /** The trace is a run that was abandoned at a limit, not a violation. */
   readonly isUndecided?: boolean;
 }
 
-export const divergenceExtent = ({ rows, calm }: DivergenceExplanation, way = "shortest"): string =>
-  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${way}`;
+export const divergenceExtent = ({ rows, calm }: DivergenceExplanation, origin = "shortest"): string =>
+  calm ? `from a state reached in ${plural(rows.length, "step")}` : `${plural(rows.length, "step")}, ${origin}`;
 
 /** The suggested fixes, keyed by their labels in the report. */
 export const repairSuggestions = ({ repairs }: DivergenceExplanation): Readonly<Record<string, string>> =>
@@ -29,14 +29,14 @@ export const repairSuggestions = ({ repairs }: DivergenceExplanation): Readonly<
 
 export function formatDivergence(
   explanation: DivergenceExplanation,
-  { again, way, isUndecided }: DivergenceOptions,
+  { again, origin, isUndecided }: DivergenceOptions,
   paint: Paint,
   width: number,
 ): readonly string[] {
   const { title, rows, calm, notes, details = [], differences } = explanation;
   const note = (label: string, text: string) => labelled(label, text, width, paint.strong);
   return [
-    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, way)}`, width, "  ").map(
+    ...wrap(`${isUndecided ? "?" : "✗"} ${title}    ${divergenceExtent(explanation, origin)}`, width, "  ").map(
       isUndecided ? paint.warning : paint.bad,
     ),
     ...(rows.length === 0 ? [`  ${paint.faint("in the initial state")}`] : stepTable(rows, !calm, paint, width)),

@@ -13,7 +13,7 @@ export function failureLines(
   width: number,
 ): readonly string[] {
   if (explanation.kind === "walk")
-    return formatDivergence(explanation.walk, { again, way: `seed ${seed}` }, paint, width);
+    return formatDivergence(explanation.walk, { again, origin: `seed ${seed}` }, paint, width);
   const { run } = explanation;
   const { rows, earlier } = run;
   const { title, extent, remarks } = failedRunContent(run, seed);

@@ -32,7 +32,7 @@ import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts"
 
 export function comparisonData(result: ComparisonResult): ResultData {
   const { code, model, checks, again, statistics } = result;
-  const explanation = result.explanation ?? statistics.givenUpAccount;
+  const explanation = result.explanation ?? statistics.undecidedGoalExplanation;
   const runs = explanation ? [divergenceRun(explanation, again)] : [];
   return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name: code, path: model.path, runs };
 }

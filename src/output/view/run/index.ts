@@ -7,6 +7,6 @@ export { blockedLine, qualifiedValues, toneMarks, valueLine } from "./labels.ts"
 export { diagnosticData, lineRange } from "./line-ranges.ts";
 export { mermaid } from "./mermaid.ts";
 export { liveFamily, liveReplay, liveResult, standalone } from "./result.ts";
-export { playScenario } from "./scenario.ts";
+export { executeScenario } from "./scenario.ts";
 export { alternativesIn, stateData, stepText } from "./state.ts";
 export { liveTrace } from "./trace-run.ts";

@@ -9,7 +9,7 @@ import { liveScenario } from "./counterexamples.ts";
 import type { LiveResult } from "./data.ts";
 import { withRuns } from "./result.ts";
 
-export function playScenario({ name, path, model }: Job, scenario: string): { live: LiveResult; machine: Machine } {
+export function executeScenario({ name, path, model }: Job, scenario: string): { live: LiveResult; machine: Machine } {
   const machine = createMachine(model);
   const run = liveScenario(runScenario(machine, model.runs.find((one) => one.name === scenario)!), machine);
   const verdict = [`One run of ${name}`, boundsText(model, { cut: 0 })].filter(Boolean).join(" for ");

@@ -113,7 +113,7 @@ async function enter(limits?: Quotas) {
         return true;
       },
       disconnected: () => {},
-      tell: (line) => told.push(line),
+      printLine: (line) => told.push(line),
     };
     const entrance = new NodeServer(identity, key, visitors, limits);
     expect(await entrance.listen(address)).toBeUndefined();

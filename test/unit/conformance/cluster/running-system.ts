@@ -77,7 +77,7 @@ export class RunningSystem {
       addresses,
       key,
       isRunning: this.isRunning,
-      tell: (line) => this.said.push(line),
+      printLine: (line) => this.said.push(line),
       log: (line) => this.#records.add(line),
       traceOf: (name) => this.#records.traceOf(name),
     });
@@ -90,7 +90,7 @@ export class RunningSystem {
       await startNode(this.system, {
         ...{ node: name, addresses: this.#addresses, key, folder: path.join(this.folder, name) },
         ...{ trace: path.join(this.folder, `${name}.jsonl`), waits: {} },
-        tell: (line) => this.#hear(name, line),
+        printLine: (line) => this.#hear(name, line),
         crashPoint: () => left-- <= 0,
       }),
     );

@@ -86,7 +86,7 @@ it("formats a saved trace as a test file", () => {
     code: { definition: "./lock/index.js" },
     programs: { Client: "node client.js" },
     options: { set: { Clients: 2 } },
-    way: ["c1: ask"],
+    replaySteps: ["c1: ask"],
   });
   expect(text).toBe(`/**
  * Saved by \`check lockstep\`. This test fails until the code is fixed:
