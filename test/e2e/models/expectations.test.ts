@@ -32,7 +32,7 @@ const byHand = ["raft deep", "raft-membership deep", "multi-paxos deep", "pbft d
 
 describe.each(models)("%s", (path) => {
   const machine = machineOf(path, { config: "default" });
-  it.each(machine.model.runs.map((run) => [run.name, run] as const))("tells the story %s", (_, run) => {
+  it.each(machine.model.runs.map((run) => [run.name, run] as const))("passes the scenario %s", (_, run) => {
     expect(runScenario(machine, run).failure?.message).toBeUndefined();
   });
 
@@ -62,7 +62,7 @@ describe("models/raft.spec default", () => {
 });
 
 describe("models/raft.spec small", () => {
-  it("holds, and its size is one that the interpreter still explores", async () => {
+  it("holds, and is small enough for the interpreter", async () => {
     const { verdict, states } = await exploreFast("models/raft.spec");
     expect(verdict).toBe("holds");
     expect(states).toBeGreaterThanOrEqual(20_000);

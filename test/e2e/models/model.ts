@@ -1,7 +1,7 @@
 /**
- * The models of this package, explored: from a file's path, with edits to its text and settings of its parameters, to what
- * the checker finds. Edits are asserted: one that does not apply exactly once is a mistake in the test. Outside of the
- * configurations `default` and `small`, scenarios are left out, because they may name what other settings do not have.
+ * Loads and explores the bundled models, optionally with text edits and parameter settings. An edit that does not match
+ * exactly once throws. Scenarios are kept only in the configurations `default` and `small`, because they may name
+ * processes or values that other settings lack.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -17,7 +17,7 @@ const models = readdirSync(join(root, "models"))
 
 /** The state limit for each configuration. If it is reached, the next configuration is tried. */
 const maxStates = 400_000;
-/** Without `LOCKSTEP_FULL`: every so many parts. */
+/** Without `LOCKSTEP_FULL`: the interval between tested parts. */
 const stride = 97;
 
 /** The configurations in the order to try them: the quick check first, a larger `default` last, and `deep` never. */
@@ -28,7 +28,7 @@ function cheapFirst(path: string) {
     .sort((a, b) => rank(a) - rank(b));
 }
 
-/** The first configuration that does not end as it should, with what was found. */
+/** The first configuration whose verdict is unexpected, and that verdict. */
 async function difference(path: string, { unit }: Reduced): Promise<string | undefined> {
   for (const own of cheapFirst(path)) {
     const { name, settings, checks, outcomes } = own;

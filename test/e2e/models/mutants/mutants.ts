@@ -20,7 +20,7 @@ export interface Mutant {
   readonly config?: string;
   readonly settings?: string;
   readonly only?: readonly string[];
-  /** With settings that are not the file's: which of its own checks notices the mutant, if not `quickCheckOf(path)`. */
+  /** For a mutant with `settings`: the model's own check that detects it, if not `quickCheckOf(path)`. */
   readonly noticedBy?: string;
 }
 
@@ -41,7 +41,7 @@ export function mutants(path: string, list: readonly Mutant[]): void {
 
 type Row = readonly [what: string, before: string, after: string, breaks: string, config?: string];
 
-/** Mutants of one edit each, under a check of a file of `models`. */
+/** Tests mutants of one edit each, using the checks of a file in `models/`. */
 export const brokenRules = (model: string, rows: readonly Row[]): void =>
   mutants(
     `models/${model}.spec`,
@@ -57,7 +57,7 @@ export const brokenRules = (model: string, rows: readonly Row[]): void =>
 export function areNoticed(path: string, list: readonly Mutant[]): void {
   const others = list.filter(({ settings }) => isFull && settings !== undefined);
   it.each(others.map((mutant) => [mutant.what, mutant] as const))(
-    "%s: a check of the file notices it",
+    "%s: is detected by one of the model's own checks",
     async (_, { edits, noticedBy = quickCheckOf(path) }) => {
       const own = configurationsOf(path).find(({ name }) => name === noticedBy);
       if (own === undefined) throw new Error(`${path} has no check ${noticedBy}`);
