@@ -300,7 +300,7 @@ it.skipIf(process.platform === "win32")("a cluster with a full disk exits, and r
   expect(readdirSync(path.join(folder, "full")).filter((name) => name.endsWith(".part"))).toEqual([]);
 });
 
-it.runIf(isFull)("a client connects to nodes that were started separately", async () => {
+it("a client connects to nodes that were started separately", async () => {
   const [one, two] = await findFreeAddresses(2);
   const peers = `:${one?.port},:${two?.port}`;
   const nodes = ["1", "s2"].map((node) =>

@@ -72,5 +72,5 @@ it("explains why an `also` list is invalid", async () => {
     failureOf("election.spec", { Candidate: { ...machine, also } }, { set });
   expect(await fail(["Voters"])).toBe("Election has no process Voters; did you mean Voter?");
   expect(await fail(["Voter", "Voter"])).toContain("Voter is implemented twice");
-  expect(await fail(["Voter"], { "crash.total": 1 })).toContain('say { set: { "crash.total": 2 } }');
+  expect(await fail(["Voter"], { "crash.total": 1 })).toContain('use { set: { "crash.total": 2 } }');
 });

@@ -40,10 +40,10 @@ it("passes when the goal is reached from every product state", async () => {
 it("finds code that stops making progress", async () => {
   const trusting = changed(manager, (step) => step && { ...step, later: undefined });
   const card = await failureOf({ ResourceManager: trusting });
-  expect(card).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from where \d steps? led/);
+  expect(card).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from a state reached in \d steps?/);
   expect(card).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
   expect(card.replace(/\s+/g, " ")).toContain(
-    "does not reach its goal when checked against TwoPhase for Managers=2, crash ≤ 1",
+    "does not reach its goal when checked against TwoPhase (recovers) for Managers=2, crash ≤ 1",
   );
 });
 
