@@ -76,11 +76,15 @@ const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = 
   call: "cannot be checked against",
 };
 
+/** Names the code as a singular subject. Code without a name of its own is called by the list of its process types. */
+export const codeSubject = (code: string): string => (code.includes(", ") ? `the code of ${code}` : code);
+
 function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, scope: string): string {
-  if (explanation) return `${code} ${failurePhrases[explanation.kind]} ${name}${scope}`;
+  const subject = codeSubject(code);
+  if (explanation) return `${subject} ${failurePhrases[explanation.kind]} ${name}${scope}`;
   if (kind === "inconclusive")
     return `the check of ${code} against ${name} is inconclusive${scope}: ${limit}; no violation found so far`;
-  return `${code} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
+  return `${subject} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
 }
 
 function notesOf({ kind, statistics, seconds, model }: ComparisonResult): readonly string[] {

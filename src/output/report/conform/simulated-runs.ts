@@ -8,6 +8,7 @@ import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { codeWarningLines } from "./code-warnings.ts";
+import { codeSubject } from "./comparison.ts";
 import { type SimulationReportInput, simulatedChecks } from "./simulated-checks.ts";
 import { failureLines, failureTitle } from "./simulated-failure.ts";
 import { firstUndecidedReason, stopText } from "./stopped-checks.ts";
@@ -27,10 +28,10 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
   const { failure, stop } = result;
   const open = firstUndecidedReason(simulatedChecks(runs));
   const verdict = failure
-    ? `${code} fails with seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "passing run")}` : ""}`
+    ? `${codeSubject(code)} fails with seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "passing run")}` : ""}`
     : open !== undefined
       ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
-      : `${code} passes ${plural(result.runs, "simulated run")}`;
+      : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}`;
   const statistics = [
     ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
     `${plural(result.steps, "step")} of the code`,
