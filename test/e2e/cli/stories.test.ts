@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { isFull } from "../../sample.ts";
-import { retell } from "./story.ts";
+import { replayTranscript } from "./story.ts";
 
 /** Rewriting covers every transcript, as the full run does. */
 const isSampled = (at: number, oneOf: number): boolean =>
@@ -15,12 +15,12 @@ const isSampled = (at: number, oneOf: number): boolean =>
 const golden = "test/fixtures/golden";
 const protocols = "src/protocols";
 
-function tell(path: string, given: ReadonlyMap<string, string>): void {
+function testTranscript(path: string, given: ReadonlyMap<string, string>): void {
   test(path, async () => {
     const saved = readFileSync(path, "utf8");
-    const today = await retell(saved, given);
-    if (process.env.LOCKSTEP_REWRITE) writeFileSync(path, today);
-    else expect(today).toBe(saved);
+    const actual = await replayTranscript(saved, given);
+    if (process.env.LOCKSTEP_REWRITE) writeFileSync(path, actual);
+    else expect(actual).toBe(saved);
   });
 }
 
@@ -38,7 +38,7 @@ describe("stories", () => {
   const models = ["raft", "replicated-log", "two-phase-commit", "transaction-commit"];
   for (const path of [...specsIn("spec"), ...models.map((name) => `models/${name}.spec`)])
     given.set(join("package", path), readFileSync(path, "utf8"));
-  for (const path of storiesIn(golden).filter((_, at) => isSampled(at, 2))) tell(path, given);
+  for (const path of storiesIn(golden).filter((_, at) => isSampled(at, 2))) testTranscript(path, given);
 });
 
 describe("stories of protocols", () => {
@@ -46,5 +46,5 @@ describe("stories of protocols", () => {
   const given = new Map<string, string>();
   for (const path of [...specsIn("spec"), ...specsIn("spec/objects"), ...specsIn("models")])
     for (const place of [relative(".", path), resolve(path)]) given.set(place, readFileSync(path, "utf8"));
-  for (const path of storiesIn(protocols).filter((_, at) => isSampled(at, 3))) tell(path, given);
+  for (const path of storiesIn(protocols).filter((_, at) => isSampled(at, 3))) testTranscript(path, given);
 });

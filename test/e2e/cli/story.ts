@@ -12,24 +12,24 @@ import { main } from "../../../src/apps/cli/main.ts";
 import { createFakeHost, type FakeSettings } from "../../unit/apps/cli/fake-host.ts";
 
 /** Reruns the commands of `story` and returns its updated text. `given` holds the files that exist at the start. */
-export async function retell(story: string, given: ReadonlyMap<string, string>): Promise<string> {
+export async function replayTranscript(story: string, given: ReadonlyMap<string, string>): Promise<string> {
   const files = new Map<string, string | Uint8Array>(given);
   const lines = story.replace(/\n$/, "").split("\n");
-  const told: string[] = [];
+  const result: string[] = [];
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? "";
     const file = /^-- (.+) --$/.exec(line)?.[1];
     if (file !== undefined) {
       const end = lines.indexOf("--", at);
       const content = lines.slice(at + 1, end);
-      told.push(...lines.slice(at, end + 1));
+      result.push(...lines.slice(at, end + 1));
       files.set(file, `${content.join("\n")}\n`);
       at = end;
     } else if (line.startsWith("$ ")) {
-      told.push(line, ...(await run(line.slice(2), files)));
-    } else if (!/^(\||!|exit )/.test(line)) told.push(line);
+      result.push(line, ...(await run(line.slice(2), files)));
+    } else if (!/^(\||!|exit )/.test(line)) result.push(line);
   }
-  return `${told.join("\n")}\n`;
+  return `${result.join("\n")}\n`;
 }
 
 /** Splits a command line at spaces, except inside single quotes. */

@@ -78,8 +78,8 @@ it("runs every step and writes the reports that it uploads", async () => {
       const written = (name: string) => session.read(command[command.indexOf(name) + 1] ?? "");
       if (!command.includes("--junit")) continue;
       expect(Number(readXml(written("--junit")).attributes.tests), command.join(" ")).toBeGreaterThan(0);
-      const { document, mistakes } = readSarif(written("--sarif"));
-      expect(mistakes).toEqual([]);
+      const { document, schemaErrors } = readSarif(written("--sarif"));
+      expect(schemaErrors).toEqual([]);
       expect(document.runs[0]?.results).toEqual([]);
     }
   } finally {

@@ -78,9 +78,9 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   session.write(path, text);
   const declares = /^\s*check \w+ (?:\{|for )/m.test(text) && block.config === undefined;
   // A fragment without an expectation only has to compile.
-  const glance = block.frame !== undefined && !block.values && block.expect === undefined && !declares;
+  const compileOnly = block.frame !== undefined && !block.values && block.expect === undefined && !declares;
   const how = declares ? ["--all"] : block.config === undefined ? [] : ["--config", block.config];
-  const { output } = await session.run(["check", path, "--json", ...how, ...(glance ? ["--max-states", "1"] : [])]);
+  const { output } = await session.run(["check", path, "--json", ...how, ...(compileOnly ? ["--max-states", "1"] : [])]);
   const report = JSON.parse(output) as Report;
   const rejected = /^rejected:(.+)$/.exec(block.expect ?? "")?.[1];
   if (rejected !== undefined) {
@@ -88,7 +88,7 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
     return;
   }
   expect(report.diagnostics.map(({ rule, message, line }) => `${line}: ${message} [${rule}]`)).toEqual([]);
-  if (glance) return;
+  if (compileOnly) return;
   expect(report.results.flatMap((result) => (result.runs ?? []).filter((run) => !run.passed))).toEqual([]);
   if (declares && block.expect === undefined) {
     const found = report.results.map((result) => result.expectation ?? result.verdict);

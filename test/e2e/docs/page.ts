@@ -55,7 +55,7 @@ const ours = ["spec", "console", "sh"];
 const foreign = ["tla", "pluscal", "quint", "promela", "yaml", "jsonl", "edn", "json", "ts", "diff", "text"];
 
 export function readPage(text: string): Page {
-  const blocks: (SpecBlock | FileBlock | ConsoleBlock | CommandBlock)[] = [...filesOfOthers(text)];
+  const blocks: (SpecBlock | FileBlock | ConsoleBlock | CommandBlock)[] = [...importedFiles(text)];
   const unknown: string[] = [];
   for (const match of text.matchAll(/^ *```(\w*)(.*)\n([\s\S]*?)^ *```$/gm)) {
     const [, language = "", info = "", body = ""] = match;
@@ -78,7 +78,7 @@ export function readPage(text: string): Page {
 }
 
 /** Files that this page's examples import from another page: `<!-- lock.spec of docs/your-code.md -->`. */
-const filesOfOthers = (text: string): readonly FileBlock[] =>
+const importedFiles = (text: string): readonly FileBlock[] =>
   [...text.matchAll(/^<!-- (\S+) of (\S+) -->$/gm)].map(([comment, file = "", page = ""]) => {
     const shown = readPage(readFileSync(page, "utf8")).blocks.find((block) => "file" in block && block.file === file);
     if (!shown || !("text" in shown)) throw new Error(`${page} has no ${file}`);

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { splitCommand } from "../../../src/node/program.ts";
 import { installedProject } from "../installed/package.ts";
-import { type Called, installedProgram } from "../installed/program.ts";
+import { type CallResult, installedProgram } from "../installed/program.ts";
 
 export interface Reader {
   /** Creates the working folder for a page, with links to the package folders listed in `copies`. */
@@ -19,7 +19,7 @@ export interface Reader {
 export interface Session {
   write(file: string, text: string): void;
   read(file: string): string;
-  run(words: readonly string[]): Promise<Called>;
+  run(words: readonly string[]): Promise<CallResult>;
 }
 
 export async function createReader(): Promise<Reader> {

@@ -23,24 +23,24 @@ it.each([
 
 describe.each(documentation())("%s", (page) => {
   it("links only to headings that exist", () => {
-    const lost = linksOf(textOf(page)).filter(({ file, heading }) => {
+    const broken = linksOf(textOf(page)).filter(({ file, heading }) => {
       const target = file === undefined ? page : path.join(path.dirname(page), file);
       return heading !== undefined && existsSync(target) && !headingsOf(textOf(target)).includes(heading);
     });
-    expect(lost).toEqual([]);
+    expect(broken).toEqual([]);
   });
 
   it("names only files and symbols that exist", () => {
     const names = [...proseOf(textOf(page)).matchAll(/`((?:[\w.*-]+\/)*[\w.*-]*)(?::(#?\w+))?`/g)];
-    const lost = names.filter(([, file = "", content]) => {
+    const broken = names.filter(([, file = "", content]) => {
       const isOurs = content === undefined ? folders.has(file.split("/")[0] ?? "") && file.includes("/") : file !== "";
       if (!isOurs || formatVersion.test(file) || importSpecifier.test(file) || file === exampleWorkflow) return false;
-      const found = [file, `src/${file}`].flatMap(filesCalled);
+      const found = [file, `src/${file}`].flatMap(filesMatching);
       if (content === undefined) return found.length === 0;
       const word = new RegExp(`(?<![\\w#])${content}\\b`);
       return !found.some((name) => word.test(textOf(name)));
     });
-    expect(lost.map(([name]) => name)).toEqual([]);
+    expect(broken.map(([name]) => name)).toEqual([]);
   });
 });
 
@@ -52,20 +52,20 @@ const exampleWorkflow = ".github/workflows/models.yml";
 
 /** A path that starts with one of these folders refers to this repository rather than to the reader's project. */
 const folders = new Set(
-  [".", "src"].flatMap((place) => readdirSync(place).filter((name) => statSync(path.join(place, name)).isDirectory())),
+  [".", "src"].flatMap((folder) => readdirSync(folder).filter((name) => statSync(path.join(folder, name)).isDirectory())),
 );
 
-function filesCalled(name: string): readonly string[] {
+function filesMatching(name: string): readonly string[] {
   return name
     .split("/")
     .filter((part) => part !== "")
     .reduce<readonly string[]>(
-      (places, part) => {
+      (parents, part) => {
         const pattern = new RegExp(`^${part.replaceAll(".", "\\.").replaceAll("*", ".*")}$`);
-        return places
-          .filter((place) => statSync(place).isDirectory())
-          .flatMap((place) => readdirSync(place).map((entry) => ({ place, entry })))
-          .flatMap(({ place, entry }) => (pattern.test(entry) ? path.join(place, entry) : []));
+        return parents
+          .filter((folder) => statSync(folder).isDirectory())
+          .flatMap((folder) => readdirSync(folder).map((entry) => ({ place: folder, entry })))
+          .flatMap(({ place: folder, entry }) => (pattern.test(entry) ? path.join(folder, entry) : []));
       },
       ["."],
     );

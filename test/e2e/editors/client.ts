@@ -45,11 +45,11 @@ export async function startEditor(
     child.stdin.end();
     await exit;
   });
-  const heard: { method: string; params: unknown }[] = [];
-  connection.onNotification((method, params) => void heard.push({ method, params }));
-  connection.onUnhandledProgress((params) => heard.push({ method: "$/progress", params }));
+  const received: { method: string; params: unknown }[] = [];
+  connection.onNotification((method, params) => void received.push({ method, params }));
+  connection.onUnhandledProgress((params) => received.push({ method: "$/progress", params }));
   connection.onRequest((method, params) => {
-    heard.push({ method, params });
+    received.push({ method, params });
     return { success: true };
   });
   connection.listen();
@@ -61,7 +61,7 @@ export async function startEditor(
   });
   await connection.sendNotification("initialized", {});
 
-  const told = <T>(method: string) => heard.filter((one) => one.method === method).map(({ params }) => params as T);
+  const messagesOf = <T>(method: string) => received.filter((one) => one.method === method).map(({ params }) => params as T);
   function open(name: string, text = readFileSync(join(folder, name), "utf8")) {
     const textDocument = { uri: uri(name), version: 1 };
     const notify = (what: string, more = {}) =>
@@ -88,7 +88,7 @@ export async function startEditor(
       /** Waits until the current version of the document has these diagnostics. */
       shows: (...messages: readonly string[]) =>
         eventually(() => {
-          const all = told<PublishDiagnosticsParams>("textDocument/publishDiagnostics");
+          const all = messagesOf<PublishDiagnosticsParams>("textDocument/publishDiagnostics");
           const last = all.findLast((one) => one.uri === textDocument.uri);
           expect(last?.version ?? textDocument.version).toBe(textDocument.version);
           expect(last?.diagnostics.map(({ message }) => message)).toEqual(
@@ -106,10 +106,10 @@ export async function startEditor(
     };
   }
   /** Waits until the latest message with this method contains `text`. */
-  const hears = <T>(method: string, text = "") =>
+  const waitForMessage = <T>(method: string, text = "") =>
     eventually(() => {
-      expect(JSON.stringify(told(method).at(-1))).toContain(text);
-      return told<T>(method).at(-1)!;
+      expect(JSON.stringify(messagesOf(method).at(-1))).toContain(text);
+      return messagesOf<T>(method).at(-1)!;
     });
-  return { connection, exit, uri, told, hears, open };
+  return { connection, exit, uri, told: messagesOf, hears: waitForMessage, open };
 }

@@ -28,8 +28,8 @@ it("answers requests while a document is edited, and exits on request", async ()
   await file.shows();
   const whole = file.text();
   file.replace("count += 1", "cuont += 1");
-  const [mistake] = await file.shows("`cuont` is not declared");
-  expect(mistake).toMatchObject({ code: "unknown-name", range: file.range("cuont") });
+  const [diagnostic] = await file.shows("`cuont` is not declared");
+  expect(diagnostic).toMatchObject({ code: "unknown-name", range: file.range("cuont") });
   const [fix] = await file.ask<CodeAction[]>("codeAction", { range: file.range("cuont"), context });
   expect(edited(file.text(), fix?.edit?.changes?.[editor.uri("counter.spec")])).toBe(whole);
 
@@ -88,8 +88,8 @@ describe.runIf(isFull)("the server", () => {
     expect(found?.relatedInformation?.map(({ location, message }) => [location.range.start.line, message])).toEqual(
       [1, 2, 3].map((step) => [4, `step ${step}: up · count: ${step - 1} → ${step}`]),
     );
-    const card = new URL((await editor.hears<{ uri: string }>("window/showDocument")).uri);
-    expect(readFileSync(card, "utf8")).toContain("count: 2 → 3");
+    const reportUrl = new URL((await editor.hears<{ uri: string }>("window/showDocument")).uri);
+    expect(readFileSync(reportUrl, "utf8")).toContain("count: 2 → 3");
     file.replace("count < 3", "count < 2");
     await file.shows();
 
@@ -100,7 +100,7 @@ describe.runIf(isFull)("the server", () => {
     await file.click("run wrong");
     await file.shows("does not hold");
     await editor.connection.sendRequest("shutdown");
-    expect(existsSync(card)).toBe(false);
+    expect(existsSync(reportUrl)).toBe(false);
   });
 
   it("answers requests during a search, reports progress, and cancels the search", async () => {

@@ -43,7 +43,7 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder;
 }
 
-const below = (folder: string): readonly string[] =>
+const filesUnder = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
     statSync(path.join(folder, name)).isFile(),
   );
@@ -56,7 +56,7 @@ it("is one folder, without dependencies", () => {
 it.each([
   ["effectsOf, isSame, rules", "isSame([typeof effectsOf], [typeof rules])", 10_000],
   ["persistentMap", "persistentMap().set(1, true).get(1)", 200_000],
-])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, most) => {
+])("lets a bundler include helpers for implementations without the checker: %s", (names, truth, maxBytes) => {
   const folder = folderWith({ "core.js": `import { ${names} } from "lockstep"; console.log(String(${truth}));` });
   const [bundle] = buildSync({
     entryPoints: [path.join(folder, "core.js")],
@@ -65,22 +65,22 @@ it.each([
     format: "esm",
     write: false,
   }).outputFiles;
-  expect(bundle?.text.length).toBeLessThan(most);
+  expect(bundle?.text.length).toBeLessThan(maxBytes);
   const ran = spawnSync(process.execPath, ["--input-type=module"], { input: bundle?.text, encoding: "utf8" });
   expect(ran.stdout).toBe("true\n");
 });
 
 it("contains every file that its pages link to", () => {
   const folder = path.join(project, home);
-  const pages = below(folder).filter((name) => name.endsWith(".md"));
+  const pages = filesUnder(folder).filter((name) => name.endsWith(".md"));
   expect(pages).toContain("docs/tutorial.md");
-  const lost = pages.flatMap((name) => {
+  const broken = pages.flatMap((name) => {
     const { links } = readPage(readFileSync(path.join(folder, name), "utf8"));
     return links
       .filter((link) => !existsSync(path.join(folder, path.dirname(name), decodeURI(link))))
       .map((link) => `${name}: ${link}`);
   });
-  expect(lost).toEqual([]);
+  expect(broken).toEqual([]);
 });
 
 const model = `use "lockstep/consensus"

@@ -26,7 +26,7 @@ const hash = (...texts: readonly (string | Buffer)[]) => {
   return sum.digest("hex").slice(0, 16);
 };
 /** The name prefix of all cached projects for this checkout. */
-const family = `lockstep-installed-${hash(root)}-`;
+const projectPrefix = `lockstep-installed-${hash(root)}-`;
 
 /** Returns the folder of a project whose `node_modules` contains only this package. */
 export async function installedProject(): Promise<string> {
@@ -34,18 +34,18 @@ export async function installedProject(): Promise<string> {
   const folders = files.map((pattern) => pattern.split("/")[0]!);
   const sources = ["package.json", "package-lock.json", "build.js", "README.md", "src", ...folders];
   const contents = sources.filter((name) => name !== "dist").flatMap((name) => filesBelow(path.join(root, name)));
-  const project = path.join(tmpdir(), family + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
+  const project = path.join(tmpdir(), projectPrefix + hash(...contents.flatMap((file) => [file, readFileSync(file)])));
   if (!existsSync(project)) await install(project);
   utimesSync(project, new Date(), new Date());
   return project;
 }
 
-const filesBelow = (place: string): readonly string[] =>
-  statSync(place).isDirectory()
-    ? readdirSync(place)
+const filesBelow = (entry: string): readonly string[] =>
+  statSync(entry).isDirectory()
+    ? readdirSync(entry)
         .sort()
-        .flatMap((name) => filesBelow(path.join(place, name)))
-    : [place];
+        .flatMap((name) => filesBelow(path.join(entry, name)))
+    : [entry];
 
 async function install(project: string): Promise<void> {
   const draft = mkdtempSync(`${project}-`);
@@ -62,7 +62,7 @@ async function install(project: string): Promise<void> {
   }
   for (const name of readdirSync(tmpdir())) {
     const other = path.join(tmpdir(), name);
-    const isOld = name.startsWith(family) && Date.now() - statSync(other).mtimeMs > 3_600_000;
+    const isOld = name.startsWith(projectPrefix) && Date.now() - statSync(other).mtimeMs > 3_600_000;
     if (isOld) rmSync(other, { recursive: true, force: true });
   }
 }

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { realpathSync } from "node:fs";
 import path from "node:path";
 
-export interface Called {
+export interface CallResult {
   readonly code: number;
   /** Standard output and standard error, interleaved as on a terminal. */
   readonly text: string;
@@ -12,7 +12,7 @@ export interface Called {
 }
 
 export interface InstalledProgram {
-  run(folder: string, args: readonly string[], command?: string): Promise<Called>;
+  run(folder: string, args: readonly string[], command?: string): Promise<CallResult>;
   end(): void;
 }
 

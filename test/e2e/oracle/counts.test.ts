@@ -15,12 +15,12 @@ const chosen = cases.filter(([, , { large }], at) => isFull || (!large && isSamp
 
 test.each(chosen)("%s: matches the state counts of %s", async (_file, module, row) => {
   const text = readSpec(row.file);
-  const { model, figures, verdict, configuration } = await explore(row.file, text, row.config);
-  const { states, depth = figures.depth } = row;
+  const { model, statistics, verdict, configuration } = await explore(row.file, text, row.config);
+  const { states, depth = statistics.depth } = row;
   const transitions = row.transitions ?? row.generated;
   expect(model.name).toBe(module);
   expect(verdict).toBe("holds");
-  expect(figures).toMatchObject({ states, transitions, depth, cut: 0 });
+  expect(statistics).toMatchObject({ states, transitions, depth, cut: 0 });
   // The model's own `expect` clause must list the same counts.
   const expected = configuration.outcomes.map((outcome) => ("count" in outcome ? outcome.count : outcome.kind));
   expect(["holds", states, transitions].slice(0, expected.length)).toEqual(expected);
@@ -31,7 +31,7 @@ test.each(chosen)("%s: matches the state counts of %s", async (_file, module, ro
   if (states > few) return;
   const same = await interpret(row.file, text, row.config);
   expect(same.verdict).toBe(verdict);
-  expect(same.figures).toMatchObject({ states, transitions, depth, cut: 0 });
+  expect(same.statistics).toMatchObject({ states, transitions, depth, cut: 0 });
 });
 
 test("every model in the folder is compared", () => {
@@ -59,15 +59,15 @@ test("two-phase commit has the published state counts for one to four managers",
   expect(names).toEqual(expect.arrayContaining(["default", "one", "two", "four"]));
   const states = [];
   for (const name of ["one", "two", "default", "four"]) {
-    states.push((await explore("two-phase.spec", text, name)).figures.states);
+    states.push((await explore("two-phase.spec", text, name)).statistics.states);
   }
   expect(states).toEqual([12, 56, 288, 1568]);
 });
 
 test("bcastByz without a broadcast has the published state count", async () => {
-  const { figures, verdict } = await explore("bcast-byz.spec", readSpec("bcast-byz.spec"), "noBroadcast");
+  const { statistics, verdict } = await explore("bcast-byz.spec", readSpec("bcast-byz.spec"), "noBroadcast");
   expect(verdict).toBe("holds");
-  expect(figures).toMatchObject({ states: 45, transitions: 90, depth: 1 });
+  expect(statistics).toMatchObject({ states: 45, transitions: 90, depth: 1 });
 });
 
 test("EWD840 matches TLC's generated states with one step per disjunct of a guard", async () => {
@@ -84,9 +84,9 @@ test("EWD840 matches TLC's generated states with one step per disjunct of a guar
     `action passToken(i in Node, why in 1..3) when i ≠ n0 ∧ token = i
        ∧ ((why = 1 ∧ ¬i.active) ∨ (why = 2 ∧ i.color = Black) ∨ (why = 3 ∧ tokenColor = Black)) {`,
   );
-  const { figures, verdict } = await explore("ewd840.spec", text);
+  const { statistics, verdict } = await explore("ewd840.spec", text);
   expect(verdict).toBe("holds");
-  expect(figures).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
+  expect(statistics).toMatchObject({ states: 302, transitions: 2001, depth: 9 });
 });
 
 test.runIf(isFull)("EWD998 matches TLC's generated states with one step per disjunct of a guard", async () => {
@@ -98,8 +98,8 @@ test.runIf(isFull)("EWD998 matches TLC's generated states with one step per disj
           ∨ (why = 2 ∧ n0.color = Black)
           ∨ (why = 3 ∧ n0.counter + token.sum > 0)) {`,
   );
-  const { figures } = await explore("ewd998-small.spec", text, "deep");
-  expect(figures).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
+  const { statistics } = await explore("ewd998-small.spec", text, "deep");
+  expect(statistics).toMatchObject({ states: 1520618, transitions: 11238019, depth: 59 });
 });
 
 test.runIf(isFull)("PaxosCommit matches TLC's generated states with one step per witness of a decision", async () => {
@@ -125,6 +125,6 @@ test.runIf(isFull)("PaxosCommit matches TLC's generated states with one step per
     "action decideAbort when ∃ r ∈ ResourceManager: decided(r, Aborted) {",
     "action decideAbort(r in ResourceManager, b in Ballot, M in majorities) when shown(r, Aborted, b, M) {",
   );
-  const { figures } = await explore("paxos-commit.spec", text, "deep");
-  expect(figures).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
+  const { statistics } = await explore("paxos-commit.spec", text, "deep");
+  expect(statistics).toMatchObject({ states: 1321761, transitions: 16959159, depth: 28 });
 });

@@ -21,7 +21,7 @@ import type { Found } from "../../fuzz/soundness/examine.ts";
 export interface Exploration {
   readonly model: Model;
   readonly configuration: Configuration;
-  readonly figures: SearchStatistics;
+  readonly statistics: SearchStatistics;
   /** For example `holds`, `violates Agreement`, `deadlock`, or the message of a model error. */
   readonly verdict: string;
 }
@@ -70,7 +70,7 @@ async function exploreWith(evaluator: Evaluator, name: string, text: string, con
   const program = must(link(name, library));
   const model = must(lower(program, unit, configuration.settings));
   const outcome = await evaluator(createMachine(model));
-  return { model, configuration, figures: outcome.statistics, verdict: verdictOf(outcome) };
+  return { model, configuration, statistics: outcome.statistics, verdict: verdictOf(outcome) };
 }
 
 function verdictOf(outcome: Found): string {
@@ -89,10 +89,10 @@ function unitOf(name: string, text: string): { readonly file: File; readonly uni
 
 function must<T>(phase: Phase<T>): T {
   const lines = phase.diagnostics.map(({ span, rule, message }) => {
-    const place = span === undefined ? "" : positionAt(span.source, span.start);
-    return place === ""
+    const position = span === undefined ? "" : positionAt(span.source, span.start);
+    return position === ""
       ? `${rule}: ${message}`
-      : `${span?.source.path}:${place.line}:${place.column} ${rule}: ${message}`;
+      : `${span?.source.path}:${position.line}:${position.column} ${rule}: ${message}`;
   });
   if (lines.length > 0 || phase.value === undefined) throw new Error(lines.join("\n"));
   return phase.value;

@@ -189,9 +189,9 @@ const mutations: readonly Mutation[] = [
 const cases = mutations.map((mutation) => [mutation.file, mutation.without, mutation] as const);
 
 test.each(cases)("%s without %s", async (file, _, { config, from, to, gives }) => {
-  const { verdict, figures, configuration } = await explore(file, edit(readSpec(file), from, to), config);
-  expect(verdict === "holds" ? figures.states : verdict).toBe(gives);
-  expect(configuration.outcomes).not.toContainEqual(expect.objectContaining({ kind: "states", count: figures.states }));
+  const { verdict, statistics, configuration } = await explore(file, edit(readSpec(file), from, to), config);
+  expect(verdict === "holds" ? statistics.states : verdict).toBe(gives);
+  expect(configuration.outcomes).not.toContainEqual(expect.objectContaining({ kind: "states", count: statistics.states }));
 });
 
 test("every published module is mutated", () => {

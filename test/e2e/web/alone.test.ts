@@ -15,12 +15,12 @@ import { message, result, run, step } from "./runs.ts";
 describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
   let browser: Browser;
   let page: Page;
-  let barriers: () => Promise<readonly string[]>;
+  let accessibilityViolations: () => Promise<readonly string[]>;
   let folder: string;
   let weather: string;
   let files = 0;
   /** Page errors, and requests for anything other than the file itself. */
-  const mishaps: string[] = [];
+  const pageErrors: string[] = [];
 
   const newFile = () => join(folder, `${files++}.html`);
   function checked(...args: string[]): string {
@@ -57,12 +57,12 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     weather = checked("test/e2e/web/weather.spec", "--max-states", "100", "--workers", "1", "--profile");
     browser = await tools.launch();
     page = await browser.newPage();
-    barriers = () => tools.barriers(page);
-    page.on("pageerror", (error) => mishaps.push(error.message));
-    page.on("console", (line) => line.type() === "error" && mishaps.push(line.text()));
-    page.on("request", (request) => request.isNavigationRequest() || mishaps.push(request.url()));
+    accessibilityViolations = () => tools.accessibilityViolations(page);
+    page.on("pageerror", (error) => pageErrors.push(error.message));
+    page.on("console", (line) => line.type() === "error" && pageErrors.push(line.text()));
+    page.on("request", (request) => request.isNavigationRequest() || pageErrors.push(request.url()));
   });
-  afterEach(() => expect(mishaps.splice(0)).toEqual([]));
+  afterEach(() => expect(pageErrors.splice(0)).toEqual([]));
   afterAll(async () => {
     await browser?.close();
     rmSync(folder, { recursive: true });
@@ -101,12 +101,12 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     }
     expect(await page.textContent("#step-9 .watched mark")).toBe("True");
     expect(await page.textContent("[role=alert]")).toContain("no values for `n2.herd`");
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
     await press("Stop watching n2.heard");
     expect([await texts(".watched"), await focused()]).toEqual([[], "Steps"]);
     await press("Summary");
     expect(await page.textContent(".covered")).toMatch(/undecided.*steps cut.*Actions and coverage/);
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
     await press("✗ run storm failed");
     await page.locator("[role=listbox]:focus").waitFor();
   });
@@ -120,11 +120,11 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     expect(await stepsAfter("End", "j")).toEqual([21, 14]);
     expect(await box("[aria-label='Step back']")).toMatchObject({ width: 44, height: 44 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
     await press("Model");
     expect(await page.isVisible(".result")).toBe(false);
     expect((await box(".lit")).y).toBeLessThan(800);
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
   });
 
   it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
@@ -161,7 +161,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     );
     expect(await page.textContent("h1")).toContain("</script><img");
     expect(await page.locator("img").count()).toBe(0);
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
 
     await press("Dark theme");
     await press("Export");
@@ -173,7 +173,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     expect(svg).not.toMatch(/<img|var\(|light-dark| now"/);
     await press("Mermaid");
     expect(await page.textContent("dialog pre")).toContain("sequenceDiagram");
-    expect(await barriers()).toEqual([]);
+    expect(await accessibilityViolations()).toEqual([]);
     await page.keyboard.press("Escape");
     expect(await page.textContent(":focus")).toBe("Export");
   });

@@ -16,7 +16,7 @@ export function launch(): Promise<Browser> {
 /**
  * Returns the accessibility violations that axe-core finds on the current page, in both the light and the dark theme.
  */
-export async function barriers(page: Page): Promise<readonly string[]> {
+export async function accessibilityViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const found: string[] = [];
   for (const colorScheme of ["dark", "light"] as const) {

@@ -4,7 +4,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts, writeLink } from "../../../src/apps/web/app/link.ts";
 import { isFull } from "../../sample.ts";
-import { barriers, launch } from "./browser.ts";
+import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
 const small = "model Small\n/// <b>So far</b>\nstate total: 0..3 = 0\naction up when total < 3 { total += 1 }\n";
@@ -67,7 +67,7 @@ describe.runIf(isFull)("the playground", () => {
     await press("ArrowUp", "ArrowUp", "ArrowUp");
     await sees(".cm-line.line-lit", "on Stored");
     await sees(".signs .line-lit", "4");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it("keeps its layout and always shows a verdict during an error and a check that never ends", async () => {
@@ -92,7 +92,7 @@ describe.runIf(isFull)("the playground", () => {
       }),
     );
     expect(covering).toEqual([false, false, false]);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await type(`invariant More: ${never}`, "Shift+Home");
     await sees(".progress", "checking");
     await verdict("Kept violated");
@@ -153,12 +153,12 @@ describe.runIf(isFull)("the playground", () => {
     await sees(".cm-lintRange-error", "totl");
     await press("Control+Home", "F8");
     await sees(".cm-diagnosticAction", "total");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("Control+.");
     await verdict("Low violated");
     await press("Control+End", "Backspace", "Backspace", "Control+Space");
     await sees(".cm-tooltip-autocomplete [aria-selected]", "total");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("Tab", "Shift+Alt+F");
     await sees(".cm-line", "invariant Low: 2 > total");
     await press("ArrowLeft", "ArrowLeft", "Control+i");
@@ -169,7 +169,7 @@ describe.runIf(isFull)("the playground", () => {
     );
     await press("Home", "Control+Space");
     await sees(".cm-completionListIncompleteBottom");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("Escape", "Escape");
     await sees(".file-tools :focus");
     await press("F6");
@@ -248,7 +248,7 @@ model Other\nstate b: Bool = True\n`);
     await press("Control+Space", "Control+i", "F12");
     await sees(".comment", "// mine too");
     await verdict("opened from a link");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(await page.evaluate("[...called]")).toEqual(["colours"]);
     expect(await page.locator("img[src], b").count()).toBe(0);
   });
@@ -299,11 +299,11 @@ model Other\nstate b: Bool = True\n`);
     await visit("#file=examples/retry.spec&at=2");
     await verdict("EverybodyHolds violated");
     expect(await page.locator(".editor").isVisible()).toBe(false);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.locator(".verdict .link").click();
     await sees(".cm-focused .line-false", "EverybodyHolds");
     expect(await page.locator(".result").isVisible()).toBe(false);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { packTexts } from "../../../src/apps/web/app/link.ts";
 import { isFull } from "../../sample.ts";
 import { flawed } from "../../unit/output/view/space-models.ts";
-import { barriers, launch } from "./browser.ts";
+import { accessibilityViolations, launch } from "./browser.ts";
 import { type HostedSite, hostSite } from "./site.ts";
 
 describe.runIf(isFull)("the state space view", () => {
@@ -26,7 +26,7 @@ describe.runIf(isFull)("the state space view", () => {
 
   const sees = (selector: string, hasText: string | RegExp) => page.locator(selector, { hasText }).first().waitFor();
   const push = (hasText: string | RegExp) => page.locator(".result button", { hasText }).first().press("Enter");
-  const standsAt = (step: string) => sees(".state-space + .dock h2", step);
+  const isAtStep = (step: string) => sees(".state-space + .dock h2", step);
   async function press(...keys: string[]) {
     for (const key of keys) await page.keyboard.press(key);
   }
@@ -46,28 +46,28 @@ describe.runIf(isFull)("the state space view", () => {
   it("continues manually from a step of a counterexample, undoes a step, and moves through the graph", async () => {
     await open("examples/replica.spec&at=3");
     await push("Continue manually");
-    await standsAt("3 of 7");
+    await isAtStep("3 of 7");
     await sees(".offers:focus", "enabled steps");
     await press("ArrowDown", "Enter");
-    await standsAt("4 of 4");
+    await isAtStep("4 of 4");
     expect(await page.locator(".state-space [role=option]").count()).toBe(5);
     await press("Backspace");
-    await standsAt("3 of 7");
+    await isAtStep("3 of 7");
     await push("Graph");
     await sees(".extent", "all 678 states");
     await page.focus(".chart");
     await press("Home", "ArrowRight", "ArrowRight", "ArrowDown", "ArrowLeft");
-    await standsAt("1 of 2");
+    await isAtStep("1 of 2");
     expect(await page.locator(".chart .arrowhead.walked").getAttribute("d")).toMatch(/^M.*z$/);
     await sees(".legend", "other incoming step");
     await push("12 violating");
     await sees(".offers p", "Kept is false");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it("stores the walk in the URL, and replays the valid prefix of an invalid walk", async () => {
     await open("examples/replica.spec&at=states/walk-9-0.0.777.0");
-    await standsAt("1 of 1");
+    await isAtStep("1 of 1");
     await push("b2 crash");
     await page.waitForURL(/walk-2-/);
     await open(page.url().split("#file=")[1]!);
@@ -92,7 +92,7 @@ describe.runIf(isFull)("the state space view", () => {
     await page.waitForFunction(() => document.querySelector<HTMLInputElement>(".pager input")?.value === "2");
     await push(/^action$/);
     await sees(".pager", "first reached by Server.on RequestVoteResponse");
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   it("starts from a chosen initial state, and keeps the walk when the model is edited", async () => {
@@ -105,7 +105,7 @@ describe.runIf(isFull)("the state space view", () => {
     await page.locator(".cm-content").press("Control+End");
     await page.keyboard.insertText("invariant Straight: y = 0");
     await sees(".offers p", "Straight is false");
-    await standsAt("1 of 1");
+    await isAtStep("1 of 1");
   });
 
   it("says when the chart is incomplete, and lets the walk leave it", async () => {

@@ -5,8 +5,8 @@
  */
 import { lockstep, type Protocol } from "lockstep";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
-import { type Asked, hold, verdictOf } from "../../unit/conformance/logs/logs.ts";
-import { modelPathOf, simulatorIn } from "../../unit/conformance/simulation/simulators.ts";
+import { type CheckOptions, checkLog, verdictOf } from "../../unit/conformance/logs/logs.ts";
+import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
 import type { Settings, Subject } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 
@@ -21,17 +21,17 @@ export interface Effort {
   readonly pairs: number;
 }
 
-export const usualEffort: Effort = { seeds: 20, traces: 3, places: 300_000, pairs: 5000 };
+export const defaultEffort: Effort = { seeds: 20, traces: 3, places: 300_000, pairs: 5000 };
 
 /** The effort of the quick first pass, which finds most mutants. Only the survivors get the full effort. */
-export const glanceOf = ({ seeds, traces, places, pairs }: Effort): Effort => ({
+export const quickPassOf = ({ seeds, traces, places, pairs }: Effort): Effort => ({
   seeds: Math.ceil(seeds / 10),
   traces: Math.ceil(traces / 10),
   places: Math.ceil(places / 10),
   pairs: Math.ceil(pairs / 5),
 });
 
-export interface Catcher {
+export interface Detector {
   readonly name: string;
   /** Returns a short description of the bug found, or undefined. */
   examine(protocol: Protocol, name: string, effort: Effort): Promise<string | undefined>;
@@ -40,14 +40,14 @@ export interface Catcher {
 /**
  * Disables every monitor of simulated runs. A run ends at its first violation, so each detector enables only its own.
  */
-const nobody = { contract: {}, goal: undefined, timing: undefined, properties: undefined };
+const noMonitors = { contract: {}, goal: undefined, timing: undefined, properties: undefined };
 
-const inRuns = (name: string, ...watched: readonly (keyof typeof nobody)[]): Catcher => ({
+const simulationDetector = (name: string, ...watched: readonly (keyof typeof noMonitors)[]): Detector => ({
   name,
   async examine(protocol, name, { seeds }) {
     const only = Object.fromEntries(watched.map((part) => [part, protocol[part]]));
     for (const set of [{}, ...(subjects[name]?.runs ?? [])]) {
-      const simulator = simulatorIn({ ...protocol, ...nobody, ...only, runs: { ...protocol.runs, ...set } });
+      const simulator = simulatorOf({ ...protocol, ...noMonitors, ...only, runs: { ...protocol.runs, ...set } });
       for (let seed = 1; seed <= seeds; seed++) {
         const { violation } = simulator.run(seed);
         if (violation) return `${violation.rule}: ${violation.why.split("\n")[0]} at seed ${seed}`;
@@ -61,31 +61,31 @@ const inRuns = (name: string, ...watched: readonly (keyof typeof nobody)[]): Cat
  * Checks that client histories are linearizable, if the protocol has an `object`. Every run checks this; here it is the
  * only check.
  */
-const histories: Catcher = {
-  ...inRuns("histories"),
-  examine: async (protocol, ...given) => (protocol.object ? inRuns("").examine(protocol, ...given) : undefined),
+const histories: Detector = {
+  ...simulationDetector("histories"),
+  examine: async (protocol, ...given) => (protocol.object ? simulationDetector("").examine(protocol, ...given) : undefined),
 };
 
 /** Simulates each seed and validates its trace against the model, as `check conform` does. */
 export function* validateTraces(
   protocol: Protocol,
   seeds: readonly number[],
-  limits: Asked["limits"],
+  limits: CheckOptions["limits"],
   bounds: Subject["bounds"] = {},
 ): Generator<ConformanceOutcome> {
-  const simulator = simulatorIn(protocol);
+  const simulator = simulatorOf(protocol);
   for (const seed of seeds) {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
-    yield hold(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } });
+    yield checkLog(modelPathOf(protocol), lines.join(""), { limits, mapping: { bounds: bounds[seed] } });
   }
 }
 
-const traces: Catcher = {
+const traces: Detector = {
   name: "traces",
   async examine(protocol, _name, effort) {
     const seeds = Array.from({ length: effort.traces }, (_, at) => at + 1);
-    for (const outcome of validateTraces({ ...protocol, ...nobody }, seeds, { places: effort.places })) {
+    for (const outcome of validateTraces({ ...protocol, ...noMonitors }, seeds, { places: effort.places })) {
       const verdict = verdictOf(outcome);
       if (verdict !== "accepted" && verdict !== "unknown") return verdict;
     }
@@ -108,7 +108,7 @@ export function searchesOf(protocol: Protocol, name: string): readonly Protocol[
 }
 
 /** Compares code and model in lock-step, including the contract and the goal. */
-const lockStep: Catcher = {
+const lockStep: Detector = {
   name: "lock-step",
   async examine(protocol, name, { pairs }) {
     for (const search of searchesOf(protocol, name))
@@ -121,9 +121,9 @@ const lockStep: Catcher = {
   },
 };
 
-export const catchers: readonly Catcher[] = [
-  inRuns("simulation", "properties", "goal"),
-  inRuns("contract", "contract", "timing"),
+export const detectors: readonly Detector[] = [
+  simulationDetector("simulation", "properties", "goal"),
+  simulationDetector("contract", "contract", "timing"),
   histories,
   traces,
   lockStep,
@@ -132,17 +132,17 @@ export const catchers: readonly Catcher[] = [
 /**
  * Whether any detector finds a bug with the default effort. A mutant that fails to load or throws counts as detected.
  */
-export async function isCaught(load: () => Promise<Protocol>, name: string): Promise<boolean> {
+export async function isDetected(load: () => Promise<Protocol>, name: string): Promise<boolean> {
   try {
     const protocol = await load();
     // It does not matter which detector finds the bug, so all monitors share the same runs, and the most expensive
     // detector runs last.
-    const runs = inRuns("", "properties", "goal", "contract", "timing");
-    if ((await runs.examine(protocol, name, glanceOf(usualEffort))) !== undefined) return true;
+    const runs = simulationDetector("", "properties", "goal", "contract", "timing");
+    if ((await runs.examine(protocol, name, quickPassOf(defaultEffort))) !== undefined) return true;
     // The smallest search is cheaper than the remaining seeds. It throws if it finds a bug.
-    await lockstep(searchesOf(protocol, name)[0]!, {}, { pairs: usualEffort.pairs, partial: true });
+    await lockstep(searchesOf(protocol, name)[0]!, {}, { pairs: defaultEffort.pairs, partial: true });
     for (const { examine } of [runs, lockStep, traces])
-      if ((await examine(protocol, name, usualEffort)) !== undefined) return true;
+      if ((await examine(protocol, name, defaultEffort)) !== undefined) return true;
     return false;
   } catch {
     return true;

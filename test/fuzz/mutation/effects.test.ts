@@ -7,10 +7,10 @@ import { describe, expect, it } from "vitest";
 import { isFull, isSampled } from "../../sample.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 import { searchesOf } from "./catchers.ts";
-import { type Slip, slipsIn } from "./effects.ts";
+import { type EffectMutant, effectMutantsOf } from "./effects.ts";
 
 /** Runs the protocol's small searches, first with a low limit, and returns the first error message. */
-async function findingOf(protocol: Protocol, name: string, { processes }: Slip): Promise<string> {
+async function findingOf(protocol: Protocol, name: string, { processes }: EffectMutant): Promise<string> {
   for (const pairs of [300, 5000])
     for (const search of searchesOf(protocol, name))
       try {
@@ -26,9 +26,9 @@ const strict = Object.keys(subjects).filter((name) => subjects[name]!.mindsEvery
 describe.each(strict)("each effect of a step of %s", (name) => {
   it("is detected when it is omitted or added", async () => {
     const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
-    const { mistakes, slips } = await slipsIn(protocol, isFull ? 5 : 1);
-    expect(mistakes).toBeGreaterThan(500);
-    for (const [at, slip] of slips.entries())
+    const { mutationCount, survivors } = await effectMutantsOf(protocol, isFull ? 5 : 1);
+    expect(mutationCount).toBeGreaterThan(500);
+    for (const [at, slip] of survivors.entries())
       if (isSampled(at + 1, 8))
         expect(await findingOf(protocol, name, slip), slip.name).toContain(
           "the code takes a step that the model does not allow",

@@ -19,7 +19,7 @@ interface Effect {
  * An effect mutant that the contract accepts, applied to all steps of one shape. The comparison with the model must
  * detect it.
  */
-export interface Slip {
+export interface EffectMutant {
   /** For example, `Coordinator Ready (state, store committed, send Commit): without send Commit`. */
   readonly name: string;
   readonly processes: { readonly [kind: string]: Process };
@@ -62,7 +62,7 @@ function effectsIn(steps: Steps, memory: Fields): readonly Effect[] {
 }
 
 /** Returns every mutated variant of the steps. `known` has one example of each named effect of the process. */
-function mistakesIn(effects: readonly Effect[], steps: Steps, known: ReadonlyMap<string, Step>) {
+function mutationsIn(effects: readonly Effect[], steps: Steps, known: ReadonlyMap<string, Step>) {
   const own = new Map(effects.map(({ name, alone }) => [name, alone]));
   return [
     ...effects.map(({ name, without }) => [`without ${name}`, without] as const),
@@ -77,10 +77,10 @@ function mistakesIn(effects: readonly Effect[], steps: Steps, known: ReadonlyMap
  * Mutates every step of some simulated runs. Returns the number of mutations, and the mutants that the contract
  * accepts.
  */
-export async function slipsIn(
+export async function effectMutantsOf(
   { contract = {}, ...protocol }: Protocol,
   seeds: number,
-): Promise<{ readonly mistakes: number; readonly slips: readonly Slip[] }> {
+): Promise<{ readonly mutationCount: number; readonly survivors: readonly EffectMutant[] }> {
   const wrapped = (step: (kind: string, given: Given, steps: Steps) => Steps) =>
     Object.fromEntries(
       (Object.entries(protocol.processes) as [string, Process][]).map(([kind, code]) => [
@@ -100,10 +100,10 @@ export async function slipsIn(
     for (const { name, alone } of effectsIn(steps, memory))
       if (name !== "state" && !known.get(kind)!.has(name)) known.get(kind)!.set(name, alone);
 
-  const mistakesOf = (kind: string, [memory, { type }]: Given, steps: Steps) => {
+  const mutationsOf = (kind: string, [memory, { type }]: Given, steps: Steps) => {
     const effects = effectsIn(steps, memory);
     const sort = `${kind} ${type} (${[...new Set(effects.map(({ name }) => name))].join(", ")})`;
-    return mistakesIn(effects, steps, known.get(kind)!).map(([what, wrong]) => [`${sort}: ${what}`, wrong] as const);
+    return mutationsIn(effects, steps, known.get(kind)!).map(([what, wrong]) => [`${sort}: ${what}`, wrong] as const);
   };
   const passes = ([before, input, me]: Given, steps: Steps): boolean => {
     const after = steps.findLast(({ state }) => state !== undefined)?.state ?? before;
@@ -111,19 +111,19 @@ export async function slipsIn(
     return Object.values(contract).every((rule) => rule(call) === undefined);
   };
 
-  let mistakes = 0;
+  let mutationCount = 0;
   const names = new Set<string>();
   for (const call of calls)
-    for (const [name, wrong] of mistakesOf(...call)) {
-      mistakes++;
+    for (const [name, wrong] of mutationsOf(...call)) {
+      mutationCount++;
       if (!names.has(name) && passes(call[1], wrong)) names.add(name);
     }
-  const slips = [...names].sort().map((name) => ({
+  const survivors = [...names].sort().map((name) => ({
     name,
     processes: wrapped((kind, given, steps) => {
-      const found = mistakesOf(kind, given, steps).find(([one, wrong]) => one === name && passes(given, wrong));
+      const found = mutationsOf(kind, given, steps).find(([one, wrong]) => one === name && passes(given, wrong));
       return found?.[1] ?? steps;
     }),
   }));
-  return { mistakes, slips };
+  return { mutationCount, survivors };
 }

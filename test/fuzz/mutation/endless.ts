@@ -6,17 +6,17 @@ import { ts } from "ts-morph";
 
 export interface Meter {
   /** The number of loop iterations in the current step. */
-  turns: number;
+  iterations: number;
 }
 
-const turnsAtMost = 10_000;
+const maxIterations = 10_000;
 
 /** Adds a counter to every loop. The resulting code needs a variable `meter` in scope. */
 export function countLoops(text: string): string {
   if (!/\b(for|while) \(/.test(text)) return text;
   const source = ts.createSourceFile("code.ts", text, ts.ScriptTarget.Latest);
   const edits: { readonly at: number; readonly insert: string }[] = [];
-  const count = ` if (++meter.turns > ${turnsAtMost}) throw new Error("infinite loop"); `;
+  const count = ` if (++meter.turns > ${maxIterations}) throw new Error("infinite loop"); `;
   const visit = (node: ts.Node): void => {
     if (ts.isIterationStatement(node, false))
       edits.push(

@@ -10,7 +10,7 @@ import { protocolsFolder } from "./mutants.ts";
 import type { Assignment, Examination } from "./worker.ts";
 
 /** An invalid option or file. It is reported in one line, without a stack trace. */
-export class Refused extends Error {
+export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
@@ -48,7 +48,7 @@ export class Ledger {
       .slice(0, -1);
     const [first, ...rest] = lines.map((line) => read(file, line));
     if ((first as { readonly key?: unknown } | undefined)?.key !== key)
-      throw new Refused(
+      throw new UsageError(
         `${file} has results for different code or a different effort; choose another file, or delete this one`,
       );
     if (text.length > 0 && !text.endsWith("\n")) writeFileSync(file, lines.map((line) => `${line}\n`).join(""));
@@ -64,15 +64,15 @@ function read(file: string, line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new Refused(`${file} is not a file of mutation results; choose another file`);
+    throw new UsageError(`${file} is not a file of mutation results; choose another file`);
   }
 }
 
 /** Selects part `k/n`: every n-th item, starting with the k-th, so that each part has mutants from every file. */
-export function shareOf<Item>(items: readonly Item[], part: string | undefined): readonly Item[] {
+export function partOf<Item>(items: readonly Item[], part: string | undefined): readonly Item[] {
   if (part === undefined) return items;
   const [share = Number.NaN, shares = Number.NaN] = part.split("/").map(Number);
   if (!Number.isInteger(share) || !Number.isInteger(shares) || share < 1 || share > shares)
-    throw new Refused(`--part expects a fraction such as 2/5, but got ${part}`);
+    throw new UsageError(`--part expects a fraction such as 2/5, but got ${part}`);
   return items.filter((_item, at) => at % shares === share - 1);
 }

@@ -49,7 +49,7 @@ function compile(text: string, filename: string): Loaded {
 }
 
 function evaluated(root: string, name: string, changed: ReadonlyMap<string, string>): Protocol {
-  const meter: Meter = { turns: 0 };
+  const meter: Meter = { iterations: 0 };
   const modules = new Map<string, object>();
   const exportsOf = (file: string): object => {
     if (modules.has(file)) return modules.get(file)!;
@@ -65,11 +65,11 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
   const counted = (process: Process): Process => ({
     ...process,
     recover(...given) {
-      meter.turns = 0;
+      meter.iterations = 0;
       return process.recover(...given);
     },
     step(...given) {
-      meter.turns = 0;
+      meter.iterations = 0;
       return process.step(...given);
     },
   });
@@ -78,7 +78,7 @@ function evaluated(root: string, name: string, changed: ReadonlyMap<string, stri
   const goal: Protocol["goal"] = protocol.goal && {
     ...protocol.goal,
     missing(...given) {
-      meter.turns = 0;
+      meter.iterations = 0;
       return protocol.goal?.missing(...given);
     },
   };

@@ -9,13 +9,13 @@ import { transformSync } from "esbuild";
 import { Project } from "ts-morph";
 import { afterAll, describe, expect, it } from "vitest";
 import { isSampled } from "../../sample.ts";
-import { broken } from "../../unit/conformance/simulation/simulators.ts";
+import { firstViolationOf } from "../../unit/conformance/simulation/simulators.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
-import { catchers, type Effort } from "./catchers.ts";
-import { Ledger, Refused, shareOf } from "./ledger.ts";
+import { detectors, type Effort } from "./catchers.ts";
+import { Ledger, UsageError, partOf } from "./ledger.ts";
 import { load } from "./load.ts";
 import { mutantsOf, mutated, protocolsFolder, sampleOf } from "./mutants.ts";
-import { livingNodes, operators } from "./operators.ts";
+import { runtimeNodes, operators } from "./operators.ts";
 import { score, table } from "./score.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
@@ -25,7 +25,7 @@ const mutants = mutantsOf(root);
 function variants(name: string, code: string): readonly string[] {
   const operator = operators.find((item) => item.name === name);
   const file = new Project({ useInMemoryFileSystem: true, skipLoadingLibFiles: true }).createSourceFile("a.ts", code);
-  return [...livingNodes(file)].flatMap((node) =>
+  return [...runtimeNodes(file)].flatMap((node) =>
     (operator?.mutate(node) ?? []).map(({ start, end, by }) => code.slice(0, start) + by + code.slice(end)),
   );
 }
@@ -104,7 +104,7 @@ describe("detectors", () => {
     const mutant = mutants.find((item) => item.name === name);
     if (name !== undefined && !mutant) throw new Error(`there is no mutant ${name}`);
     const found: string[] = [];
-    for (const catcher of catchers) {
+    for (const catcher of detectors) {
       const what = await catcher.examine(await load(root, protocol, mutant), protocol, effort);
       if (what !== undefined) found.push(catcher.name);
     }
@@ -142,22 +142,22 @@ describe("the ledger", () => {
   });
 
   it("rejects a file for different code, and a file that is not a ledger", () => {
-    expect(() => new Ledger(file, "other code")).toThrow(Refused);
+    expect(() => new Ledger(file, "other code")).toThrow(UsageError);
     const text = path.join(folder, "text.txt");
     writeFileSync(text, "no ledger\n");
-    expect(() => new Ledger(text, "code")).toThrow(Refused);
+    expect(() => new Ledger(text, "code")).toThrow(UsageError);
   });
 
   it("can be filled in parts that together cover all mutants", () => {
-    const shares = [1, 2, 3].map((share) => shareOf([1, 2, 3, 4, 5], `${share}/3`));
+    const shares = [1, 2, 3].map((share) => partOf([1, 2, 3, 4, 5], `${share}/3`));
     expect(shares).toEqual([[1, 4], [2, 5], [3]]);
-    expect(() => shareOf([1], "4/3")).toThrow("--part");
+    expect(() => partOf([1], "4/3")).toThrow("--part");
   });
 });
 
 it("an infinite loop is detected by counting iterations", async () => {
   const mutant = mutants.find(({ name }) => name === "raft/commitment.ts advanceCommitIndex: drop statement 1");
-  expect(broken(await load(root, "raft", mutant), 5)).toContain("infinite loop");
+  expect(firstViolationOf(await load(root, "raft", mutant), 5)).toContain("infinite loop");
 });
 
 describe("the score", () => {

@@ -7,7 +7,7 @@ import path from "node:path";
 import { Project } from "ts-morph";
 import { createRandom } from "../../../src/conformance/simulation/random.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
-import { livingNodes, operators, placeOf, type Replacement } from "./operators.ts";
+import { runtimeNodes, operators, enclosingNameOf, type Replacement } from "./operators.ts";
 
 export interface Mutant extends Replacement {
   /** For example, `raft/election.ts onRequestVote: negate condition 2`. */
@@ -36,7 +36,7 @@ export function mutantsOf(root: string, only?: string): readonly Mutant[] {
     const source = project.createSourceFile(`/${file}`, text, { overwrite: true });
     const counts = new Map<string, number>();
     const seen = new Set<string>();
-    for (const node of livingNodes(source))
+    for (const node of runtimeNodes(source))
       for (const operator of operators)
         for (const replacement of operator.mutate(node)) {
           const { start, end, by } = replacement;
@@ -44,7 +44,7 @@ export function mutantsOf(root: string, only?: string): readonly Mutant[] {
           // Two operators may produce the same replacement.
           if (seen.has(key) || text.slice(start, end) === by) continue;
           seen.add(key);
-          const place = placeOf(node) || "(top)";
+          const place = enclosingNameOf(node) || "(top)";
           const kind = `${file} ${place}: ${operator.name}`;
           const count = (counts.get(kind) ?? 0) + 1;
           counts.set(kind, count);

@@ -17,14 +17,14 @@ export interface Operator {
   mutate(node: Node): readonly Replacement[];
 }
 
-const instead = (node: Node, by: string): Replacement => ({ start: node.getStart(), end: node.getEnd(), by });
+const replace = (node: Node, by: string): Replacement => ({ start: node.getStart(), end: node.getEnd(), by });
 
 /** Replaces the operator of a binary expression such as `a < b`, if it is a key of `signs`. */
-function signOf(node: Node, signs: Readonly<Record<string, string>>): readonly Replacement[] {
+function replaceOperator(node: Node, signs: Readonly<Record<string, string>>): readonly Replacement[] {
   if (!Node.isBinaryExpression(node)) return [];
   const sign = node.getOperatorToken();
   const other = signs[sign.getText()];
-  return other === undefined ? [] : [instead(sign, other)];
+  return other === undefined ? [] : [replace(sign, other)];
 }
 
 const conditionOf = (node: Node): Node | undefined =>
@@ -53,13 +53,13 @@ export const operators: readonly Operator[] = [
     what: "`if (c)` becomes `if (!(c))`",
     mutate: (node) => {
       const condition = conditionOf(node);
-      return condition ? [instead(condition, `!(${condition.getText()})`)] : [];
+      return condition ? [replace(condition, `!(${condition.getText()})`)] : [];
     },
   },
   {
     name: "shift boundary",
     what: "`<` becomes `<=`, and so on",
-    mutate: (node) => signOf(node, { "<": "<=", "<=": "<", ">": ">=", ">=": ">" }),
+    mutate: (node) => replaceOperator(node, { "<": "<=", "<=": "<", ">": ">=", ">=": ">" }),
   },
   {
     name: "reverse comparison",
@@ -67,14 +67,14 @@ export const operators: readonly Operator[] = [
     mutate: (node) => {
       const parent = node.getParent();
       // If an equality is the whole condition, `negate condition` already covers it.
-      if (parent && conditionOf(parent) === node) return signOf(node, reversed);
-      return signOf(node, { ...reversed, "===": "!==", "!==": "===" });
+      if (parent && conditionOf(parent) === node) return replaceOperator(node, reversed);
+      return replaceOperator(node, { ...reversed, "===": "!==", "!==": "===" });
     },
   },
   {
     name: "swap and with or",
     what: "`&&` becomes `||`, and the reverse",
-    mutate: (node) => signOf(node, { "&&": "||", "||": "&&" }),
+    mutate: (node) => replaceOperator(node, { "&&": "||", "||": "&&" }),
   },
   {
     name: "drop operand",
@@ -83,19 +83,19 @@ export const operators: readonly Operator[] = [
       if (!Node.isBinaryExpression(node)) return [];
       const sign = node.getOperatorToken().getKind();
       if (sign !== SyntaxKind.AmpersandAmpersandToken && sign !== SyntaxKind.BarBarToken) return [];
-      return [instead(node, node.getLeft().getText()), instead(node, node.getRight().getText())];
+      return [replace(node, node.getLeft().getText()), replace(node, node.getRight().getText())];
     },
   },
   {
     name: "swap plus with minus",
     what: "`+` becomes `-`, and the reverse",
-    mutate: (node) => signOf(node, { "+": "-", "-": "+" }),
+    mutate: (node) => replaceOperator(node, { "+": "-", "-": "+" }),
   },
   {
     name: "off by one",
     what: "a number is incremented",
     mutate: (node) =>
-      Node.isNumericLiteral(node) ? [instead(node, String(Number(node.getText().replaceAll("_", "")) + 1))] : [],
+      Node.isNumericLiteral(node) ? [replace(node, String(Number(node.getText().replaceAll("_", "")) + 1))] : [],
   },
   {
     name: "swap min with max",
@@ -103,7 +103,7 @@ export const operators: readonly Operator[] = [
     mutate: (node) => {
       if (!Node.isPropertyAccessExpression(node) || node.getExpression().getText() !== "Math") return [];
       const other = { min: "max", max: "min" }[node.getName()];
-      return other === undefined ? [] : [instead(node, `Math.${other}`)];
+      return other === undefined ? [] : [replace(node, `Math.${other}`)];
     },
   },
   {
@@ -111,7 +111,7 @@ export const operators: readonly Operator[] = [
     what: "a call, an assignment or a loop is removed",
     mutate: (node) =>
       Node.isExpressionStatement(node) || Node.isForOfStatement(node) || Node.isForStatement(node)
-        ? [instead(node, ";")]
+        ? [replace(node, ";")]
         : [],
   },
   {
@@ -119,7 +119,7 @@ export const operators: readonly Operator[] = [
     what: "`if (c) return;` is removed",
     mutate: (node) =>
       Node.isIfStatement(node) && !node.getElseStatement() && Node.isReturnStatement(node.getThenStatement())
-        ? [instead(node, ";")]
+        ? [replace(node, ";")]
         : [],
   },
   {
@@ -139,14 +139,14 @@ export const operators: readonly Operator[] = [
       if (!Node.isIfStatement(node)) return [];
       const then = node.getThenStatement();
       if (Node.isReturnStatement(then)) return [];
-      return [instead(node, node.getElseStatement()?.getText() ?? then.getText())];
+      return [replace(node, node.getElseStatement()?.getText() ?? then.getText())];
     },
   },
   {
     name: "flip boolean",
     what: "`true` becomes `false`, and the reverse",
     mutate: (node) =>
-      Node.isTrueLiteral(node) ? [instead(node, "false")] : Node.isFalseLiteral(node) ? [instead(node, "true")] : [],
+      Node.isTrueLiteral(node) ? [replace(node, "false")] : Node.isFalseLiteral(node) ? [replace(node, "true")] : [],
   },
   {
     name: "other case",
@@ -155,7 +155,7 @@ export const operators: readonly Operator[] = [
       if (!Node.isStringLiteral(node) || Node.isLiteralTypeNode(node.getParent())) return [];
       const text = node.getLiteralText();
       const union = unions.find((cases) => cases.includes(text));
-      return union ? [instead(node, JSON.stringify(union[(union.indexOf(text) + 1) % union.length]))] : [];
+      return union ? [replace(node, JSON.stringify(union[(union.indexOf(text) + 1) % union.length]))] : [];
     },
   },
   {
@@ -165,7 +165,7 @@ export const operators: readonly Operator[] = [
       if (!Node.isCallExpression(node) || Node.isExpressionStatement(node.getParent())) return [];
       const target = node.getExpression();
       if (!Node.isPropertyAccessExpression(target) || !collectionMethods.has(target.getName())) return [];
-      return [instead(node, target.getExpression().getText())];
+      return [replace(node, target.getExpression().getText())];
     },
   },
   {
@@ -178,7 +178,7 @@ export const operators: readonly Operator[] = [
       const properties = node.getProperties();
       return properties.map((property) => {
         const others = properties.filter((other) => other !== property).map((other) => other.getText());
-        return instead(node, `{ ${others.join(", ")} }`);
+        return replace(node, `{ ${others.join(", ")} }`);
       });
     },
   },
@@ -188,7 +188,7 @@ export const operators: readonly Operator[] = [
     mutate: (node) => {
       if (!Node.isForOfStatement(node)) return [];
       const list = node.getExpression();
-      return [instead(list, `[...${list.getText()}].slice(0, 1)`)];
+      return [replace(list, `[...${list.getText()}].slice(0, 1)`)];
     },
   },
   {
@@ -199,7 +199,7 @@ export const operators: readonly Operator[] = [
       const properties = node.getProperties();
       return properties.map((property) => {
         const others = properties.filter((other) => other !== property).map((other) => other.getText());
-        return instead(node, `{ ${others.join(", ")} }`);
+        return replace(node, `{ ${others.join(", ")} }`);
       });
     },
   },
@@ -214,7 +214,7 @@ export const operators: readonly Operator[] = [
 ];
 
 /** Returns the qualified name of the function that contains a node, such as `onRequestVote` or `Turn.persist`. */
-export function placeOf(node: Node): string {
+export function enclosingNameOf(node: Node): string {
   const names = [node, ...node.getAncestors()].flatMap((ancestor): readonly string[] => {
     if (Node.isFunctionDeclaration(ancestor) || Node.isMethodDeclaration(ancestor) || Node.isClassDeclaration(ancestor))
       return [ancestor.getName() ?? ""];
@@ -228,7 +228,7 @@ export function placeOf(node: Node): string {
 }
 
 /** Yields the nodes that exist at run time, which excludes types, imports and re-exports. */
-export function* livingNodes(file: SourceFile): Generator<Node> {
+export function* runtimeNodes(file: SourceFile): Generator<Node> {
   for (const statement of file.getStatements()) {
     if (Node.isImportDeclaration(statement) || Node.isExportDeclaration(statement)) continue;
     if (Node.isInterfaceDeclaration(statement) || Node.isTypeAliasDeclaration(statement)) continue;

@@ -18,7 +18,7 @@ export interface PoolSettings extends Assignment {
 export async function examineAll(
   mutants: readonly Mutant[],
   settings: PoolSettings,
-  told: (examination: Examination, mutant: Mutant) => void,
+  onResult: (examination: Examination, mutant: Mutant) => void,
 ): Promise<readonly Examination[]> {
   const results = new Map<string, Examination>();
   const queue = [...mutants];
@@ -32,7 +32,7 @@ export async function examineAll(
         thread = undefined;
       }
       results.set(mutant.name, examination.result);
-      told(examination.result, mutant);
+      onResult(examination.result, mutant);
     }
     await thread?.terminate();
   };
@@ -55,7 +55,7 @@ function examineOne(thread: Worker, task: Task, patience: number): Promise<Exami
     let clock: NodeJS.Timeout | undefined;
     const end = (result: Examination, isLost: boolean) => {
       clearTimeout(clock);
-      thread.off("message", hear).off("error", fail).off("exit", leave);
+      thread.off("message", onMessage).off("error", fail).off("exit", onExit);
       resolve({ result, isLost });
     };
     const lost = (reason: string) =>
@@ -65,7 +65,7 @@ function examineOne(thread: Worker, task: Task, patience: number): Promise<Exami
       clearTimeout(clock);
       clock = setTimeout(giveUp, patience * 1000);
     };
-    const hear = (message: Examination | { readonly working: string; readonly found: Examination["found"] }) => {
+    const onMessage = (message: Examination | { readonly working: string; readonly found: Examination["found"] }) => {
       if ("working" in message) {
         working = message.working;
         before = message.found;
@@ -73,8 +73,8 @@ function examineOne(thread: Worker, task: Task, patience: number): Promise<Exami
       } else end(message, false);
     };
     const fail = (problem: Error) => lost(`throws ${problem.message}`);
-    const leave = () => lost("terminates the thread");
-    thread.on("message", hear).on("error", fail).on("exit", leave);
+    const onExit = () => lost("terminates the thread");
+    thread.on("message", onMessage).on("error", fail).on("exit", onExit);
     wait();
     thread.postMessage(task);
   });

@@ -20,11 +20,11 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { scriptOptions } from "../../script-options.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
-import { catchers, usualEffort } from "./catchers.ts";
-import { keyOf, Ledger, Refused, shareOf } from "./ledger.ts";
+import { detectors, defaultEffort } from "./catchers.ts";
+import { keyOf, Ledger, UsageError, partOf } from "./ledger.ts";
 import { type Mutant, mutantsOf, sampleOf } from "./mutants.ts";
 import { examineAll } from "./pool.ts";
-import { score, shown, table } from "./score.ts";
+import { score, formatMutant, table } from "./score.ts";
 
 const optionsOfRun = {
   all: { type: "boolean", default: false },
@@ -35,9 +35,9 @@ const optionsOfRun = {
   only: { type: "string", multiple: true },
   sample: { type: "string", default: "120" },
   seed: { type: "string", default: "1" },
-  seeds: { type: "string", default: String(usualEffort.seeds) },
-  traces: { type: "string", default: String(usualEffort.traces) },
-  pairs: { type: "string", default: String(usualEffort.pairs) },
+  seeds: { type: "string", default: String(defaultEffort.seeds) },
+  traces: { type: "string", default: String(defaultEffort.traces) },
+  pairs: { type: "string", default: String(defaultEffort.pairs) },
   threads: { type: "string", default: String(Math.min(4, availableParallelism())) },
   patience: { type: "string", default: "900" },
   by: { type: "string" },
@@ -56,7 +56,7 @@ const originalOf = ({ protocol }: Mutant): Mutant => ({
 try {
   await run();
 } catch (problem) {
-  if (!(problem instanceof Refused)) throw problem;
+  if (!(problem instanceof UsageError)) throw problem;
   console.error(problem.message);
   process.exitCode = 2;
 }
@@ -65,14 +65,14 @@ async function run(): Promise<void> {
   const values = scriptOptions("mutation", optionsOfRun);
   const number = (name: "sample" | "seed" | "seeds" | "traces" | "pairs" | "threads" | "patience") => {
     const value = Number(values[name]);
-    if (!Number.isInteger(value) || value < 0) throw new Refused(`--${name} expects a number, but got ${values[name]}`);
+    if (!Number.isInteger(value) || value < 0) throw new UsageError(`--${name} expects a number, but got ${values[name]}`);
     return value;
   };
   const { protocol, only } = values;
   if (protocol !== undefined && !(protocol in subjects))
-    throw new Refused(`--protocol expects one of ${Object.keys(subjects).join(", ")}, but got ${protocol}`);
+    throw new UsageError(`--protocol expects one of ${Object.keys(subjects).join(", ")}, but got ${protocol}`);
   const all = mutantsOf(root, protocol);
-  const chosen = shareOf(
+  const chosen = partOf(
     only !== undefined
       ? all.filter(({ name }) => only.some((part) => name.includes(part)))
       : values.all
@@ -82,18 +82,18 @@ async function run(): Promise<void> {
   );
   console.log(`${all.length} mutants, ${chosen.length} of them examined`);
 
-  if (values.list) for (const mutant of chosen) console.log(shown(mutant));
+  if (values.list) for (const mutant of chosen) console.log(formatMutant(mutant));
   else {
     const effort = {
       seeds: number("seeds"),
       traces: number("traces"),
-      places: usualEffort.places,
+      places: defaultEffort.places,
       pairs: number("pairs"),
     };
     const by = values.by?.split(",");
-    const names = catchers.map(({ name }) => name);
-    const nobody = by?.find((name) => !names.includes(name));
-    if (nobody !== undefined) throw new Refused(`--by expects names from ${names.join(", ")}, but got ${nobody}`);
+    const names = detectors.map(({ name }) => name);
+    const unknownName = by?.find((name) => !names.includes(name));
+    if (unknownName !== undefined) throw new UsageError(`--by expects names from ${names.join(", ")}, but got ${unknownName}`);
     const settings = {
       root,
       by,
@@ -122,7 +122,7 @@ async function run(): Promise<void> {
       const by = Object.entries(found).flatMap(([name, what]) => (what ? [`${name} (${what})`] : []));
       const spent = Object.values(seconds).reduce((sum, part) => sum + part, 0);
       console.log(
-        `${done}/${chosen.length} ${shown(mutant)}  ${spent.toFixed(1)} s\n    ${by.length > 0 ? by.join("; ") : "NOT CAUGHT"}`,
+        `${done}/${chosen.length} ${formatMutant(mutant)}  ${spent.toFixed(1)} s\n    ${by.length > 0 ? by.join("; ") : "NOT CAUGHT"}`,
       );
     });
     const before = chosen.flatMap(({ name }) => ledger.known.get(name) ?? []);

@@ -28,9 +28,9 @@ export function score(
   explained: Readonly<Record<string, Explained>>,
 ): Score {
   const found = new Map(examinations.map((item) => [item.name, item.found]));
-  const catchersOf = ({ name }: Mutant) =>
+  const detectorsOf = ({ name }: Mutant) =>
     Object.entries(found.get(name) ?? {}).flatMap(([by, what]) => (what ? [by] : []));
-  const caught = mutants.filter((mutant) => catchersOf(mutant).length > 0);
+  const caught = mutants.filter((mutant) => detectorsOf(mutant).length > 0);
   const others = mutants.filter((mutant) => !caught.includes(mutant));
   const equivalent = others.filter(({ name }) => explained[name]?.kind === "equivalent");
   const missed = others.filter((mutant) => !equivalent.includes(mutant));
@@ -40,7 +40,7 @@ export function score(
     by.set(name, { caught: 0, alone: 0 });
   const operators = new Map<string, { made: number; caught: number }>();
   for (const mutant of mutants) {
-    const names = catchersOf(mutant);
+    const names = detectorsOf(mutant);
     for (const name of names) {
       const entry = by.get(name);
       if (entry) entry.caught += 1;
@@ -62,13 +62,13 @@ export function score(
   };
 }
 
-const oneLine = (text: string, most: number): string => {
+const oneLine = (text: string, maxLength: number): string => {
   const line = text.replace(/\s+/g, " ").trim();
-  return line.length > most ? `${line.slice(0, most - 1)}…` : line;
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1)}…` : line;
 };
 
 /** Formats a mutant, for example `raft/election.ts onRequestVote: drop statement 2 (line 54): persist(…) → ;`. */
-export const shown = ({ name, line, text, by }: Mutant): string =>
+export const formatMutant = ({ name, line, text, by }: Mutant): string =>
   `${name} (line ${line}): ${text === "" ? "" : `${oneLine(text, 60)} → `}${oneLine(by, 60)}`;
 
 export function table(result: Score): string {
@@ -87,6 +87,6 @@ export function table(result: Score): string {
       ([name, { made, caught: own }]) => `${name.padEnd(28)}${String(own).padStart(5)} of${String(made).padStart(5)}`,
     ),
   ];
-  if (missed.length > 0) lines.push("", "missed:", ...missed.map((mutant) => `  ${shown(mutant)}`));
+  if (missed.length > 0) lines.push("", "missed:", ...missed.map((mutant) => `  ${formatMutant(mutant)}`));
   return lines.join("\n");
 }

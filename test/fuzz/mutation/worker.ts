@@ -4,7 +4,7 @@
  */
 import { parentPort, workerData } from "node:worker_threads";
 import type { Protocol } from "lockstep";
-import { catchers, type Effort, glanceOf } from "./catchers.ts";
+import { detectors, type Effort, quickPassOf } from "./catchers.ts";
 import { load } from "./load.ts";
 import type { Mutant } from "./mutants.ts";
 
@@ -33,9 +33,9 @@ export interface Assignment {
 }
 
 const { root, effort, by, first } = workerData as Assignment;
-const asked = catchers.filter(({ name }) => by?.includes(name) ?? true);
+const asked = detectors.filter(({ name }) => by?.includes(name) ?? true);
 
-const glance = glanceOf(effort);
+const quickPass = quickPassOf(effort);
 
 parentPort?.on("message", async ({ mutant, isKnown }: Task) => {
   const found: Record<string, string | null> = {};
@@ -48,7 +48,7 @@ parentPort?.on("message", async ({ mutant, isKnown }: Task) => {
     parentPort?.postMessage({ name: mutant.name, found: { loading: what }, seconds } satisfies Examination);
     return;
   }
-  for (const how of isKnown ? [glance] : [glance, effort]) {
+  for (const how of isKnown ? [quickPass] : [quickPass, effort]) {
     for (const { name, examine } of asked) {
       // If the thread dies or times out, the pool needs to know which detector was running.
       parentPort?.postMessage({ working: name, found });

@@ -12,16 +12,16 @@ async function verdicts(text: string): Promise<readonly string[]> {
   return found.map((findings) => `${findings?.verdict} ${findings?.about.split(":")[0]}`);
 }
 
-const orderCounts = ["error order", "error order"];
+const orderErrors = ["error order", "error order"];
 
 /** The server whose vote is counted at the given position becomes the signer. */
-const certificate = (members: number, place: number) => `model Certificate
+const certificate = (members: number, position: number) => `model Certificate
 process Server as s[1..${members}] { shared x: 0..1 = 0 }
 process Leader as leader {
   durable signedBy: Option<Server> = None
   durable counted: 0..${members} = 0
   action certify when signedBy = None ∧ votes = Server {
-    for p in votes { counted += 1; if counted = ${place} { signedBy := Some(p) } }
+    for p in votes { counted += 1; if counted = ${position} { signedBy := Some(p) } }
   }
 }
 state votes: Set<Server> = {}
@@ -47,13 +47,13 @@ action go when given = ${members} ∧ ¬found {
 }
 terminal when True`;
 
-const round = (members: number, place: number) => `model Round
+const round = (members: number, position: number) => `model Round
 message H from N to N
 network synchronous rounds 1
 state k: 0..${members} = 0
 state mid: Option<N> = None
 process N as n[1..${members}] { durable x: 0..1 = 0
-  on round 0 { k += 1; if k = ${place} { mid := Some(self) } }
+  on round 0 { k += 1; if k = ${position} { mid := Some(self) } }
   on round 1 { if mid = Some(self) { x := 1 } } }
 property Nobody: ∀ p ∈ N: □ p.x = 0
 terminal when True`;
@@ -61,12 +61,12 @@ terminal when True`;
 describe("order dependence that shows in few orders is detected", () => {
   it.each([3, 4, 5])("dependence on the middle one of %i members", async (members) => {
     const middle = Math.ceil(members / 2);
-    expect(await verdicts(certificate(members, middle))).toEqual(orderCounts);
-    expect(await verdicts(round(members, middle))).toEqual(orderCounts);
+    expect(await verdicts(certificate(members, middle))).toEqual(orderErrors);
+    expect(await verdicts(round(members, middle))).toEqual(orderErrors);
   });
 
   it.each([3, 4, 5])("dependence on a single order of %i members", async (members) => {
-    expect(await verdicts(sorted(members))).toEqual(orderCounts);
+    expect(await verdicts(sorted(members))).toEqual(orderErrors);
   });
 });
 
@@ -100,7 +100,7 @@ it.each(["bound", "block"])(
     const text = `model Ends message M from L to Node network unordered capacity 2 overflow ${overflow}
     process Node as n[1..3] { shared x: 0..1 = 0 action set when x = 0 { x := 1 } on M { } }
     process L as l { action go { for p in Node { send M to p if p.x = 1 { assert False, "one" } } } } terminal when True`;
-    expect(await verdicts(text)).toEqual(orderCounts);
+    expect(await verdicts(text)).toEqual(orderErrors);
   },
 );
 

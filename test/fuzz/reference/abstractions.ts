@@ -6,10 +6,10 @@ import { action } from "./actions.ts";
 import type { Claim, Found } from "./claims.ts";
 import type { Graph } from "./explore.ts";
 import { stored, truth } from "./expressions.ts";
-import { type Expr, having, keyOf, type Notes, named, type Place, placeIn, type State } from "./state.ts";
+import { type Expr, having, keyOf, type Notes, named, type Env, envIn, type State } from "./state.ts";
 import { int, type Sort } from "./types.ts";
 import {
-  type Hand,
+  type GenContext,
   type Known,
   local,
   piece,
@@ -30,7 +30,7 @@ export interface Abstraction extends Switch {
 
 const notes = (): Notes => ({ orderShows: false, budget: { left: 300 } });
 /** An empty set of declarations, for generating a separate unit. */
-export const blank = ({ world }: Hand): World => ({
+export const blank = ({ world }: GenContext): World => ({
   ...world,
   kinds: [],
   sorts: [],
@@ -48,37 +48,37 @@ export const blank = ({ world }: Hand): World => ({
 const verdict = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 
 /** A theory with a state axiom and a step axiom about a set and a number, and a mapping from the model to them. */
-export function satisfied(hand: Hand): Abstraction {
-  const { dice, world, fresh } = hand;
+export function satisfied(gen: GenContext): Abstraction {
+  const { dice, world, fresh } = gen;
   const { sort } = dice.one(world.kinds);
   const index = dice.chance(50) ? fresh("x") : undefined;
   const numbers = index ? [local(index, int(1, 2))] : [];
-  const scope = withKnown(scopeOf(hand, "formula"), ...numbers);
+  const scope = withKnown(scopeOf(gen, "formula"), ...numbers);
   const [member, theory, few, kept] = [fresh("x"), fresh("Theory"), fresh("Few"), fresh("Kept")];
-  const inside = truth(hand, withKnown(scope, local(member, { kind: "member", sort })), 1);
-  const most = stored(hand, scope, 0, 3, 1);
+  const inside = truth(gen, withKnown(scope, local(member, { kind: "member", sort })), 1);
+  const most = stored(gen, scope, 0, 3, 1);
   const process: Sort = { ...sort, name: "Process", ordered: false, single: false, process: false };
   const marked: Known = {
     text: "marked",
     type: { kind: "set", item: { kind: "member", sort: process } },
-    of: (place) => sort.members.filter((one) => inside.of(named(place, member, one))),
+    of: (env) => sort.members.filter((one) => inside.of(named(env, member, one))),
   };
   const symbols: readonly Known[] = [marked, { text: "most", type: int(0, 3), of: most.of }];
-  const own: Hand = { ...hand, world: { ...blank(hand), sorts: [process] } };
+  const own: GenContext = { ...gen, world: { ...blank(gen), sorts: [process] } };
   const axiom = (mode: Scope["mode"]): Expr => {
     const scopeOfAxiom: Scope = { mode, self: undefined, known: symbols };
     const parts = [truth(own, scopeOfAxiom, 2), truth(own, scopeOfAxiom, 1)];
     return {
       text: parts.map(({ text }) => text).join(" or "),
-      of: (place) => parts.some(({ of }) => Boolean(of(place))),
+      of: (env) => parts.some(({ of }) => Boolean(of(env))),
     };
   };
   const [state, step] = [axiom("formula"), axiom("step")];
   const [leftOut, isDefined] = [dice.one(["", "only", "except"]), dice.chance(50)];
-  const places = (from: Place): readonly Place[] => (index ? [1, 2].map((value) => named(from, index, value)) : [from]);
+  const places = (from: Env): readonly Env[] => (index ? [1, 2].map((value) => named(from, index, value)) : [from]);
   const isSo = (formula: Expr, from: State, to: State) =>
-    places(placeIn(to, notes(), undefined, from)).every((place) => Boolean(formula.of(place)));
-  return piece<Abstraction>(hand, {
+    places(envIn(to, notes(), undefined, from)).every((env) => Boolean(formula.of(env)));
+  return piece<Abstraction>(gen, {
     units: () => [
       `theory ${theory}`,
       "type Process",
@@ -110,11 +110,11 @@ const ofSteps = ({ nodes }: Graph, isFine: (from: State, to: State) => boolean):
   );
 
 /** A small abstract model with one or two variables, and a refinement mapping to it. */
-export function refined(hand: Hand): Abstraction {
-  const { dice, fresh } = hand;
+export function refined(gen: GenContext): Abstraction {
+  const { dice, fresh } = gen;
   const name = fresh("Abstract");
-  const world = blank(hand);
-  const own: Hand = { ...hand, world };
+  const world = blank(gen);
+  const own: GenContext = { ...gen, world };
   const variables = Array.from({ length: dice.between(1, 2) }, () => {
     const high = dice.between(1, 3);
     // Usually allow any initial value. Otherwise, the refinement would often fail before the first step.
@@ -130,22 +130,22 @@ export function refined(hand: Hand): Abstraction {
       lines: `action ${act}(${to} in 0..${high}) when ${guard.text} { ${variable} := ${to} }`,
       after: (state: State): readonly State[] =>
         Array.from({ length: high + 1 }, (_none, value) => value)
-          .filter((value) => guard.of(named(placeIn(state, notes()), to, value)))
+          .filter((value) => guard.of(named(envIn(state, notes()), to, value)))
           .map((value) => having(state, variable, value)),
     };
   });
   const more = action(own, undefined, false);
-  const mapping = variables.map(({ high }) => stored(hand, scopeOf(hand, "formula"), 0, high, 2));
+  const mapping = variables.map(({ high }) => stored(gen, scopeOf(gen, "formula"), 0, high, 2));
   // Optionally give each member of one process type a flag `lit`, which it may set at any time.
-  const kind = dice.one(hand.world.kinds);
-  const lit = dice.chance(50) ? truth(hand, scopeOf(hand, "formula", kind), 0) : undefined;
+  const kind = dice.one(gen.world.kinds);
+  const lit = dice.chance(50) ? truth(gen, scopeOf(gen, "formula", kind), 0) : undefined;
   const { members, single, first, ordered } = kind.sort;
   const holder = dice.one([kind.sort.name, "Holder"]);
   const lamps = lit ? members : [];
   const imageOf = (state: State): State => ({
     at: Object.fromEntries([
-      ...variables.map(({ name: variable }, at) => [variable, mapping[at]!.of(placeIn(state, notes()))]),
-      ...lamps.map((member) => [member, lit!.of(placeIn(state, notes(), member))]),
+      ...variables.map(({ name: variable }, at) => [variable, mapping[at]!.of(envIn(state, notes()))]),
+      ...lamps.map((member) => [member, lit!.of(envIn(state, notes(), member))]),
     ]),
     networks: [],
   });
@@ -160,7 +160,7 @@ export function refined(hand: Hand): Abstraction {
       (more.on && more.steps(from, seen).some((step) => step.kind === "to" && keyOf(step.to) === wanted))
     );
   };
-  return piece<Abstraction>(hand, {
+  return piece<Abstraction>(gen, {
     units: () => [
       `model ${name}`,
       ...variables.map(

@@ -10,8 +10,8 @@ import {
   includes,
   type Notes,
   named,
-  type Place,
-  placeIn,
+  type Env,
+  envIn,
   type Run,
   type State,
   storing,
@@ -20,8 +20,8 @@ import {
 import { block, braced, doing, type Statement, textOf } from "./statements.ts";
 import { valuesOf } from "./types.ts";
 import {
-  everybody,
-  type Hand,
+  allMembers,
+  type GenContext,
   type Kind,
   type Known,
   local,
@@ -86,8 +86,8 @@ export const isOfCode = ({ kind }: Label): boolean => kind === "action" || kind 
 export const isActive = ({ at }: State, member: string): boolean =>
   at[`${member}!up`] !== false && at[`${member}!paused`] !== true && !includes(at["!byzantine"] ?? [], member);
 
-export const endingsOf = (run: Run, place: Place, label: Label): readonly Step[] =>
-  run(place).map(({ flow, state }): Step => {
+export const endingsOf = (run: Run, env: Env, label: Label): readonly Step[] =>
+  run(env).map(({ flow, state }): Step => {
     if (flow === "cut" || flow === "failed") return { label, kind: flow };
     return { label, kind: "to", to: state };
   });
@@ -95,15 +95,15 @@ export const endingsOf = (run: Run, place: Place, label: Label): readonly Step[]
 interface Guarded extends Switch, Expr {}
 
 /** Generates the conjuncts of a guard. The shrinker can remove each one. */
-function guards(hand: Hand, scope: Scope): readonly Guarded[] {
-  const { dice } = hand;
+function guards(gen: GenContext, scope: Scope): readonly Guarded[] {
+  const { dice } = gen;
   return Array.from({ length: dice.one([0, 1, 1, 1, 2]) }, () => {
-    const one = (dice.chance(5) && couldHappen(hand, scope)) || truth(hand, scope, 1);
-    const other = truth(hand, scope, 1);
+    const one = (dice.chance(5) && couldHappen(gen, scope)) || truth(gen, scope, 1);
+    const other = truth(gen, scope, 1);
     const isWide = dice.chance(35);
-    return piece<Guarded>(hand, {
+    return piece<Guarded>(gen, {
       text: isWide ? `(${one.text} or ${other.text})` : one.text,
-      of: (place: Place) => Boolean(one.of(place)) || (isWide && Boolean(other.of(place))),
+      of: (env: Env) => Boolean(one.of(env)) || (isWide && Boolean(other.of(env))),
     });
   });
 }
@@ -112,8 +112,8 @@ const guardText = (parts: readonly Guarded[], word = "when"): string => {
   const texts = parts.filter(({ on }) => on).map(({ text }) => text);
   return texts.length === 0 ? "" : ` ${word} ${texts.join(" and ")}`;
 };
-const allow = (parts: readonly Guarded[], place: Place): boolean =>
-  parts.every(({ on, of }) => !on || Boolean(of(place)));
+const allow = (parts: readonly Guarded[], env: Env): boolean =>
+  parts.every(({ on, of }) => !on || Boolean(of(env)));
 
 const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => owner?.sort.members ?? [undefined];
 
@@ -122,42 +122,42 @@ const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => 
  * conjunct of the guard.
  */
 export function action(
-  hand: Hand,
+  gen: GenContext,
   owner: Kind | undefined,
   isUrgent: boolean,
   body?: (scope: Scope) => readonly Statement[],
   first?: Expr,
 ): Act {
-  const { dice, world } = hand;
+  const { dice, world } = gen;
   const borrowed = dice.one(["tick", "heal", "restart", "resume", "round"]);
-  const isBorrowed = !hand.isRoomy && dice.chance(2) && !world.actions.some(({ short: other }) => other === borrowed);
+  const isBorrowed = !gen.isLarge && dice.chance(2) && !world.actions.some(({ short: other }) => other === borrowed);
   if (isBorrowed) world.isAmbiguous = true;
-  const short = isBorrowed ? borrowed : hand.fresh("act", owner?.sort.name);
+  const short = isBorrowed ? borrowed : gen.fresh("act", owner?.sort.name);
   const name = owner ? `${owner.sort.name}.${short}` : short;
   const parameters = Array.from({ length: dice.one(body ? [0, 0, 1] : [0, 0, 0, 0, 1, 1, 1, 2]) }, () =>
-    hand.fresh("p", name),
+    gen.fresh("p", name),
   );
-  let scope: Scope = { ...scopeOf(hand, "code", owner), returns: true, offers: true };
+  let scope: Scope = { ...scopeOf(gen, "code", owner), returns: true, offers: true };
   const domains = parameters.map((parameter) => {
-    const from = domain(hand, scope, 1);
+    const from = domain(gen, scope, 1);
     scope = withKnown(scope, local(parameter, from.item));
     return from;
   });
   const guard = [
-    ...(first ? [piece<Guarded>(hand, first)] : []),
-    ...(body && dice.chance(80) ? [] : guards(hand, scope)),
+    ...(first ? [piece<Guarded>(gen, first)] : []),
+    ...(body && dice.chance(80) ? [] : guards(gen, scope)),
   ];
-  const bound = !body && dice.chance(10) ? guards(hand, scope) : [];
-  const code = body?.(scope) ?? block(hand, scope, dice.between(1, 3), 2);
+  const bound = !body && dice.chance(10) ? guards(gen, scope) : [];
+  const code = body?.(scope) ?? block(gen, scope, dice.between(1, 3), 2);
   const head = parameters.map((parameter, at) => `${parameter} in ${domains[at]!.text}`).join(", ");
   world.actions.push({ name, short, owner });
-  const bind = (place: Place): readonly Place[] =>
-    parameters.reduce<readonly Place[]>(
+  const bind = (env: Env): readonly Env[] =>
+    parameters.reduce<readonly Env[]>(
       (places, parameter, at) =>
         places.flatMap((one) => (domains[at]!.of(one) as readonly Value[]).map((item) => named(one, parameter, item))),
-      [place],
+      [env],
     );
-  return piece<Act>(hand, {
+  return piece<Act>(gen, {
     name,
     short,
     owner,
@@ -171,20 +171,20 @@ export function action(
     steps: (state, notes) =>
       membersOf(owner)
         .filter((self) => self === undefined || isActive(state, self))
-        .flatMap((self) => bind(placeIn(state, notes, self)))
-        .filter((place) => allow(guard, place))
-        .flatMap((place): readonly Step[] => {
-          const label: Label = { name, kind: "action", self: place.self, values: place.names };
-          return allow(bound, place) ? endingsOf(doing(code), place, label) : [{ label, kind: "cut" }];
+        .flatMap((self) => bind(envIn(state, notes, self)))
+        .filter((env) => allow(guard, env))
+        .flatMap((env): readonly Step[] => {
+          const label: Label = { name, kind: "action", self: env.self, values: env.names };
+          return allow(bound, env) ? endingsOf(doing(code), env, label) : [{ label, kind: "cut" }];
         }),
   });
 }
 
 /** Generates one handler for a message, or two whose conditions are equal or opposite. */
-export function handlers(hand: Hand, message: Message, owner: Kind): readonly Act[] {
-  const { dice, world } = hand;
+export function handlers(gen: GenContext, message: Message, owner: Kind): readonly Act[] {
+  const { dice, world } = gen;
   const isStep = !isHandshake(world, message);
-  const sender = dice.chance(80) ? hand.fresh("p", `${owner.sort.name} ${message.name}`) : undefined;
+  const sender = dice.chance(80) ? gen.fresh("p", `${owner.sort.name} ${message.name}`) : undefined;
   const fields = Object.entries(message.fields).map(
     ([name, type]): Known => ({
       text: `msg.${name}`,
@@ -198,17 +198,17 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
       ? aboutSender(sender, message)
       : [local(sender, memberOf(message.from[0]!))];
   const scope: Scope = {
-    ...withKnown(scopeOf(hand, "code", owner), ...fields, ...from),
+    ...withKnown(scopeOf(gen, "code", owner), ...fields, ...from),
     sender: message.from,
     offers: isStep,
     returns: true,
   };
-  const condition = dice.chance(45) ? truth(hand, scope, 1) : undefined;
-  const ways = condition && dice.chance(60) ? [true, dice.chance(25)] : [true];
+  const condition = dice.chance(45) ? truth(gen, scope, 1) : undefined;
+  const polarities = condition && dice.chance(60) ? [true, dice.chance(25)] : [true];
   const name = `${owner.sort.name}.on ${message.name}`;
-  const acts = ways.map((wanted) => {
-    const code = block(hand, scope, dice.between(0, 3), 1);
-    const bound = dice.chance(15) ? [piece<Guarded>(hand, truth(hand, scope, 1))] : [];
+  const acts = polarities.map((wanted) => {
+    const code = block(gen, scope, dice.between(0, 3), 1);
+    const bound = dice.chance(15) ? [piece<Guarded>(gen, truth(gen, scope, 1))] : [];
     const test = condition && (wanted ? condition.text : `not ${condition.text}`);
     const steps = (state: State, notes: Notes, before?: State) =>
       deliveries(world, message, owner, state)
@@ -219,14 +219,14 @@ export function handlers(hand: Hand, message: Message, owner: Kind): readonly Ac
             "!sender": envelope.from,
             ...(sender ? { [sender]: envelope.from } : {}),
           };
-          const place: Place = { ...placeIn(state, notes, envelope.to, before), names };
-          if (condition && Boolean(condition.of(place)) !== wanted) return [];
+          const env: Env = { ...envIn(state, notes, envelope.to, before), names };
+          if (condition && Boolean(condition.of(env)) !== wanted) return [];
           const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
-          if (!allow(bound, place)) return [{ label, kind: "cut" } as const];
+          if (!allow(bound, env)) return [{ label, kind: "cut" } as const];
           const after = forged ? state : received(world, state, message.network, envelope);
-          return endingsOf(doing(code), { ...place, state: after }, label);
+          return endingsOf(doing(code), { ...env, state: after }, label);
         });
-    return piece<Act>(hand, {
+    return piece<Act>(gen, {
       name,
       short: `on ${message.name}`,
       owner,
@@ -262,9 +262,9 @@ function deliveries(
     ({ message: name }) => name === message.name,
   );
   const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
-  const traitors = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
-  const liars = traitors.filter((member) => message.from.some(({ sort }) => sort.members.includes(member)));
-  const forged = combined<string | Envelope["fields"]>([liars, everybody(message.to), contentsOf(message)]).map(
+  const byzantine = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
+  const forgers = byzantine.filter((member) => message.from.some(({ sort }) => sort.members.includes(member)));
+  const forged = combined<string | Envelope["fields"]>([forgers, allMembers(message.to), contentsOf(message)]).map(
     ([from, to, fields]): Envelope => ({
       message: message.name,
       from: from as string,
@@ -280,25 +280,25 @@ function deliveries(
 
 /** Generates the code for the steps of a previously declared task. */
 export function task(
-  hand: Hand,
+  gen: GenContext,
   owner: Kind,
   { name, steps, shared }: Kind["tasks"][number],
 ): { readonly lines: () => readonly string[]; readonly acts: readonly Act[] } {
-  const { dice } = hand;
+  const { dice } = gen;
   const scope: Scope = {
-    ...scopeOf(hand, "code", owner),
+    ...scopeOf(gen, "code", owner),
     offers: true,
     steps: { task: name, names: [...steps, "done"] },
   };
   const acts = steps.map((step, position): Act => {
-    const guard = guards(hand, scope);
-    const code = block(hand, scope, dice.between(1, 2), 1);
+    const guard = guards(gen, scope);
+    const code = block(gen, scope, dice.between(1, 2), 1);
     const back = position === steps.length - 1 && dice.chance(50) ? steps[0]! : undefined;
     const next = back ?? steps[position + 1] ?? "done";
     const full = `${owner.sort.name}.${step}`;
-    hand.world.actions.push({ name: full, short: step, owner });
-    const move: Run = (place) => (place.flow === "next" ? [storing(place, `${place.self}!${name}`, next)] : [place]);
-    return piece<Act>(hand, {
+    gen.world.actions.push({ name: full, short: step, owner });
+    const move: Run = (env) => (env.flow === "next" ? [storing(env, `${env.self}!${name}`, next)] : [env]);
+    return piece<Act>(gen, {
       name: full,
       short: step,
       owner,
@@ -308,13 +308,13 @@ export function task(
       steps: (state, notes) =>
         owner.sort.members
           .filter((self) => isActive(state, self) && state.at[`${self}!${name}`] === step)
-          .map((self) => placeIn(state, notes, self))
-          .filter((place) => allow(guard, place))
-          .flatMap((place) =>
-            endingsOf((at) => doing(code)(at).flatMap(move), place, {
+          .map((self) => envIn(state, notes, self))
+          .filter((env) => allow(guard, env))
+          .flatMap((env) =>
+            endingsOf((at) => doing(code)(at).flatMap(move), env, {
               name: full,
               kind: "step",
-              self: place.self,
+              self: env.self,
               values: {},
             }),
           ),

@@ -1,7 +1,7 @@
 /** Generates properties ("claims") and computes their expected verdicts from the definitions in docs/language.md. */
 
-import { decideSlowly, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/slow.ts";
-import { isLostSomewhere } from "../../unit/checker/explore/liveness/slow-beginnings.ts";
+import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/slow.ts";
+import { hasRefutingPrefix } from "../../unit/checker/explore/liveness/slow-beginnings.ts";
 import { isOfCode, type Label } from "./actions.ts";
 import { environment } from "./environment-questions.ts";
 import type { Graph, Node } from "./explore.ts";
@@ -9,8 +9,8 @@ import { truth } from "./expressions.ts";
 import type { Condition } from "./fairness.ts";
 import { behaviour, type Formula, formulaScope, type Subjects, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
-import { type Expr, keyOf, named, type Place, placeIn, type State } from "./state.ts";
-import { type Hand, local, memberOf, piece, type Switch, scopeOf, withKnown } from "./world.ts";
+import { type Expr, keyOf, named, type Env, envIn, type State } from "./state.ts";
+import { type GenContext, local, memberOf, piece, type Switch, scopeOf, withKnown } from "./world.ts";
 
 export type Found = "holds" | "violated" | "unreached" | "unknown";
 
@@ -33,19 +33,19 @@ export interface Claim extends Switch {
 }
 
 const notes = () => ({ orderShows: false });
-const at = (state: State, before = state): Place => placeIn(state, notes(), undefined, before);
+const at = (state: State, before = state): Env => envIn(state, notes(), undefined, before);
 const isTrue = (formula: Expr, state: State): boolean => Boolean(formula.of(at(state)));
 
 const ofAll = (isFine: boolean): readonly Found[] => [isFine ? "holds" : "violated"];
 
 /** A condition that is usually true. */
-function likely(hand: Hand, mode: "formula" | "step"): Expr {
-  const parts = Array.from({ length: hand.isRoomy ? 1 : hand.dice.one([1, 1, 2, 3]) }, () =>
-    truth(hand, scopeOf(hand, mode), 2),
+function likely(gen: GenContext, mode: "formula" | "step"): Expr {
+  const parts = Array.from({ length: gen.isLarge ? 1 : gen.dice.one([1, 1, 2, 3]) }, () =>
+    truth(gen, scopeOf(gen, mode), 2),
   );
   return {
     text: parts.map(({ text }) => text).join(" or "),
-    of: (place) => parts.some((part) => Boolean(part.of(place))),
+    of: (env) => parts.some((part) => Boolean(part.of(env))),
   };
 }
 
@@ -53,18 +53,18 @@ function likely(hand: Hand, mode: "formula" | "step"): Expr {
  * An invariant that the number of members satisfying a fault, timer or message predicate is never a given value. The
  * depth of its first violation is a sensitive test.
  */
-function ofSurroundings(hand: Hand): readonly Expr[] {
-  const [kind, name] = [hand.dice.one(hand.world.kinds), hand.fresh("x")];
+function ofSurroundings(gen: GenContext): readonly Expr[] {
+  const [kind, name] = [gen.dice.one(gen.world.kinds), gen.fresh("x")];
   const { members } = kind.sort;
-  const asked = environment(hand, withKnown(formulaScope(hand), local(name, memberOf(kind))));
-  const count = hand.dice.between(0, members.length);
+  const asked = environment(gen, withKnown(formulaScope(gen), local(name, memberOf(kind))));
+  const count = gen.dice.between(0, members.length);
   if (!asked) return [];
   const text = `count(${name} in ${kind.sort.name} where ${asked.text}) != ${count}`;
-  return [{ text, of: (place) => members.filter((member) => asked.of(named(place, name, member))).length !== count }];
+  return [{ text, of: (env) => members.filter((member) => asked.of(named(env, name, member))).length !== count }];
 }
 
-export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Claim[] {
-  const { dice, fresh } = hand;
+export function someClaims(gen: GenContext, isAboutBehaviours: boolean): readonly Claim[] {
+  const { dice, fresh } = gen;
   const claims: Claim[] = [];
   const claim = (
     kind: string,
@@ -73,15 +73,15 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
     isTemporal: boolean,
     judge: Claim["judge"],
     isFalseOf?: Claim["isFalseOf"],
-  ) => claims.push(piece<Claim>(hand, { name, text: `${kind} ${name}: ${text}`, isTemporal, judge, isFalseOf }));
-  const likelies = Array.from({ length: dice.between(1, 2) }, () => likely(hand, "formula"));
-  for (const formula of [...likelies, ...(hand.condition ? [] : [1, 2, 3].flatMap(() => ofSurroundings(hand)))]) {
+  ) => claims.push(piece<Claim>(gen, { name, text: `${kind} ${name}: ${text}`, isTemporal, judge, isFalseOf }));
+  const likelies = Array.from({ length: dice.between(1, 2) }, () => likely(gen, "formula"));
+  for (const formula of [...likelies, ...(gen.condition ? [] : [1, 2, 3].flatMap(() => ofSurroundings(gen)))]) {
     const isFalseOf = (state: State) => !isTrue(formula, state);
     const judge = ({ graph }: Judged) => ofAll(!graph.nodes.some(({ state }) => isFalseOf(state)));
     claim("invariant", fresh("Inv"), formula.text, false, judge, isFalseOf);
   }
-  if (dice.chance(hand.isRoomy ? 100 : 40)) {
-    const formula = likely(hand, "step");
+  if (dice.chance(gen.isLarge ? 100 : 40)) {
+    const formula = likely(gen, "step");
     claim("step invariant", fresh("Step"), formula.text, false, ({ graph: { nodes } }) =>
       ofAll(
         nodes.every(({ state, edges }) =>
@@ -92,21 +92,21 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
     );
   }
   if (dice.chance(30)) {
-    const formula = truth(hand, formulaScope(hand), 2);
+    const formula = truth(gen, formulaScope(gen), 2);
     claim("reachable", fresh("Goal"), formula.text, false, ({ graph }) => [
       graph.nodes.some(({ state }) => isTrue(formula, state)) ? "holds" : "unreached",
     ]);
   }
   if (!isAboutBehaviours) return claims;
   for (let left = dice.between(1, 2); left > 0; left--) {
-    const formula = behaviour(hand, formulaScope(hand), 2);
+    const formula = behaviour(gen, formulaScope(gen), 2);
     const isPossible = dice.chance(35);
     claim(isPossible ? "possible" : "property", fresh("Live"), formula.text, true, (judged) =>
       decide(judged, formula, isPossible),
     );
   }
   if (dice.chance(15)) {
-    const [goal, other] = [truth(hand, formulaScope(hand), 1), truth(hand, formulaScope(hand), 1)];
+    const [goal, other] = [truth(gen, formulaScope(gen), 1), truth(gen, formulaScope(gen), 1)];
     claim("invariant", fresh("Way"), `${other.text} or canReach(${goal.text})`, true, (judged) =>
       canAlwaysReach(judged, goal, other),
     );
@@ -118,11 +118,11 @@ export function someClaims(hand: Hand, isAboutBehaviours: boolean): readonly Cla
  * Properties that each action is taken eventually, or infinitely often. Unlike most random formulas, these depend on
  * the exact fairness conditions.
  */
-export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
+export function progressClaims(gen: GenContext, { acts }: Twin): readonly Claim[] {
   const actions = new Map(acts.filter(({ name, takes }) => name !== "round" && !takes).map((act) => [act.name, act]));
   return [...actions.values()].map(({ name: action, short, owner }) => {
-    const [name, isOnce] = [hand.fresh("Live"), hand.dice.chance(70)];
-    const each = owner && owner.sort.members.length < 4 && hand.dice.chance(40) ? owner.sort : undefined;
+    const [name, isOnce] = [gen.fresh("Live"), gen.dice.chance(70)];
+    const each = owner && owner.sort.members.length < 4 && gen.dice.chance(40) ? owner.sort : undefined;
     const when = `${isOnce ? "" : "always "}eventually`;
     const text = each ? `forall p in ${each.name}: ${when} taken(p.${short})` : `${when} taken(${action})`;
     const formula: Written["formula"] = (_place, { events }) => ({
@@ -135,7 +135,7 @@ export function progressClaims(hand: Hand, { acts }: Twin): readonly Claim[] {
       }),
     });
     const judge = (judged: Judged) => decide(judged, { text, formula, size: 2 }, false);
-    return piece<Claim>(hand, { name, text: `property ${name}: ${text}`, isTemporal: true, judge });
+    return piece<Claim>(gen, { name, text: `property ${name}: ${text}`, isTemporal: true, judge });
   });
 }
 
@@ -168,7 +168,7 @@ export function decide(
   const walkable = walk({ ...judged, fairness }, subjects);
   const isCut = graph.cut > 0;
   const wanted: Formula = isPossible ? { kind: "not", operand: formula } : formula;
-  const found = decideSlowly(walkable, wanted as Parameters<typeof decideSlowly>[1], fairness, false);
+  const found = decideByReference(walkable, wanted as Parameters<typeof decideByReference>[1], fairness, false);
   if (found === "too large") return undefined;
   if (isPossible)
     return found === "violated"
@@ -179,7 +179,7 @@ export function decide(
         ? ["unknown", "holds"]
         : ["violated"];
   if (found === "violated" || !isCut) return [found];
-  const isLost = isLostSomewhere(walkable, formula as Parameters<typeof isLostSomewhere>[1]);
+  const isLost = hasRefutingPrefix(walkable, formula as Parameters<typeof hasRefutingPrefix>[1]);
   if (isLost === "too large") return undefined;
   // The checker may also know that a predicate or event is constant, or equal to another one or to its negation.
   const { places } = walkable;

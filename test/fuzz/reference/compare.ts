@@ -20,9 +20,9 @@ export interface Compared {
 }
 
 /** A checker configuration. All of them must agree with the reference model. */
-export type Way = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
+export type Mode = "compiled" | "interpreted" | "exact" | "symmetry" | "first" | "few states" | "few levels";
 
-const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
+const requests: Readonly<Record<Mode, Partial<SearchRequest>>> = {
   compiled: {},
   interpreted: { engine: "interpreter" },
   exact: { exact: true, seed: 3 },
@@ -32,14 +32,14 @@ const requests: Readonly<Record<Way, Partial<SearchRequest>>> = {
   "few levels": { maxDepth: 2 },
 };
 
-export async function compareTwin(model: TwinModel, maxStates: number, ways: readonly Way[]): Promise<Compared> {
+export async function compareTwin(model: TwinModel, maxStates: number, modes: readonly Mode[]): Promise<Compared> {
   const wanted = expected(model, maxStates);
   if (!wanted) return { kind: "too large", differences: [] };
   let known: Job | undefined;
   const lowered = () => (known ??= jobIn(textOf(model), "Twin"));
   const differences: string[] = [];
-  for (const way of ways) {
-    const found = await check(lowered, way).catch((problem: unknown) => problem as Error);
+  for (const mode of modes) {
+    const found = await check(lowered, mode).catch((problem: unknown) => problem as Error);
     if (found instanceof NotAModel) {
       const refusal = found.message.split("\n")[0]!;
       return {
@@ -49,16 +49,16 @@ export async function compareTwin(model: TwinModel, maxStates: number, ways: rea
       };
     }
     if (mustRefuse(model)) differences.push("a fault that can never occur is accepted without an error");
-    if (!(found instanceof Error)) differences.push(...saidAgain(found, lowered()));
+    if (!(found instanceof Error)) differences.push(...replayDifferences(found, lowered()));
     if (found instanceof Error)
-      differences.push(`${way}: ${found.name}: ${found.message.split("\n").slice(0, 2).join("; ")}`);
-    else differences.push(...differing(wanted, found, way).map((line) => `${way}: ${line}`));
+      differences.push(`${mode}: ${found.name}: ${found.message.split("\n").slice(0, 2).join("; ")}`);
+    else differences.push(...differing(wanted, found, mode).map((line) => `${mode}: ${line}`));
   }
   return { kind: "compared", expected: wanted, differences };
 }
 
 /** Checks that every reported trace can be saved and replayed, and that an invariant violation needs its last state. */
-function saidAgain({ findings }: Verdict, job: Job): readonly string[] {
+function replayDifferences({ findings }: Verdict, job: Job): readonly string[] {
   const machine = createMachine(job.model);
   return findings.flatMap((finding) =>
     traceDocument(finding, job, { set: [], fault: [] }).flatMap((document) => {
@@ -81,14 +81,14 @@ function saidAgain({ findings }: Verdict, job: Job): readonly string[] {
   );
 }
 
-async function check(lowered: () => Job, way: Way): Promise<Verdict> {
+async function check(lowered: () => Job, mode: Mode): Promise<Verdict> {
   const { model } = lowered();
   const request = {
     ...usualRequest,
     deadlock: true,
     memory: 2 ** 26,
-    ...requests[way],
-    ...(way === "symmetry"
+    ...requests[mode],
+    ...(mode === "symmetry"
       ? { renaming: { ...allSymmetry(model), fewStates: model.actions.length % 3 === 0 ? 10 : 0 } }
       : {}),
   };
@@ -97,7 +97,7 @@ async function check(lowered: () => Job, way: Way): Promise<Verdict> {
 
 /** Loss and duplication are invalid on a `set` network, where sent messages stay forever. */
 function mustRefuse({ twin }: TwinModel): boolean {
-  const { networks, faults } = twin.hand.world;
+  const { networks, faults } = twin.gen.world;
   return faults.some(
     ({ kind, messages }) =>
       (kind === "loss" || kind === "duplication") &&
@@ -107,9 +107,9 @@ function mustRefuse({ twin }: TwinModel): boolean {
 
 /** Whether the checker may reject the model instead of checking it. */
 const mayRefuse = (model: TwinModel, { isEmpty }: Expected, refusal: string): boolean =>
-  isEmpty || model.twin.hand.world.isAmbiguous || mustRefuse(model) || /^(taken-position|temporal-size)/.test(refusal);
+  isEmpty || model.twin.gen.world.isAmbiguous || mustRefuse(model) || /^(taken-position|temporal-size)/.test(refusal);
 
-function differing(wanted: Expected, verdict: Verdict, way: Way): readonly string[] {
+function differing(wanted: Expected, verdict: Verdict, mode: Mode): readonly string[] {
   const { findings, statistics, properties } = verdict;
   const { graph } = wanted;
   const errors = findings.flatMap((finding) => ("failure" in finding ? [finding.failure.rule] : []));
@@ -117,7 +117,7 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
   // An order-dependent step is either reported as a model error or runs in name order.
   if (errors.includes("order"))
     return graph.notes.orderShows ? [] : ["an order error is reported, but the order does not matter"];
-  if (way === "first") return first(wanted, verdict);
+  if (mode === "first") return first(wanted, verdict);
   // A search that hit a limit may leave any property unknown, but must not give a wrong verdict.
   if (verdict.limit === "states" || verdict.limit === "depth")
     return properties
@@ -131,7 +131,7 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
   const same = (what: string, one: unknown, other: unknown) => {
     if (one !== other) lines.push(`${what}: ${one} by definition, ${other} found`);
   };
-  const isReduced = way === "symmetry" && statistics.states < graph.states;
+  const isReduced = mode === "symmetry" && statistics.states < graph.states;
   same("states", graph.states, isReduced ? graph.states : statistics.states);
   same("transitions", graph.transitions, isReduced ? graph.transitions : statistics.transitions);
   same("depth", graph.depth, statistics.depth);
@@ -157,7 +157,7 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
       true,
       properties.every((one) => one.verdict === "holds"),
     );
-  if (!wanted.fails) same("timelock", wanted.standsStill, errors.includes("timelock"));
+  if (!wanted.fails) same("timelock", wanted.hasTimelock, errors.includes("timelock"));
   for (const [name, allowed] of wanted.properties) {
     const found = properties.find((property) => property.name === name)?.verdict;
     if (!allowed.some((one) => one === found))
@@ -168,14 +168,14 @@ function differing(wanted: Expected, verdict: Verdict, way: Way): readonly strin
 
 /** A search that stops at the first violation must find one if and only if one exists. */
 function first(
-  { properties, fails, deadlocks, standsStill, graph }: Expected,
+  { properties, fails, deadlocks, hasTimelock, graph }: Expected,
   { findings, limit }: Verdict,
 ): readonly string[] {
   const verdicts = [...properties.values()];
   const isWrong =
     fails ||
     deadlocks ||
-    standsStill ||
+    hasTimelock ||
     verdicts.some((one) => one.every((name) => name === "violated" || name === "unreached"));
   // An action that fails with an order error is not `enabled`, so a property that uses `enabled` may be violated before
   // that error is found.

@@ -4,11 +4,11 @@
  */
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
 import {
-  everybody,
+  allMembers,
   type Fault,
   type FaultKind,
   type Field,
-  type Hand,
+  type GenContext,
   type Kind,
   type Message,
   memberOf,
@@ -26,8 +26,8 @@ export interface Profile {
   readonly lean: boolean;
 }
 
-export function profile({ dice, isRoomy }: Hand): Profile {
-  if (isRoomy) {
+export function profile({ dice, isLarge }: GenContext): Profile {
+  if (isLarge) {
     const messages = dice.chance(70);
     const rounds = messages && dice.chance(25);
     return { messages, rounds, faults: dice.chance(80), timers: dice.chance(45), tasks: dice.chance(35), lean: false };
@@ -47,9 +47,9 @@ export function profile({ dice, isRoomy }: Hand): Profile {
 const names = ["Node", "Server", "Client"];
 const aliases = ["n", "s", "c"];
 
-export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void {
-  const { dice, world, fresh } = hand;
-  for (let at = dice.one(hand.isRoomy ? [0, 1, 1, 2] : [0, 1]); at >= 0; at--) {
+export function declareSorts(gen: GenContext, { timers, tasks, lean }: Profile): void {
+  const { dice, world, fresh } = gen;
+  for (let at = dice.one(gen.isLarge ? [0, 1, 1, 2] : [0, 1]); at >= 0; at--) {
     const alias = aliases[at]!;
     const single = at > 0 && dice.chance(40);
     const size = at === 0 ? dice.one(lean ? [1, 2, 2, 3] : [1, 2, 2, 3, 3, 3, 4]) : dice.one([1, 2, 2]);
@@ -65,13 +65,13 @@ export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void
       timers: timed
         ? Array.from({ length: dice.one([1, 1, 2]) }, () => ({
             name: fresh("t", sort.name),
-            most: dice.between(1, hand.isRoomy ? 4 : 2),
+            most: dice.between(1, gen.isLarge ? 4 : 2),
             storage: dice.one(["durable", "volatile"] as const),
           }))
         : [],
       tasks:
         tasks && dice.chance(75)
-          ? Array.from({ length: hand.isRoomy ? dice.between(1, 2) : 1 }, () => ({
+          ? Array.from({ length: gen.isLarge ? dice.between(1, 2) : 1 }, () => ({
               name: fresh("task", sort.name),
               shared: dice.chance(50),
               steps: Array.from({ length: dice.between(1, 3) }, () => fresh("step", sort.name)),
@@ -85,11 +85,11 @@ export function declareSorts(hand: Hand, { timers, tasks, lean }: Profile): void
     const members = [1, 2, 3].slice(0, dice.between(2, 3)).map((number) => `${name.toLowerCase()}x${number}`);
     world.sorts.push({ name, members, ordered, single: false, process: false, first: 1 });
   }
-  if (dice.chance(35)) world.types.push(variant(hand));
+  if (dice.chance(35)) world.types.push(variant(gen));
 }
 
 /** A variant type in which some cases have fields. The widest case can be at any position. */
-function variant({ dice, world, fresh }: Hand): Type {
+function variant({ dice, world, fresh }: GenContext): Type {
   const carried = (): Type =>
     dice.one<() => Type>([
       () => bool,
@@ -123,7 +123,7 @@ export const sortText = ({ name, members, ordered, first }: Sort): string => {
 };
 
 /** A type with a limited number of values, to keep the state space small. */
-export function someType({ dice, world }: Hand, most: number): Type {
+export function someType({ dice, world }: GenContext, most: number): Type {
   const members = (): Type => ({
     kind: "member",
     sort: dice.one([...world.kinds.map(({ sort }) => sort), ...world.sorts]),
@@ -155,7 +155,7 @@ export function someType({ dice, world }: Hand, most: number): Type {
 }
 
 /** Sometimes declares a parameter whose value the configuration overrides. */
-export function declareParameters({ dice, world, fresh }: Hand): void {
+export function declareParameters({ dice, world, fresh }: GenContext): void {
   if (!dice.chance(20)) return;
   const value = dice.between(0, 2);
   const name = fresh("Most");
@@ -166,7 +166,7 @@ const budgetsOf = ({ atOnce, total }: Fault) =>
   Object.entries({ atOnce, total }).flatMap(([name, most]) => (most === undefined ? [] : [[name, most] as const]));
 
 /** The configuration, which overrides the decoy values in the declarations. */
-export function settingsText({ world }: Hand): readonly string[] {
+export function settingsText({ world }: GenContext): readonly string[] {
   const values = world.constants.map(({ text, type }) => `${text} = ${(type as { readonly low: number }).low}`);
   const totals = world.faults.flatMap((fault) =>
     fault.isSet ? budgetsOf(fault).map(([name, most]) => `${fault.kind}.${name} = ${most}`) : [],
@@ -176,11 +176,11 @@ export function settingsText({ world }: Hand): readonly string[] {
     : [`check default { ${[...values, ...totals].join(", ")} } expect holds`];
 }
 
-export function declareFields(hand: Hand, { lean }: Profile): void {
-  const { dice, world, fresh } = hand;
+export function declareFields(gen: GenContext, { lean }: Profile): void {
+  const { dice, world, fresh } = gen;
   const field = (storage: Field["storage"], most: number, owner?: string): Field => ({
     name: fresh(storage === "ghost" ? "g" : "f", owner),
-    type: someType(hand, most),
+    type: someType(gen, most),
     storage,
   });
   if (lean) {
@@ -198,7 +198,7 @@ export function declareFields(hand: Hand, { lean }: Profile): void {
   for (const kind of world.kinds) {
     const size = kind.sort.members.length;
     const storages = ["durable", "volatile", "shared"] as const;
-    const [count, most] = hand.isRoomy ? [dice.between(2, 4), 16] : size > 2 ? [1, 3] : [dice.between(1, 2), 8];
+    const [count, most] = gen.isLarge ? [dice.between(2, 4), 16] : size > 2 ? [1, 3] : [dice.between(1, 2), 8];
     for (let left = count; left > 0; left--)
       kind.fields.push(field(dice.chance(10) ? "ghost" : dice.one(storages), most, kind.sort.name));
   }
@@ -207,36 +207,36 @@ export function declareFields(hand: Hand, { lean }: Profile): void {
 /** The default capacity, which is omitted from the text. */
 const usualCapacity = 8;
 
-const networkOf = ({ dice, isRoomy }: Hand, rounds: boolean): Network => {
+const networkOf = ({ dice, isLarge }: GenContext, rounds: boolean): Network => {
   if (rounds) return { discipline: "synchronous", capacity: undefined, each: false, overflow: "error" };
   if (dice.chance(12))
     return { discipline: dice.one(["unordered", "fifo"]), capacity: 0, each: false, overflow: "error" };
   const discipline = dice.one(["unordered", "unordered", "fifo", "fifo", "set", "set"] as const);
-  if (isRoomy && discipline !== "set" && dice.chance(10))
+  if (isLarge && discipline !== "set" && dice.chance(10))
     return { discipline, capacity: usualCapacity, each: false, overflow: "error" };
   const unlimited = discipline === "set" && dice.chance(50);
   return {
     discipline,
-    capacity: unlimited ? undefined : dice.one(isRoomy ? [1, 2, 2, 3, 4, 20] : [1, 2, 2]),
+    capacity: unlimited ? undefined : dice.one(isLarge ? [1, 2, 2, 3, 4, 20] : [1, 2, 2]),
     each: !unlimited && dice.chance(discipline === "fifo" ? 55 : 30),
     overflow: dice.one([
       "drop",
       "drop",
       "block",
       "bound",
-      ...(dice.chance(isRoomy ? 100 : 10) ? (["error"] as const) : []),
+      ...(dice.chance(isLarge ? 100 : 10) ? (["error"] as const) : []),
     ] as const),
   };
 };
 
 /** At least one process type, in declaration order. */
-function someKinds({ dice, world }: Hand): readonly Kind[] {
+function someKinds({ dice, world }: GenContext): readonly Kind[] {
   const one = dice.one(world.kinds);
   return world.kinds.filter((kind) => kind === one || dice.chance(30));
 }
 
 /** For messages without fields, `to` is omitted, and so is `from` if any process type can send. */
-export function messageText({ world }: Hand, { name, fields, from, to }: Message): string {
+export function messageText({ world }: GenContext, { name, fields, from, to }: Message): string {
   const content = Object.entries(fields).map(([field, type]) => `${field}: ${write(type)}`);
   const list = (kinds: readonly Kind[]) =>
     kinds
@@ -247,25 +247,25 @@ export function messageText({ world }: Hand, { name, fields, from, to }: Message
   return `message ${name}${from.length < world.kinds.length ? ` from ${list(from)}` : ""}`;
 }
 
-export function declareMessages(hand: Hand, { messages, rounds }: Profile): void {
-  const { dice, world, fresh } = hand;
+export function declareMessages(gen: GenContext, { messages, rounds }: Profile): void {
+  const { dice, world, fresh } = gen;
   if (!messages) return;
   if (rounds) world.rounds = dice.between(1, 2);
-  const count = dice.chance(hand.isRoomy ? 40 : 20) ? 2 : 1;
+  const count = dice.chance(gen.isLarge ? 40 : 20) ? 2 : 1;
   for (let network = 0; network < count; network++) {
-    world.networks.push(networkOf(hand, rounds && network === 0));
+    world.networks.push(networkOf(gen, rounds && network === 0));
     for (let left = network === 0 ? dice.between(1, 2) : 1; left > 0; left--) {
       const needsField = rounds && network === 0;
       const name = fresh("M");
-      const type = () => (dice.chance(30) ? memberOf(dice.one(world.kinds)) : someType(hand, 3));
-      const length = needsField ? 1 : dice.between(0, hand.isRoomy ? 2 : 1);
+      const type = () => (dice.chance(30) ? memberOf(dice.one(world.kinds)) : someType(gen, 3));
+      const length = needsField ? 1 : dice.between(0, gen.isLarge ? 2 : 1);
       const fields = Object.fromEntries(Array.from({ length }, () => [fresh("m", name), type()]));
-      world.messages.push({ name, fields, from: someKinds(hand), to: someKinds(hand), network });
+      world.messages.push({ name, fields, from: someKinds(gen), to: someKinds(gen), network });
     }
   }
 }
 
-export function networkText({ world }: Hand, number: number): string {
+export function networkText({ world }: GenContext, number: number): string {
   const { discipline, capacity, each, overflow } = world.networks[number]!;
   const carried = world.messages.filter(({ network }) => network === number).map(({ name }) => name);
   const takesRest = world.networks.length === 1 || number === world.messages.length % 2;
@@ -277,8 +277,8 @@ export function networkText({ world }: Hand, number: number): string {
   return `network ${discipline}${limit}${carries}`;
 }
 
-export function declareFaults(hand: Hand, { faults }: Profile): void {
-  const { dice, world } = hand;
+export function declareFaults(gen: GenContext, { faults }: Profile): void {
+  const { dice, world } = gen;
   const timed = world.kinds.some(({ timers }) => timers.length > 0);
   if (!faults && !(timed && dice.chance(35))) return;
   const travelling = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "synchronous");
@@ -295,15 +295,15 @@ export function declareFaults(hand: Hand, { faults }: Profile): void {
     ...(timed ? (["drift", "drift", "drift", "drift"] as const) : []),
   ];
   for (const kind of new Set(
-    Array.from({ length: dice.one(hand.isRoomy ? [1, 2, 3, 5] : [1, 1, 2]) }, () => dice.one(possible)),
+    Array.from({ length: dice.one(gen.isLarge ? [1, 2, 3, 5] : [1, 1, 2]) }, () => dice.one(possible)),
   )) {
     const onMessages = kind === "loss" || kind === "duplication";
     const few = world.messages.length > 1 && dice.chance(30);
     // The checker rejects loss and duplication on a `set` network, so generate them there only occasionally.
     const lasting = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "set");
-    if (onMessages && lasting.length < world.messages.length && (hand.isRoomy || !dice.chance(40))) continue;
-    const of = dice.chance(55) ? someKinds(hand) : [...world.kinds];
-    const known = everybody(of.filter(({ sort }) => sort.ordered || sort.single));
+    if (onMessages && lasting.length < world.messages.length && (gen.isLarge || !dice.chance(40))) continue;
+    const of = dice.chance(55) ? someKinds(gen) : [...world.kinds];
+    const known = allMembers(of.filter(({ sort }) => sort.ordered || sort.single));
     world.faults.push({
       kind,
       of,
@@ -314,14 +314,14 @@ export function declareFaults(hand: Hand, { faults }: Profile): void {
           : [...world.messages],
       atOnce:
         !onMessages && kind !== "partition" && kind !== "restart" && dice.chance(40) ? dice.between(1, 2) : undefined,
-      total: kind === "byzantine" || dice.chance(25) ? undefined : dice.between(1, hand.isRoomy ? 3 : 2),
+      total: kind === "byzantine" || dice.chance(25) ? undefined : dice.between(1, gen.isLarge ? 3 : 2),
       restarts: kind !== "crash" || dice.chance(75),
       isSet: dice.chance(25),
     });
   }
 }
 
-export function faultText({ world }: Hand, fault: Fault): string {
+export function faultText({ world }: GenContext, fault: Fault): string {
   const { kind, of, messages, who, restarts, isSet } = fault;
   const list = (items: readonly { readonly name: string }[]) =>
     items.length === 1 ? items[0]!.name : `{${items.map(({ name }) => name).join(", ")}}`;

@@ -5,12 +5,12 @@
 
 import { value } from "./expressions.ts";
 import { expr } from "./operations.ts";
-import { kindOf, people } from "./reads.ts";
-import { type Expr, includes, type Place, same, type Value } from "./state.ts";
+import { kindOf, processesInScope } from "./reads.ts";
+import { type Expr, includes, type Env, same, type Value } from "./state.ts";
 import { bool } from "./types.ts";
-import { type Hand, hasFault, type Kind, type Known, type Message, memberOf, type Scope } from "./world.ts";
+import { type GenContext, hasFault, type Kind, type Known, type Message, memberOf, type Scope } from "./world.ts";
 
-const hidden = (place: Place, member: Value, name: string): Value => place.state.at[`${member}!${name}`] ?? null;
+const hidden = (env: Env, member: Value, name: string): Value => env.state.at[`${member}!${name}`] ?? null;
 
 /** Whether a partition separates the two members. Members of types not in `of` are never separated. */
 export function separated(of: readonly Kind[], side: Value, one: string, other: string): boolean {
@@ -18,91 +18,91 @@ export function separated(of: readonly Kind[], side: Value, one: string, other: 
   return concerned(one) && concerned(other) && includes(side, one) !== includes(side, other);
 }
 
-export function environment(hand: Hand, scope: Scope): Expr | undefined {
-  const { dice, world } = hand;
-  const everybody = people(hand, scope);
+export function environment(gen: GenContext, scope: Scope): Expr | undefined {
+  const { dice, world } = gen;
+  const everybody = processesInScope(gen, scope);
   if (everybody.length === 0) return undefined;
   const one = dice.one(everybody);
   const asked = (fault: Parameters<typeof hasFault>[1], make: () => Expr | undefined) =>
     [hasFault(world, fault) || dice.chance(3) ? 3 : 0, make] as const;
   return dice.made<Expr | undefined>(
     [
-      asked("crash", () => status(hand, "up", one)),
-      asked("pause", () => status(hand, "paused", one)),
+      asked("crash", () => status(gen, "up", one)),
+      asked("pause", () => status(gen, "paused", one)),
       asked("byzantine", () =>
-        status(hand, hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct", one),
+        status(gen, hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct", one),
       ),
-      asked("partition", () => partitions(hand, one, dice.one(everybody))),
-      [2, () => timers(hand, scope, one)],
-      [2, () => tasks(hand, scope, one)],
-      [6, () => inNetwork(hand, scope, "sent")],
-      [scope.mode === "formula" ? 8 : 0, () => inNetwork(hand, scope, "inFlight")],
-      [scope.mode === "formula" ? 2 : 0, () => couldHappen(hand, scope)],
+      asked("partition", () => partitions(gen, one, dice.one(everybody))),
+      [2, () => timers(gen, scope, one)],
+      [2, () => tasks(gen, scope, one)],
+      [6, () => inNetwork(gen, scope, "sent")],
+      [scope.mode === "formula" ? 8 : 0, () => inNetwork(gen, scope, "inFlight")],
+      [scope.mode === "formula" ? 2 : 0, () => couldHappen(gen, scope)],
     ],
     () => undefined,
   );
 }
 
 const statuses = {
-  up: (place: Place, member: Value) => hidden(place, member, "up") !== false,
-  paused: (place: Place, member: Value) => hidden(place, member, "paused") === true,
-  byzantine: (place: Place, member: Value) => includes(place.state.at["!byzantine"] ?? [], member),
-  correct: (place: Place, member: Value): boolean => !statuses.byzantine(place, member),
+  up: (env: Env, member: Value) => hidden(env, member, "up") !== false,
+  paused: (env: Env, member: Value) => hidden(env, member, "paused") === true,
+  byzantine: (env: Env, member: Value) => includes(env.state.at["!byzantine"] ?? [], member),
+  correct: (env: Env, member: Value): boolean => !statuses.byzantine(env, member),
 };
 
 /** A status test, written as `up(p)` or as `p in up(Node)`. */
-function status({ dice, world }: Hand, word: keyof typeof statuses, one: Known): Expr {
+function status({ dice, world }: GenContext, word: keyof typeof statuses, one: Known): Expr {
   const text = dice.chance(70)
     ? `${word}(${one.text})`
     : `(${one.text} in ${word}(${kindOf(world, one.type)!.sort.name}))`;
-  return expr(text, (place) => statuses[word](place, one.of(place)));
+  return expr(text, (env) => statuses[word](env, one.of(env)));
 }
 
 /** The predicates available on a sender whose process type is not unique. */
 export const aboutSender = (name: string, { from }: Message): readonly Known[] =>
   [
     ...(["up", "paused", "byzantine"] as const).map((word) =>
-      expr(`${word}(${name})`, (place) => statuses[word](place, place.names[name]!)),
+      expr(`${word}(${name})`, (env) => statuses[word](env, env.names[name]!)),
     ),
     ...from.map(({ sort }) => expr(`(${name} in ${sort.name})`, ({ names }) => includes(sort.members, names[name]!))),
   ].map((question) => ({ ...question, type: bool }));
 
-function partitions({ dice, world }: Hand, one: Known, other: Known): Expr | undefined {
+function partitions({ dice, world }: GenContext, one: Known, other: Known): Expr | undefined {
   const of = world.faults.find(({ kind }) => kind === "partition")?.of ?? [];
-  const side = (place: Place) => (place.state.at["!side"] ?? []) as readonly Value[];
+  const side = (env: Env) => (env.state.at["!side"] ?? []) as readonly Value[];
   return dice.one([
-    () => expr("partitioned()", (place) => side(place).length > 0),
-    () => expr(`partitioned(${one.text})`, (place) => side(place).length > 0 && of.includes(kindOf(world, one.type)!)),
+    () => expr("partitioned()", (env) => side(env).length > 0),
+    () => expr(`partitioned(${one.text})`, (env) => side(env).length > 0 && of.includes(kindOf(world, one.type)!)),
     () =>
-      expr(`partitioned(${one.text}, ${other.text})`, (place) =>
-        separated(of, side(place), one.of(place) as string, other.of(place) as string),
+      expr(`partitioned(${one.text}, ${other.text})`, (env) =>
+        separated(of, side(env), one.of(env) as string, other.of(env) as string),
       ),
   ])();
 }
 
 /** A timer predicate. Code can read only its own timers. */
-function timers({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefined {
+function timers({ dice, world }: GenContext, scope: Scope, one: Known): Expr | undefined {
   const inCode = scope.mode === "code";
   const kind = inCode ? scope.self : kindOf(world, one.type);
   if (!kind || kind.timers.length === 0) return undefined;
   const { name } = dice.one(kind.timers);
-  const left = (place: Place) => place.state.at[`${inCode ? place.self : one.of(place)}.${name}`]!;
+  const left = (env: Env) => env.state.at[`${inCode ? env.self : one.of(env)}.${name}`]!;
   const text = inCode ? name : `${one.text}.${name}`;
-  if (dice.chance(20)) return expr(`(${text} = Some(1))`, (place) => left(place) === 1);
+  if (dice.chance(20)) return expr(`(${text} = Some(1))`, (env) => left(env) === 1);
   return dice.chance(50)
-    ? expr(`running(${text})`, (place) => left(place) !== null && left(place) !== 0)
-    : expr(`expired(${text})`, (place) => left(place) === 0);
+    ? expr(`running(${text})`, (env) => left(env) !== null && left(env) !== 0)
+    : expr(`expired(${text})`, (env) => left(env) === 0);
 }
 
-function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefined {
+function tasks({ dice, world }: GenContext, scope: Scope, one: Known): Expr | undefined {
   const isOwn = scope.mode === "code" && !kindOf(world, one.type)?.tasks.every(({ shared }) => shared);
   const kind = isOwn ? scope.self : kindOf(world, one.type);
   if (!kind || kind.tasks.length === 0) return undefined;
   const { name, steps } = dice.one(kind.tasks);
   const step = dice.one([...steps, "done"]);
   const asked = step === "done" ? kind.tasks : [{ name }];
-  return expr(`(${isOwn ? "self" : one.text} at ${step})`, (place) =>
-    asked.every((task) => hidden(place, isOwn ? place.self! : one.of(place), task.name) === step),
+  return expr(`(${isOwn ? "self" : one.text} at ${step})`, (env) =>
+    asked.every((task) => hidden(env, isOwn ? env.self! : one.of(env), task.name) === step),
   );
 }
 
@@ -110,46 +110,46 @@ function tasks({ dice, world }: Hand, scope: Scope, one: Known): Expr | undefine
  * A `sent` or `inFlight` predicate. Any message that a Byzantine process can forge counts as sent, but not as in
  * flight.
  */
-function inNetwork(hand: Hand, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
-  const { dice, world } = hand;
+function inNetwork(gen: GenContext, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
+  const { dice, world } = gen;
   const kept = world.messages.filter(
     ({ network }) => word === "inFlight" || world.networks[network]?.discipline === "set",
   );
   if (kept.length === 0) return undefined;
   const message = dice.one(kept);
   const parts = dice.some(Object.entries(message.fields), 60).flatMap(([name, type]) => {
-    const of = value(hand, scope, type, 0);
+    const of = value(gen, scope, type, 0);
     return of ? [{ name, of }] : [];
   });
-  const from = dice.chance(50) ? value(hand, scope, memberOf(dice.one(message.from)), 0) : undefined;
-  const to = dice.chance(40) ? value(hand, scope, memberOf(dice.one(message.to)), 0) : undefined;
+  const from = dice.chance(50) ? value(gen, scope, memberOf(dice.one(message.from)), 0) : undefined;
+  const to = dice.chance(40) ? value(gen, scope, memberOf(dice.one(message.to)), 0) : undefined;
   const content = parts.length > 0 ? ` { ${parts.map(({ name, of }) => `${name}: ${of.text}`).join(", ")} }` : "";
   const ends = `${from ? ` from ${from.text}` : ""}${to ? ` to ${to.text}` : ""}`;
-  return expr(`${word}(${message.name}${content}${ends})`, (place) => {
-    const traitors = (place.state.at["!byzantine"] ?? []) as readonly string[];
+  return expr(`${word}(${message.name}${content}${ends})`, (env) => {
+    const byzantine = (env.state.at["!byzantine"] ?? []) as readonly string[];
     const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
     const mayClaim = (member: string) => message.from.some(({ sort }) => sort.members.includes(member));
-    if (word === "sent" && forges && traitors.some((one) => mayClaim(one) && (!from || from.of(place) === one)))
+    if (word === "sent" && forges && byzantine.some((one) => mayClaim(one) && (!from || from.of(env) === one)))
       return true;
-    return place.state.networks[message.network]!.some(
+    return env.state.networks[message.network]!.some(
       (item) =>
         item.message === message.name &&
-        (!from || from.of(place) === item.from) &&
-        (!to || to.of(place) === item.to) &&
-        parts.every(({ name, of }) => same(of.of(place), item.fields[name]!)),
+        (!from || from.of(env) === item.from) &&
+        (!to || to.of(env) === item.to) &&
+        parts.every(({ name, of }) => same(of.of(env), item.fields[name]!)),
     );
   });
 }
 
 /** An `enabled` predicate. It refers only to previously generated actions, so it cannot be circular. */
-export function couldHappen(hand: Hand, scope: Scope): Expr | undefined {
-  const { dice, world } = hand;
+export function couldHappen(gen: GenContext, scope: Scope): Expr | undefined {
+  const { dice, world } = gen;
   if (world.actions.length === 0) return undefined;
   const { name, short, owner } = dice.one(world.actions);
-  const known = people(hand, scope).filter(({ type }) => kindOf(world, type) === owner);
+  const known = processesInScope(gen, scope).filter(({ type }) => kindOf(world, type) === owner);
   if (known.length === 0 || dice.chance(30))
-    return expr(`enabled(${name})`, (place) => world.enabled(name, undefined, place));
+    return expr(`enabled(${name})`, (env) => world.enabled(name, undefined, env));
   const one = dice.one(known);
   const text = one.text === "self" && !short.startsWith("on ") ? short : `${one.text}.${short}`;
-  return expr(`enabled(${text})`, (place) => world.enabled(name, one.of(place) as string, place));
+  return expr(`enabled(${text})`, (env) => world.enabled(name, one.of(env) as string, env));
 }

@@ -1,16 +1,16 @@
 /** The `twins` and `mazes` examinations of `npm run soundness`, which compare the checker with reference models. */
-import { compareTwin, type Way } from "./compare.ts";
+import { compareTwin, type Mode } from "./compare.ts";
 import { mazeOf } from "./maze.ts";
 import { shrinkTwin } from "./shrink.ts";
 import { type TwinModel, textOf, twinOf } from "./twin-model.ts";
 
 /** The state limit. Most runs are small; a few are larger, so that tables grow and search levels get long. */
 const statesOf = ({ twin }: TwinModel, run: number): number =>
-  twin.hand.world.wide ? 15_000 : run % 25 === 24 ? 3000 : 250;
+  twin.gen.world.wide ? 15_000 : run % 25 === 24 ? 3000 : 250;
 
 /** The checker configurations for a run: always the default, and usually a second one. */
-export function waysOf(run: number): readonly Way[] {
-  const second: readonly (Way | undefined)[] = [
+export function modesOf(run: number): readonly Mode[] {
+  const second: readonly (Mode | undefined)[] = [
     "symmetry",
     "first",
     undefined,
@@ -27,11 +27,11 @@ export function waysOf(run: number): readonly Way[] {
 /** Removes the numbers from a difference, so that differences with the same cause are likely to be equal. */
 const causeOf = (line: string): string => line.replace(/\d+/g, "#");
 
-export const lookAtTwin = (seed: number, run: number, print = false) => lookAt(twinOf(seed, run), run, print);
-export const lookAtMaze = (seed: number, run: number, print = false) => lookAt(mazeOf(seed, run), run, print);
+export const fuzzTwin = (seed: number, run: number, print = false) => fuzzModel(twinOf(seed, run), run, print);
+export const fuzzMaze = (seed: number, run: number, print = false) => fuzzModel(mazeOf(seed, run), run, print);
 
-async function lookAt(model: TwinModel, run: number, print: boolean) {
-  const compare = () => compareTwin(model, statesOf(model, run), waysOf(run));
+async function fuzzModel(model: TwinModel, run: number, print: boolean) {
+  const compare = () => compareTwin(model, statesOf(model, run), modesOf(run));
   if (print) console.log(textOf(model));
   const { differences } = await compare();
   if (differences.length === 0) return undefined;

@@ -3,9 +3,9 @@ import { defined } from "./definitions.ts";
 import { environment } from "./environment-questions.ts";
 import { asList, asNumber, calculated, chosen, expr, joined, negated, past } from "./operations.ts";
 import { read } from "./reads.ts";
-import { bagOf, combined, type Expr, includes, named, type Place, same, setOf, type Value } from "./state.ts";
+import { bagOf, combined, type Expr, includes, named, type Env, same, setOf, type Value } from "./state.ts";
 import { caseOf, contentOf, int, isAlike, range, type Sort, type Type } from "./types.ts";
-import { type Hand, local, type Scope, withKnown } from "./world.ts";
+import { type GenContext, local, type Scope, withKnown } from "./world.ts";
 
 /** A small set to quantify or iterate over. */
 export interface Domain extends Expr {
@@ -21,8 +21,8 @@ const allOf = (sort: Sort): Domain => ({
   unordered: !sort.ordered && !sort.single,
 });
 
-export function domain(hand: Hand, scope: Scope, depth: number): Domain {
-  const { dice, world } = hand;
+export function domain(gen: GenContext, scope: Scope, depth: number): Domain {
+  const { dice, world } = gen;
   const sorts = [...world.kinds.map(({ sort }) => sort), ...world.sorts];
   const low = dice.between(0, 1);
   const high = low + dice.between(0, 2);
@@ -39,7 +39,7 @@ export function domain(hand: Hand, scope: Scope, depth: number): Domain {
       [
         3,
         () => {
-          const set = read(hand, scope, ({ kind }) => kind === "set");
+          const set = read(gen, scope, ({ kind }) => kind === "set");
           if (set?.type.kind !== "set") return undefined;
           const { item } = set.type;
           const unordered = item.kind === "member" && !item.sort.ordered && !item.sort.single;
@@ -50,12 +50,12 @@ export function domain(hand: Hand, scope: Scope, depth: number): Domain {
         depth > 0 ? 2 : 0,
         () => {
           const all = allOf(dice.one(sorts));
-          const name = hand.fresh("x");
-          const where = truth(hand, withKnown(scope, local(name, all.item)), depth - 1);
+          const name = gen.fresh("x");
+          const where = truth(gen, withKnown(scope, local(name, all.item)), depth - 1);
           return {
             ...all,
             text: `{ ${name} for ${name} in ${all.text} where ${where.text} }`,
-            of: (place) => asList(all, place).filter((item) => where.of(named(place, name, item))),
+            of: (env) => asList(all, env).filter((item) => where.of(named(env, name, item))),
           };
         },
       ],
@@ -77,24 +77,24 @@ export function domain(hand: Hand, scope: Scope, depth: number): Domain {
 }
 
 /** A Boolean expression. */
-export function truth(hand: Hand, scope: Scope, depth: number): Expr {
-  const { dice, condition } = hand;
+export function truth(gen: GenContext, scope: Scope, depth: number): Expr {
+  const { dice, condition } = gen;
   if (condition) return condition(scope);
-  const inner = () => truth(hand, scope, depth - 1);
+  const inner = () => truth(gen, scope, depth - 1);
   const deep = depth > 0 ? 1 : 0;
   return dice.made<Expr>(
     [
-      [3, () => read(hand, scope, ({ kind }) => kind === "bool")],
-      [5, () => comparison(hand, scope, depth)],
-      [6, () => equation(hand, scope, depth)],
-      [2, () => membership(hand, scope, depth)],
-      [5, () => environment(hand, scope)],
-      [2, () => isCase(hand, scope)],
+      [3, () => read(gen, scope, ({ kind }) => kind === "bool")],
+      [5, () => comparison(gen, scope, depth)],
+      [6, () => equation(gen, scope, depth)],
+      [2, () => membership(gen, scope, depth)],
+      [5, () => environment(gen, scope)],
+      [2, () => isCase(gen, scope)],
       [deep * 2, () => negated(inner())],
-      [deep * 5, () => joined(hand, inner(), inner())],
-      [deep * 4, () => quantified(hand, scope, depth - 1)],
+      [deep * 5, () => joined(gen, inner(), inner())],
+      [deep * 4, () => quantified(gen, scope, depth - 1)],
       [deep, () => chosen(inner(), inner(), inner())],
-      [deep * 2, () => defined(hand, scope, depth - 1, ({ kind }) => kind === "bool")],
+      [deep * 2, () => defined(gen, scope, depth - 1, ({ kind }) => kind === "bool")],
       [{ step: depth >= 0 ? 3 : 0, code: deep, formula: 0 }[scope.mode], () => past(inner())],
     ],
     () => expr("True", () => true),
@@ -102,28 +102,28 @@ export function truth(hand: Hand, scope: Scope, depth: number): Expr {
 }
 
 /** An `is` test on a variant or an option. */
-function isCase(hand: Hand, scope: Scope): Expr | undefined {
-  const subject = read(hand, scope, ({ kind }) => kind === "cases" || kind === "option");
+function isCase(gen: GenContext, scope: Scope): Expr | undefined {
+  const subject = read(gen, scope, ({ kind }) => kind === "cases" || kind === "option");
   if (!subject) return undefined;
-  if (subject.type.kind !== "cases") return expr(`(${subject.text} is Some)`, (place) => subject.of(place) !== null);
-  const one = hand.dice.one(subject.type.cases);
-  return expr(`(${subject.text} is ${one.name})`, (place) => contentOf(one, subject.of(place)) !== undefined);
+  if (subject.type.kind !== "cases") return expr(`(${subject.text} is Some)`, (env) => subject.of(env) !== null);
+  const one = gen.dice.one(subject.type.cases);
+  return expr(`(${subject.text} is ${one.name})`, (env) => contentOf(one, subject.of(env)) !== undefined);
 }
 
 /** A `match` on a variant that computes an integer from the fields of each case. */
-function byCase(hand: Hand, scope: Scope): Expr | undefined {
-  const subject = read(hand, scope, ({ kind }) => kind === "cases");
+function byCase(gen: GenContext, scope: Scope): Expr | undefined {
+  const subject = read(gen, scope, ({ kind }) => kind === "cases");
   if (subject?.type.kind !== "cases") return undefined;
   const arms = subject.type.cases.map((one) => {
-    const names = Object.entries(one.fields).map(([field, type]) => [field, local(hand.fresh("x"), type)] as const);
-    const of = number(hand, withKnown(scope, ...names.map(([, known]) => known)), 0);
+    const names = Object.entries(one.fields).map(([field, type]) => [field, local(gen.fresh("x"), type)] as const);
+    const of = number(gen, withKnown(scope, ...names.map(([, known]) => known)), 0);
     const list = names.length > 0 ? `(${names.map(([, { text }]) => text).join(", ")})` : "";
     return { one, names, of, text: `${one.name}${list}: ${of.text}` };
   });
-  return expr(`(match ${subject.text} { ${arms.map(({ text }) => text).join(", ")} })`, (place) => {
+  return expr(`(match ${subject.text} { ${arms.map(({ text }) => text).join(", ")} })`, (env) => {
     for (const { one, names, of } of arms) {
-      const content = contentOf(one, subject.of(place));
-      if (content) return of.of(names.reduce((at, [field, { text }]) => named(at, text, content[field]!), place));
+      const content = contentOf(one, subject.of(env));
+      if (content) return of.of(names.reduce((at, [field, { text }]) => named(at, text, content[field]!), env));
     }
     throw new Error("no case matches");
   });
@@ -139,12 +139,12 @@ export function about<T extends { readonly text: string }>(name: string, make: (
 
 const isLiteral = ({ text }: Expr): boolean => /^\d+$/.test(text);
 
-function comparison(hand: Hand, scope: Scope, depth: number): Expr | undefined {
-  const variable = read(hand, scope, ({ kind }) => kind === "int");
-  const left = variable && hand.dice.chance(60) ? variable : number(hand, scope, depth);
-  const right = number(hand, scope, 0);
+function comparison(gen: GenContext, scope: Scope, depth: number): Expr | undefined {
+  const variable = read(gen, scope, ({ kind }) => kind === "int");
+  const left = variable && gen.dice.chance(60) ? variable : number(gen, scope, depth);
+  const right = number(gen, scope, 0);
   if (left.text === right.text || (isLiteral(left) && isLiteral(right))) return undefined;
-  const [word, value] = hand.dice.one<[string, (one: number, other: number) => boolean]>([
+  const [word, value] = gen.dice.one<[string, (one: number, other: number) => boolean]>([
     ["<", (one, other) => one < other],
     ["<=", (one, other) => one <= other],
     [">", (one, other) => one > other],
@@ -152,179 +152,179 @@ function comparison(hand: Hand, scope: Scope, depth: number): Expr | undefined {
     ["=", (one, other) => one === other],
     ["!=", (one, other) => one !== other],
   ]);
-  return expr(`(${left.text} ${word} ${right.text})`, (place) => value(asNumber(left, place), asNumber(right, place)));
+  return expr(`(${left.text} ${word} ${right.text})`, (env) => value(asNumber(left, env), asNumber(right, env)));
 }
 
-function equation(hand: Hand, scope: Scope, depth: number): Expr | undefined {
-  const left = read(hand, scope, ({ kind }) => kind !== "bool" && kind !== "int");
-  const right = left && value(hand, scope, left.type, depth > 0 ? 1 : 0);
+function equation(gen: GenContext, scope: Scope, depth: number): Expr | undefined {
+  const left = read(gen, scope, ({ kind }) => kind !== "bool" && kind !== "int");
+  const right = left && value(gen, scope, left.type, depth > 0 ? 1 : 0);
   if (!left || !right || left.text === right.text) return undefined;
-  const isEqual = hand.dice.chance(65);
+  const isEqual = gen.dice.chance(65);
   return expr(
     `(${left.text} ${isEqual ? "=" : "!="} ${right.text})`,
-    (place) => same(left.of(place), right.of(place)) === isEqual,
+    (env) => same(left.of(env), right.of(env)) === isEqual,
   );
 }
 
-function membership(hand: Hand, scope: Scope, depth: number): Expr | undefined {
-  const { dice } = hand;
-  const set = read(hand, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
+function membership(gen: GenContext, scope: Scope, depth: number): Expr | undefined {
+  const { dice } = gen;
+  const set = read(gen, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
   if (!set || !("item" in set.type)) return undefined;
   if (set.type.kind === "set" && set.type.item.kind === "member" && dice.chance(25)) {
     const { length } = set.type.item.sort.members;
-    return expr(`isQuorum(${set.text})`, (place) => asList(set, place).length * 2 > length);
+    return expr(`isQuorum(${set.text})`, (env) => asList(set, env).length * 2 > length);
   }
   if (set.type.kind === "set" && dice.chance(25)) {
-    const other = value(hand, scope, set.type, Math.min(1, depth));
+    const other = value(gen, scope, set.type, Math.min(1, depth));
     return (
       other &&
-      expr(`(${set.text} subset ${other.text})`, (place) =>
-        asList(set, place).every((item) => includes(other.of(place), item)),
+      expr(`(${set.text} subset ${other.text})`, (env) =>
+        asList(set, env).every((item) => includes(other.of(env), item)),
       )
     );
   }
-  const item = value(hand, scope, set.type.item, 0);
+  const item = value(gen, scope, set.type.item, 0);
   const isIn = dice.chance(60);
   return (
     item &&
     expr(
       `(${item.text} ${isIn ? "in" : "notin"} ${set.text})`,
-      (place) => includes(set.of(place), item.of(place)) === isIn,
+      (env) => includes(set.of(env), item.of(env)) === isIn,
     )
   );
 }
 
-function quantified(hand: Hand, scope: Scope, depth: number): Expr {
-  const from = domain(hand, scope, depth);
-  const isAll = hand.dice.chance(50);
-  const names = Array.from({ length: hand.dice.chance(25) ? 2 : 1 }, () => hand.fresh("x"));
+function quantified(gen: GenContext, scope: Scope, depth: number): Expr {
+  const from = domain(gen, scope, depth);
+  const isAll = gen.dice.chance(50);
+  const names = Array.from({ length: gen.dice.chance(25) ? 2 : 1 }, () => gen.fresh("x"));
   const body = about(names[0]!, () =>
-    truth(hand, withKnown(scope, ...names.map((name) => local(name, from.item))), depth),
+    truth(gen, withKnown(scope, ...names.map((name) => local(name, from.item))), depth),
   );
-  return expr(`(${isAll ? "forall" : "exists"} ${names.join(", ")} in ${from.text}: ${body.text})`, (place) => {
-    const rows = combined(names.map(() => asList(from, place)));
+  return expr(`(${isAll ? "forall" : "exists"} ${names.join(", ")} in ${from.text}: ${body.text})`, (env) => {
+    const rows = combined(names.map(() => asList(from, env)));
     const isTrue = (row: readonly Value[]) =>
-      Boolean(body.of(row.reduce<Place>((at, item, position) => named(at, names[position]!, item), place)));
+      Boolean(body.of(row.reduce<Env>((at, item, position) => named(at, names[position]!, item), env)));
     return isAll ? rows.every(isTrue) : rows.some(isTrue);
   });
 }
 
 /** An integer expression of any range. Use `stored` for a value that must fit a range. */
-export function number(hand: Hand, scope: Scope, depth: number): Expr {
-  const { dice } = hand;
-  const inner = () => number(hand, scope, depth - 1);
+export function number(gen: GenContext, scope: Scope, depth: number): Expr {
+  const { dice } = gen;
+  const inner = () => number(gen, scope, depth - 1);
   const deep = depth > 0 ? 1 : 0;
   const small = dice.between(0, 2);
   const literal = expr(String(small), () => small);
   return dice.made<Expr>(
     [
       [3, () => literal],
-      [8, () => read(hand, scope, ({ kind }) => kind === "int")],
+      [8, () => read(gen, scope, ({ kind }) => kind === "int")],
       [
         2,
         () => {
-          const list = read(hand, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
-          return list && expr(`len(${list.text})`, (place) => asList(list, place).length);
+          const list = read(gen, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
+          return list && expr(`len(${list.text})`, (env) => asList(list, env).length);
         },
       ],
       [
         1,
         () => {
-          const one = read(hand, scope, (type) => type.kind === "member" && type.sort.ordered);
+          const one = read(gen, scope, (type) => type.kind === "member" && type.sort.ordered);
           if (one?.type.kind !== "member") return undefined;
           const { members, first } = one.type.sort;
-          return expr(`index(${one.text})`, (place) => members.indexOf(one.of(place) as string) + first);
+          return expr(`index(${one.text})`, (env) => members.indexOf(one.of(env) as string) + first);
         },
       ],
-      [deep * 4, () => calculated(hand, inner(), inner())],
-      [deep * 3, () => counted(hand, scope, depth - 1)],
-      [deep * 2, () => byCase(hand, scope)],
-      [deep, () => chosen(truth(hand, scope, 0), inner(), inner())],
+      [deep * 4, () => calculated(gen, inner(), inner())],
+      [deep * 3, () => counted(gen, scope, depth - 1)],
+      [deep * 2, () => byCase(gen, scope)],
+      [deep, () => chosen(truth(gen, scope, 0), inner(), inner())],
       [scope.mode === "formula" ? 0 : deep, () => past(inner())],
-      [deep, () => defined(hand, scope, 0, ({ kind }) => kind === "int")],
+      [deep, () => defined(gen, scope, 0, ({ kind }) => kind === "int")],
     ],
     () => literal,
   );
 }
 
 /** `count(x in S where P)`, `sum(e for x in S)`. */
-function counted(hand: Hand, scope: Scope, depth: number): Expr {
-  const from = domain(hand, scope, 0);
-  const name = hand.fresh("x");
+function counted(gen: GenContext, scope: Scope, depth: number): Expr {
+  const from = domain(gen, scope, 0);
+  const name = gen.fresh("x");
   const inside = withKnown(scope, local(name, from.item));
-  const where = about(name, () => truth(hand, inside, depth));
-  if (hand.dice.chance(60))
+  const where = about(name, () => truth(gen, inside, depth));
+  if (gen.dice.chance(60))
     return expr(
       `count(${name} in ${from.text} where ${where.text})`,
-      (place) => asList(from, place).filter((item) => where.of(named(place, name, item))).length,
+      (env) => asList(from, env).filter((item) => where.of(named(env, name, item))).length,
     );
-  const summand = number(hand, inside, 0);
-  return expr(`sum(${summand.text} for ${name} in ${from.text} where ${where.text})`, (place) =>
-    asList(from, place)
-      .map((item) => named(place, name, item))
+  const summand = number(gen, inside, 0);
+  return expr(`sum(${summand.text} for ${name} in ${from.text} where ${where.text})`, (env) =>
+    asList(from, env)
+      .map((item) => named(env, name, item))
       .filter((at) => where.of(at))
       .reduce((sum, at) => sum + asNumber(summand, at), 0),
   );
 }
 
 /** An expression of the given type, or undefined if none can be written (unordered members cannot be named). */
-export function value(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undefined {
-  const { dice } = hand;
-  const known = () => read(hand, scope, (other) => isAlike(type, other));
+export function value(gen: GenContext, scope: Scope, type: Type, depth: number): Expr | undefined {
+  const { dice } = gen;
+  const known = () => read(gen, scope, (other) => isAlike(type, other));
   if (type.kind === "bool") {
     const isTrue = dice.chance(50);
-    return dice.chance(40) ? expr(isTrue ? "True" : "False", () => isTrue) : truth(hand, scope, depth);
+    return dice.chance(40) ? expr(isTrue ? "True" : "False", () => isTrue) : truth(gen, scope, depth);
   }
-  if (type.kind === "int") return stored(hand, scope, type.low, type.high, depth);
+  if (type.kind === "int") return stored(gen, scope, type.low, type.high, depth);
   return dice.made<Expr | undefined>(
     [
       [5, known],
-      [6, () => made(hand, scope, type, depth)],
+      [6, () => made(gen, scope, type, depth)],
     ],
     () => undefined,
   );
 }
 
 /** An integer expression whose value is in low..high. */
-export function stored(hand: Hand, scope: Scope, low: number, high: number, depth: number): Expr {
-  const { dice } = hand;
+export function stored(gen: GenContext, scope: Scope, low: number, high: number, depth: number): Expr {
+  const { dice } = gen;
   const literal = dice.between(low, high);
   if (dice.chance(45)) return expr(String(literal), () => literal);
-  const fitting = read(hand, scope, (type) => type.kind === "int" && type.low >= low && type.high <= high);
+  const fitting = read(gen, scope, (type) => type.kind === "int" && type.low >= low && type.high <= high);
   if (fitting && dice.chance(50)) return fitting;
-  const found = number(hand, scope, depth);
+  const found = number(gen, scope, depth);
   const size = high - low + 1;
   if (dice.chance(50))
-    return expr(`max(${low}, min(${found.text}, ${high}))`, (place) =>
-      Math.max(low, Math.min(asNumber(found, place), high)),
+    return expr(`max(${low}, min(${found.text}, ${high}))`, (env) =>
+      Math.max(low, Math.min(asNumber(found, env), high)),
     );
   return expr(
     `((${found.text}) mod ${size} + ${low})`,
-    (place) => (((asNumber(found, place) % size) + size) % size) + low,
+    (env) => (((asNumber(found, env) % size) + size) % size) + low,
   );
 }
 
 /** The union, intersection or difference of a readable set and another one. */
-function withAnother(hand: Hand, scope: Scope, type: Type & { kind: "set" }, depth: number): Expr | undefined {
-  const left = read(hand, scope, (other) => isAlike(type, other));
-  const right = left && value(hand, scope, type, depth);
+function withAnother(gen: GenContext, scope: Scope, type: Type & { kind: "set" }, depth: number): Expr | undefined {
+  const left = read(gen, scope, (other) => isAlike(type, other));
+  const right = left && value(gen, scope, type, depth);
   if (!left || !right) return undefined;
-  const [word, items] = hand.dice.one<[string, (one: readonly Value[], other: readonly Value[]) => readonly Value[]]>([
+  const [word, items] = gen.dice.one<[string, (one: readonly Value[], other: readonly Value[]) => readonly Value[]]>([
     ["union", (one, other) => setOf([...one, ...other])],
     ["intersect", (one, other) => one.filter((item) => includes(other, item))],
     ["minus", (one, other) => one.filter((item) => !includes(other, item))],
   ]);
-  return expr(`(${left.text} ${word} ${right.text})`, (place) => items(asList(left, place), asList(right, place)));
+  return expr(`(${left.text} ${word} ${right.text})`, (env) => items(asList(left, env), asList(right, env)));
 }
 
-function made(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undefined {
-  const { dice } = hand;
-  const item = (of: Type) => value(hand, scope, of, Math.max(0, depth - 1));
+function made(gen: GenContext, scope: Scope, type: Type, depth: number): Expr | undefined {
+  const { dice } = gen;
+  const item = (of: Type) => value(gen, scope, of, Math.max(0, depth - 1));
   switch (type.kind) {
     case "member": {
       const { name, members, ordered, single, first } = type.sort;
-      const [member, at] = [dice.one(members), stored(hand, scope, first, first + members.length - 1, 0)];
-      if (ordered && depth > 0) return expr(`${name}[${at.text}]`, (place) => members[asNumber(at, place) - first]!);
+      const [member, at] = [dice.one(members), stored(gen, scope, first, first + members.length - 1, 0)];
+      if (ordered && depth > 0) return expr(`${name}[${at.text}]`, (env) => members[asNumber(at, env) - first]!);
       return ordered || single ? expr(member, () => member) : undefined;
     }
     case "cases": {
@@ -332,8 +332,8 @@ function made(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undef
       const carried = Object.entries(one.fields).map(([name, of]) => [name, item(of)] as const);
       if (carried.some(([, of]) => of === undefined)) return undefined;
       const list = carried.length > 0 ? `(${carried.map(([, of]) => of!.text).join(", ")})` : "";
-      return expr(`${one.name}${list}`, (place) =>
-        caseOf(one, Object.fromEntries(carried.map(([name, of]) => [name, of!.of(place)]))),
+      return expr(`${one.name}${list}`, (env) =>
+        caseOf(one, Object.fromEntries(carried.map(([name, of]) => [name, of!.of(env)]))),
       );
     }
     case "option": {
@@ -344,10 +344,10 @@ function made(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undef
     case "bag":
     case "seq": {
       if (type.kind === "set" && type.item.kind === "member" && dice.chance(40)) {
-        const all = domain(hand, scope, depth);
-        if (isAlike(all.item, type.item)) return expr(all.text, (place) => setOf(asList(all, place)));
+        const all = domain(gen, scope, depth);
+        if (isAlike(all.item, type.item)) return expr(all.text, (env) => setOf(asList(all, env)));
       }
-      const united = type.kind === "set" && depth > 0 && dice.chance(30) && withAnother(hand, scope, type, depth - 1);
+      const united = type.kind === "set" && depth > 0 && dice.chance(30) && withAnother(gen, scope, type, depth - 1);
       if (united) return united;
       const most = type.kind === "set" ? 2 : Math.min(2, type.most);
       const items = Array.from({ length: dice.between(0, most) }, () => item(type.item)).filter(
@@ -355,25 +355,25 @@ function made(hand: Hand, scope: Scope, type: Type, depth: number): Expr | undef
       );
       const text = items.map((one) => one.text).join(", ");
       const arranged = { set: setOf, bag: bagOf, seq: (list: readonly Value[]) => list }[type.kind];
-      return expr(type.kind === "seq" ? `[${text}]` : `{${text}}`, (place) =>
-        arranged(items.map((one) => one.of(place))),
+      return expr(type.kind === "seq" ? `[${text}]` : `{${text}}`, (env) =>
+        arranged(items.map((one) => one.of(env))),
       );
     }
     case "map": {
-      const name = hand.fresh("x");
-      const body = value(hand, withKnown(scope, local(name, { kind: "member", sort: type.sort })), type.item, 0);
+      const name = gen.fresh("x");
+      const body = value(gen, withKnown(scope, local(name, { kind: "member", sort: type.sort })), type.item, 0);
       return (
         body &&
-        expr(`{ ${name}: ${body.text} for ${name} in ${type.sort.name} }`, (place) =>
-          Object.fromEntries(type.sort.members.map((member) => [member, body.of(named(place, name, member))])),
+        expr(`{ ${name}: ${body.text} for ${name} in ${type.sort.name} }`, (env) =>
+          Object.fromEntries(type.sort.members.map((member) => [member, body.of(named(env, name, member))])),
         )
       );
     }
     case "record": {
       const fields = Object.entries(type.fields).map(([name, of]) => [name, item(of)] as const);
       if (fields.some(([, one]) => one === undefined)) return undefined;
-      return expr(`{ ${fields.map(([name, one]) => `${name}: ${one!.text}`).join(", ")} }`, (place) =>
-        Object.fromEntries(fields.map(([name, one]) => [name, one!.of(place)])),
+      return expr(`{ ${fields.map(([name, one]) => `${name}: ${one!.text}`).join(", ")} }`, (env) =>
+        Object.fromEntries(fields.map(([name, one]) => [name, one!.of(env)])),
       );
     }
     default:

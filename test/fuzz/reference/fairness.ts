@@ -2,7 +2,7 @@
 import { type Act, isOfCode, type Label } from "./actions.ts";
 import { isHandshake } from "./networks.ts";
 import { combined, same, setOf } from "./state.ts";
-import { everybody, type Hand, hasFault, piece, type Switch } from "./world.ts";
+import { allMembers, type GenContext, hasFault, piece, type Switch } from "./world.ts";
 
 export interface Condition {
   readonly strength: "weak" | "strong";
@@ -19,10 +19,10 @@ export interface Fair extends Switch {
 /** Fairness never covers forged messages. */
 const isOwn = (label: Label): boolean => isOfCode(label) && !label.forged;
 
-function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["strength"]): Fair | undefined {
-  const { dice, world } = hand;
+function someFairness(gen: GenContext, acts: readonly Act[], strength: Condition["strength"]): Fair | undefined {
+  const { dice, world } = gen;
   const fair = (target: string, fits: readonly Condition["fits"][], ends?: Fair["ends"]): Fair =>
-    piece<Fair>(hand, {
+    piece<Fair>(gen, {
       text: `fair ${strength} ${target}`,
       conditions: fits.map((one) => ({ strength, fits: one })),
       ends,
@@ -69,7 +69,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
           const [one, other] = [dice.one(acts), dice.one(acts)];
           const fits = (label: Label) => isOwn(label) && (label.name === one.name || label.name === other.name);
           const isOfEach = one.owner !== undefined && one.owner === other.owner;
-          const target = `(${one.name} | ${other.name}) as ${hand.fresh("Group")}`;
+          const target = `(${one.name} | ${other.name}) as ${gen.fresh("Group")}`;
           return fair(target, isOfEach ? each(one.owner.sort.members, fits) : [fits]);
         },
       ],
@@ -79,7 +79,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
           const { name, from, to } = dice.one(sent);
           const fits = ({ envelope, forged }: Label) => envelope?.message === name && !forged;
           const isDelivery = (label: Label) => label.kind === "handler" && fits(label);
-          const senders = everybody(from);
+          const senders = allMembers(from);
           const ofEach = (wanted: "from" | "to", members: readonly string[]) =>
             members.map(
               (member): Condition["fits"] =>
@@ -87,7 +87,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
                   isDelivery(label) && label.envelope![wanted] === member,
             );
           const ends = senders.flatMap((sender) =>
-            ofEach("to", everybody(to)).map(
+            ofEach("to", allMembers(to)).map(
               (one): Condition["fits"] =>
                 (label) =>
                   one(label) && label.envelope!.from === sender,
@@ -96,7 +96,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
           return dice.one([
             () => fair(`deliver ${name}`, [isDelivery]),
             () => fair(`deliver ${name} for each from`, ofEach("from", senders)),
-            () => fair(`deliver ${name} for each to`, ofEach("to", everybody(to))),
+            () => fair(`deliver ${name} for each to`, ofEach("to", allMembers(to))),
             () => fair(`deliver ${name} for each ${dice.one(["from, to", "to, from"])}`, ends),
             () => {
               const { sort } = dice.one(to);
@@ -107,7 +107,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
             },
             () => {
               const other = dice.one(acts).name;
-              return fair(`(${other} | deliver ${name}) as ${hand.fresh("Group")}`, [
+              return fair(`(${other} | deliver ${name}) as ${gen.fresh("Group")}`, [
                 (label) => isDelivery(label) || (isOwn(label) && label.name === other),
               ]);
             },
@@ -118,7 +118,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
         hasFault(world, "crash") && world.faults.every(({ restarts }) => restarts) ? 6 : 0,
         () => {
           const { of } = world.faults.find(({ kind }) => kind === "crash")!;
-          const members = everybody(of);
+          const members = allMembers(of);
           return fair(
             "restart",
             each(members, ({ kind }) => kind === "restart"),
@@ -133,7 +133,7 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
           const { of } = world.faults.find(({ kind }) => kind === "pause")!;
           return fair(
             "resume",
-            each(everybody(of), ({ kind }) => kind === "resume"),
+            each(allMembers(of), ({ kind }) => kind === "resume"),
           );
         },
       ],
@@ -146,8 +146,8 @@ function someFairness(hand: Hand, acts: readonly Act[], strength: Condition["str
 }
 
 /** `for each x`: one condition per parameter value, for an action or a group of two. */
-function fairToEach(hand: Hand, act: Act, other: Act): Fair {
-  const { dice } = hand;
+function fairToEach(gen: GenContext, act: Act, other: Act): Fair {
+  const { dice } = gen;
   const strength = dice.one(["weak", "strong"] as const);
   const names = (dice.chance(50) ? act.parameters : [dice.one(act.parameters)]).map(({ name }) => name);
   const valuesIn = ({ parameters }: Act, wanted: string) =>
@@ -157,8 +157,8 @@ function fairToEach(hand: Hand, act: Act, other: Act): Fair {
   const group = isGroup && dice.chance(50) ? [act, other] : [act];
   const members = (group.every(({ owner }) => owner === act.owner) && act.owner?.sort.members) || [undefined];
   const rows = combined(names.map((name) => setOf(group.flatMap((one) => valuesIn(one, name)))));
-  const target = group.length > 1 ? `(${act.name} | ${other.name}) as ${hand.fresh("Group")}` : act.name;
-  return piece<Fair>(hand, {
+  const target = group.length > 1 ? `(${act.name} | ${other.name}) as ${gen.fresh("Group")}` : act.name;
+  return piece<Fair>(gen, {
     text: `fair ${strength} ${target} for each ${(dice.chance(50) ? names : names.toReversed()).join(", ")}`,
     conditions: members.flatMap((member) =>
       rows.map((row) => ({
@@ -175,33 +175,33 @@ function fairToEach(hand: Hand, act: Act, other: Act): Fair {
 }
 
 /** Generates the fairness declarations. Some have two targets, and some depend on a parameter. */
-export function declareFairness(hand: Hand, all: readonly Act[]): readonly Fair[] {
-  const { dice } = hand;
+export function declareFairness(gen: GenContext, all: readonly Act[]): readonly Fair[] {
+  const { dice } = gen;
   const acts = all.filter(({ name }) => name !== "round");
   const one = (): readonly Fair[] => {
     const strength = dice.one(["weak", "weak", "strong"] as const);
-    const [first, second] = [someFairness(hand, acts, strength), dice.chance(20) && someFairness(hand, acts, strength)];
+    const [first, second] = [someFairness(gen, acts, strength), dice.chance(20) && someFairness(gen, acts, strength)];
     if (!first) return [];
     if (!second || second.ends || `${first.text}${second.text}`.includes("for each")) return [first];
     const text = first.text + second.text.replace(`fair ${strength}`, ",");
-    return [piece<Fair>(hand, { ...first, text, conditions: [...first.conditions, ...second.conditions] })];
+    return [piece<Fair>(gen, { ...first, text, conditions: [...first.conditions, ...second.conditions] })];
   };
   const taking = acts.filter(({ parameters }) => parameters.length > 0);
   const ofEach = dice
-    .some(taking, hand.isRoomy ? 70 : 45 / taking.length)
-    .map((act) => fairToEach(hand, act, dice.one(taking)));
-  return [...Array.from({ length: dice.between(0, hand.isRoomy ? 8 : 4) }, one).flat(), ...ofEach].map((fair) => {
+    .some(taking, gen.isLarge ? 70 : 45 / taking.length)
+    .map((act) => fairToEach(gen, act, dice.one(taking)));
+  return [...Array.from({ length: dice.between(0, gen.isLarge ? 8 : 4) }, one).flat(), ...ofEach].map((fair) => {
     if (dice.chance(85)) return fair;
-    const [name, counts] = [hand.fresh("Fair"), dice.chance(50)];
+    const [name, counts] = [gen.fresh("Fair"), dice.chance(50)];
     const text = `${fair.text.replace(/ for each|$/, ` when ${name}$&`)} param ${name} = ${counts ? "True" : "False"}`;
-    return piece<Fair>(hand, counts ? { ...fair, text } : { text, conditions: [], ends: undefined });
+    return piece<Fair>(gen, counts ? { ...fair, text } : { text, conditions: [], ends: undefined });
   });
 }
 
 /** `tick` is weakly fair by default. */
 const fairTime: Condition = { strength: "weak", fits: ({ kind }) => kind === "tick" };
 
-export const allFair = (declared: readonly Fair[], { world }: Hand): readonly Condition[] => [
+export const allFair = (declared: readonly Fair[], { world }: GenContext): readonly Condition[] => [
   ...declared.filter(({ on }) => on).flatMap(({ conditions }) => conditions),
   ...(world.kinds.some(({ timers }) => timers.length > 0) ? [fairTime] : []),
 ];

@@ -1,11 +1,11 @@
 /** Reference semantics of the environment, following docs/language.md: faults, recovery and time. */
 import type { Act, Label, Step, StepKind } from "./actions.ts";
-import { befallen, doubled, without } from "./networks.ts";
+import { distinctPositions, duplicated, without } from "./networks.ts";
 import {
   having,
   includes,
   type Notes,
-  placeIn,
+  envIn,
   type Run,
   type State,
   setOf,
@@ -13,14 +13,14 @@ import {
   Undecided,
   type Value,
 } from "./state.ts";
-import { everybody, type Fault, type Kind, type World } from "./world.ts";
+import { allMembers, type Fault, type Kind, type World } from "./world.ts";
 
 /**
  * Resets a member's volatile fields, timers and tasks. Returns several states if a field has several initial values.
  */
 export type Restore = (state: State, member: string) => readonly State[];
 
-export interface Surroundings {
+export interface Environment {
   readonly world: World;
   readonly restore: Restore;
   /** The code of `on restart`. */
@@ -43,14 +43,14 @@ function spent(fault: Fault, state: State, by = 1): State | undefined {
   return used > fault.total ? undefined : having(state, budgetOf(fault), used);
 }
 
-export function faultSteps(surroundings: Surroundings, state: State, notes: Notes): readonly Step[] {
-  return surroundings.world.faults.flatMap((fault) => befalls(surroundings, fault, state, notes));
+export function faultSteps(environment: Environment, state: State, notes: Notes): readonly Step[] {
+  return environment.world.faults.flatMap((fault) => stepsOfFault(environment, fault, state, notes));
 }
 
-function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: Notes): readonly Step[] {
-  const { world, restore, onRestart } = surroundings;
+function stepsOfFault(environment: Environment, fault: Fault, state: State, notes: Notes): readonly Step[] {
+  const { world, restore, onRestart } = environment;
   const { at } = state;
-  const members = everybody(fault.of);
+  const members = allMembers(fault.of);
   const next = spent(fault, state);
   const honest = (member: string) => !includes(at["!byzantine"] ?? [], member);
   const isUp = (member: string) => at[`${member}!up`] !== false;
@@ -66,7 +66,7 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
     const kind = world.kinds.find(({ sort }) => sort.members.includes(member))!;
     const code = onRestart.get(kind);
     return restore(from, member).flatMap((start) =>
-      (code?.({ ...placeIn(start, notes, member, state) }) ?? [{ state: start, flow: "next" }]).map(
+      (code?.({ ...envIn(start, notes, member, state) }) ?? [{ state: start, flow: "next" }]).map(
         ({ state: to, flow }): Step =>
           flow === "cut" || flow === "failed" ? { label, kind: flow } : { label, kind: "to", to },
       ),
@@ -75,8 +75,8 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
   switch (fault.kind) {
     case "crash": {
       const down = members.filter((member) => !isUp(member));
-      const hasRoom = down.length < (fault.atOnce ?? Number.POSITIVE_INFINITY);
-      const falling = next && hasRoom ? members.filter((member) => isUp(member) && honest(member)) : [];
+      const isBelowLimit = down.length < (fault.atOnce ?? Number.POSITIVE_INFINITY);
+      const falling = next && isBelowLimit ? members.filter((member) => isUp(member) && honest(member)) : [];
       return [
         ...falling.flatMap((member) =>
           restore(awake(having(next!, `${member}!up`, false), member), member).map((to) =>
@@ -94,11 +94,11 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
         : [];
     case "pause": {
       const paused = members.filter((member) => at[`${member}!paused`] === true);
-      const hasRoom = paused.length < (fault.atOnce ?? Number.POSITIVE_INFINITY);
+      const isBelowLimit = paused.length < (fault.atOnce ?? Number.POSITIVE_INFINITY);
       const set = (from: State, member: string, to: boolean, name: "pause" | "resume") =>
         step(name, name, having(from, `${member}!paused`, to), { self: member });
       return [
-        ...(next && hasRoom
+        ...(next && isBelowLimit
           ? members.filter((member) => isUp(member) && honest(member) && !paused.includes(member))
           : []
         ).map((member) => set(next!, member, true, "pause")),
@@ -113,16 +113,16 @@ function befalls(surroundings: Surroundings, fault: Fault, state: State, notes: 
     }
     case "loss":
     case "duplication":
-      return next ? disturbed(world, fault, next) : [];
+      return next ? messageFaultSteps(world, fault, next) : [];
     default:
       return [];
   }
 }
 
 /** The steps that lose or duplicate an in-flight message. */
-function disturbed(world: World, fault: Fault, state: State): readonly Step[] {
+function messageFaultSteps(world: World, fault: Fault, state: State): readonly Step[] {
   return world.networks.flatMap((network, number) =>
-    befallen(state.networks[number]!).flatMap((position): readonly Step[] => {
+    distinctPositions(state.networks[number]!).flatMap((position): readonly Step[] => {
       const envelope = state.networks[number]![position]!;
       if (!fault.messages.some(({ name }) => name === envelope.message)) return [];
       // A `set` network keeps every sent message.
@@ -131,7 +131,7 @@ function disturbed(world: World, fault: Fault, state: State): readonly Step[] {
           ? state
           : fault.kind === "loss"
             ? without(state, number, position)
-            : doubled(network, state, number, position, fault.total ?? 0);
+            : duplicated(network, state, number, position, fault.total ?? 0);
       const name = fault.kind === "loss" ? "lose" : "duplicate";
       return to ? [step(name, fault.kind === "loss" ? "loss" : "duplication", to, { envelope })] : [];
     }),
@@ -142,13 +142,13 @@ function disturbed(world: World, fault: Fault, state: State): readonly Step[] {
  * The `tick` and `drift` steps. All running timers count down, except those of drifting members. An enabled urgent
  * action blocks both.
  */
-export function timeSteps({ world, acts }: Surroundings, state: State, notes: Notes): readonly Step[] {
+export function timeSteps({ world, acts }: Environment, state: State, notes: Notes): readonly Step[] {
   const timers = (member: string) =>
     world.kinds
       .filter(({ sort }) => sort.members.includes(member))
       .flatMap((kind) => kind.timers.map(({ name }) => `${member}.${name}`))
       .filter((name) => typeof state.at[name] === "number" && (state.at[name] as number) > 0);
-  const running = everybody(world.kinds).filter((member) => timers(member).length > 0);
+  const running = allMembers(world.kinds).filter((member) => timers(member).length > 0);
   if (running.length === 0 || isHurried(acts, state, notes)) return [];
   const passed = (from: State, late: readonly string[]) =>
     running
@@ -157,7 +157,7 @@ export function timeSteps({ world, acts }: Surroundings, state: State, notes: No
       .reduce((to, name) => having(to, name, (state.at[name] as number) - 1), from);
   const drift = world.faults.find(({ kind }) => kind === "drift");
   const late = drift
-    ? subsetsOf(running.filter((member) => everybody(drift.of).includes(member))).filter(
+    ? subsetsOf(running.filter((member) => allMembers(drift.of).includes(member))).filter(
         ({ length }) => length > 0 && length <= (drift.atOnce ?? length),
       )
     : [];
@@ -185,7 +185,7 @@ export function trying(act: Act, state: State, notes: Notes): readonly Step[] {
 
 /** The initial values of the hidden variables, with one alternative per choice of Byzantine processes. */
 export function hiddenStarts({ faults, kinds }: World): readonly { readonly [name: string]: Value }[] {
-  const of = (kind: Fault["kind"]) => everybody(faults.find((fault) => fault.kind === kind)?.of ?? []);
+  const of = (kind: Fault["kind"]) => allMembers(faults.find((fault) => fault.kind === kind)?.of ?? []);
   const marks = [
     ...of("crash").map((member) => [`${member}!up`, true]),
     ...of("pause").map((member) => [`${member}!paused`, false]),
@@ -201,7 +201,7 @@ export function hiddenStarts({ faults, kinds }: World): readonly { readonly [nam
   const byzantine = faults.find(({ kind }) => kind === "byzantine");
   if (!byzantine) return [start];
   if (byzantine.who) return [{ ...start, "!byzantine": [byzantine.who] }];
-  return subsetsOf(everybody(byzantine.of))
+  return subsetsOf(allMembers(byzantine.of))
     .filter(({ length }) => length <= (byzantine.atOnce ?? 1))
     .map((who) => ({ ...start, "!byzantine": setOf(who) }));
 }

@@ -5,10 +5,10 @@
 
 import { isOfCode, type Label } from "./actions.ts";
 import { about, truth } from "./expressions.ts";
-import { kindOf, people } from "./reads.ts";
-import { type Expr, named, type Place, placeIn, type State, type Value } from "./state.ts";
+import { kindOf, processesInScope } from "./reads.ts";
+import { type Expr, named, type Env, envIn, type State, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
-import { type Hand, type Known, local, memberOf, type Scope, scopeOf, withKnown } from "./world.ts";
+import { type GenContext, type Known, local, memberOf, type Scope, scopeOf, withKnown } from "./world.ts";
 
 export type Formula =
   | { readonly kind: "constant"; readonly value: boolean }
@@ -29,7 +29,7 @@ export interface Subjects {
 /** A formula's text, and a function that builds it for given values of the enclosing bound variables. */
 export interface Written {
   readonly text: string;
-  readonly formula: (place: Place, subjects: Subjects) => Formula;
+  readonly formula: (env: Env, subjects: Subjects) => Formula;
   /** The number of temporal operators after quantifiers are expanded. */
   readonly size: number;
 }
@@ -44,7 +44,7 @@ function atom({ text, of }: Expr): Written {
     size: 0,
     formula: ({ names, self }, { atoms }) => {
       const notes = { orderShows: false };
-      return { kind: "state", atom: atoms.push((state) => Boolean(of({ ...placeIn(state, notes, self), names }))) - 1 };
+      return { kind: "state", atom: atoms.push((state) => Boolean(of({ ...envIn(state, notes, self), names }))) - 1 };
     },
   };
 }
@@ -52,20 +52,20 @@ function atom({ text, of }: Expr): Written {
 const wrapped = (word: string, kind: "always" | "eventually", { text, formula, size }: Written): Written => ({
   text: `(${word} ${text})`,
   size: size + 1,
-  formula: (place, subjects) => ({ kind, operand: formula(place, subjects) }),
+  formula: (env, subjects) => ({ kind, operand: formula(env, subjects) }),
 });
 
 /** `canReach` or its negation. The goal may contain a nested `canReach`. */
-function reach(hand: Hand, scope: Scope): Written {
-  const { dice } = hand;
-  const [goal, isSo] = [atom(truth(hand, scope, 0)), dice.chance(50)];
-  const parts = dice.chance(30) ? [goal, reach(hand, scope)] : [goal];
+function reach(gen: GenContext, scope: Scope): Written {
+  const { dice } = gen;
+  const [goal, isSo] = [atom(truth(gen, scope, 0)), dice.chance(50)];
+  const parts = dice.chance(30) ? [goal, reach(gen, scope)] : [goal];
   return {
     text: `(${isSo ? "" : "not "}canReach(${parts.map(({ text }) => text).join(" and ")}))`,
     size: 0,
-    formula: (place, subjects) => {
+    formula: (env, subjects) => {
       const own: Subjects = { ...subjects, atoms: [] };
-      for (const { formula } of parts) formula(place, own);
+      for (const { formula } of parts) formula(env, own);
       const found = subjects.reaching((state) => own.atoms.every((isTrue) => isTrue(state)));
       return { kind: "state", atom: subjects.atoms.push((state) => found.has(state) === isSo) - 1 };
     },
@@ -73,18 +73,18 @@ function reach(hand: Hand, scope: Scope): Written {
 }
 
 /** Instantiates a formula with the current value of `given`, splitting into cases if it depends on the state. */
-function ofValue(given: Known, place: Place, subjects: Subjects, said: (value: Value) => Formula): Formula {
-  if (given.text === "self" || given.text in place.names) return said(given.of(place));
+function ofValue(given: Known, env: Env, subjects: Subjects, said: (value: Value) => Formula): Formula {
+  if (given.text === "self" || given.text in env.names) return said(given.of(env));
   return or(
     ...valuesOf(given.type).map((value) =>
-      and(atom({ text: "", of: (now) => given.of(now) === value }).formula(place, subjects), said(value)),
+      and(atom({ text: "", of: (now) => given.of(now) === value }).formula(env, subjects), said(value)),
     ),
   );
 }
 
 /** `taken` for one or two actions, performed by any member or by a specific one. */
-function taken(hand: Hand, scope: Scope): Written | undefined {
-  const { dice, world } = hand;
+function taken(gen: GenContext, scope: Scope): Written | undefined {
+  const { dice, world } = gen;
   if (world.actions.length === 0) return undefined;
   const meant = Array.from({ length: dice.one([1, 1, 1, 2]) }, () => {
     const action = dice.one(world.actions);
@@ -94,7 +94,7 @@ function taken(hand: Hand, scope: Scope): Written | undefined {
   return {
     text: `taken(${meant.map(({ name, short, one }) => (one ? `${one.text}.${short}` : name)).join(", ")})`,
     size: 0,
-    formula: (place, subjects) =>
+    formula: (env, subjects) =>
       or(
         ...meant.map(({ name, one }) => {
           const by = (self?: Value): Formula => ({
@@ -104,21 +104,21 @@ function taken(hand: Hand, scope: Scope): Written | undefined {
                 (label) => isOfCode(label) && label.name === name && (!self || label.self === self),
               ) - 1,
           });
-          return one ? ofValue(one, place, subjects, by) : by();
+          return one ? ofValue(one, env, subjects, by) : by();
         }),
       ),
   };
 }
 
 /** A temporal formula wrapped in a define that takes a member as its parameter or as `self`. */
-function abbreviated(hand: Hand, scope: Scope): Written | undefined {
-  const { dice, world, fresh } = hand;
-  const known = people(hand, scope);
+function abbreviated(gen: GenContext, scope: Scope): Written | undefined {
+  const { dice, world, fresh } = gen;
+  const known = processesInScope(gen, scope);
   if (known.length === 0) return undefined;
   const [name, given] = [fresh("said"), dice.one(known)];
   const owner = dice.chance(50) ? kindOf(world, given.type) : undefined;
-  const inside = withKnown(scopeOf(hand, "formula", owner), ...(owner ? [] : [local("who", given.type)]));
-  const body = behaviour(hand, inside, -1);
+  const inside = withKnown(scopeOf(gen, "formula", owner), ...(owner ? [] : [local("who", given.type)]));
+  const body = behaviour(gen, inside, -1);
   world.abbreviations.push({
     owner,
     text: `define ${name}${owner ? "" : `(who: ${write(given.type)})`} = ${body.text}`,
@@ -126,18 +126,18 @@ function abbreviated(hand: Hand, scope: Scope): Written | undefined {
   return {
     text: owner ? `${given.text}.${name}` : `${name}(${given.text})`,
     size: body.size,
-    formula: (place, subjects) =>
-      ofValue(given, place, subjects, (who) =>
-        body.formula({ ...place, self: who as string, names: { who } }, subjects),
+    formula: (env, subjects) =>
+      ofValue(given, env, subjects, (who) =>
+        body.formula({ ...env, self: who as string, names: { who } }, subjects),
       ),
   };
 }
 
-export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
-  const { dice, world, fresh } = hand;
-  const state = () => (depth > 0 && dice.chance(5) ? reach(hand, scope) : atom(truth(hand, scope, 1)));
-  const inner = () => (depth > 0 ? behaviour(hand, scope, depth - 1) : state());
-  const small = () => (depth > 0 && dice.chance(45) ? behaviour(hand, scope, depth - 1) : state());
+export function behaviour(gen: GenContext, scope: Scope, depth: number): Written {
+  const { dice, world, fresh } = gen;
+  const state = () => (depth > 0 && dice.chance(5) ? reach(gen, scope) : atom(truth(gen, scope, 1)));
+  const inner = () => (depth > 0 ? behaviour(gen, scope, depth - 1) : state());
+  const small = () => (depth > 0 && dice.chance(45) ? behaviour(gen, scope, depth - 1) : state());
   const both = (
     left: Written,
     word: string,
@@ -147,7 +147,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
   ): Written => ({
     text: `(${left.text} ${word} ${right.text})`,
     size: left.size + right.size + more,
-    formula: (place, subjects) => make(left.formula(place, subjects), right.formula(place, subjects)),
+    formula: (env, subjects) => make(left.formula(env, subjects), right.formula(env, subjects)),
   });
   const until = (left: Formula, right: Formula): Formula => ({ kind: "until", left, right });
   /** Boolean combinations of `□◇` and `◇□`, which the checker decides without building an automaton. */
@@ -187,7 +187,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
         depth > 0 ? 1 : 0,
         () => {
           const { text, size, formula } = inner();
-          return { text: `(not ${text})`, size, formula: (place, subjects) => not(formula(place, subjects)) };
+          return { text: `(not ${text})`, size, formula: (env, subjects) => not(formula(env, subjects)) };
         },
       ],
       [
@@ -201,26 +201,26 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
           return {
             text: `(if ${test.text} then ${yes.text} else ${no.text})`,
             size: test.size + yes.size + no.size,
-            formula: (place, subjects) => {
-              const isSo = test.formula(place, subjects);
-              return or(and(isSo, yes.formula(place, subjects)), and(not(isSo), no.formula(place, subjects)));
+            formula: (env, subjects) => {
+              const isSo = test.formula(env, subjects);
+              return or(and(isSo, yes.formula(env, subjects)), and(not(isSo), no.formula(env, subjects)));
             },
           };
         },
       ],
-      [depth >= 0 ? 5 : 0, () => abbreviated(hand, scope)],
+      [depth >= 0 ? 5 : 0, () => abbreviated(gen, scope)],
       [depth >= 0 && world.kinds.length > 0 ? 8 : 0, () => ofEach(scope, depth)],
       [
         3,
         () => {
-          const event = taken(hand, scope);
+          const event = taken(gen, scope);
           return event && wrapped("eventually", "eventually", both(event, "and", small(), and));
         },
       ],
       [
         2,
         () => {
-          const event = taken(hand, scope);
+          const event = taken(gen, scope);
           return (
             event &&
             wrapped(
@@ -235,7 +235,7 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
         3,
         () => {
           // For stuttering invariance, the left side must also hold in the state where the action is taken.
-          const event = taken(hand, scope);
+          const event = taken(gen, scope);
           if (!event) return undefined;
           const [left, other] = [state(), state()];
           return dice.one<Written>([
@@ -244,9 +244,9 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
             {
               text: `(${left.text} until (${event.text} or ${other.text}))`,
               size: 1,
-              formula: (place, subjects) => {
-                const before = left.formula(place, subjects);
-                return until(before, or(other.formula(place, subjects), and(before, event.formula(place, subjects))));
+              formula: (env, subjects) => {
+                const before = left.formula(env, subjects);
+                return until(before, or(other.formula(env, subjects), and(before, event.formula(env, subjects))));
               },
             },
             both({ ...event, text: `(not ${event.text})` }, "until", other, (step, end) => until(not(step), end), 1),
@@ -263,13 +263,13 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
     const name = fresh("x");
     const isAll = dice.chance(65);
     const inside = withKnown(around, local(name, memberOf(kind)));
-    const never = () => wrapped("always", "always", atom(truth(hand, inside, 0)));
-    const body = about(name, () => (dice.chance(40) ? never() : behaviour(hand, inside, Math.min(left, 1) - 1)));
+    const never = () => wrapped("always", "always", atom(truth(gen, inside, 0)));
+    const body = about(name, () => (dice.chance(40) ? never() : behaviour(gen, inside, Math.min(left, 1) - 1)));
     const { members } = kind.sort;
     if (body.size * members.length > 6) return undefined;
     // A state-dependent domain is evaluated in the current state.
     const item = fresh("x");
-    const isIn = dice.chance(30) ? atom(truth(hand, withKnown(around, local(item, memberOf(kind))), 0)) : undefined;
+    const isIn = dice.chance(30) ? atom(truth(gen, withKnown(around, local(item, memberOf(kind))), 0)) : undefined;
     const domain = isIn ? `{ ${item} for ${item} in ${kind.sort.name} where ${isIn.text} }` : kind.sort.name;
     const word = isAll ? "forall" : "exists";
     // Merge two nested quantifiers of the same kind into one with two variables.
@@ -277,11 +277,11 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
     return {
       text: `(${word} ${name} in ${domain}${rest}`,
       size: body.size * members.length,
-      formula: (place, subjects) => ({
+      formula: (env, subjects) => ({
         kind: isAll ? "and" : "or",
         operands: members.map((member) => {
-          const said = body.formula(named(place, name, member), subjects);
-          const counts = isIn?.formula(named(place, item, member), subjects);
+          const said = body.formula(named(env, name, member), subjects);
+          const counts = isIn?.formula(named(env, item, member), subjects);
           return !counts ? said : isAll ? or(not(counts), said) : and(counts, said);
         }),
       }),
@@ -289,4 +289,4 @@ export function behaviour(hand: Hand, scope: Scope, depth: number): Written {
   }
 }
 
-export const formulaScope = (hand: Hand): Scope => scopeOf(hand, "formula");
+export const formulaScope = (gen: GenContext): Scope => scopeOf(gen, "formula");

@@ -4,21 +4,21 @@
  */
 import { domain, truth } from "./expressions.ts";
 import { reads } from "./reads.ts";
-import { inOrder, named, type Place, type Run, setOf, storing, subsetsOf, type Value } from "./state.ts";
+import { inOrder, named, type Env, type Run, setOf, storing, subsetsOf, type Value } from "./state.ts";
 import { block, braced, doing, type Made, textOf } from "./statements.ts";
 import type { Sort } from "./types.ts";
-import { type Field, type Hand, local, type Scope, withKnown } from "./world.ts";
+import { type Field, type GenContext, local, type Scope, withKnown } from "./world.ts";
 
 /**
  * Records in the notes whether the order of the iterations affects an intermediate state, and whether it affects
  * the final state.
  */
-export function lookAtOrders(rows: readonly Run[], place: Place, isPlain: boolean): void {
-  const { notes } = place;
-  if (rows.length < 2 || notes.orderIsWrong || !orderShows(rows, place)) return;
+export function recordOrderDependence(rows: readonly Run[], env: Env, isPlain: boolean): void {
+  const { notes } = env;
+  if (rows.length < 2 || notes.orderIsWrong || !orderShows(rows, env)) return;
   notes.orderShows = true;
   if (!isPlain || rows.length > 4) return;
-  const endings = ordersOf(rows).map((order) => inOrder(order)(place));
+  const endings = ordersOf(rows).map((order) => inOrder(order)(env));
   if (endings.flat().some(({ flow }) => flow !== "next")) return;
   const texts = endings.map((ways) => [...new Set(ways.map(({ state }) => JSON.stringify(state)))].sort().join());
   if (new Set(texts).size > 1) notes.orderIsWrong = true;
@@ -30,13 +30,13 @@ const ordersOf = <T>(items: readonly T[]): readonly (readonly T[])[] =>
     : items.flatMap((item, at) => ordersOf(items.toSpliced(at, 1)).map((order) => [item, ...order]));
 
 /** Whether two iterations fail to commute after some subset of the others has run. */
-export function orderShows(rows: readonly Run[], place: Place): boolean {
-  const endings = (runs: readonly Run[], from: Place) =>
+export function orderShows(rows: readonly Run[], env: Env): boolean {
+  const endings = (runs: readonly Run[], from: Env) =>
     [...new Set(inOrder(runs)(from).map(({ state, flow }) => JSON.stringify([state, flow])))].sort().join("\n");
   return subsetsOf([...rows.keys()]).some((done) => {
     const left = [...rows.keys()].filter((at) => !done.includes(at));
     if (left.length < 2) return false;
-    return inOrder(done.map((at) => rows[at]!))(place).some((after) =>
+    return inOrder(done.map((at) => rows[at]!))(env).some((after) =>
       left.some((one) =>
         left.some(
           (other) =>
@@ -47,30 +47,30 @@ export function orderShows(rows: readonly Run[], place: Place): boolean {
   });
 }
 
-export function loop(hand: Hand, scope: Scope, depth: number): Made {
-  const { dice } = hand;
-  const from = domain(hand, scope, 1);
-  const name = hand.fresh("x");
+export function loop(gen: GenContext, scope: Scope, depth: number): Made {
+  const { dice } = gen;
+  const from = domain(gen, scope, 1);
+  const name = gen.fresh("x");
   const inside = withKnown(scope, local(name, from.item));
-  const where = dice.chance(25) ? truth(hand, inside, 1) : undefined;
-  const body = from.unordered && dice.chance(75) ? tame(hand, inside, name) : undefined;
-  const wild = body ?? { block: block(hand, inside, dice.between(1, 2), depth - 1) };
+  const where = dice.chance(25) ? truth(gen, inside, 1) : undefined;
+  const body = from.unordered && dice.chance(75) ? tame(gen, inside, name) : undefined;
+  const wild = body ?? { block: block(gen, inside, dice.between(1, 2), depth - 1) };
   const lines = () => ("block" in wild ? textOf(wild.block) : wild.lines());
   const run = "block" in wild ? doing(wild.block) : wild.run;
   return {
     lines: () => braced(`for ${name} in ${from.text}${where ? ` where ${where.text}` : ""}`, lines()),
-    run: (place) => {
+    run: (env) => {
       // `where` is evaluated for all items before the first iteration.
-      const rows = (from.of(place) as readonly Value[])
-        .filter((item) => !where || Boolean(where.of(named(place, name, item))))
+      const rows = (from.of(env) as readonly Value[])
+        .filter((item) => !where || Boolean(where.of(named(env, name, item))))
         .map(
           (item): Run =>
             (at) =>
               run(named(at, name, item)),
         );
       const isPlain = !lines().some((line) => /\b(for|do\d+)\b/.test(line));
-      if (from.unordered) lookAtOrders(rows, place, isPlain);
-      return inOrder(rows)(place);
+      if (from.unordered) recordOrderDependence(rows, env, isPlain);
+      return inOrder(rows)(env);
     },
   };
 }
@@ -78,28 +78,28 @@ export function loop(hand: Hand, scope: Scope, depth: number): Made {
 interface Counter {
   readonly text: string;
   readonly high: number;
-  readonly of: (place: Place) => number;
-  readonly put: (place: Place, to: number) => Place;
+  readonly of: (env: Env) => number;
+  readonly put: (env: Env, to: number) => Env;
 }
 
 /** The integer variables with minimum 0 that code can use as counters: global state and its own fields. */
-function counters({ world }: Hand, { self }: Scope): readonly Counter[] {
+function counters({ world }: GenContext, { self }: Scope): readonly Counter[] {
   const counter =
-    (nameIn: (place: Place, name: string) => string) =>
+    (nameIn: (env: Env, name: string) => string) =>
     ({ name: text, type, storage }: Field): readonly Counter[] => {
       if (type.kind !== "int" || type.low !== 0 || storage === "ghost") return [];
       return [
         {
           text,
           high: type.high,
-          of: (place) => place.state.at[nameIn(place, text)] as number,
-          put: (place, to) => storing(place, nameIn(place, text), to),
+          of: (env) => env.state.at[nameIn(env, text)] as number,
+          put: (env, to) => storing(env, nameIn(env, text), to),
         },
       ];
     };
   return [
     ...world.state.flatMap(counter((_place, name) => name)),
-    ...(self?.fields ?? []).flatMap(counter((place, name) => `${place.self}.${name}`)),
+    ...(self?.fields ?? []).flatMap(counter((env, name) => `${env.self}.${name}`)),
   ];
 }
 
@@ -107,19 +107,19 @@ function counters({ world }: Hand, { self }: Scope): readonly Counter[] {
  * A loop that records the n-th member. Trying only the forward and reverse orders misses this dependence for the second
  * of three members.
  */
-export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
-  const { dice, world, fresh } = hand;
+export function nthMemberLoop(gen: GenContext, scope: Scope): Made | undefined {
+  const { dice, world, fresh } = gen;
   const chosen = world.state.filter(({ type }) => type.kind === "option" && type.item.kind === "member");
   if (chosen.length === 0) return undefined;
   const { name: target, type } = dice.one(chosen);
   const { sort } = (type as { readonly item: { readonly sort: Sort } }).item;
-  const sets = reads(hand, scope).filter(
+  const sets = reads(gen, scope).filter(
     ({ type: of }) => of.kind === "set" && of.item.kind === "member" && of.item.sort === sort,
   );
   const from = sets.length > 0 && dice.chance(50) ? dice.one(sets) : { text: sort.name, of: () => sort.members };
   const name = fresh("x");
   const wanted = dice.one([2, 2, 1, 3]);
-  const counts = counters(hand, scope).filter(({ high }) => high >= wanted);
+  const counts = counters(gen, scope).filter(({ high }) => high >= wanted);
   if (counts.length === 0) return undefined;
   const counter = dice.one(counts);
   const isUnordered = !sort.ordered && !sort.single;
@@ -147,14 +147,14 @@ export function theOneInTheMiddle(hand: Hand, scope: Scope): Made | undefined {
   };
 }
 
-const inserted = (place: Place, set: string, item: Value): Place =>
-  storing(place, set, setOf([...(place.state.at[set] as readonly Value[]), item]));
+const inserted = (env: Env, set: string, item: Value): Env =>
+  storing(env, set, setOf([...(env.state.at[set] as readonly Value[]), item]));
 
 /** A loop body that is order-independent, or whose dependence may show only with three or more members. */
-function tame(hand: Hand, scope: Scope, name: string): Omit<Made, "scope"> | undefined {
-  const { dice, world } = hand;
+function tame(gen: GenContext, scope: Scope, name: string): Omit<Made, "scope"> | undefined {
+  const { dice, world } = gen;
   const item = scope.known.find(({ text }) => text === name)!;
-  const counts = counters(hand, scope);
+  const counts = counters(gen, scope);
   const chosen = world.state.filter(
     ({ type }) =>
       type.kind === "option" &&

@@ -16,7 +16,7 @@ import { type Expr, named, type State } from "./state.ts";
 import { braced } from "./statements.ts";
 import type { TwinModel } from "./twin-model.ts";
 import { range } from "./types.ts";
-import { abbreviationsOf, type Hand, type Kind, newHand, piece, type Scope, type Switch } from "./world.ts";
+import { abbreviationsOf, type GenContext, type Kind, newGenContext, piece, type Scope, type Switch } from "./world.ts";
 
 /** The maze for the given seed and run number. */
 export const mazeOf = (seed: number, run: number): TwinModel => rolled(makeMaze, seed, run);
@@ -36,8 +36,8 @@ function makeMaze(dice: Dice): TwinModel {
     text: `(spot in {${some.join(", ")}})`,
     of: ({ state }) => some.includes(spotOf(state)),
   });
-  const hand = newHand(dice);
-  const { world } = hand;
+  const gen = newGenContext(dice);
+  const { world } = gen;
   for (const [name, alias] of [
     ["Node", "n"],
     ["Server", "s"],
@@ -51,7 +51,7 @@ function makeMaze(dice: Dice): TwinModel {
     });
   }
   const condition = (scope: Scope): Expr => {
-    if (dice.chance(12)) return couldHappen(hand, scope)!;
+    if (dice.chance(12)) return couldHappen(gen, scope)!;
     const [some, isIn] = [someSpots(dice.one([10, 40])), dice.chance(50)];
     // Each bound variable shifts the value by a different multiple.
     const known = dice.some(scope.known.slice(world.constants.length), 75);
@@ -59,28 +59,28 @@ function makeMaze(dice: Dice): TwinModel {
     const word = some.length > 1 ? `${isIn ? "in" : "notin"} {${some.join(", ")}}` : `${isIn ? "=" : "!="} ${some[0]}`;
     return {
       text: `((${sum}) mod ${spots.length} ${word})`,
-      of: (place) =>
+      of: (env) =>
         some.includes(
-          known.reduce((all, { of }, at) => all + (at + 1) * Number(String(of(place))[1]), spotOf(place.state)) %
+          known.reduce((all, { of }, at) => all + (at + 1) * Number(String(of(env))[1]), spotOf(env.state)) %
             spots.length,
         ) === isIn,
     };
   };
-  const claiming: Hand = { ...hand, condition };
+  const claiming: GenContext = { ...gen, condition };
   // With one successor per node and all actions fair, there are few behaviours, so the verdict is a precise test of the
   // formula.
   const isNarrow = dice.chance(40);
-  const ways = spots.flatMap((from) =>
+  const edges = spots.flatMap((from) =>
     (isNarrow ? [from < spots.at(-1)! ? from + 1 : dice.one(spots)] : spots).map((goal) => ({ from, goal })),
   );
   const acts = [...new Set(range(0, 2).map(() => dice.one(names)))].flatMap((name) =>
     dice
       .one<readonly (Kind | undefined)[]>([[undefined], [undefined], [dice.one(world.kinds)], world.kinds])
-      .map((owner) => table(hand, name, owner, ways, dice.chance(8) ? someSpots(60) : undefined)),
+      .map((owner) => table(gen, name, owner, edges, dice.chance(8) ? someSpots(60) : undefined)),
   );
   world.enabled = (name, self, { state, notes }) =>
     acts.some((act) => act.name === name && act.steps(state, notes).some(({ label }) => !self || label.self === self));
-  const onward = piece<Fair>(hand, {
+  const onward = piece<Fair>(gen, {
     text: `fair weak (${["idle", ...acts.map(({ name }) => name)].join(" | ")}) as Onward`,
     conditions: [{ strength: "weak", fits: () => true }],
     ends: undefined,
@@ -91,7 +91,7 @@ function makeMaze(dice: Dice): TwinModel {
   const linesOf = (owner: Kind | undefined) =>
     acts.flatMap((act) => (act.on && act.owner === owner ? act.lines() : []));
   const twin: Twin = {
-    hand,
+    gen,
     acts,
     lines: () => [
       `state spot: 0..${spots.at(-1)} in {${starts.join(", ")}}`,
@@ -109,37 +109,37 @@ function makeMaze(dice: Dice): TwinModel {
     isHurried: () => false,
   };
   const formulas = (percent: number, size: number) =>
-    dice.some([1, 2], percent).map(() => piece<Expr & Switch>(hand, among(someSpots(size))));
+    dice.some([1, 2], percent).map(() => piece<Expr & Switch>(gen, among(someSpots(size))));
   return {
     twin,
-    claims: [...range(1, 7).flatMap(() => someClaims(claiming, true)), ...progressClaims(hand, twin)],
-    fair: [...(isNarrow || dice.chance(30) ? [onward] : []), ...declareFairness(hand, acts)],
+    claims: [...range(1, 7).flatMap(() => someClaims(claiming, true)), ...progressClaims(gen, twin)],
+    fair: [...(isNarrow || dice.chance(30) ? [onward] : []), ...declareFairness(gen, acts)],
     terminal: formulas(30, 30),
     constraints: formulas(8, 70),
     abstractions: [
-      ...dice.some([1, 2], 45).map(() => coarser(hand, spots)),
-      ...(dice.chance(30) ? [lively(hand)] : []),
+      ...dice.some([1, 2], 45).map(() => coarser(gen, spots)),
+      ...(dice.chance(30) ? [lively(gen)] : []),
     ],
   };
 }
 
 /** An action defined by a random table of edges. It is cut in the nodes that are not in `bound`. */
 function table(
-  hand: Hand,
+  gen: GenContext,
   short: string,
   owner: Kind | undefined,
-  ways: readonly { readonly from: number; readonly goal: number }[],
+  edges: readonly { readonly from: number; readonly goal: number }[],
   bound: readonly number[] | undefined,
 ): Act {
-  const { dice, world } = hand;
-  const all = (owner?.sort.members ?? [undefined]).flatMap((self) => ways.map((way) => ({ self, ...way })));
-  const spots = range(0, ways.at(-1)!.from);
+  const { dice, world } = gen;
+  const all = (owner?.sort.members ?? [undefined]).flatMap((self) => edges.map((edge) => ({ self, ...edge })));
+  const spots = range(0, edges.at(-1)!.from);
   const rows = [...new Set(range(1, dice.between(1, spots.length + 1)).map(() => dice.one(all)))];
   const goals = range(0, Math.max(...rows.map(({ goal }) => goal)));
   const name = owner ? `${owner.sort.name}.${short}` : short;
   world.actions.push({ name, short, owner });
   const guard = `half = spot mod 2 and (spot, goal${owner ? ", self" : ""}) in ${listed(rows.map(({ self, from, goal }) => [from, goal, ...(self ? [self] : [])]))}`;
-  return piece<Act>(hand, {
+  return piece<Act>(gen, {
     name,
     short,
     owner,
@@ -162,8 +162,8 @@ function table(
 }
 
 /** A theory with a temporal axiom, which the model satisfies under two mappings. */
-function lively(hand: Hand): Abstraction {
-  const { dice } = hand;
+function lively(gen: GenContext): Abstraction {
+  const { dice } = gen;
   const condition = (): Expr => {
     const level = dice.between(0, 2);
     return {
@@ -171,13 +171,13 @@ function lively(hand: Hand): Abstraction {
       of: ({ state, names: { by } }) => (spotOf(state) + Number(by)) % 3 !== level,
     };
   };
-  const own: Hand = { ...hand, world: blank(hand), condition };
+  const own: GenContext = { ...gen, world: blank(gen), condition };
   const axiom = behaviour(own, formulaScope(own), 0);
-  const formula: Written["formula"] = (place, subjects) => ({
+  const formula: Written["formula"] = (env, subjects) => ({
     kind: "and",
-    operands: [0, 1].map((by) => axiom.formula(named(place, "by", by), subjects)),
+    operands: [0, 1].map((by) => axiom.formula(named(env, "by", by), subjects)),
   });
-  return piece<Abstraction>(hand, {
+  return piece<Abstraction>(gen, {
     units: () => ["theory Levels", "state level: 0..2", `axiom Lively: ${axiom.text}`],
     clause: () => ["satisfies Levels for (shift in 0..1) with { level = (spot + shift) mod 3 }"],
     claims: [{ name: "Lively", judge: (judged) => decide(judged, { ...axiom, formula }, false) }],
@@ -188,19 +188,19 @@ function lively(hand: Hand): Abstraction {
  * An abstract maze with three areas and most of the possible steps. Some steps are fair: jointly, per member or per
  * goal.
  */
-function coarser(hand: Hand, spots: readonly number[]): Abstraction {
-  const { dice, fresh } = hand;
+function coarser(gen: GenContext, spots: readonly number[]): Abstraction {
+  const { dice, fresh } = gen;
   const [name, last] = [fresh("Areas"), fresh("Last")];
   const areas = spots.map(() => dice.between(0, 2));
   const pairs = range(0, 2).flatMap((from) => [1, 2].map((by) => [from, (from + by) % 3] as const));
-  const owed = [1, 2].map(() => [dice.one(pairs), ...dice.some(pairs, 10)]);
+  const fairEdges = [1, 2].map(() => [dice.one(pairs), ...dice.some(pairs, 10)]);
   const moves = [dice.one(pairs), ...dice.some(pairs, 90)];
   const barred = dice.one([0, 3, 3, 3, 3, 3]);
   // Fair steps from this area are cut by a bound, so they are enabled but never taken.
   const cut = dice.one([0, 1, 3, 3]);
   const uncut = (some: typeof pairs) => some.filter(([from]) => from !== cut);
   const stays = range(0, 2).map((area) => [area, area] as const);
-  const allowed = [...uncut(owed.flat()), ...stays, ...moves.filter(([from]) => from !== barred)];
+  const allowed = [...uncut(fairEdges.flat()), ...stays, ...moves.filter(([from]) => from !== barred)];
   const lastStart = dice.one([0, 1, 2, 2, 2]);
   // The parameter's value comes from the mapping, else from the concrete parameter of the same name, else from its
   // declaration.
@@ -208,11 +208,11 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
   const saying = (where: string) => (said === where ? lastStart : (lastStart + 1) % 3);
   const strength = dice.one(["weak", "strong"]);
   const [target, conditions] = dice.one<readonly [string, readonly (typeof pairs)[]]>([
-    ["Node.owed", owed],
-    ["(Node.owed | rest) as Any", [owed.flat()]],
+    ["Node.owed", fairEdges],
+    ["(Node.owed | rest) as Any", [fairEdges.flat()]],
     [
       "Node.owed for each goal",
-      owed.flatMap((some) => range(0, 2).map((goal) => some.filter(([, to]) => to === goal))),
+      fairEdges.flatMap((some) => range(0, 2).map((goal) => some.filter(([, to]) => to === goal))),
     ],
   ]);
   const isAmong = (some: typeof pairs, { values }: Label) =>
@@ -229,7 +229,7 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
       const disabled = nested(strength === "weak" ? "always" : "eventually", { kind: "state", atom });
       return { kind: "or", operands: [disabled, nested("always", { kind: "taken", event })] };
     };
-  const rows = owed.flatMap((some, at) => [...some, ...stays].map((pair) => [...pair, at + 1]));
+  const rows = fairEdges.flatMap((some, at) => [...some, ...stays].map((pair) => [...pair, at + 1]));
   const start = dice.one([`in 0..${last}`, `in 0..2 initially area <= ${last}`]);
   const judge: Claim["judge"] = (judged) => {
     const { starts, nodes } = judged.graph;
@@ -240,7 +240,7 @@ function coarser(hand: Hand, spots: readonly number[]): Abstraction {
       ? undefined
       : [found.every((one) => one?.includes("holds")) ? "holds" : "violated"];
   };
-  return piece<Abstraction>(hand, {
+  return piece<Abstraction>(gen, {
     units: () => [
       `model ${name}`,
       `param ${last} = ${saying("there")}`,

@@ -19,21 +19,21 @@ import {
 } from "./declarations.ts";
 import { define, procedure } from "./definitions.ts";
 import { truth } from "./expressions.ts";
-import { faultSteps, isHurried, type Surroundings, timeSteps, trying } from "./faults.ts";
+import { faultSteps, isHurried, type Environment, timeSteps, trying } from "./faults.ts";
 import { withHandshakes } from "./handshakes.ts";
 import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
 import { allStarts, declareStarts, restored, type Starts } from "./starts.ts";
-import { type Expr, having, type Notes, placeIn, type Run, type State, type Value } from "./state.ts";
+import { type Expr, having, type Notes, envIn, type Run, type State, type Value } from "./state.ts";
 import { block, braced, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
 import {
   abbreviationsOf,
-  type Hand,
+  type GenContext,
   hasFault,
   type Kind,
-  newHand,
+  newGenContext,
   piece,
   type Scope,
   type Switch,
@@ -45,7 +45,7 @@ export interface Part extends Switch {
 }
 
 export interface Twin {
-  readonly hand: Hand;
+  readonly gen: GenContext;
   /** The model's text, without its properties. */
   readonly lines: () => readonly string[];
   readonly acts: readonly Act[];
@@ -55,28 +55,28 @@ export interface Twin {
   readonly isHurried: (state: State, notes: Notes) => boolean;
 }
 
-const everything = (hand: Hand, self?: Kind): Scope => scopeOf(hand, "formula", self);
+const everything = (gen: GenContext, self?: Kind): Scope => scopeOf(gen, "formula", self);
 
 export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
-  const hand = newHand(dice, isRoomy);
-  const { world } = hand;
-  const kinds = profile(hand);
-  declareSorts(hand, kinds);
-  declareParameters(hand);
-  declareFields(hand, kinds);
-  declareMessages(hand, kinds);
-  declareFaults(hand, kinds);
-  const starts = declareStarts(hand);
+  const gen = newGenContext(dice, isRoomy);
+  const { world } = gen;
+  const kinds = profile(gen);
+  declareSorts(gen, kinds);
+  declareParameters(gen);
+  declareFields(gen, kinds);
+  declareMessages(gen, kinds);
+  declareFaults(gen, kinds);
+  const starts = declareStarts(gen);
   const initially = Array.from({ length: dice.chance(8) ? dice.between(1, 2) : 0 }, () =>
-    piece<Expr & Switch>(hand, truth(hand, everything(hand), 1)),
+    piece<Expr & Switch>(gen, truth(gen, everything(gen), 1)),
   );
-  if (hasFault(world, "byzantine") && dice.chance(70)) initially.push(somebodyLies(hand));
-  const defines = definitions(hand, undefined);
-  const own = world.kinds.map((kind) => ownCode(hand, kind, kinds));
+  if (hasFault(world, "byzantine") && dice.chance(70)) initially.push(requireByzantine(gen));
+  const defines = definitions(gen, undefined);
+  const own = world.kinds.map((kind) => ownCode(gen, kind, kinds));
   const shared = Array.from({ length: kinds.lean ? 0 : dice.one([0, 0, 1, 1, 2]) }, () =>
-    action(hand, undefined, kinds.timers && dice.chance(20)),
+    action(gen, undefined, kinds.timers && dice.chance(20)),
   );
-  const wide = dice.chance(1) ? counter(hand) : undefined;
+  const wide = dice.chance(1) ? counter(gen) : undefined;
   if (wide) shared.push(wide.act);
   const rounds = own.flatMap((code) => code.rounds);
   const acts = [
@@ -86,12 +86,12 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
     ),
     ...shared,
   ];
-  if (world.rounds !== undefined) acts.push(roundAct(hand, rounds));
+  if (world.rounds !== undefined) acts.push(roundAct(gen, rounds));
   const restart =
     (code: readonly Statement[]): Run =>
-    (place) =>
-      doing(code)(place);
-  const surroundings: Surroundings = {
+    (env) =>
+      doing(code)(env);
+  const surroundings: Environment = {
     world,
     acts,
     restore: (state, member) => restored(world, starts, state, member),
@@ -110,24 +110,24 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
     ...world.constants.map(({ text }) => `param ${text} = 7`),
     ...world.sorts.map(sortText),
     ...world.types.map((type) => (type.kind === "cases" ? variantText(type) : "")),
-    ...world.messages.map((message) => messageText(hand, message)),
-    ...world.networks.map((_network, number_) => networkText(hand, number_)),
+    ...world.messages.map((message) => messageText(gen, message)),
+    ...world.networks.map((_network, number_) => networkText(gen, number_)),
     ...world.state.map((field) => `${field.storage} ${field.name}: ${write(field.type)} ${starts.get(field)!.text}`),
     ...initially.flatMap(({ on, text }) => (on ? [`initially ${text}`] : [])),
     ...defines.flatMap((part) => (part.on ? part.lines() : [])),
     ...(wide ? [wide.field] : []),
     ...own.flatMap((code) => code.lines(starts)),
     ...shared.flatMap((act) => (act.on ? act.lines() : [])),
-    ...world.faults.map((fault) => faultText(hand, fault)),
-    ...settingsText(hand),
+    ...world.faults.map((fault) => faultText(gen, fault)),
+    ...settingsText(gen),
   ];
   return {
-    hand,
+    gen,
     lines,
     acts,
     starts: () =>
       allStarts(world, starts).filter((state) =>
-        initially.every(({ on, of }) => !on || of(placeIn(state, { orderShows: false }))),
+        initially.every(({ on, of }) => !on || of(envIn(state, { orderShows: false }))),
       ),
     steps: (state, notes) => [
       ...acts.flatMap((act) => (act.on ? act.steps(state, notes) : [])),
@@ -139,23 +139,23 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
 }
 
 /** Requires at least one Byzantine process, because behaviours without one can mask the results of the others. */
-const somebodyLies = (hand: Hand): Expr & Switch =>
-  piece(hand, {
-    text: hand.world.kinds.map(({ sort }) => `byzantine(${sort.name}) != {}`).join(" or "),
+const requireByzantine = (gen: GenContext): Expr & Switch =>
+  piece(gen, {
+    text: gen.world.kinds.map(({ sort }) => `byzantine(${sort.name}) != {}`).join(" or "),
     of: ({ state }) => (state.at["!byzantine"] as readonly Value[]).length > 0,
   });
 
 /**
  * A counter that multiplies the number of states, so that tables grow, levels get long and symmetry reduction starts.
  */
-function counter(hand: Hand): { readonly field: string; readonly act: Act } {
-  const [name, short, most] = [hand.fresh("f"), hand.fresh("act"), hand.dice.between(30, 120)];
+function counter(gen: GenContext): { readonly field: string; readonly act: Act } {
+  const [name, short, most] = [gen.fresh("f"), gen.fresh("act"), gen.dice.between(30, 120)];
   const count = ({ at }: State) => at[name] as number;
-  hand.world.wide = { name, most };
+  gen.world.wide = { name, most };
   const label = { name: short, kind: "action" as const, values: {} };
   return {
     field: `state ${name}: 0..${most} = 0`,
-    act: piece<Act>(hand, {
+    act: piece<Act>(gen, {
       name: short,
       short,
       owner: undefined,
@@ -168,30 +168,30 @@ function counter(hand: Hand): { readonly field: string; readonly act: Act } {
 }
 
 /** Actions that only send or set a timer. Random code rarely exercises networks, clocks and faults. */
-function stirring(hand: Hand, kind: Kind): readonly Act[] {
-  const sends = hand.world.messages.some(({ from }) => from.includes(kind));
+function driverActions(gen: GenContext, kind: Kind): readonly Act[] {
+  const sends = gen.world.messages.some(({ from }) => from.includes(kind));
   return [...(sends ? [sending, sending] : []), ...kind.timers.map(() => timing)].map((make) =>
-    action(hand, kind, false, (scope) => {
-      const made = make(hand, scope);
-      return made ? [piece<Statement>(hand, made)] : [];
+    action(gen, kind, false, (scope) => {
+      const made = make(gen, scope);
+      return made ? [piece<Statement>(gen, made)] : [];
     }),
   );
 }
 
 /** Many actions that are each guarded by one value of a variable, to trigger the engine's dispatch on that value. */
-function stateMachine(hand: Hand, kind: Kind): readonly Act[] {
-  const { dice } = hand;
-  const where = read(hand, scopeOf(hand, "code", kind), (type) => type.kind === "int");
+function stateMachine(gen: GenContext, kind: Kind): readonly Act[] {
+  const { dice } = gen;
+  const where = read(gen, scopeOf(gen, "code", kind), (type) => type.kind === "int");
   if (!where) return [];
   return Array.from({ length: 14 }, () => {
     const wanted = dice.one(valuesOf(where.type));
-    const first: Expr = { text: `${where.text} = ${wanted}`, of: (place) => where.of(place) === wanted };
-    return action(hand, kind, false, (scope) => block(hand, scope, 1, 0), first);
+    const first: Expr = { text: `${where.text} = ${wanted}`, of: (env) => where.of(env) === wanted };
+    return action(gen, kind, false, (scope) => block(gen, scope, 1, 0), first);
   });
 }
 
-const definitions = (hand: Hand, owner: Kind | undefined): readonly Part[] =>
-  hand.dice.some([define, define, procedure, procedure], hand.isRoomy ? 35 : 15).map((make) => make(hand, owner));
+const definitions = (gen: GenContext, owner: Kind | undefined): readonly Part[] =>
+  gen.dice.some([define, define, procedure, procedure], gen.isLarge ? 35 : 15).map((make) => make(gen, owner));
 
 interface Own {
   readonly kind: Kind;
@@ -201,22 +201,22 @@ interface Own {
   readonly lines: (starts: Starts) => readonly string[];
 }
 
-function ownCode(hand: Hand, kind: Kind, { rounds, timers, lean }: Profile): Own {
-  const { dice, world } = hand;
+function ownCode(gen: GenContext, kind: Kind, { rounds, timers, lean }: Profile): Own {
+  const { dice, world } = gen;
   const { sort, alias, fields } = kind;
-  const defines = definitions(hand, kind);
+  const defines = definitions(gen, kind);
   const actions = [
-    ...Array.from({ length: dice.one(lean ? [0, 1] : [1, 1, 2]) }, () => action(hand, kind, timers && dice.chance(35))),
-    ...(lean || hand.isRoomy ? stirring(hand, kind) : []),
-    ...(hand.isRoomy && dice.chance(6) ? stateMachine(hand, kind) : []),
+    ...Array.from({ length: dice.one(lean ? [0, 1] : [1, 1, 2]) }, () => action(gen, kind, timers && dice.chance(35))),
+    ...(lean || gen.isLarge ? driverActions(gen, kind) : []),
+    ...(gen.isLarge && dice.chance(6) ? stateMachine(gen, kind) : []),
   ];
   const received = world.messages
     .filter(({ to, network }) => to.includes(kind) && world.networks[network]!.discipline !== "synchronous")
-    .flatMap((message) => handlers(hand, message, kind));
-  const tasks = kind.tasks.map((one) => task(hand, kind, one));
-  const inRounds = rounds ? roundHandlers(hand, kind) : [];
+    .flatMap((message) => handlers(gen, message, kind));
+  const tasks = kind.tasks.map((one) => task(gen, kind, one));
+  const inRounds = rounds ? roundHandlers(gen, kind) : [];
   const comesBack = hasFault(world, "crash") || hasFault(world, "restart");
-  const onRestart = comesBack && dice.chance(35) ? block(hand, scopeOf(hand, "code", kind), 1, 1) : undefined;
+  const onRestart = comesBack && dice.chance(35) ? block(gen, scopeOf(gen, "code", kind), 1, 1) : undefined;
   const range = sort.single ? "" : `[${sort.first}..${sort.first + sort.members.length - 1}]`;
   const written = (parts: readonly Part[]) => parts.flatMap(({ on, lines }) => (on ? lines() : []));
   return {

@@ -1,5 +1,5 @@
 /** Reference semantics of networks: sending, delivery, loss and duplication. */
-import { bagOf, combined, type Envelope, includes, type Place, type State, subsetsOf, type Value } from "./state.ts";
+import { bagOf, combined, type Envelope, includes, type Env, type State, subsetsOf, type Value } from "./state.ts";
 import { valuesOf } from "./types.ts";
 import type { Message, Network, World } from "./world.ts";
 
@@ -23,7 +23,7 @@ export function arranged(
 }
 
 /** The remaining capacity for messages like this one. */
-function roomFor(network: Network, inFlight: readonly Envelope[], envelope: Envelope): number {
+function freeCapacity(network: Network, inFlight: readonly Envelope[], envelope: Envelope): number {
   if (network.capacity === undefined) return Number.POSITIVE_INFINITY;
   const isAlike = (other: Envelope) =>
     channelOf(other) === channelOf(envelope) && (network.discipline === "fifo" || other.message === envelope.message);
@@ -39,44 +39,44 @@ export const offered = ({ networks }: World, state: State): Envelope | undefined
 /** Sends the message to each receiver. There are several outcomes if only some copies fit and the rest are dropped. */
 export function send(
   world: World,
-  place: Place,
+  env: Env,
   message: Message,
   to: readonly string[],
   fields: Envelope["fields"],
-): readonly Place[] {
+): readonly Env[] {
   const network = world.networks[message.network]!;
-  const traitors = place.state.at["!byzantine"] ?? [];
+  const byzantine = env.state.at["!byzantine"] ?? [];
   const envelopes = to
-    .filter((member) => !includes(traitors, member))
-    .map((member): Envelope => ({ message: message.name, from: place.self!, to: member, fields }));
-  const inFlight = place.state.networks[message.network]!;
+    .filter((member) => !includes(byzantine, member))
+    .map((member): Envelope => ({ message: message.name, from: env.self!, to: member, fields }));
+  const inFlight = env.state.networks[message.network]!;
   const isNew = (envelope: Envelope) =>
     network.discipline !== "set" || !inFlight.some((other) => textOf(other) === textOf(envelope));
   const arriving = envelopes.filter(isNew);
-  const sending = (kept: readonly Envelope[]): Place => ({
-    ...place,
-    state: changed(place.state, message.network, arranged(network, [...inFlight, ...kept])),
+  const sending = (kept: readonly Envelope[]): Env => ({
+    ...env,
+    state: changed(env.state, message.network, arranged(network, [...inFlight, ...kept])),
   });
   if (network.capacity === 0)
-    return [arriving.length > 0 && offered(world, place.state) ? { ...place, flow: "failed" } : sending(arriving)];
+    return [arriving.length > 0 && offered(world, env.state) ? { ...env, flow: "failed" } : sending(arriving)];
   if (network.discipline === "synchronous") {
     // A channel holds one message of each type per round. Repeating it has no effect, and sending a different one is an
     // error.
     const others = (envelope: Envelope) =>
       inFlight.filter((other) => other.message === message.name && channelOf(other) === channelOf(envelope));
     const isOther = (envelope: Envelope) => others(envelope).some((other) => textOf(other) !== textOf(envelope));
-    if (arriving.some(isOther)) return [{ ...place, flow: "failed" }];
+    if (arriving.some(isOther)) return [{ ...env, flow: "failed" }];
     return [sending(arriving.filter((envelope) => others(envelope).length === 0))];
   }
   const fits = network.each
-    ? arriving.filter((envelope) => roomFor(network, inFlight, envelope) > 0)
-    : arriving.slice(0, Math.max(0, arriving[0] ? roomFor(network, inFlight, arriving[0]) : 0));
+    ? arriving.filter((envelope) => freeCapacity(network, inFlight, envelope) > 0)
+    : arriving.slice(0, Math.max(0, arriving[0] ? freeCapacity(network, inFlight, arriving[0]) : 0));
   if (fits.length === arriving.length) return [sending(arriving)];
   switch (network.overflow) {
     case "error":
-      return [{ ...place, flow: "failed" }];
+      return [{ ...env, flow: "failed" }];
     case "bound":
-      return [{ ...place, flow: "cut" }];
+      return [{ ...env, flow: "cut" }];
     case "block":
       return [];
     case "drop":
@@ -102,7 +102,7 @@ const distinct = (envelopes: readonly Envelope[]): readonly Envelope[] => [
 ];
 
 /** The positions at which loss or duplication gives distinct results: the first of each run of equal messages. */
-export const befallen = (inFlight: readonly Envelope[]): readonly number[] =>
+export const distinctPositions = (inFlight: readonly Envelope[]): readonly number[] =>
   [...inFlight.keys()].filter((at) => at === 0 || textOf(inFlight[at - 1]!) !== textOf(inFlight[at]!));
 
 export function without(state: State, number: number, position: number): State {
@@ -117,7 +117,7 @@ export function received({ networks }: World, state: State, number: number, enve
 }
 
 /** Inserts a copy next to the message. Returns undefined if the capacity plus the fault's allowance is used up. */
-export function doubled(
+export function duplicated(
   network: Network,
   state: State,
   number: number,
@@ -127,7 +127,7 @@ export function doubled(
   const inFlight = state.networks[number]!;
   const envelope = inFlight[position]!;
   if (network.discipline === "set" || network.discipline === "synchronous") return state;
-  if (roomFor(network, inFlight, envelope) + allowance <= 0) return undefined;
+  if (freeCapacity(network, inFlight, envelope) + allowance <= 0) return undefined;
   return changed(state, number, inFlight.toSpliced(position, 0, envelope));
 }
 

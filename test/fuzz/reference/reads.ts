@@ -1,10 +1,10 @@
 /** Lists the expressions that are readable in a scope: variables, fields of named processes, and their components. */
 import type { Value } from "./state.ts";
 import { int, type Type } from "./types.ts";
-import type { Hand, Kind, Known, Scope, World } from "./world.ts";
+import type { GenContext, Kind, Known, Scope, World } from "./world.ts";
 
-export function reads(hand: Hand, scope: Scope): readonly Known[] {
-  const { world } = hand;
+export function reads(gen: GenContext, scope: Scope): readonly Known[] {
+  const { world } = gen;
   const inCode = scope.mode === "code";
   const state = world.state
     .filter(({ storage }) => !inCode || storage !== "ghost")
@@ -12,21 +12,21 @@ export function reads(hand: Hand, scope: Scope): readonly Known[] {
   const own = (scope.self?.fields ?? [])
     .filter(({ storage }) => !inCode || storage !== "ghost")
     .map(({ name, type }): Known => ({ text: name, type, of: ({ state: { at }, self }) => at[`${self}.${name}`]! }));
-  const people = [...scope.known, ...namedMembers(world)].filter(({ text }) => text !== "self");
-  const others = people.flatMap((person) =>
-    (kindOf(world, person.type)?.fields ?? [])
+  const processesInScope = [...scope.known, ...namedMembers(world)].filter(({ text }) => text !== "self");
+  const others = processesInScope.flatMap((owner) =>
+    (kindOf(world, owner.type)?.fields ?? [])
       .filter(({ storage }) => !inCode || storage === "shared")
-      .map(({ name, type }): Known => fieldOf(person, name, type)),
+      .map(({ name, type }): Known => fieldOf(owner, name, type)),
   );
   if (world.rounds !== undefined)
     state.push({ text: "round", type: int(0, world.rounds), of: ({ state: { at } }) => at.round! });
-  return [...scope.known, ...state, ...own, ...others].flatMap((whole) => [whole, ...partsOf(hand, scope, whole)]);
+  return [...scope.known, ...state, ...own, ...others].flatMap((whole) => [whole, ...partsOf(gen, scope, whole)]);
 }
 
-export const fieldOf = (person: Known, name: string, type: Type): Known => ({
-  text: `${person.text}.${name}`,
+export const fieldOf = (owner: Known, name: string, type: Type): Known => ({
+  text: `${owner.text}.${name}`,
   type,
-  of: (place) => place.state.at[`${person.of(place)}.${name}`]!,
+  of: (env) => env.state.at[`${owner.of(env)}.${name}`]!,
 });
 
 /** The members that can be named: those of ordered types, and singleton processes. */
@@ -40,13 +40,13 @@ export const namedMembers = ({ kinds, sorts }: World): readonly Known[] =>
 export const kindOf = ({ kinds }: World, type: Type): Kind | undefined =>
   type.kind === "member" ? kinds.find(({ sort }) => sort === type.sort) : undefined;
 
-function partsOf({ world }: Hand, scope: Scope, whole: Known): readonly Known[] {
+function partsOf({ world }: GenContext, scope: Scope, whole: Known): readonly Known[] {
   const { type, text } = whole;
   if (type.kind === "record")
     return Object.entries(type.fields).map(([name, field]) => ({
       text: `${text}.${name}`,
       type: field,
-      of: (place) => (whole.of(place) as { readonly [name: string]: Value })[name]!,
+      of: (env) => (whole.of(env) as { readonly [name: string]: Value })[name]!,
     }));
   if (type.kind === "map")
     return [...scope.known, ...namedMembers(world)]
@@ -54,17 +54,17 @@ function partsOf({ world }: Hand, scope: Scope, whole: Known): readonly Known[] 
       .map((key) => ({
         text: `${text}[${key.text}]`,
         type: type.item,
-        of: (place) => (whole.of(place) as { readonly [name: string]: Value })[key.of(place) as string]!,
+        of: (env) => (whole.of(env) as { readonly [name: string]: Value })[key.of(env) as string]!,
       }));
   return [];
 }
 
 /** A random readable expression whose type satisfies `wanted`. */
-export function read(hand: Hand, scope: Scope, wanted: (type: Type) => boolean): Known | undefined {
-  const found = reads(hand, scope).filter(({ type }) => wanted(type));
-  return found.length === 0 ? undefined : hand.dice.one(found);
+export function read(gen: GenContext, scope: Scope, wanted: (type: Type) => boolean): Known | undefined {
+  const found = reads(gen, scope).filter(({ type }) => wanted(type));
+  return found.length === 0 ? undefined : gen.dice.one(found);
 }
 
 /** The process-valued expressions in scope, for use in predicates such as `up(p)`. */
-export const people = (hand: Hand, scope: Scope): readonly Known[] =>
-  [...scope.known, ...namedMembers(hand.world)].filter(({ type }) => kindOf(hand.world, type) !== undefined);
+export const processesInScope = (gen: GenContext, scope: Scope): readonly Known[] =>
+  [...scope.known, ...namedMembers(gen.world)].filter(({ type }) => kindOf(gen.world, type) !== undefined);

@@ -5,7 +5,7 @@
 
 import { type Act, endingsOf, isActive } from "./actions.ts";
 import { truth } from "./expressions.ts";
-import { lookAtOrders } from "./loops.ts";
+import { recordOrderDependence } from "./loops.ts";
 import { contentsOf, emptied } from "./networks.ts";
 import { sending } from "./sending.ts";
 import {
@@ -13,8 +13,8 @@ import {
   type Expr,
   having,
   inOrder,
-  type Place,
-  placeIn,
+  type Env,
+  envIn,
   type Run,
   type State,
   type Value,
@@ -22,7 +22,7 @@ import {
 import { block, braced, doing, type Statement, textOf } from "./statements.ts";
 import { bool, int, range, type Type } from "./types.ts";
 import {
-  type Hand,
+  type GenContext,
   type Kind,
   type Known,
   type Message,
@@ -49,8 +49,8 @@ const inboxType = (message: Message): Type => ({
   item: { kind: "option", item: { kind: "record", fields: message.fields } },
 });
 
-export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] {
-  const { dice, world } = hand;
+export function roundHandlers(gen: GenContext, owner: Kind): readonly RoundHandler[] {
+  const { dice, world } = gen;
   const read = world.messages.filter(
     ({ to, from, network }) =>
       to.includes(owner) && from.length === 1 && world.networks[network]!.discipline === "synchronous",
@@ -63,26 +63,26 @@ export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] 
     }),
   );
   const heard = inboxes.flatMap(({ text, of }, at): Known[] => {
-    const [name, { sort }] = [hand.fresh("x"), read[at]!.from[0]!];
-    const count = (place: Place) => Object.values(of(place) as object).filter((one) => one !== null).length;
+    const [name, { sort }] = [gen.fresh("x"), read[at]!.from[0]!];
+    const count = (env: Env) => Object.values(of(env) as object).filter((one) => one !== null).length;
     const counted = `count(${name} in ${sort.name} where ${text}[${name}] != None)`;
     return [
       { text: counted, type: int(0, sort.members.length), of: count },
-      { text: `(${counted} > 0)`, type: bool, of: (place) => count(place) > 0 },
+      { text: `(${counted} > 0)`, type: bool, of: (env) => count(env) > 0 },
     ];
   });
   const scope: Scope = {
-    ...withKnown(scopeOf(hand, "code", owner), ...inboxes, ...heard, ...heard),
+    ...withKnown(scopeOf(gen, "code", owner), ...inboxes, ...heard, ...heard),
     inboxes: read,
     returns: true,
   };
   const numbered = range(0, world.rounds ?? 0);
   const each = dice.one([[undefined], numbered, [undefined, ...numbered]]);
   return dice.some(each, 85).map((index) => {
-    const guard = dice.chance(25) ? truth(hand, scopeOf(hand, "code", owner), 1) : undefined;
-    const sent = dice.chance(50) && sending(hand, scope);
-    const code = [...(sent ? [piece<Statement>(hand, sent)] : []), ...block(hand, scope, dice.between(1, 2), 1)];
-    return piece<RoundHandler>(hand, {
+    const guard = dice.chance(25) ? truth(gen, scopeOf(gen, "code", owner), 1) : undefined;
+    const sent = dice.chance(50) && sending(gen, scope);
+    const code = [...(sent ? [piece<Statement>(gen, sent)] : []), ...block(gen, scope, dice.between(1, 2), 1)];
+    return piece<RoundHandler>(gen, {
       owner,
       index,
       guard,
@@ -93,8 +93,8 @@ export function roundHandlers(hand: Hand, owner: Kind): readonly RoundHandler[] 
   });
 }
 
-export function roundAct(hand: Hand, handlers: readonly RoundHandler[]): Act {
-  const { world } = hand;
+export function roundAct(gen: GenContext, handlers: readonly RoundHandler[]): Act {
+  const { world } = gen;
   return {
     on: true,
     name: "round",
@@ -116,13 +116,13 @@ export function roundAct(hand: Hand, handlers: readonly RoundHandler[]): Act {
           );
           return own.length === 0 ? [] : [partOf(world, state, member, own)];
         });
-      const start = { ...placeIn(emptied(state, synchronous), notes, undefined, state) };
+      const start = { ...envIn(emptied(state, synchronous), notes, undefined, state) };
       const isPlain = !handlers.some(({ lines }) => /\bfor\b/.test(lines().join()));
-      lookAtOrders(rows, start, isPlain);
-      const next: Run = (place) => [
+      recordOrderDependence(rows, start, isPlain);
+      const next: Run = (env) => [
         {
-          ...place,
-          state: round === world.rounds ? having(place.state, "!over", true) : having(place.state, "round", round + 1),
+          ...env,
+          state: round === world.rounds ? having(env.state, "!over", true) : having(env.state, "round", round + 1),
         },
       ];
       return endingsOf(inOrder([...rows, next]), start, { name: "round", kind: "round", values: {} });
@@ -134,18 +134,18 @@ export function roundAct(hand: Hand, handlers: readonly RoundHandler[]): Act {
 function partOf(world: World, before: State, member: string, handlers: readonly RoundHandler[]): Run {
   const text = handlers.flatMap(({ lines }) => lines()).join("\n");
   const read = world.messages.filter(({ name }) => text.includes(`inbox(${name})`));
-  return (place) => {
-    const past: Place = { ...placeIn(before, place.notes, member) };
+  return (env) => {
+    const past: Env = { ...envIn(before, env.notes, member) };
     const doings = handlers
       .filter(({ guard }) => !guard || Boolean(guard.of(past)))
       .map(
         ({ code }): Run =>
           (at) =>
-            doing(code)(at).map((way) => (way.flow === "return" ? { ...way, flow: "next" } : way)),
+            doing(code)(at).map((outcome) => (outcome.flow === "return" ? { ...outcome, flow: "next" } : outcome)),
       );
     return combined(read.map((message) => inboxesOf(world, message, before, member))).flatMap((inboxes) => {
       const names = Object.fromEntries(read.map(({ name }, at) => [`!inbox ${name}`, inboxes[at]!]));
-      return inOrder(doings)({ ...place, self: member, names }).map((way) => ({ ...way, self: undefined, names: {} }));
+      return inOrder(doings)({ ...env, self: member, names }).map((outcome) => ({ ...outcome, self: undefined, names: {} }));
     });
   };
 }
@@ -155,12 +155,12 @@ function partOf(world: World, before: State, member: string, handlers: readonly 
  */
 function inboxesOf(world: World, message: Message, { at, networks }: State, to: string): readonly Value[] {
   const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
-  const traitors = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
+  const byzantine = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
   const senders = message.from.flatMap(({ sort }) => sort.members);
   const found = (from: string): Value =>
     networks[message.network]!.find((one) => one.message === message.name && one.from === from && one.to === to)
       ?.fields ?? null;
   return combined(
-    senders.map((from) => (traitors.includes(from) ? [null, ...contentsOf(message)] : [found(from)])),
+    senders.map((from) => (byzantine.includes(from) ? [null, ...contentsOf(message)] : [found(from)])),
   ).map((row) => Object.fromEntries(senders.map((from, position) => [from, row[position]!])));
 }

@@ -1,12 +1,12 @@
 /** Generates `send`, `broadcast` and `reply` statements. */
 import { domain, value } from "./expressions.ts";
 import { isHandshake, send } from "./networks.ts";
-import type { Expr, Place, Value } from "./state.ts";
+import type { Expr, Env, Value } from "./state.ts";
 import type { Made } from "./statements.ts";
-import { everybody, type Hand, memberOf, type Scope } from "./world.ts";
+import { allMembers, type GenContext, memberOf, type Scope } from "./world.ts";
 
-export function sending(hand: Hand, scope: Scope): Made | undefined {
-  const { dice, world } = hand;
+export function sending(gen: GenContext, scope: Scope): Made | undefined {
+  const { dice, world } = gen;
   const { self, sender } = scope;
   const inRound = scope.inboxes !== undefined;
   const usable = world.messages.filter(
@@ -17,47 +17,47 @@ export function sending(hand: Hand, scope: Scope): Made | undefined {
   const message = dice.one(usable);
   if (isHandshake(world, message) && !scope.offers) return undefined;
   const many = isHandshake(world, message) ? 0 : 1;
-  const fields = Object.entries(message.fields).map(([name, type]) => [name, value(hand, scope, type, 1)] as const);
+  const fields = Object.entries(message.fields).map(([name, type]) => [name, value(gen, scope, type, 1)] as const);
   if (fields.some(([, of]) => of === undefined)) return undefined;
   const given = dice.chance(50) ? fields : fields.toReversed();
   const text = fields.length === 0 ? "" : ` { ${given.map(([name, of]) => `${name}: ${of!.text}`).join(", ")} }`;
-  const content = (place: Place) => Object.fromEntries(fields.map(([name, of]) => [name, of!.of(place)]));
-  const to = (line: string, receivers: (place: Place) => readonly string[]): Made => ({
+  const content = (env: Env) => Object.fromEntries(fields.map(([name, of]) => [name, of!.of(env)]));
+  const to = (line: string, receivers: (env: Env) => readonly string[]): Made => ({
     lines: () => [line],
-    run: (place) => send(world, place, message, receivers(place), content(place)),
+    run: (env) => send(world, env, message, receivers(env), content(env)),
   });
-  const [members, kind] = [everybody(message.to), dice.one(message.to)];
-  const receiver = (): Expr | undefined => value(hand, scope, memberOf(kind), 0);
+  const [members, kind] = [allMembers(message.to), dice.one(message.to)];
+  const receiver = (): Expr | undefined => value(gen, scope, memberOf(kind), 0);
   return dice.made<Made | undefined>(
     [
       [
         many ? 0 : 5,
         () => {
-          const name = hand.fresh("x");
+          const name = gen.fresh("x");
           return {
             lines: () => [`pick ${name} in ${kind.sort.name} { send ${message.name}${text} to ${name} }`],
-            run: (place) =>
-              kind.sort.members.flatMap((member) => send(world, place, message, [member], content(place))),
+            run: (env) =>
+              kind.sort.members.flatMap((member) => send(world, env, message, [member], content(env))),
           };
         },
       ],
       [
         4 * many,
-        () => to(`broadcast ${message.name}${text}`, (place) => members.filter((member) => member !== place.self)),
+        () => to(`broadcast ${message.name}${text}`, (env) => members.filter((member) => member !== env.self)),
       ],
       [
         5,
         () => {
           const one = receiver();
-          return one && to(`send ${message.name}${text} to ${one.text}`, (place) => [one.of(place) as string]);
+          return one && to(`send ${message.name}${text} to ${one.text}`, (env) => [one.of(env) as string]);
         },
       ],
       [
         3 * many,
         () => {
-          const some = domain(hand, scope, 1);
+          const some = domain(gen, scope, 1);
           if (some.item.kind !== "member" || some.item.sort !== kind.sort) return undefined;
-          const all = (place: Place) => some.of(place) as readonly Value[] as readonly string[];
+          const all = (env: Env) => some.of(env) as readonly Value[] as readonly string[];
           return to(`${dice.one(["broadcast", "send"])} ${message.name}${text} to ${some.text}`, all);
         },
       ],

@@ -9,7 +9,7 @@ export async function shrinkTwin(
   now: () => number,
 ): Promise<void> {
   const end = now() + seconds * 1000;
-  const { switches } = twin.hand;
+  const { switches } = twin.gen;
   for (let before = -1, left = switches.length; before !== left && now() < end; ) {
     before = left;
     // Go in reverse, because later parts contain earlier ones.

@@ -4,15 +4,15 @@
  */
 import { truth, value } from "./expressions.ts";
 import { hiddenStarts } from "./faults.ts";
-import { having, named, type Place, placeIn, type State, same, type Value } from "./state.ts";
+import { having, named, type Env, envIn, type State, same, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
-import { type Field, type Hand, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
+import { type Field, type GenContext, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
 
 /** The possible initial values of a field. */
 interface Start {
   readonly owner: Kind | undefined;
   readonly text: string;
-  readonly values: (place: Place) => readonly Value[];
+  readonly values: (env: Env) => readonly Value[];
 }
 
 /** In initialization order. */
@@ -20,29 +20,29 @@ export type Starts = ReadonlyMap<Field, Start>;
 
 const ranks = { state: 0, durable: 1, shared: 1, volatile: 2, ghost: 3 };
 
-export function declareStarts(hand: Hand): Starts {
-  const { dice, world, fresh } = hand;
+export function declareStarts(gen: GenContext): Starts {
+  const { dice, world, fresh } = gen;
   const starts = new Map<Field, Start>();
   const earlier = (fields: readonly Field[]) =>
     fields.filter((field) => starts.has(field) && field.storage !== "ghost");
   const all = [undefined, ...world.kinds].flatMap((owner) =>
     (owner?.fields ?? world.state).map((field) => ({ owner, field })),
   );
-  let maxWays = hand.isRoomy ? 16 : 8;
+  let maxCombinations = gen.isLarge ? 16 : 8;
   for (const { owner, field } of all.toSorted((a, b) => ranks[a.field.storage] - ranks[b.field.storage])) {
     const kinds = world.kinds.map((kind) => ({ ...kind, fields: [], timers: [], tasks: [] }));
-    const blind: Hand = { ...hand, world: { ...world, kinds, state: earlier(world.state), messages: [] } };
-    const scope = scopeOf(hand, "formula", owner && { ...owner, fields: earlier(owner.fields) });
+    const blind: GenContext = { ...gen, world: { ...world, kinds, state: earlier(world.state), messages: [] } };
+    const scope = scopeOf(gen, "formula", owner && { ...owner, fields: earlier(owner.fields) });
     const { type } = field;
     const one = value(blind, scope, type, 1);
     const [name, values] = [fresh("x"), valuesOf(type)];
-    const ways = values.length ** (owner?.sort.members.length ?? 1);
+    const combinations = values.length ** (owner?.sort.members.length ?? 1);
     const hasName = type.kind === "bool" || type.kind === "int" || type.kind === "cases";
-    if (one && !(hasName && ways <= maxWays && dice.chance(25))) {
-      starts.set(field, { owner, text: `= ${one.text}`, values: (place) => [one.of(place)] });
+    if (one && !(hasName && combinations <= maxCombinations && dice.chance(25))) {
+      starts.set(field, { owner, text: `= ${one.text}`, values: (env) => [one.of(env)] });
       continue;
     }
-    maxWays /= ways;
+    maxCombinations /= combinations;
     const where = truth(blind, withKnown(scope, local(name, type)), 0);
     starts.set(
       field,
@@ -50,7 +50,7 @@ export function declareStarts(hand: Hand): Starts {
         ? {
             owner,
             text: `in { ${name} for ${name} in ${write(type)} where ${name} = ${one.text} or ${where.text} }`,
-            values: (place) => values.filter((item) => same(item, one.of(place)) || where.of(named(place, name, item))),
+            values: (env) => values.filter((item) => same(item, one.of(env)) || where.of(named(env, name, item))),
           }
         : { owner, text: `in ${write(type)}`, values: () => values },
     );
@@ -60,7 +60,7 @@ export function declareStarts(hand: Hand): Starts {
 
 const started = (states: readonly State[], { name }: Field, { values }: Start, self?: string): readonly State[] =>
   states.flatMap((state) =>
-    values(placeIn(state, { orderShows: false }, self)).map((one) =>
+    values(envIn(state, { orderShows: false }, self)).map((one) =>
       having(state, self ? `${self}.${name}` : name, one),
     ),
   );

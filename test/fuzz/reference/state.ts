@@ -53,10 +53,10 @@ export function ifDecided<T>(work: () => T): T | undefined {
   }
 }
 
-function spending(run: Run, place: Place): readonly Place[] {
-  const { budget } = place.notes;
+function spending(run: Run, env: Env): readonly Env[] {
+  const { budget } = env.notes;
   if (budget && budget.left-- <= 0) throw new Undecided();
-  return run(place);
+  return run(env);
 }
 
 /**
@@ -66,7 +66,7 @@ function spending(run: Run, place: Place): readonly Place[] {
 export type Flow = "next" | "return" | "moved" | "cut" | "failed";
 
 /** The execution context of code: the current state, the local variables and the control flow status. */
-export interface Place {
+export interface Env {
   readonly state: State;
   /** The state before the step. */
   readonly before: State;
@@ -77,15 +77,15 @@ export interface Place {
 }
 
 /** Executes code and returns all possible outcomes, or none if it is blocked. */
-export type Run = (place: Place) => readonly Place[];
+export type Run = (env: Env) => readonly Env[];
 
 /** An expression's text and its evaluation function. */
 export interface Expr {
   readonly text: string;
-  readonly of: (place: Place) => Value;
+  readonly of: (env: Env) => Value;
 }
 
-export const placeIn = (state: State, notes: Notes, self?: string, before = state): Place => ({
+export const envIn = (state: State, notes: Notes, self?: string, before = state): Env => ({
   state,
   before,
   self,
@@ -97,15 +97,15 @@ export const placeIn = (state: State, notes: Notes, self?: string, before = stat
 /** Sequential composition. */
 export const inOrder =
   (runs: readonly Run[]): Run =>
-  (place) =>
-    runs.reduce<readonly Place[]>(
-      (ways, run) => ways.flatMap((way) => (way.flow === "next" ? spending(run, way) : [way])),
-      [place],
+  (env) =>
+    runs.reduce<readonly Env[]>(
+      (outcomes, run) => outcomes.flatMap((outcome) => (outcome.flow === "next" ? spending(run, outcome) : [outcome])),
+      [env],
     );
 
-export const named = (place: Place, name: string, value: Value): Place => ({
-  ...place,
-  names: { ...place.names, [name]: value },
+export const named = (env: Env, name: string, value: Value): Env => ({
+  ...env,
+  names: { ...env.names, [name]: value },
 });
 
 export const having = (state: State, name: string, value: Value): State => ({
@@ -113,9 +113,9 @@ export const having = (state: State, name: string, value: Value): State => ({
   at: { ...state.at, [name]: value },
 });
 
-export const storing = (place: Place, name: string, value: Value): Place => ({
-  ...place,
-  state: having(place.state, name, value),
+export const storing = (env: Env, name: string, value: Value): Env => ({
+  ...env,
+  state: having(env.state, name, value),
 });
 
 const textOf = (value: Value): string => JSON.stringify(value);

@@ -7,7 +7,7 @@ import { explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
 import { makeTwin, type Twin } from "./model.ts";
-import { type Expr, ifDecided, type Notes, placeIn, type State } from "./state.ts";
+import { type Expr, ifDecided, type Notes, envIn, type State } from "./state.ts";
 import { abbreviationsOf, hasFault, piece, type Switch, scopeOf } from "./world.ts";
 
 interface Formula extends Expr, Switch {}
@@ -24,34 +24,34 @@ export interface TwinModel {
 export function makeModel(dice: Dice, isRoomy = false): TwinModel {
   if (dice.chance(60)) dice.swarm();
   const twin = makeTwin(dice, isRoomy);
-  const { hand } = twin;
+  const { gen } = twin;
   const isAboutBehaviours = !isRoomy && dice.chance(50);
   const formula = () => {
-    const parts = [truth(hand, scopeOf(hand, "formula"), 1), truth(hand, scopeOf(hand, "formula"), 1)];
-    return piece<Formula>(hand, {
+    const parts = [truth(gen, scopeOf(gen, "formula"), 1), truth(gen, scopeOf(gen, "formula"), 1)];
+    return piece<Formula>(gen, {
       text: parts.map(({ text }) => text).join(" or "),
-      of: (place) => parts.some(({ of }) => Boolean(of(place))),
+      of: (env) => parts.some(({ of }) => Boolean(of(env))),
     });
   };
   const formulas = (percent: number) => Array.from({ length: dice.chance(percent) ? dice.between(1, 2) : 0 }, formula);
   return {
     twin,
     claims: [
-      ...someClaims(hand, isAboutBehaviours),
-      ...(isAboutBehaviours ? progressClaims(hand, twin) : []),
-      ...(isRoomy ? someClaims(hand, false) : []),
+      ...someClaims(gen, isAboutBehaviours),
+      ...(isAboutBehaviours ? progressClaims(gen, twin) : []),
+      ...(isRoomy ? someClaims(gen, false) : []),
     ],
     fair:
       isAboutBehaviours || isRoomy || dice.chance(15)
         ? declareFairness(
-            hand,
+            gen,
             twin.acts.filter(({ takes }) => !takes),
           )
         : [],
     // A forged message does not prevent a deadlock. Use fewer `terminal` clauses with Byzantine faults, so that this is
     // tested.
-    terminal: formulas(hasFault(hand.world, "byzantine") ? 10 : 40),
-    abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(hand)),
+    terminal: formulas(hasFault(gen.world, "byzantine") ? 10 : 40),
+    abstractions: dice.some([satisfied, refined], isRoomy ? 30 : 12).map((make) => make(gen)),
     constraints: formulas(isAboutBehaviours ? 20 : 10),
   };
 }
@@ -63,7 +63,7 @@ export function textOf({ twin, claims, fair, terminal, constraints, abstractions
   return `${[
     "model Twin",
     ...twin.lines(),
-    ...abbreviationsOf(twin.hand.world),
+    ...abbreviationsOf(twin.gen.world),
     ...fair.flatMap(({ on, text }) => (on ? [text] : [])),
     ...terminal.flatMap(({ on, text }) => (on ? [`terminal when ${text}`] : [])),
     ...constraints.flatMap(({ on, text }) => (on ? [`constraint ${text}`] : [])),
@@ -79,7 +79,7 @@ export interface Expected {
   readonly isEmpty: boolean;
   readonly fails: boolean;
   readonly deadlocks: boolean;
-  readonly standsStill: boolean;
+  readonly hasTimelock: boolean;
   /** The acceptable verdicts by property name. Any verdict is accepted if computing it would take too long. */
   readonly properties: ReadonlyMap<string, readonly Found[]>;
   /** For each violated invariant, the depth of the first state that violates it. */
@@ -94,18 +94,18 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
   const { twin, claims, fair, terminal, constraints, abstractions } = model;
   const notes: Notes = { orderShows: false, budget: { left: 60 * maxStates } };
   const truths = (formulas: readonly Formula[], state: State) =>
-    formulas.filter(({ on }) => on).map(({ of }) => of(placeIn(state, notes)));
+    formulas.filter(({ on }) => on).map(({ of }) => of(envIn(state, notes)));
   const graph = explore(twin, (state) => truths(constraints, state).every(Boolean), maxStates);
   if (!graph) return undefined;
   // Outside the constraints, order dependence is not reported, and it makes enabledness ambiguous. Skip such models.
   for (const { state, isInside } of graph.nodes) if (!isInside) twin.steps(state, notes);
   if (notes.orderShows) return undefined;
   const inside = graph.nodes.filter(({ isInside }) => isInside);
-  const isOwed = owedIn(model);
+  const isProgress = rulesOutDeadlock(model);
   const fails = inside.some(({ failures }) => failures.length > 0);
   const judged = {
     graph,
-    fairness: allFair(fair, twin.hand),
+    fairness: allFair(fair, twin.gen),
     steps: ({ state }: Node) => twin.steps(state, notes),
   };
   const abstract = abstractions.flatMap(({ on, claims: own }) => own.map((one) => ({ ...one, on, isTemporal: false })));
@@ -117,8 +117,8 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
     graph,
     isEmpty: graph.nodes.length === 0,
     fails,
-    deadlocks: inside.some((node) => !labelsOf(node).some(isOwed) && !truths(terminal, node.state).some(Boolean)),
-    standsStill: standsStill(graph, isOwed, (state) => twin.isHurried(state, notes)),
+    deadlocks: inside.some((node) => !labelsOf(node).some(isProgress) && !truths(terminal, node.state).some(Boolean)),
+    hasTimelock: hasTimelock(graph, isProgress, (state) => twin.isHurried(state, notes)),
     properties: new Map(known),
     shortest: new Map(
       claims.flatMap(({ on, name, isFalseOf }) => {
@@ -131,12 +131,12 @@ function byDefinition(model: TwinModel, maxStates: number): Expected | undefined
 }
 
 /** The kinds of step that rule out a deadlock. */
-const living: ReadonlySet<StepKind> = new Set(["action", "step", "handler", "round", "resume", "tick"] as const);
+const progressKinds: ReadonlySet<StepKind> = new Set(["action", "step", "handler", "round", "resume", "tick"] as const);
 
-export const owedIn =
+export const rulesOutDeadlock =
   ({ fair }: TwinModel) =>
   ({ kind, forged }: Label): boolean =>
-    (living.has(kind) && !forged) || fair.some(({ on, ends }) => on && ends === kind);
+    (progressKinds.has(kind) && !forged) || fair.some(({ on, ends }) => on && ends === kind);
 
 const labelsOf = ({ edges, cuts, failures }: Node): readonly Label[] => [
   ...edges.map(({ label }) => label),
@@ -145,9 +145,9 @@ const labelsOf = ({ edges, cuts, failures }: Node): readonly Label[] => [
 ];
 
 /** Detects a timelock: a timer is running, and an urgent action stays enabled whatever the system does. */
-function standsStill(
+function hasTimelock(
   { nodes }: Graph,
-  isOwed: (label: Label) => boolean,
+  isProgress: (label: Label) => boolean,
   isHurried: (state: State) => boolean,
 ): boolean {
   const isRunning = ({ at }: State) =>
@@ -155,13 +155,13 @@ function standsStill(
   const stuck = new Set(
     [...nodes.keys()].filter((number) => {
       const { state, isInside, cuts } = nodes[number]!;
-      return isInside && !cuts.some(isOwed) && isRunning(state) && isHurried(state);
+      return isInside && !cuts.some(isProgress) && isRunning(state) && isHurried(state);
     }),
   );
   for (let size = -1; size !== stuck.size; ) {
     size = stuck.size;
     for (const number of stuck)
-      if (nodes[number]!.edges.some(({ label, to }) => (isOwed(label) || label.forged) && !stuck.has(to)))
+      if (nodes[number]!.edges.some(({ label, to }) => (isProgress(label) || label.forged) && !stuck.has(to)))
         stuck.delete(number);
   }
   return stuck.size > 0;

@@ -3,7 +3,7 @@
  * shadowed.
  */
 import type { Dice } from "../soundness/dice.ts";
-import type { Expr, Place, Value } from "./state.ts";
+import type { Expr, Env, Value } from "./state.ts";
 import type { Sort, Type } from "./types.ts";
 
 export type Storage = "state" | "shared" | "durable" | "volatile" | "ghost";
@@ -66,14 +66,14 @@ export interface Define {
   readonly result: Type;
   /** Whether it uses `old`. */
   readonly isPast: boolean;
-  readonly of: (place: Place, given: readonly Value[]) => Value;
+  readonly of: (env: Env, given: readonly Value[]) => Value;
 }
 
 export interface Procedure {
   readonly name: string;
   readonly owner: Kind | undefined;
   readonly parameters: readonly Type[];
-  readonly run: (place: Place, given: readonly Value[]) => readonly Place[];
+  readonly run: (env: Env, given: readonly Value[]) => readonly Env[];
 }
 
 /** An action that `enabled` can refer to. */
@@ -107,7 +107,7 @@ export interface World {
   /**
    * Whether some branch of the action completes, for the given member or for any. Assigned once the model is complete.
    */
-  enabled: (name: string, self: string | undefined, place: Place) => boolean;
+  enabled: (name: string, self: string | undefined, env: Env) => boolean;
 }
 
 /** A part of the model that the shrinker can switch off. */
@@ -116,14 +116,14 @@ export interface Switch {
 }
 
 /** The context passed to every generator. */
-export interface Hand {
+export interface GenContext {
   readonly dice: Dice;
   readonly world: World;
   readonly switches: Switch[];
   /** Returns a fresh name. With an `owner`, it is unique only within that owner, so different owners reuse names. */
   readonly fresh: (prefix: string, owner?: string) => string;
   /** The model is for random walks, not exhaustive search, so its state space may be large. */
-  readonly isRoomy: boolean;
+  readonly isLarge: boolean;
   /** Overrides the generator of Boolean expressions. */
   readonly condition?: (scope: Scope) => Expr;
 }
@@ -146,9 +146,9 @@ export interface Scope {
   readonly steps?: { readonly task: string; readonly names: readonly string[] };
 }
 
-export function newHand(dice: Dice, isRoomy = false): Hand {
+export function newGenContext(dice: Dice, isLarge = false): GenContext {
   const counts = new Map<string, number>();
-  const fresh: Hand["fresh"] = (prefix, owner) => {
+  const fresh: GenContext["fresh"] = (prefix, owner) => {
     const key = owner ? `${owner} ${prefix}` : "";
     counts.set(key, (counts.get(key) ?? 0) + 1);
     return `${prefix}${owner ? "0" : ""}${counts.get(key)}`;
@@ -171,7 +171,7 @@ export function newHand(dice: Dice, isRoomy = false): Hand {
     isAmbiguous: false,
     enabled: () => false,
   };
-  return { dice, world, switches: [], fresh, isRoomy };
+  return { dice, world, switches: [], fresh, isLarge };
 }
 
 export const withKnown = (scope: Scope, ...known: readonly Known[]): Scope => ({
@@ -186,26 +186,26 @@ export const local = (name: string, type: Type): Known => ({
   of: ({ names }) => names[name] ?? null,
 });
 
-export const scopeOf = (hand: Hand, mode: Scope["mode"], self?: Kind): Scope => ({
+export const scopeOf = (gen: GenContext, mode: Scope["mode"], self?: Kind): Scope => ({
   mode,
   self,
   known: [
-    ...hand.world.constants,
-    ...(self ? [{ text: "self", type: memberOf(self), of: (place: Place) => place.self ?? null }] : []),
+    ...gen.world.constants,
+    ...(self ? [{ text: "self", type: memberOf(self), of: (env: Env) => env.self ?? null }] : []),
   ],
 });
 
 export const memberOf = ({ sort }: Kind): Type => ({ kind: "member", sort });
 
-export const everybody = (of: readonly Kind[]): readonly string[] => of.flatMap(({ sort }) => sort.members);
+export const allMembers = (of: readonly Kind[]): readonly string[] => of.flatMap(({ sort }) => sort.members);
 
 export const abbreviationsOf = ({ abbreviations }: World, kind?: Kind): readonly string[] =>
   abbreviations.filter(({ owner }) => owner === kind).map(({ text }) => text);
 
 /** Creates a switchable part and registers it with the shrinker. */
-export function piece<T extends Switch>(hand: Hand, of: Omit<T, "on">): T {
+export function piece<T extends Switch>(gen: GenContext, of: Omit<T, "on">): T {
   const made = { ...of, on: true } as T;
-  hand.switches.push(made);
+  gen.switches.push(made);
   return made;
 }
 

@@ -5,7 +5,7 @@ import { condition } from "./conditions.ts";
 import type { Profile } from "./declarations.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
-import { domainName, type Hand, together } from "./reads.ts";
+import { domainName, type GenContext, together } from "./reads.ts";
 import { count, type Shape, write } from "./shapes.ts";
 import { block, braced, type Lines } from "./statements.ts";
 import { value } from "./values.ts";
@@ -24,20 +24,20 @@ import {
  * Writes `state x: T = e`. A nondeterministic initializer uses up part of `budget.choices`, which roughly limits the
  * number of initial states.
  */
-export function writeField(hand: Hand, field: Field, self: Kind | undefined, budget: { choices: number }): string {
-  const { dice } = hand;
+export function writeField(gen: GenContext, field: Field, self: Kind | undefined, budget: { choices: number }): string {
+  const { dice } = gen;
   const { name, shape, storage } = field;
   const known: Known[] = self ? [{ text: "self", shape: self.members }] : [];
-  const scope: Scope = { mode: "initial", self, known: [...known, ...hand.world.constants] };
-  const start = value(hand, shape, scope, dice.between(0, 1));
+  const scope: Scope = { mode: "initial", self, known: [...known, ...gen.world.constants] };
+  const start = value(gen, shape, scope, dice.between(0, 1));
   const head = `${storage} ${name}: ${write(shape)}`;
-  const ways = count(shape) ** (self?.members.names.length ?? 1);
+  const combinations = count(shape) ** (self?.members.names.length ?? 1);
   const all = domainName(shape);
-  if (all !== undefined && ways <= budget.choices && (start === undefined || dice.chance(20))) {
-    budget.choices = Math.floor(budget.choices / ways);
+  if (all !== undefined && combinations <= budget.choices && (start === undefined || dice.chance(20))) {
+    budget.choices = Math.floor(budget.choices / combinations);
     return `${head} in ${all}`;
   }
-  const other = value(hand, shape, scope, 0);
+  const other = value(gen, shape, scope, 0);
   const two = 2 ** (self?.members.names.length ?? 1);
   if (start !== undefined && other !== undefined && two <= budget.choices && shape.kind !== "bag" && dice.chance(8)) {
     budget.choices = Math.floor(budget.choices / two);
@@ -53,42 +53,42 @@ const unnamed = (shape: Shape): string => {
 };
 
 /** Whether a field of this type can be given an initial value. */
-export function canStart(hand: Hand, shape: Shape, self: Kind | undefined): boolean {
+export function canStart(gen: GenContext, shape: Shape, self: Kind | undefined): boolean {
   const known: Known[] = self ? [{ text: "self", shape: self.members }] : [];
   const scope: Scope = { mode: "initial", self, known };
-  if (value(hand, shape, scope, 0) !== undefined) return true;
+  if (value(gen, shape, scope, 0) !== undefined) return true;
   return domainName(shape) !== undefined && count(shape) ** (self?.members.names.length ?? 1) <= 9;
 }
 
 /** The types that a parameter of a define or procedure may have. */
-const passable = ({ world }: Hand): Shape[] => [
+const passable = ({ world }: GenContext): Shape[] => [
   { kind: "bool" },
   { kind: "int", low: 0, high: 2 },
   ...world.types,
   ...world.kinds.map(({ members }) => members as Shape),
 ];
 
-const someParameters = ({ dice, world }: Hand, types: readonly Shape[]): Known[] =>
+const someParameters = ({ dice, world }: GenContext, types: readonly Shape[]): Known[] =>
   Array.from({ length: dice.between(0, 2) }, () => ({ text: world.fresh("x"), shape: dice.one(types) }));
 
 const declared = (parameters: readonly Known[]): string =>
   parameters.map(({ text, shape }) => `${text}: ${write(shape)}`).join(", ");
 
 /** Writes `define name(parameters) = e`. Inside a process, it may refer to `self`. */
-export function declareDefine(hand: Hand, self: Kind | undefined): string {
-  const { dice, world } = hand;
+export function declareDefine(gen: GenContext, self: Kind | undefined): string {
+  const { dice, world } = gen;
   const name = world.fresh("d");
-  const types = passable(hand);
-  const parameters = someParameters(hand, types);
+  const types = passable(gen);
+  const parameters = someParameters(gen, types);
   const scope = withKnown(codeOf(world, self), ...parameters);
   const head = `define ${name}${parameters.length > 0 ? `(${declared(parameters)})` : ""}`;
   const made = dice.made<{ readonly body: string; readonly result: Shape; readonly declared: boolean }>(
     [
-      [4, () => ({ body: condition(hand, scope, 2), result: { kind: "bool" }, declared: dice.chance(30) })],
+      [4, () => ({ body: condition(gen, scope, 2), result: { kind: "bool" }, declared: dice.chance(30) })],
       [
         4,
         () => {
-          const { text, low, high } = integer(hand, scope, 2);
+          const { text, low, high } = integer(gen, scope, 2);
           return { body: text, result: { kind: "int", low, high }, declared: false };
         },
       ],
@@ -96,7 +96,7 @@ export function declareDefine(hand: Hand, self: Kind | undefined): string {
         3,
         () => {
           const result = dice.one([...types, ...(self?.fields ?? world.state).map(({ shape }) => shape)]);
-          const body = value(hand, result, scope, 2);
+          const body = value(gen, result, scope, 2);
           return body === undefined ? undefined : { body, result, declared: true };
         },
       ],
@@ -107,102 +107,102 @@ export function declareDefine(hand: Hand, self: Kind | undefined): string {
     name,
     parameters: parameters.map(({ shape }) => shape),
     result: made.result,
-    past: isPast(hand, self, made.body),
+    past: isPast(gen, self, made.body),
   };
   (self?.defines ?? world.defines).push(define);
   return `${head}${made.declared ? `: ${write(made.result)}` : ""} = ${made.body}`;
 }
 
 /** Whether the text uses `old`, directly or through another define. */
-function isPast({ world }: Hand, self: Kind | undefined, body: string): boolean {
+function isPast({ world }: GenContext, self: Kind | undefined, body: string): boolean {
   if (/\bold\(/.test(body)) return true;
   return [...world.defines, ...(self?.defines ?? [])].some(
     ({ name, past }) => past && new RegExp(`\\b${name}\\b`).test(body),
   );
 }
 
-export function declareProcedure(hand: Hand, self: Kind | undefined): Lines {
-  const { dice, world } = hand;
+export function declareProcedure(gen: GenContext, self: Kind | undefined): Lines {
+  const { dice, world } = gen;
   const name = world.fresh("proc");
-  const parameters = someParameters(hand, passable(hand));
+  const parameters = someParameters(gen, passable(gen));
   const scope = withKnown(codeOf(world, self), ...parameters);
   const head = `procedure ${name}(${declared(parameters)})`;
-  const lines = braced(head, block(hand, scope, dice.between(1, 3), 2));
+  const lines = braced(head, block(gen, scope, dice.between(1, 3), 2));
   world.procedures.push({ name, owner: self, parameters: parameters.map(({ shape }) => shape) });
   return lines;
 }
 
-export function declareAction(hand: Hand, self: Kind | undefined, profile: Profile): Lines {
-  const { dice, world } = hand;
+export function declareAction(gen: GenContext, self: Kind | undefined, profile: Profile): Lines {
+  const { dice, world } = gen;
   const name = world.fresh("act");
   const binders = Array.from({ length: dice.chance(45) ? dice.between(1, 2) : 0 }, () => world.fresh("x"));
   let scope = codeOf(world, self);
   const parameters = binders.map((binder) => {
-    const from = domain(hand, scope, 1, 3, "any");
+    const from = domain(gen, scope, 1, 3, "any");
     scope = withKnown(scope, { text: binder, shape: from.item });
     return `${binder} in ${from.text}`;
   });
   const urgent = profile.timers && dice.chance(15) ? "urgent " : "";
-  const guard = guardOf(hand, scope);
-  const bound = dice.chance(8) ? ` bound ${likely(hand, scope)}` : "";
+  const guard = guardOf(gen, scope);
+  const bound = dice.chance(8) ? ` bound ${likely(gen, scope)}` : "";
   const head = `${urgent}action ${name}${parameters.length > 0 ? `(${parameters.join(", ")})` : ""}${guard}${bound}`;
-  const lines = braced(head, block(hand, scope, dice.between(1, 4), 2));
+  const lines = braced(head, block(gen, scope, dice.between(1, 4), 2));
   world.actions.push({ owner: self, name });
   return lines;
 }
 
 /** A condition that is usually true. */
-export const likely = (hand: Hand, scope: Scope): string =>
-  `(${condition(hand, scope, 1)} or ${condition(hand, scope, 1)})`;
+export const likely = (gen: GenContext, scope: Scope): string =>
+  `(${condition(gen, scope, 1)} or ${condition(gen, scope, 1)})`;
 
-export function guardOf(hand: Hand, scope: Scope): string {
-  const { dice } = hand;
+export function guardOf(gen: GenContext, scope: Scope): string {
+  const { dice } = gen;
   if (dice.chance(40)) return "";
-  if (dice.chance(50)) return ` when ${likely(hand, scope)}`;
-  if (dice.chance(40)) return ` when ${condition(hand, scope, 1)} and ${likely(hand, scope)}`;
-  return ` when ${condition(hand, scope, 2)}`;
+  if (dice.chance(50)) return ` when ${likely(gen, scope)}`;
+  if (dice.chance(40)) return ` when ${condition(gen, scope, 1)} and ${likely(gen, scope)}`;
+  return ` when ${condition(gen, scope, 2)}`;
 }
 
 /** The handlers of one message in one process type. */
-export function declareHandlers(hand: Hand, self: Kind, message: Message): Lines {
-  const { dice, world } = hand;
+export function declareHandlers(gen: GenContext, self: Kind, message: Message): Lines {
+  const { dice, world } = gen;
   const sender = world.fresh("x");
   const fields: Known[] = message.fields.map(({ name, shape }) => ({ text: `msg.${name}`, shape }));
   const named = dice.chance(70);
   const from: Known[] = named ? [{ text: sender, shape: together(message.from) }] : [];
   const scope: Scope = { ...withKnown(codeOf(world, self), ...fields, ...from), sender: message.from };
   const head = `on ${message.name}${named ? ` from ${sender}` : ""}`;
-  const body = () => block(hand, scope, dice.between(0, 3), 2);
+  const body = () => block(gen, scope, dice.between(0, 3), 2);
   if (dice.chance(55)) return braced(head, body());
-  const guard = condition(hand, scope, 1);
+  const guard = condition(gen, scope, 1);
   if (dice.chance(50)) return braced(`${head} when ${guard}`, body());
   return [...braced(`${head} when ${guard}`, body()), ...braced(`${head} when not ${guard}`, body())];
 }
 
 /** The round handlers of a process: a single one for all rounds, or one per round. */
-export function declareRounds(hand: Hand, self: Kind): Lines {
-  const { dice, world } = hand;
+export function declareRounds(gen: GenContext, self: Kind): Lines {
+  const { dice, world } = gen;
   const last = world.rounds ?? 0;
   const handler = (index: string) => {
     const inboxes = world.messages.filter(
       ({ to, network }) => network.discipline === "synchronous" && to.includes(self),
     );
     const scope: Scope = { ...codeOf(world, self), inboxes, once: new Set(), returns: false };
-    const guard = dice.chance(30) ? ` when ${condition(hand, { ...scope, inboxes: [] }, 1)}` : "";
-    return braced(`on round${index}${guard}`, block(hand, scope, dice.between(1, 4), 2));
+    const guard = dice.chance(30) ? ` when ${condition(gen, { ...scope, inboxes: [] }, 1)}` : "";
+    return braced(`on round${index}${guard}`, block(gen, scope, dice.between(1, 4), 2));
   };
   if (dice.chance(50)) return handler("");
   return Array.from({ length: last + 1 }, (_, at) => at).flatMap((at) => (dice.chance(75) ? handler(` ${at}`) : []));
 }
 
-export function declareTask(hand: Hand, self: Kind): Lines {
-  const { dice, world } = hand;
+export function declareTask(gen: GenContext, self: Kind): Lines {
+  const { dice, world } = gen;
   const steps = Array.from({ length: dice.between(2, 3) }, () => world.fresh("step"));
   self.steps.push(...steps);
   const scope: Scope = { ...codeOf(world, self), steps, returns: false };
   const bodies = steps.flatMap((step, at) => {
-    const guard = dice.chance(40) ? ` when ${likely(hand, scope)}` : "";
-    const lines = [...block(hand, scope, dice.between(1, 2), 1)];
+    const guard = dice.chance(40) ? ` when ${likely(gen, scope)}` : "";
+    const lines = [...block(gen, scope, dice.between(1, 2), 1)];
     if (at === steps.length - 1 && dice.chance(60)) lines.push(`goto ${steps[0]}`);
     return braced(`step ${step}${guard}`, lines);
   });

@@ -2,27 +2,27 @@
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
-import { domainName, type Hand, kindOf, read } from "./reads.ts";
+import { domainName, type GenContext, kindOf, read } from "./reads.ts";
 import { count, fits, type Shape, sizeAtMost } from "./shapes.ts";
 import { stored, value } from "./values.ts";
 import { type Scope, withKnown } from "./world.ts";
 
-export function madeSet(hand: Hand, shape: Extract<Shape, { kind: "set" }>, scope: Scope, depth: number): string {
-  const { dice, world } = hand;
+export function madeSet(gen: GenContext, shape: Extract<Shape, { kind: "set" }>, scope: Scope, depth: number): string {
+  const { dice, world } = gen;
   const less = Math.max(0, depth - 1);
   const most = shape.max ?? Infinity;
   const { item } = shape;
   const literal = () => {
-    const texts = Array.from({ length: dice.between(0, Math.min(2, most)) }, () => value(hand, item, scope, less));
+    const texts = Array.from({ length: dice.between(0, Math.min(2, most)) }, () => value(gen, item, scope, less));
     return `{${texts.filter((text) => text !== undefined).join(", ")}}`;
   };
-  const inner = () => value(hand, shape, scope, less);
+  const inner = () => value(gen, shape, scope, less);
   const name = world.fresh("x");
   const comprehension = () => {
-    const from = domain(hand, scope, less, Math.min(8, most), "any");
+    const from = domain(gen, scope, less, Math.min(8, most), "any");
     const inside = withKnown(scope, { text: name, shape: from.item });
-    const body = value(hand, item, inside, less);
-    const where = dice.chance(60) ? ` where ${condition(hand, inside, less)}` : "";
+    const body = value(gen, item, inside, less);
+    const where = dice.chance(60) ? ` where ${condition(gen, inside, less)}` : "";
     return body && `{ ${body} for ${name} in ${from.text}${where} }`;
   };
   const limited = () => {
@@ -31,16 +31,16 @@ export function madeSet(hand: Hand, shape: Extract<Shape, { kind: "set" }>, scop
   };
   const range = () =>
     item.kind === "int" && item.high - item.low < most
-      ? `(${stored(hand, item.low, item.high, scope, less)}..${stored(hand, item.low, item.high, scope, less)})`
+      ? `(${stored(gen, item.low, item.high, scope, less)}..${stored(gen, item.low, item.high, scope, less)})`
       : undefined;
   const items = () => {
-    const from = read(hand, scope, (found) => (found.kind === "seq" || found.kind === "bag") && fits(item, found.item));
+    const from = read(gen, scope, (found) => (found.kind === "seq" || found.kind === "bag") && fits(item, found.item));
     return from && sizeAtMost(from.shape) <= most ? `toSet(${from.text})` : undefined;
   };
   const everyone = () => (item.kind === "members" && count(item) <= most ? domainName(item) : undefined);
   const subsets = () => {
     if (item.kind !== "set" || most < Infinity) return undefined;
-    const base = read(hand, scope, (found) => fits(item, found) && sizeAtMost(found) <= 3);
+    const base = read(gen, scope, (found) => fits(item, found) && sizeAtMost(found) <= 3);
     return base && `subsets(${base.text})`;
   };
   const alive = () => {
@@ -71,39 +71,39 @@ export function madeSet(hand: Hand, shape: Extract<Shape, { kind: "set" }>, scop
 }
 
 /** A sequence expression, such as a literal, slice or comprehension. */
-export function madeSequence(hand: Hand, shape: Extract<Shape, { kind: "seq" }>, scope: Scope, depth: number): string {
-  const { dice, world } = hand;
+export function madeSequence(gen: GenContext, shape: Extract<Shape, { kind: "seq" }>, scope: Scope, depth: number): string {
+  const { dice, world } = gen;
   const less = Math.max(0, depth - 1);
   const literal = () => {
     const texts = Array.from({ length: dice.between(0, Math.min(2, shape.max)) }, () =>
-      value(hand, shape.item, scope, less),
+      value(gen, shape.item, scope, less),
     );
     return `[${texts.filter((text) => text !== undefined).join(", ")}]`;
   };
   const slice = () => {
-    const base = read(hand, scope, (found) => fits(shape, found));
-    return base && `${base.text}[${integer(hand, scope, less).text}..${integer(hand, scope, less).text}]`;
+    const base = read(gen, scope, (found) => fits(shape, found));
+    return base && `${base.text}[${integer(gen, scope, less).text}..${integer(gen, scope, less).text}]`;
   };
   const changed = () => {
-    const base = read(hand, scope, (found) => fits(shape, found));
-    const item = base && value(hand, shape.item, scope, less);
+    const base = read(gen, scope, (found) => fits(shape, found));
+    const item = base && value(gen, shape.item, scope, less);
     const at = dice.between(1, Math.max(1, shape.max));
     return item && `(if len(${base?.text}) >= ${at} then ${base?.text} with { [${at}]: ${item} } else ${literal()})`;
   };
   const joined = () => {
-    const base = hasBag(shape) ? undefined : read(hand, scope, (found) => fits(shape, found));
-    const other = base && value(hand, shape, scope, less);
+    const base = hasBag(shape) ? undefined : read(gen, scope, (found) => fits(shape, found));
+    const other = base && value(gen, shape, scope, less);
     return other && `(${dice.chance(50) ? `${base?.text} + ${other}` : `${other} + ${base?.text}`})[1..${shape.max}]`;
   };
   const tail = () => {
-    const base = read(hand, scope, (found) => fits(shape, found));
+    const base = read(gen, scope, (found) => fits(shape, found));
     return base && `(if len(${base.text}) > 0 then tail(${base.text}) else ${literal()})`;
   };
   const comprehension = () => {
-    const from = domain(hand, scope, less, shape.max, "any");
+    const from = domain(gen, scope, less, shape.max, "any");
     const name = world.fresh("x");
     const inside = withKnown(scope, { text: name, shape: from.item });
-    const body = value(hand, shape.item, inside, less);
+    const body = value(gen, shape.item, inside, less);
     return body && `[ ${body} for ${name} in ${from.text} ]`;
   };
   return dice.made<string>(

@@ -31,9 +31,9 @@ export async function compare(
 ): Promise<Comparison> {
   const findings = await interpreted(text, limits);
   const disagreements: Disagreement[] = [];
-  for (const [who, examine] of Object.entries(others)) {
+  for (const [evaluator, examine] of Object.entries(others)) {
     const lines = differences(findings, await attempted(examine, text, limits));
-    if (lines.length > 0) disagreements.push({ who, lines });
+    if (lines.length > 0) disagreements.push({ who: evaluator, lines });
   }
   const sample: Sample = { findings, messages: /^message /m.test(text), faults: /^fault /m.test(text) };
   return { sample, disagreements };
@@ -51,7 +51,7 @@ async function attempted(examine: Examiner, text: string, limits: Limits): Promi
 export function differences(expected: Findings, found: Findings | Error): string[] {
   if (found instanceof Error) return [`${found.name}: ${found.message.split("\n").slice(0, 3).join("; ")}`];
   if (expected.isCutShort || found.isCutShort) return [];
-  const figures = [
+  const fields = [
     "states",
     "transitions",
     "depth",
@@ -62,7 +62,7 @@ export function differences(expected: Findings, found: Findings | Error): string
     "properties",
     "all",
   ] as const;
-  const lines = figures.flatMap((name) =>
+  const lines = fields.flatMap((name) =>
     expected[name] === found[name] ? [] : [`${name}: interpreter ${expected[name]}, here ${found[name]}`],
   );
   const at = expected.trace.findIndex((key, position) => key !== found.trace[position]);

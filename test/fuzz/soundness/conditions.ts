@@ -1,87 +1,87 @@
 /** Generates random Boolean expressions. */
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
-import { type Hand, kindOf, read } from "./reads.ts";
+import { type GenContext, kindOf, read } from "./reads.ts";
 import { fits, spell } from "./shapes.ts";
 import { defined, looksBack, matching, past, value } from "./values.ts";
 import { type Message, type Scope, withKnown } from "./world.ts";
 
-export function condition(hand: Hand, scope: Scope, depth: number): string {
-  const { dice } = hand;
-  const inner = () => condition(hand, scope, depth - 1);
-  const comparison = () => compared(hand, scope, Math.max(0, depth - 1));
+export function condition(gen: GenContext, scope: Scope, depth: number): string {
+  const { dice } = gen;
+  const inner = () => condition(gen, scope, depth - 1);
+  const comparison = () => compared(gen, scope, Math.max(0, depth - 1));
   return dice.made<string>(
     [
       [1, () => dice.one(["True", "False"])],
-      [3, () => read(hand, scope, ({ kind }) => kind === "bool")?.text],
+      [3, () => read(gen, scope, ({ kind }) => kind === "bool")?.text],
       [5, comparison],
-      [5, () => equation(hand, scope, Math.max(0, depth - 1))],
-      [3, () => membership(hand, scope, Math.max(0, depth - 1))],
-      [2, () => tested(hand, scope)],
-      [2, () => combined(hand, scope, Math.max(0, depth - 1))],
-      [2, () => environment(hand, scope)],
+      [5, () => equation(gen, scope, Math.max(0, depth - 1))],
+      [3, () => membership(gen, scope, Math.max(0, depth - 1))],
+      [2, () => tested(gen, scope)],
+      [2, () => combined(gen, scope, Math.max(0, depth - 1))],
+      [2, () => environment(gen, scope)],
       [depth > 0 ? 2 : 0, () => `(not ${inner()})`],
-      [depth > 0 ? 5 : 0, () => joined(hand, inner)],
-      [depth > 0 ? 4 : 0, () => quantified(hand, scope, depth - 1)],
+      [depth > 0 ? 5 : 0, () => joined(gen, inner)],
+      [depth > 0 ? 4 : 0, () => quantified(gen, scope, depth - 1)],
       [depth > 0 ? 1 : 0, () => `(if ${inner()} then ${inner()} else ${inner()})`],
-      [depth > 0 ? 2 : 0, () => matching(hand, scope, (arm) => condition(hand, arm, 0))],
-      [depth > 0 ? 2 : 0, () => defined(hand, scope, depth - 1, ({ kind }) => kind === "bool")],
-      [1, () => past(hand, scope, ({ kind }) => kind === "bool")],
-      [depth > 0 && looksBack(scope) ? 2 : 0, () => `old(${condition(hand, { ...scope, past: true }, depth - 1)})`],
+      [depth > 0 ? 2 : 0, () => matching(gen, scope, (arm) => condition(gen, arm, 0))],
+      [depth > 0 ? 2 : 0, () => defined(gen, scope, depth - 1, ({ kind }) => kind === "bool")],
+      [1, () => past(gen, scope, ({ kind }) => kind === "bool")],
+      [depth > 0 && looksBack(scope) ? 2 : 0, () => `old(${condition(gen, { ...scope, past: true }, depth - 1)})`],
     ],
     comparison,
   );
 }
 
 /** A test on the union, intersection or difference of two collections. */
-function combined(hand: Hand, scope: Scope, depth: number): string | undefined {
-  const { dice } = hand;
-  const left = read(hand, scope, ({ kind }) => kind === "set" || kind === "bag");
-  const right = left && value(hand, left.shape, scope, depth);
+function combined(gen: GenContext, scope: Scope, depth: number): string | undefined {
+  const { dice } = gen;
+  const left = read(gen, scope, ({ kind }) => kind === "set" || kind === "bag");
+  const right = left && value(gen, left.shape, scope, depth);
   if (right === undefined) return undefined;
   const both = `(${left?.text} ${dice.one(["union", "intersect", "minus"])} ${right})`;
-  const other = left && value(hand, left.shape, scope, 0);
+  const other = left && value(gen, left.shape, scope, 0);
   return dice.one([`(len(${both}) ${dice.one(["<", "=", ">"])} ${dice.between(0, 2)})`, `(${both} = ${other})`]);
 }
 
-function joined({ dice }: Hand, inner: () => string): string {
+function joined({ dice }: GenContext, inner: () => string): string {
   const operator = dice.one(["and", "and", "or", "or", "=>", "<=>"]);
   const operands = operator === "and" || operator === "or" ? dice.between(2, 3) : 2;
   return `(${Array.from({ length: operands }, inner).join(` ${operator} `)})`;
 }
 
-function compared(hand: Hand, scope: Scope, depth: number): string {
-  const { dice } = hand;
-  const ordered = dice.chance(15) ? read(hand, scope, (shape) => shape.kind === "members" && shape.ordered) : undefined;
-  const other = ordered && value(hand, ordered.shape, scope, 0);
+function compared(gen: GenContext, scope: Scope, depth: number): string {
+  const { dice } = gen;
+  const ordered = dice.chance(15) ? read(gen, scope, (shape) => shape.kind === "members" && shape.ordered) : undefined;
+  const other = ordered && value(gen, ordered.shape, scope, 0);
   const operator = dice.one(["<", "<=", ">", ">=", "=", "!="]);
   if (other !== undefined) return `(${ordered?.text} ${operator} ${other})`;
-  return `(${integer(hand, scope, depth).text} ${operator} ${integer(hand, scope, depth).text})`;
+  return `(${integer(gen, scope, depth).text} ${operator} ${integer(gen, scope, depth).text})`;
 }
 
 /** Compares a readable expression with a value of its type. */
-function equation(hand: Hand, scope: Scope, depth: number): string | undefined {
-  const left = read(hand, scope, ({ kind }) => kind !== "bool");
-  const right = left && value(hand, left.shape, scope, depth);
+function equation(gen: GenContext, scope: Scope, depth: number): string | undefined {
+  const left = read(gen, scope, ({ kind }) => kind !== "bool");
+  const right = left && value(gen, left.shape, scope, depth);
   if (right === undefined) return undefined;
-  const operator = hand.dice.one(["=", "=", "!="]);
+  const operator = gen.dice.one(["=", "=", "!="]);
   // A literal on the left is typed without context, so only simple types can be swapped.
   const plain = left?.shape.kind === "int" || left?.shape.kind === "members" || left?.shape.kind === "variant";
-  return !plain || hand.dice.chance(60)
+  return !plain || gen.dice.chance(60)
     ? `(${left?.text} ${operator} ${right})`
     : `(${right} ${operator} ${left?.text})`;
 }
 
-function membership(hand: Hand, scope: Scope, depth: number): string | undefined {
-  const { dice } = hand;
-  const collection = read(hand, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
+function membership(gen: GenContext, scope: Scope, depth: number): string | undefined {
+  const { dice } = gen;
+  const collection = read(gen, scope, ({ kind }) => kind === "set" || kind === "seq" || kind === "bag");
   const operator = dice.one(["in", "notin"]);
   if (
     collection &&
     (collection.shape.kind === "set" || collection.shape.kind === "seq" || collection.shape.kind === "bag")
   ) {
     if (collection.shape.kind !== "seq" && dice.chance(25)) {
-      const other = value(hand, collection.shape, scope, depth);
+      const other = value(gen, collection.shape, scope, depth);
       if (other !== undefined) {
         const isNested = collection.shape.kind === "set" && dice.chance(40);
         const all = `subsets(${collection.text})`;
@@ -93,19 +93,19 @@ function membership(hand: Hand, scope: Scope, depth: number): string | undefined
     // A bag literal would be typed as a set here.
     const { item: wanted } = collection.shape;
     const item = spell(wanted).includes("Bag<")
-      ? read(hand, scope, (shape) => fits(wanted, shape))?.text
-      : value(hand, wanted, scope, depth);
+      ? read(gen, scope, (shape) => fits(wanted, shape))?.text
+      : value(gen, wanted, scope, depth);
     if (item !== undefined) return `(${item} ${operator} ${collection.text})`;
   }
-  const left = read(hand, scope, ({ kind }) => kind === "int" || kind === "members" || kind === "variant");
-  const one = left && value(hand, left.shape, scope, depth);
-  const two = left && value(hand, left.shape, scope, 0);
+  const left = read(gen, scope, ({ kind }) => kind === "int" || kind === "members" || kind === "variant");
+  const one = left && value(gen, left.shape, scope, depth);
+  const two = left && value(gen, left.shape, scope, 0);
   return one === undefined || two === undefined ? undefined : `(${left?.text} ${operator} {${one}, ${two}})`;
 }
 
 /** A case test (`x is A`), a task position (`p at step`) or a timer predicate. */
-function tested(hand: Hand, scope: Scope): string | undefined {
-  const { dice, world } = hand;
+function tested(gen: GenContext, scope: Scope): string | undefined {
+  const { dice, world } = gen;
   const formula = scope.mode === "property" || scope.mode === "step";
   const owners = formula
     ? scope.known
@@ -123,7 +123,7 @@ function tested(hand: Hand, scope: Scope): string | undefined {
       [
         2,
         () => {
-          const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
+          const subject = read(gen, scope, ({ kind }) => kind === "variant" || kind === "option");
           if (!subject) return undefined;
           const cases =
             subject.shape.kind === "variant" ? subject.shape.cases.map(({ name }) => name) : ["Some", "None"];
@@ -138,8 +138,8 @@ function tested(hand: Hand, scope: Scope): string | undefined {
 }
 
 /** An environment predicate: process status, sent and in-flight messages, idle clients or enabled actions. */
-function environment(hand: Hand, scope: Scope): string | undefined {
-  const { dice, world } = hand;
+function environment(gen: GenContext, scope: Scope): string | undefined {
+  const { dice, world } = gen;
   if (scope.mode === "initial") return undefined;
   const processes = scope.known.filter(({ shape }) => kindOf(world, shape));
   const asked = (fault: string, name: string): readonly [number, () => string | undefined] => [
@@ -154,15 +154,15 @@ function environment(hand: Hand, scope: Scope): string | undefined {
       asked("byzantine", "byzantine"),
       asked("partition", "partitioned"),
       [world.faults.has("partition") ? 1 : 0, () => "partitioned()"],
-      [kept.length > 0 ? 3 : 0, () => `sent(${messagePattern(hand, scope, dice.one(kept))})`],
+      [kept.length > 0 ? 3 : 0, () => `sent(${messagePattern(gen, scope, dice.one(kept))})`],
       [
         world.messages.length > 0 && (scope.mode === "property" || scope.mode === "step") ? 6 : 0,
-        () => `inFlight(${messagePattern(hand, scope, dice.one(world.messages))})`,
+        () => `inFlight(${messagePattern(gen, scope, dice.one(world.messages))})`,
       ],
       [
         world.history && scope.mode === "property" ? 2 : 0,
         () => {
-          const client = world.history && value(hand, world.history.by.members, scope, 0);
+          const client = world.history && value(gen, world.history.by.members, scope, 0);
           return client && `${dice.one(["", "not "])}idle(${world.history?.name}, ${client})`;
         },
       ],
@@ -180,34 +180,34 @@ function environment(hand: Hand, scope: Scope): string | undefined {
 }
 
 /** `M { f: e } from p to q`, with some parts omitted. */
-function messagePattern(hand: Hand, scope: Scope, message: Message): string {
-  const { dice } = hand;
+function messagePattern(gen: GenContext, scope: Scope, message: Message): string {
+  const { dice } = gen;
   const fields = dice.some(message.fields, 60).flatMap(({ name, shape }) => {
-    const text = value(hand, shape, scope, 0);
+    const text = value(gen, shape, scope, 0);
     return text === undefined ? [] : [`${name}: ${text}`];
   });
   const end = (word: string, kinds: typeof message.from) => {
     const [only] = kinds;
     if (!only || kinds.length > 1 || dice.chance(50)) return "";
-    const text = value(hand, only.members, scope, 0);
+    const text = value(gen, only.members, scope, 0);
     return text === undefined ? "" : ` ${word} ${text}`;
   };
   const content = fields.length > 0 ? ` { ${fields.join(", ")} }` : "";
   return `${message.name}${content}${end("from", message.from)}${end("to", message.to)}`;
 }
 
-function quantified(hand: Hand, scope: Scope, depth: number): string {
-  const { dice, world } = hand;
-  const from = domain(hand, scope, depth, 8, "any");
+function quantified(gen: GenContext, scope: Scope, depth: number): string {
+  const { dice, world } = gen;
+  const from = domain(gen, scope, depth, 8, "any");
   const names = Array.from({ length: dice.chance(20) && from.most <= 4 ? 2 : 1 }, () => world.fresh("x"));
   let inside = withKnown(scope, ...names.map((text) => ({ text, shape: from.item })));
   let binders = `${names.join(", ")} in ${from.text}`;
   if (from.most <= 4 && dice.chance(20)) {
     const name = world.fresh("x");
-    const other = domain(hand, inside, 0, 4, "any");
+    const other = domain(gen, inside, 0, 4, "any");
     binders += `, ${name} in ${other.text}`;
     inside = withKnown(inside, { text: name, shape: other.item });
   }
   const quantifier = dice.one(["forall", "exists"]);
-  return `(${quantifier} ${binders}: ${condition(hand, inside, depth)})`;
+  return `(${quantifier} ${binders}: ${condition(gen, inside, depth)})`;
 }

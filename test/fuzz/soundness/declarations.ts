@@ -1,5 +1,5 @@
 /** Generates the declarations of a random model: parameters, types, processes, fields and timers. */
-import type { Hand } from "./reads.ts";
+import type { GenContext } from "./reads.ts";
 import { count, int, type Members, type Part, type Shape, spell, writeCases } from "./shapes.ts";
 import type { Field, Storage } from "./world.ts";
 
@@ -17,8 +17,8 @@ const bigNames = ["Node", "Server", "Client"];
 const aliases = ["n", "s", "c"];
 
 /** Declares parameters and named types. */
-export function declareTypes(hand: Hand): string[] {
-  const { dice, world } = hand;
+export function declareTypes(gen: GenContext): string[] {
+  const { dice, world } = gen;
   const lines: string[] = [];
   if (dice.chance(50)) {
     const name = world.fresh("Most");
@@ -31,23 +31,23 @@ export function declareTypes(hand: Hand): string[] {
     const name = world.fresh("T");
     const declared = dice.made<Shape | undefined>(
       [
-        [3, () => members(hand, name)],
-        [3, () => variant(hand, name)],
-        [2, () => ({ ...randomShape(hand, 12, "record"), alias: name })],
+        [3, () => members(gen, name)],
+        [3, () => variant(gen, name)],
+        [2, () => ({ ...randomShape(gen, 12, "record"), alias: name })],
         [2, () => ({ kind: "int", low: dice.between(-1, 1), high: dice.between(1, 3), alias: name })],
-        [2, () => ({ ...randomShape(hand, 10), alias: name })],
+        [2, () => ({ ...randomShape(gen, 10), alias: name })],
       ],
       () => undefined,
     );
     // Variant and member types cannot be redeclared under another name.
     if (!declared || ((declared.kind === "variant" || declared.kind === "members") && declared.name !== name)) continue;
-    lines.push(`type ${name} = ${definition(hand, declared)}`);
+    lines.push(`type ${name} = ${definition(gen, declared)}`);
     world.types.push(declared);
   }
   return lines;
 }
 
-function members({ dice, world }: Hand, name: string): Members {
+function members({ dice, world }: GenContext, name: string): Members {
   const prefix = world.fresh("v").replace(/\d+$/, (digits) => `${digits}m`);
   const ordered = dice.chance(40);
   const first = dice.between(0, 1);
@@ -55,16 +55,16 @@ function members({ dice, world }: Hand, name: string): Members {
   return { kind: "members", name, names, ordered, single: false, process: false, first };
 }
 
-function variant(hand: Hand, name: string): Shape {
-  const { dice, world } = hand;
+function variant(gen: GenContext, name: string): Shape {
+  const { dice, world } = gen;
   const cases = Array.from({ length: dice.between(2, 3) }, () => ({
     name: world.fresh("C"),
-    fields: dice.chance(25) ? [{ name: world.fresh("a"), shape: randomShape(hand, 3) }] : [],
+    fields: dice.chance(25) ? [{ name: world.fresh("a"), shape: randomShape(gen, 3) }] : [],
   }));
   return { kind: "variant", name, cases };
 }
 
-function definition({ dice }: Hand, shape: Shape): string {
+function definition({ dice }: GenContext, shape: Shape): string {
   if (shape.kind === "variant") return writeCases(shape.cases);
   if (shape.kind !== "members") return spell(shape);
   const { names, first, ordered } = shape;
@@ -75,9 +75,9 @@ function definition({ dice }: Hand, shape: Shape): string {
 }
 
 /** A type of at most `most` values. */
-export function randomShape(hand: Hand, most: number, wanted?: "record"): Shape {
-  const { dice, world } = hand;
-  const inner = (share: number) => randomShape(hand, share);
+export function randomShape(gen: GenContext, most: number, wanted?: "record"): Shape {
+  const { dice, world } = gen;
+  const inner = (share: number) => randomShape(gen, share);
   const key = (): Shape => {
     const keys = [
       ...world.kinds.map(({ members: kind }) => kind as Shape),
@@ -91,7 +91,7 @@ export function randomShape(hand: Hand, most: number, wanted?: "record"): Shape 
     Array.from({ length: 2 }, () => ({ name: world.fresh("f"), shape: inner(Math.floor(Math.sqrt(most))) }));
   const small = (shape: Shape): Shape | undefined => (count(shape) <= most && count(shape) > 1 ? shape : undefined);
   const root = Math.floor(Math.sqrt(most));
-  if (!wanted && most >= 8 && dice.chance(12)) return wideShape(hand);
+  if (!wanted && most >= 8 && dice.chance(12)) return wideShape(gen);
   if (wanted === "record") return { kind: "record", fields: fields() };
   return dice.made<Shape>(
     [
@@ -127,7 +127,7 @@ export function randomShape(hand: Hand, most: number, wanted?: "record"): Shape 
 /**
  * A type with many values, few of which will occur. It exercises multi-cell values and sets wider than a machine word.
  */
-export function wideShape({ dice, world }: Hand): Shape {
+export function wideShape({ dice, world }: GenContext): Shape {
   const wide = (): Shape =>
     dice.chance(75)
       ? dice.one([int(0, 40), int(-5, 60), int(0, 300), int(-1000, 100_000)])
@@ -162,8 +162,8 @@ export function wideShape({ dice, world }: Hand): Shape {
 }
 
 /** Declares the process types and their members. Their fields and code are added later. */
-export function declareKinds(hand: Hand): void {
-  const { dice, world } = hand;
+export function declareKinds(gen: GenContext): void {
+  const { dice, world } = gen;
   const kinds = dice.made<number>(
     [
       [5, () => 1],
@@ -185,10 +185,10 @@ export function declareKinds(hand: Hand): void {
   }
 }
 
-export function declareFields(hand: Hand, profile: Profile): void {
-  const { dice, world } = hand;
+export function declareFields(gen: GenContext, profile: Profile): void {
+  const { dice, world } = gen;
   const add = (list: Field[], storage: Storage, most: number) =>
-    list.push({ name: world.fresh(storage === "ghost" ? "g" : "f"), shape: randomShape(hand, most), storage });
+    list.push({ name: world.fresh(storage === "ghost" ? "g" : "f"), shape: randomShape(gen, most), storage });
   for (let left = dice.between(1, 2); left > 0; left--) add(world.state, dice.chance(80) ? "state" : "ghost", 20);
   for (const kind of world.kinds) {
     const members = kind.members.names.length;

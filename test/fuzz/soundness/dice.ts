@@ -7,7 +7,7 @@ import fc from "fast-check";
 export class Dice {
   readonly #below: (most: number) => number;
   /** In swarm mode, the weight multiplier of each generator. */
-  #tastes: Map<string, number> | undefined;
+  #multipliers: Map<string, number> | undefined;
   /** Nesting depth of `made` calls. */
   #depth = 0;
 
@@ -44,21 +44,21 @@ export class Dice {
    * of another.
    */
   swarm(): void {
-    this.#tastes = new Map();
+    this.#multipliers = new Map();
   }
 
-  #taste(maker: string): number {
+  #multiplier(maker: string): number {
     // A favoured recursive generator might never terminate, so deep calls use the plain weights.
-    if (!this.#tastes || this.#depth > 6) return 1;
-    const taste = this.#tastes.get(maker) ?? this.one([1, 30, 30, 150]);
-    this.#tastes.set(maker, taste);
-    return taste;
+    if (!this.#multipliers || this.#depth > 6) return 1;
+    const multiplier = this.#multipliers.get(maker) ?? this.one([1, 30, 30, 150]);
+    this.#multipliers.set(maker, multiplier);
+    return multiplier;
   }
 
   /** Calls a generator chosen by weight. If it returns undefined, tries another, and finally `otherwise`. */
   made<T>(makers: readonly (readonly [weight: number, make: () => T | undefined])[], otherwise: () => T): T {
     let rest = makers
-      .map(([weight, make], at) => [weight * this.#taste(`${at} of ${makers.length}`), make] as const)
+      .map(([weight, make], at) => [weight * this.#multiplier(`${at} of ${makers.length}`), make] as const)
       .filter(([weight]) => weight > 0);
     while (rest.length > 0) {
       let at = this.#below(rest.reduce((sum, [weight]) => sum + weight, 0));

@@ -1,6 +1,6 @@
 /** Generates the domains of quantifiers, comprehensions, loops, picks and action parameters. */
 import { condition } from "./conditions.ts";
-import { domainName, type Hand, read } from "./reads.ts";
+import { domainName, type GenContext, read } from "./reads.ts";
 import { count, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
 import { stored, value } from "./values.ts";
 import { type Scope, withKnown } from "./world.ts";
@@ -17,13 +17,13 @@ export interface Domain {
  * items.
  */
 export function domain(
-  hand: Hand,
+  gen: GenContext,
   scope: Scope,
   depth: number,
   most: number,
   wanted: "any" | "set" | "ordered",
 ): Domain {
-  const { dice, world } = hand;
+  const { dice, world } = gen;
   const small = (shape: Shape) => count(shape) <= most && (wanted !== "ordered" || !interchangeable(shape));
   const range = (): Domain => {
     const low = dice.between(0, 1);
@@ -31,7 +31,7 @@ export function domain(
     return { text: `(${low}..${high})`, item: { kind: "int", low, high }, most: high - low + 1 };
   };
   const collection = (): Domain | undefined => {
-    const known = read(hand, scope, (shape) => {
+    const known = read(gen, scope, (shape) => {
       if (shape.kind !== "set" && (wanted === "set" || (shape.kind !== "seq" && shape.kind !== "bag"))) return false;
       return sizeAtMost(shape) <= (most >= 8 ? 64 : most) && (wanted !== "ordered" || !interchangeable(shape));
     });
@@ -65,7 +65,7 @@ export function domain(
         depth > 0 ? 2 : 0,
         () => {
           const base = kinds();
-          const one = base && value(hand, base.item, scope, 0);
+          const one = base && value(gen, base.item, scope, 0);
           return base && one !== undefined ? { ...base, text: `(${base.text} minus {${one}})` } : undefined;
         },
       ],
@@ -75,14 +75,14 @@ export function domain(
           const base = named();
           const name = world.fresh("x");
           if (!base) return undefined;
-          const where = condition(hand, withKnown(scope, { text: name, shape: base.item }), 0);
+          const where = condition(gen, withKnown(scope, { text: name, shape: base.item }), 0);
           return { ...base, text: `{ ${name} for ${name} in ${base.text} where ${where} }` };
         },
       ],
       [
         depth > 0 && most >= 4 ? 1 : 0,
         () => ({
-          text: `(0..${stored(hand, 0, 3, scope, depth - 1)})`,
+          text: `(0..${stored(gen, 0, 3, scope, depth - 1)})`,
           item: { kind: "int", low: 0, high: 3 },
           most: 4,
         }),

@@ -1,20 +1,20 @@
 /** Generates the environment of a random model: messages, networks and faults. */
 import { type Profile, randomShape, wideShape } from "./declarations.ts";
-import type { Hand } from "./reads.ts";
+import type { GenContext } from "./reads.ts";
 import { count, write } from "./shapes.ts";
 import type { Kind, Message, Network } from "./world.ts";
 
 /** Declares the messages and their networks. */
-export function declareMessages(hand: Hand, profile: Profile): string[] {
-  const { dice, world } = hand;
+export function declareMessages(gen: GenContext, profile: Profile): string[] {
+  const { dice, world } = gen;
   if (!profile.messages) return [];
   const lines: string[] = [];
   const networks = Array.from({ length: dice.chance(25) ? 2 : 1 }, (_, at) =>
-    randomNetwork(hand, profile.rounds && at === 0),
+    randomNetwork(gen, profile.rounds && at === 0),
   );
   if (profile.rounds) world.rounds = dice.between(1, 2);
   for (const [at, { network, text }] of networks.entries()) {
-    const messages = Array.from({ length: dice.between(1, at === 0 ? 2 : 1) }, () => randomMessage(hand, network));
+    const messages = Array.from({ length: dice.between(1, at === 0 ? 2 : 1) }, () => randomMessage(gen, network));
     const carries = at < networks.length - 1 ? ` carries ${messages.map(({ name }) => name).join(", ")}` : "";
     world.messages.push(...messages);
     lines.push(...messages.map(writeMessage), `${text}${carries}`.replace("ROUNDS", String(world.rounds)));
@@ -26,7 +26,7 @@ export function declareMessages(hand: Hand, profile: Profile): string[] {
   ];
 }
 
-function randomNetwork({ dice, world }: Hand, rounds: boolean): { network: Network; text: string } {
+function randomNetwork({ dice, world }: GenContext, rounds: boolean): { network: Network; text: string } {
   if (rounds) {
     const network: Network = { discipline: "synchronous", overflow: "error", capacity: undefined };
     return { network, text: "network synchronous rounds ROUNDS" };
@@ -41,12 +41,12 @@ function randomNetwork({ dice, world }: Hand, rounds: boolean): { network: Netwo
   return { network: { discipline, overflow, capacity }, text: `network ${discipline}${limit}` };
 }
 
-function randomMessage(hand: Hand, network: Network): Message {
-  const { dice, world } = hand;
+function randomMessage(gen: GenContext, network: Network): Message {
+  const { dice, world } = gen;
   const some = (kinds: readonly Kind[]) => (dice.chance(60) ? [dice.one(kinds)] : [...kinds]);
   const fields = Array.from({ length: dice.between(0, 2) }, () => ({
     name: world.fresh("m"),
-    shape: dice.chance(10) ? wideShape(hand) : randomShape(hand, 4),
+    shape: dice.chance(10) ? wideShape(gen) : randomShape(gen, 4),
   }));
   return { name: world.fresh("M"), fields, from: some(world.kinds), to: some(world.kinds), network };
 }
@@ -60,8 +60,8 @@ function writeMessage({ name, fields, from, to }: Message): string {
 /** A forged message can have any contents, so only messages with few values may be forged. */
 const isForgeable = ({ fields }: Message): boolean => fields.reduce((all, { shape }) => all * count(shape), 1) <= 24;
 
-export function declareFaults(hand: Hand, profile: Profile): string[] {
-  const { dice, world } = hand;
+export function declareFaults(gen: GenContext, profile: Profile): string[] {
+  const { dice, world } = gen;
   if (!profile.faults) return [];
   const timed = world.kinds.some(({ timers }) => timers.length > 0);
   const travelling = world.messages.some(({ network }) => !["synchronous", "set"].includes(network.discipline));
@@ -74,11 +74,11 @@ export function declareFaults(hand: Hand, profile: Profile): string[] {
   ];
   const chosen = [...new Set(Array.from({ length: dice.between(1, 2) }, () => dice.one(possible)))];
   for (const fault of chosen) world.faults.add(fault);
-  return chosen.map((fault) => `fault ${fault}${settings(hand, fault)}`);
+  return chosen.map((fault) => `fault ${fault}${settings(gen, fault)}`);
 }
 
-function settings(hand: Hand, fault: string): string {
-  const { dice, world } = hand;
+function settings(gen: GenContext, fault: string): string {
+  const { dice, world } = gen;
   const given: string[] = [];
   const kind = dice.one(world.kinds).members;
   if (fault === "loss" || fault === "duplication") {

@@ -11,7 +11,7 @@ import { type Examiner, interpretedFormatted } from "./compare.ts";
 import { findingsOf, modelIn } from "./examine.ts";
 
 const compiled =
-  (ways: Partial<CompiledRequest>): Examiner =>
+  (overrides: Partial<CompiledRequest>): Examiner =>
   async (text, limits) => {
     const machine = createMachine(modelIn(text));
     const { outcome } = await compileAndSearch(machine, {
@@ -21,7 +21,7 @@ const compiled =
       seed: 1,
       workers: 1,
       exact: false,
-      ...ways,
+      ...overrides,
     });
     return findingsOf(outcome, machine);
   };

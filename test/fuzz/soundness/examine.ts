@@ -45,7 +45,7 @@ const path = "random.spec";
 export function jobIn(text: string, model: string): Job {
   const file = parse({ path, text });
   const { value, diagnostics } = selectJobs(path, libraryOf(file), { all: false, only: [], settings: [], model });
-  if (!value?.jobs[0] || file.diagnostics.length > 0) throw refusal([...file.diagnostics, ...diagnostics]);
+  if (!value?.jobs[0] || file.diagnostics.length > 0) throw invalidModel([...file.diagnostics, ...diagnostics]);
   return value.jobs[0];
 }
 
@@ -54,10 +54,10 @@ const libraryOf = ({ value, diagnostics }: ReturnType<typeof parse>): Library =>
   load: () => ({ file: value, failed: diagnostics.length > 0 }),
 });
 
-function refusal(diagnostics: readonly Diagnostic[]): NotAModel {
+function invalidModel(diagnostics: readonly Diagnostic[]): NotAModel {
   const lines = diagnostics.map(({ rule, message, span, expected, found }) => {
-    const place = span ? `${positionAt(span.source, span.start).line}: ${spanText(span)}` : "";
-    return `${rule}: ${message} (expected ${expected}, found ${found}) at line ${place}`;
+    const location = span ? `${positionAt(span.source, span.start).line}: ${spanText(span)}` : "";
+    return `${rule}: ${message} (expected ${expected}, found ${found}) at line ${location}`;
   });
   return new NotAModel(lines.join("\n"));
 }
@@ -73,7 +73,7 @@ export function modelIn(text: string): Model {
       ? lower(program.value, unit, configuration?.settings ?? [])
       : undefined;
   const diagnostics = [...file.diagnostics, ...program.diagnostics, ...(model?.diagnostics ?? [])];
-  if (!model?.value || diagnostics.length > 0) throw refusal(diagnostics);
+  if (!model?.value || diagnostics.length > 0) throw invalidModel(diagnostics);
   return model.value;
 }
 
@@ -112,16 +112,16 @@ export function findingsOf(outcome: Found, machine: Machine): Findings {
   const { states, transitions, depth, cut, constrained } = outcome.statistics;
   const properties = outcome.properties.map(({ name, verdict }) => `${name} ${verdict}`).join(", ");
   const isCutShort = outcome.kind !== "holds" && outcome.limit === "time";
-  const figures = { states, transitions, depth, cut, constrained, properties, isCutShort, all: "" };
-  if (outcome.kind === "holds") return { ...figures, verdict: "holds", about: "", trace: [] };
-  if (outcome.kind === "inconclusive") return { ...figures, verdict: outcome.limit, about: "", trace: [] };
+  const counts = { states, transitions, depth, cut, constrained, properties, isCutShort, all: "" };
+  if (outcome.kind === "holds") return { ...counts, verdict: "holds", about: "", trace: [] };
+  if (outcome.kind === "inconclusive") return { ...counts, verdict: outcome.limit, about: "", trace: [] };
   const { violations } = outcome;
   const [violation] = violations;
   const path = "path" in violation ? violation.path : undefined;
   const steps = ["", ...(path?.steps ?? []).map(({ label }) => labelText(label, machine))];
   const trace = (path?.states ?? []).map((state, at) => `${steps[at]} → ${machine.key(state)}`);
   const all = violations.map((one) => `${one.kind} ${aboutOf(one)} at depth ${one.depth}`).join("; ");
-  return { ...figures, verdict: violation.kind, about: aboutOf(violation), trace, all };
+  return { ...counts, verdict: violation.kind, about: aboutOf(violation), trace, all };
 }
 
 function aboutOf(violation: Violation<State, Step, Label, Failure>): string {

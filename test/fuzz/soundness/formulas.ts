@@ -3,28 +3,28 @@
  * early. So most properties are tautologies or are false in only a few states.
  */
 import { condition } from "./conditions.ts";
-import { type Hand, read } from "./reads.ts";
+import { type GenContext, read } from "./reads.ts";
 import { stored, value } from "./values.ts";
 import { formulaOf, type Scope, withKnown } from "./world.ts";
 
-export function declareClaims(hand: Hand): string[] {
-  const { dice, world } = hand;
+export function declareClaims(gen: GenContext): string[] {
+  const { dice, world } = gen;
   const lines: string[] = [];
   for (let left = dice.between(1, 2); left > 0; left--)
-    lines.push(`invariant ${world.fresh("Inv")}: ${about(hand, "property", dice.chance(42) ? valid : rarelyFalse)}`);
+    lines.push(`invariant ${world.fresh("Inv")}: ${about(gen, "property", dice.chance(42) ? valid : rarelyFalse)}`);
   if (dice.chance(40))
-    lines.push(`step invariant ${world.fresh("Step")}: ${about(hand, "step", dice.chance(80) ? valid : rarelyFalse)}`);
-  if (dice.chance(25)) lines.push(`reachable ${world.fresh("Goal")}: ${anywhere(hand)}`);
-  if (dice.chance(78)) lines.push(dice.chance(78) ? "terminal when True" : `terminal when ${likelyState(hand)}`);
-  if (dice.chance(10)) lines.push(`constraint ${about(hand, "property", rarelyFalse)}`);
+    lines.push(`step invariant ${world.fresh("Step")}: ${about(gen, "step", dice.chance(80) ? valid : rarelyFalse)}`);
+  if (dice.chance(25)) lines.push(`reachable ${world.fresh("Goal")}: ${anywhere(gen)}`);
+  if (dice.chance(78)) lines.push(dice.chance(78) ? "terminal when True" : `terminal when ${likelyState(gen)}`);
+  if (dice.chance(10)) lines.push(`constraint ${about(gen, "property", rarelyFalse)}`);
   if (world.faults.has("crash") && dice.chance(30)) lines.push("fair weak restart");
   if (world.faults.has("partition") && dice.chance(50)) lines.push("fair weak heal");
   return lines;
 }
 
 /** Sometimes declares a theory, and a mapping from the model to its symbols. */
-export function declareTheory(hand: Hand): { readonly theory: string[]; readonly satisfies: string[] } {
-  const { dice, world } = hand;
+export function declareTheory(gen: GenContext): { readonly theory: string[]; readonly satisfies: string[] } {
+  const { dice, world } = gen;
   if (!dice.chance(15)) return { theory: [], satisfies: [] };
   const { members } = dice.one(world.kinds);
   const name = world.fresh("x");
@@ -47,69 +47,69 @@ export function declareTheory(hand: Hand): { readonly theory: string[]; readonly
     satisfies: [
       `satisfies Marks${index === undefined ? "" : ` for (${index} in 1..2)`} with {`,
       `  Process = ${members.name},`,
-      `  marked = { ${name} for ${name} in ${members.name} where ${condition(hand, inside, 2)} },`,
-      `  most = ${stored(hand, 0, 3, scope, 2)}`,
+      `  marked = { ${name} for ${name} in ${members.name} where ${condition(gen, inside, 2)} },`,
+      `  most = ${stored(gen, 0, 3, scope, 2)}`,
       "}",
     ],
   };
 }
 
-type Claim = (hand: Hand, scope: Scope) => string;
+type Claim = (gen: GenContext, scope: Scope) => string;
 
 /** A property of the whole state, possibly quantified over processes. */
-function about(hand: Hand, mode: "property" | "step", claim: Claim): string {
-  const { dice, world } = hand;
+function about(gen: GenContext, mode: "property" | "step", claim: Claim): string {
+  const { dice, world } = gen;
   const scope = formulaOf(world, mode);
   const kinds = dice.some(world.kinds, 60);
   const bound = kinds.map(({ members }) => ({ text: world.fresh("x"), shape: members }));
   const binders = bound.map(({ text, shape }) => `forall ${text} in ${shape.name}: `).join("");
-  return `${binders}${claim(hand, withKnown(scope, ...bound))}`;
+  return `${binders}${claim(gen, withKnown(scope, ...bound))}`;
 }
 
 /** A tautology. */
-const valid: Claim = (hand, scope) => {
-  const { dice } = hand;
-  const formula = condition(hand, scope, 3);
+const valid: Claim = (gen, scope) => {
+  const { dice } = gen;
+  const formula = condition(gen, scope, 3);
   return dice.one([
     () => `(${formula} or not ${formula})`,
-    () => `(${formula} => (${condition(hand, scope, 1)} or ${formula}))`,
+    () => `(${formula} => (${condition(gen, scope, 1)} or ${formula}))`,
     () => `(${formula} <=> ${formula})`,
     () => `(if ${formula} then ${formula} else not ${formula})`,
   ])();
 };
 
 /** A condition that most initial states satisfy. */
-export const mostStates = (hand: Hand): string => about(hand, "property", rarelyFalse);
+export const mostStates = (gen: GenContext): string => about(gen, "property", rarelyFalse);
 
 /** False only if several equations hold at once. */
-const rarelyFalse: Claim = (hand, scope) => {
-  const { dice } = hand;
-  const atoms = Array.from({ length: dice.between(3, 5) }, () => equation(hand, scope));
+const rarelyFalse: Claim = (gen, scope) => {
+  const { dice } = gen;
+  const atoms = Array.from({ length: dice.between(3, 5) }, () => equation(gen, scope));
   return `not (${atoms.join(" and ")})`;
 };
 
-function equation(hand: Hand, scope: Scope): string {
-  const { dice } = hand;
-  const left = read(hand, scope, (shape) => shape.kind !== "int" || shape.low < shape.high);
-  if (!left || dice.chance(15)) return condition(hand, scope, 1);
+function equation(gen: GenContext, scope: Scope): string {
+  const { dice } = gen;
+  const left = read(gen, scope, (shape) => shape.kind !== "int" || shape.low < shape.high);
+  if (!left || dice.chance(15)) return condition(gen, scope, 1);
   // Prefer a constant, because two variables are often equal.
   const plain: Scope = { mode: "initial", known: [] };
   const right =
     left.shape.kind === "bool"
       ? dice.one(["True", "False"])
-      : ((dice.chance(80) ? value(hand, left.shape, plain, 0) : undefined) ?? value(hand, left.shape, scope, 0));
-  return right === undefined || right === left.text ? condition(hand, scope, 1) : `${left.text} = ${right}`;
+      : ((dice.chance(80) ? value(gen, left.shape, plain, 0) : undefined) ?? value(gen, left.shape, scope, 0));
+  return right === undefined || right === left.text ? condition(gen, scope, 1) : `${left.text} = ${right}`;
 }
 
-function anywhere(hand: Hand): string {
-  const { dice, world } = hand;
+function anywhere(gen: GenContext): string {
+  const { dice, world } = gen;
   const { members } = dice.one(world.kinds);
   const name = world.fresh("x");
   const scope = withKnown(formulaOf(world, "property"), { text: name, shape: members });
-  return `exists ${name} in ${members.name}: (${condition(hand, scope, 1)} or ${equation(hand, scope)})`;
+  return `exists ${name} in ${members.name}: (${condition(gen, scope, 1)} or ${equation(gen, scope)})`;
 }
 
-const likelyState = (hand: Hand): string => {
-  const scope = formulaOf(hand.world, "property");
-  return `(${condition(hand, scope, 1)} or ${condition(hand, scope, 1)} or ${condition(hand, scope, 1)})`;
+const likelyState = (gen: GenContext): string => {
+  const scope = formulaOf(gen.world, "property");
+  return `(${condition(gen, scope, 1)} or ${condition(gen, scope, 1)} or ${condition(gen, scope, 1)})`;
 };

@@ -1,7 +1,7 @@
 /** Generates random loops. A loop over unordered members must not depend on their order. */
 import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
-import { type Hand, kindOf } from "./reads.ts";
+import { type GenContext, kindOf } from "./reads.ts";
 import { sending } from "./sending.ts";
 import { fits, interchangeable } from "./shapes.ts";
 import { block, braced, type Lines } from "./statements.ts";
@@ -9,25 +9,25 @@ import { value } from "./values.ts";
 import { type Known, type Scope, withKnown } from "./world.ts";
 
 /** A loop over unordered members gets a body that commutes, except in risky models. Other loops get any body. */
-export function loop(hand: Hand, scope: Scope, depth: number): Lines | undefined {
-  const { dice, world } = hand;
-  const from = domain(hand, scope, 1, 4, "any");
+export function loop(gen: GenContext, scope: Scope, depth: number): Lines | undefined {
+  const { dice, world } = gen;
+  const from = domain(gen, scope, 1, 4, "any");
   const item: Known = { text: world.fresh("x"), shape: from.item };
   const head = `for ${item.text} in ${from.text}`;
   if (interchangeable(from.item) && !(world.risky && dice.chance(60))) {
     // The filter reads nothing that the loop modifies.
-    const where = dice.chance(30) ? ` where ${condition(hand, { mode: "initial", known: [item] }, 1)}` : "";
-    const line = commutingStatement(hand, scope, item);
+    const where = dice.chance(30) ? ` where ${condition(gen, { mode: "initial", known: [item] }, 1)}` : "";
+    const line = commutingStatement(gen, scope, item);
     return line === undefined ? undefined : braced(`${head}${where}`, line);
   }
   const inside: Scope = { ...withKnown(scope, item), returns: false, steps: undefined };
-  const where = dice.chance(30) ? ` where ${condition(hand, inside, 1)}` : "";
-  return braced(`${head}${where}`, block(hand, inside, dice.between(1, 2), Math.min(1, depth - 1)));
+  const where = dice.chance(30) ? ` where ${condition(gen, inside, 1)}` : "";
+  return braced(`${head}${where}`, block(gen, inside, dice.between(1, 2), Math.min(1, depth - 1)));
 }
 
 /** A statement about the loop's item that commutes with the other iterations. */
-function commutingStatement(hand: Hand, scope: Scope, item: Known): Lines | undefined {
-  const { dice, world } = hand;
+function commutingStatement(gen: GenContext, scope: Scope, item: Known): Lines | undefined {
+  const { dice, world } = gen;
   const rounds = scope.inboxes !== undefined;
   const kind = rounds ? undefined : kindOf(world, item.shape);
   const own = [...(scope.self?.fields ?? []), ...(rounds ? [] : world.state)].filter(
@@ -44,7 +44,7 @@ function commutingStatement(hand: Hand, scope: Scope, item: Known): Lines | unde
         : [],
     ),
   ].map(({ text, shape }) => () => {
-    const stores = value(hand, shape, alone, 1);
+    const stores = value(gen, shape, alone, 1);
     return stores === undefined ? undefined : [`${text} := ${stores}`];
   });
   const insertions = own.flatMap(({ name, shape }) =>
@@ -62,7 +62,7 @@ function commutingStatement(hand: Hand, scope: Scope, item: Known): Lines | unde
   const counts = own.flatMap(({ name, shape }) =>
     shape.kind === "int" ? [() => braced(`if ${name} < ${shape.high}`, [`${name} += 1`])] : [],
   );
-  const send = () => sending(hand, { ...alone, mode: "code", self: scope.self, commuting: true });
+  const send = () => sending(gen, { ...alone, mode: "code", self: scope.self, commuting: true });
   return dice.made<Lines | undefined>(
     [
       ...assignments.map((make) => [3, make] as const),

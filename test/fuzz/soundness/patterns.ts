@@ -1,5 +1,5 @@
 /** Generates random, possibly nested `match` patterns that are exhaustive and all reachable. */
-import type { Hand } from "./reads.ts";
+import type { GenContext } from "./reads.ts";
 import type { Part, Shape } from "./shapes.ts";
 import type { Known } from "./world.ts";
 
@@ -18,8 +18,8 @@ function casesOf(shape: Shape): readonly { readonly name: string; readonly field
   ];
 }
 
-export function patterns(hand: Hand, subject: Shape): readonly Pattern[] {
-  const { dice, world } = hand;
+export function patterns(gen: GenContext, subject: Shape): readonly Pattern[] {
+  const { dice, world } = gen;
   const any = (shape: Shape): Pattern => {
     const text = world.fresh("x");
     return dice.chance(15) ? wildcard : { text, names: [{ text, shape }] };
@@ -29,7 +29,7 @@ export function patterns(hand: Hand, subject: Shape): readonly Pattern[] {
   const arms = shown.flatMap(({ name, fields }): readonly Pattern[] => {
     if (fields.length === 0 || dice.chance(15)) return [{ text: name, names: [] }];
     const split = dice.one(fields);
-    return (dice.chance(70) ? patterns(hand, split.shape) : [wildcard]).map((inner) => {
+    return (dice.chance(70) ? patterns(gen, split.shape) : [wildcard]).map((inner) => {
       const parts = fields.map((field) => (field === split && inner !== wildcard ? inner : any(field.shape)));
       return {
         text: `${name}(${parts.map(({ text }) => text).join(", ")})`,

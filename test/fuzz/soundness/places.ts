@@ -2,12 +2,12 @@
  * Generates assignment targets: own fields, global state, shared fields of other processes, ghosts, and their
  * components.
  */
-import { type Hand, kindOf } from "./reads.ts";
+import { type GenContext, kindOf } from "./reads.ts";
 import type { Shape } from "./shapes.ts";
 import { value } from "./values.ts";
 import type { Scope } from "./world.ts";
 
-export interface Place {
+export interface Target {
   readonly text: string;
   readonly shape: Shape;
   readonly ghost: boolean;
@@ -16,9 +16,9 @@ export interface Place {
 }
 
 /** A random target that is assignable in this scope. */
-export function places(hand: Hand, scope: Scope): Place | undefined {
-  const { dice, world } = hand;
-  const roots: Place[] = [];
+export function randomTarget(gen: GenContext, scope: Scope): Target | undefined {
+  const { dice, world } = gen;
+  const roots: Target[] = [];
   const rounds = scope.inboxes !== undefined && !world.risky;
   // All processes run a round at once, so none may write what another can read.
   for (const { name, shape, storage } of scope.self?.fields ?? []) {
@@ -37,32 +37,32 @@ export function places(hand: Hand, scope: Scope): Place | undefined {
     }
   }
   if (roots.length === 0) return undefined;
-  return partOf(hand, scope, dice.one(roots));
+  return partOf(gen, scope, dice.one(roots));
 }
 
 /** The target itself, or one of its components. */
-function partOf(hand: Hand, scope: Scope, place: Place): Place | undefined {
-  const { dice, world } = hand;
-  const { shape, text } = place;
-  if (place.test !== undefined || !dice.chance(60)) return place;
+function partOf(gen: GenContext, scope: Scope, target: Target): Target | undefined {
+  const { dice, world } = gen;
+  const { shape, text } = target;
+  if (target.test !== undefined || !dice.chance(60)) return target;
   if (shape.kind === "record") {
     const field = dice.one(shape.fields);
-    return partOf(hand, scope, { ...place, text: `${text}.${field.name}`, shape: field.shape });
+    return partOf(gen, scope, { ...target, text: `${text}.${field.name}`, shape: field.shape });
   }
   if (shape.kind === "tuple") {
     const at = dice.between(0, shape.items.length - 1);
-    return partOf(hand, scope, { ...place, text: `${text}.${at}`, shape: shape.items[at] as Shape });
+    return partOf(gen, scope, { ...target, text: `${text}.${at}`, shape: shape.items[at] as Shape });
   }
   if (shape.kind === "map") {
-    const key = value(hand, shape.key, scope, 1);
+    const key = value(gen, shape.key, scope, 1);
     return key === undefined
       ? undefined
-      : partOf(hand, scope, { ...place, text: `${text}[${key}]`, shape: shape.value });
+      : partOf(gen, scope, { ...target, text: `${text}[${key}]`, shape: shape.value });
   }
-  if (shape.kind === "seq" && shape.max > 0 && !place.ghost) {
+  if (shape.kind === "seq" && shape.max > 0 && !target.ghost) {
     const at = dice.between(1, shape.max);
     const test = world.risky && dice.chance(10) ? undefined : `len(${text}) >= ${at}`;
-    return { ...place, text: `${text}[${at}]`, shape: shape.item, test };
+    return { ...target, text: `${text}[${at}]`, shape: shape.item, test };
   }
-  return place;
+  return target;
 }

@@ -19,13 +19,13 @@ export function tryPlanted(wanted: string, minutes: number, more: readonly strin
     return 2;
   }
   const root = resolve(".");
-  const misfits = chosen.flatMap((one) => (edited(root, one) === undefined ? [one] : []));
-  for (const { name, edits } of misfits)
+  const stale = chosen.flatMap((one) => (edited(root, one) === undefined ? [one] : []));
+  for (const { name, edits } of stale)
     console.error(`${name}: no longer applies, because ${edits.map(([file]) => file).join(" or ")} has changed`);
-  if (misfits.length > 0) return 1;
+  if (stale.length > 0) return 1;
   let missed = 0;
   for (const one of chosen) {
-    const { found, seconds, first } = lookFor(root, one, minutes, more);
+    const { found, seconds, first } = fuzzWithBug(root, one, minutes, more);
     if (!found) missed += 1;
     console.log(`${found ? "found" : "NOT FOUND"} after ${seconds.padStart(4)} s  ${one.name}\n    ${first}`);
   }
@@ -47,7 +47,7 @@ export function edited(root: string, { edits }: Planted): ReadonlyMap<string, st
   return files;
 }
 
-function lookFor(root: string, one: Planted, minutes: number, more: readonly string[]) {
+function fuzzWithBug(root: string, one: Planted, minutes: number, more: readonly string[]) {
   const copy = mkdtempSync(join(tmpdir(), "planted-"));
   try {
     for (const name of ["src", "spec", "test", "package.json", "tsconfig.json"])

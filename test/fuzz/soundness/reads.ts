@@ -9,7 +9,7 @@ import { value } from "./values.ts";
 import type { Field, Kind, Known, Scope, World } from "./world.ts";
 
 /** The context passed to every generator. */
-export interface Hand {
+export interface GenContext {
   readonly dice: Dice;
   readonly world: World;
 }
@@ -23,10 +23,10 @@ interface Read {
 const deepest = 3;
 
 /** A random readable expression whose type satisfies `wanted`. */
-export function read(hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean): Known | undefined {
-  let candidates = reads(hand, scope).filter(({ shape }) => wanted(shape));
+export function read(gen: GenContext, scope: Scope, wanted: (shape: Shape) => boolean): Known | undefined {
+  let candidates = reads(gen, scope).filter(({ shape }) => wanted(shape));
   while (candidates.length > 0) {
-    const chosen = hand.dice.one(candidates);
+    const chosen = gen.dice.one(candidates);
     const text = chosen.text();
     if (text !== undefined) return { text, shape: chosen.shape };
     candidates = candidates.filter((candidate) => candidate !== chosen);
@@ -34,12 +34,12 @@ export function read(hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean
   return undefined;
 }
 
-export const canRead = (hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean): boolean =>
-  reads(hand, scope).some(({ shape }) => wanted(shape));
+export const canRead = (gen: GenContext, scope: Scope, wanted: (shape: Shape) => boolean): boolean =>
+  reads(gen, scope).some(({ shape }) => wanted(shape));
 
-function reads(hand: Hand, scope: Scope): Read[] {
-  const roots = [...scope.known, ...ownedFields(hand.world, scope), ...inboxes(scope)];
-  return roots.flatMap(({ text, shape }) => partsOf(hand, scope, { shape, text: () => text }, deepest));
+function reads(gen: GenContext, scope: Scope): Read[] {
+  const roots = [...scope.known, ...ownedFields(gen.world, scope), ...inboxes(scope)];
+  return roots.flatMap(({ text, shape }) => partsOf(gen, scope, { shape, text: () => text }, deepest));
 }
 
 /** `p.field` for every process `p` that can be named: all fields in formulas, and only shared fields in code. */
@@ -95,14 +95,14 @@ export function together(kinds: readonly Kind[]): Members {
   };
 }
 
-function partsOf(hand: Hand, scope: Scope, whole: Read, depth: number): Read[] {
+function partsOf(gen: GenContext, scope: Scope, whole: Read, depth: number): Read[] {
   if (depth === 0) return [whole];
   // A key may itself be a map lookup, so limit the nesting.
   const deep = (scope.keys ?? 0) >= 2;
   const keyed: Scope = { ...scope, keys: (scope.keys ?? 0) + 1 };
   const inside = (shape: Shape, suffix: () => string | undefined): Read[] =>
     partsOf(
-      hand,
+      gen,
       scope,
       {
         shape,
@@ -121,12 +121,12 @@ function partsOf(hand: Hand, scope: Scope, whole: Read, depth: number): Read[] {
       return [whole, ...whole.shape.items.flatMap((shape, at) => inside(shape, () => `.${at}`))];
     case "map": {
       const { key, value: item } = whole.shape;
-      return deep ? [whole] : [whole, ...inside(item, () => bracketed(value(hand, key, keyed, 0)))];
+      return deep ? [whole] : [whole, ...inside(item, () => bracketed(value(gen, key, keyed, 0)))];
     }
     case "bag": {
       const { item, max } = whole.shape;
       if (deep) return [whole];
-      return [whole, ...inside({ kind: "int", low: 0, high: max }, () => bracketed(value(hand, item, keyed, 0)))];
+      return [whole, ...inside({ kind: "int", low: 0, high: max }, () => bracketed(value(gen, item, keyed, 0)))];
     }
     default:
       return [whole];

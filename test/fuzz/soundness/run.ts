@@ -57,11 +57,11 @@ if (values.planted !== undefined)
     (["seed", "known", "only"] as const).flatMap((name) => (values[name] ? [`--${name}`, values[name]] : [])),
   );
 else if (values.run !== undefined) process.exitCode = await again(chosen[0]!, number(values.run, "run"));
-else process.exitCode = await lookAround();
+else process.exitCode = await fuzz();
 endWorkers();
 
 /** CPU time used by this process, in seconds. */
-function spent(): number {
+function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
@@ -84,23 +84,23 @@ async function again(examination: Examination, run: number): Promise<number> {
   return finding ? 1 : 0;
 }
 
-async function lookAround(): Promise<number> {
+async function fuzz(): Promise<number> {
   const used = new Map(chosen.map((examination) => [examination, { seconds: 0, runs: 0 }]));
   const known = new Set<string>();
-  let said = spent();
+  let lastProgress = cpuSeconds();
   console.log(`seed ${seed}, ${minutes} minutes of CPU time`);
-  for (let count = 0; count < models && spent() < minutes * 60 && known.size < mistakes; count++) {
+  for (let count = 0; count < models && cpuSeconds() < minutes * 60 && known.size < mistakes; count++) {
     // Pick the examination that is furthest behind its share of the time.
-    const [next, figures] = [...used].reduce((best, one) =>
+    const [next, usage] = [...used].reduce((best, one) =>
       one[1].seconds / one[0].share < best[1].seconds / best[0].share ? one : best,
     );
-    const from = spent();
-    const finding = await attempt(next, figures.runs);
-    figures.seconds += spent() - from;
-    if (finding) await tell(next, figures.runs, finding, known);
-    figures.runs += 1;
-    if (spent() - said < 30) continue;
-    said = spent();
+    const from = cpuSeconds();
+    const finding = await attempt(next, usage.runs);
+    usage.seconds += cpuSeconds() - from;
+    if (finding) await report(next, usage.runs, finding, known);
+    usage.runs += 1;
+    if (cpuSeconds() - lastProgress < 30) continue;
+    lastProgress = cpuSeconds();
     console.log(progress(used));
   }
   console.log(progress(used));
@@ -109,11 +109,11 @@ async function lookAround(): Promise<number> {
 }
 
 function progress(used: ReadonlyMap<Examination, { readonly runs: number }>): string {
-  return `${Math.round(spent())} s: ${[...used].map(([{ name }, { runs }]) => `${runs} ${name}`).join(", ")}`;
+  return `${Math.round(cpuSeconds())} s: ${[...used].map(([{ name }, { runs }]) => `${runs} ${name}`).join(", ")}`;
 }
 
 /** Prints a finding, unless a similar one was already printed. */
-async function tell(
+async function report(
   { name }: Examination,
   run: number,
   { differences, shrunk }: Finding,
@@ -131,7 +131,7 @@ async function tell(
   }
   known.add(kind);
   console.log(
-    `\n${Math.round(spent())} s: ${name}, model ${run} of seed ${seed}\n  ${differences.slice(0, 8).join("\n  ")}`,
+    `\n${Math.round(cpuSeconds())} s: ${name}, model ${run} of seed ${seed}\n  ${differences.slice(0, 8).join("\n  ")}`,
   );
   console.log(await shrunk(seconds));
   console.log(`again: npm run soundness -- ${again.join(" ")}\n`);

@@ -1,11 +1,11 @@
 /** Generates random sends: to one process, to a set, as a broadcast or as a reply. */
 import { condition } from "./conditions.ts";
-import { type Hand, read } from "./reads.ts";
+import { type GenContext, read } from "./reads.ts";
 import { value } from "./values.ts";
 import type { Message, Scope } from "./world.ts";
 
-export function sending(hand: Hand, scope: Scope): readonly string[] | undefined {
-  const { dice, world } = hand;
+export function sending(gen: GenContext, scope: Scope): readonly string[] | undefined {
+  const { dice, world } = gen;
   const { self } = scope;
   if (!self) return undefined;
   const rounds = scope.inboxes !== undefined;
@@ -21,16 +21,16 @@ export function sending(hand: Hand, scope: Scope): readonly string[] | undefined
   if (usable.length === 0) return undefined;
   const message = dice.one(usable);
   scope.once?.add(message.name);
-  const content = contents(hand, scope, message);
+  const content = contents(gen, scope, message);
   if (content === undefined) return undefined;
   const sends: (() => string | undefined)[] = [
     () => `broadcast ${message.name}${content}`,
     () => {
-      const to = receiver(hand, scope, message);
+      const to = receiver(gen, scope, message);
       return to && `send ${message.name}${content} to ${to}`;
     },
     () => {
-      const to = receivers(hand, scope, message);
+      const to = receivers(gen, scope, message);
       return to && `${dice.one(["send", "broadcast"])} ${message.name}${content} to ${to}`;
     },
   ];
@@ -44,38 +44,38 @@ export function sending(hand: Hand, scope: Scope): readonly string[] | undefined
 }
 
 /** ` { a: e, b }`, or nothing for a message without fields. */
-function contents(hand: Hand, scope: Scope, message: Message): string | undefined {
+function contents(gen: GenContext, scope: Scope, message: Message): string | undefined {
   if (message.fields.length === 0) return "";
-  const fields = message.fields.map(({ name, shape }) => [name, value(hand, shape, scope, 1)] as const);
+  const fields = message.fields.map(({ name, shape }) => [name, value(gen, shape, scope, 1)] as const);
   if (fields.some(([, text]) => text === undefined)) return undefined;
   return ` { ${fields.map(([name, text]) => `${name}: ${text}`).join(", ")} }`;
 }
 
-function receiver(hand: Hand, scope: Scope, { to }: Message): string | undefined {
+function receiver(gen: GenContext, scope: Scope, { to }: Message): string | undefined {
   return (
-    read(hand, scope, (shape) => shape.kind === "members" && to.some(({ members }) => members.name === shape.name))
-      ?.text ?? single(hand, to)
+    read(gen, scope, (shape) => shape.kind === "members" && to.some(({ members }) => members.name === shape.name))
+      ?.text ?? single(gen, to)
   );
 }
 
 /** A member that can be named, if there is one. */
-function single({ dice }: Hand, kinds: Message["to"]): string | undefined {
+function single({ dice }: GenContext, kinds: Message["to"]): string | undefined {
   const named = kinds.flatMap(({ members }) => (members.single || members.ordered ? members.names : []));
   return named.length === 0 ? undefined : dice.one(named);
 }
 
-function receivers(hand: Hand, scope: Scope, { to }: Message): string | undefined {
-  const { dice, world } = hand;
+function receivers(gen: GenContext, scope: Scope, { to }: Message): string | undefined {
+  const { dice, world } = gen;
   const { members } = dice.one(to);
   const name = world.fresh("x");
   const known = { text: name, shape: members };
   const set = read(
-    hand,
+    gen,
     scope,
     (shape) => shape.kind === "set" && shape.item.kind === "members" && shape.item.name === members.name,
   );
   if (set && dice.chance(50)) return set.text;
   if (dice.chance(30)) return members.name;
-  const where = condition(hand, { ...scope, known: [...scope.known, known] }, 0);
+  const where = condition(gen, { ...scope, known: [...scope.known, known] }, 0);
   return `{ ${name} for ${name} in ${members.name} where ${where} }`;
 }

@@ -161,16 +161,16 @@ export function count(shape: Shape): number {
   }
 }
 
-function upTo(most: number, ways: (size: number) => number): number {
+function upTo(most: number, combinations: (size: number) => number): number {
   let sum = 0;
-  for (let size = 0; size <= most; size++) sum += ways(size);
+  for (let size = 0; size <= most; size++) sum += combinations(size);
   return sum;
 }
 
 function chosen(of: number, size: number): number {
-  let ways = 1;
-  for (let at = 1; at <= size; at++) ways = (ways * (of - size + at)) / at;
-  return Math.max(0, ways);
+  let combinations = 1;
+  for (let at = 1; at <= size; at++) combinations = (combinations * (of - size + at)) / at;
+  return Math.max(0, combinations);
 }
 
 /** Whether values of the type contain symmetric members, and so have no order. */

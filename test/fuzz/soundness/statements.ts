@@ -7,8 +7,8 @@ import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { loop } from "./loops.ts";
 import { patterns } from "./patterns.ts";
-import { type Place, places } from "./places.ts";
-import { type Hand, read } from "./reads.ts";
+import { type Target, randomTarget } from "./places.ts";
+import { type GenContext, read } from "./reads.ts";
 import { sending } from "./sending.ts";
 import { write } from "./shapes.ts";
 import { stored, value } from "./values.ts";
@@ -22,11 +22,11 @@ export const braced = (head: string, lines: Lines): string[] =>
   lines.length === 0 ? [`${head} { }`] : [`${head} {`, ...indent(lines), "}"];
 
 /** Up to `length` statements. Names that a statement declares are in scope in the later ones. */
-export function block(hand: Hand, scope: Scope, length: number, depth: number): Lines {
+export function block(gen: GenContext, scope: Scope, length: number, depth: number): Lines {
   const lines: string[] = [];
   let at = scope;
   for (let number = 0; number < length; number++) {
-    const made = statement(hand, at, depth);
+    const made = statement(gen, at, depth);
     if (!made) continue;
     lines.push(...made.lines);
     at = made.scope ?? at;
@@ -42,54 +42,54 @@ interface Made {
   readonly ends?: boolean;
 }
 
-function statement(hand: Hand, scope: Scope, depth: number): Made | undefined {
-  const { dice, world } = hand;
-  const inner = (at: Scope) => block(hand, at, dice.between(1, 2), depth - 1);
+function statement(gen: GenContext, scope: Scope, depth: number): Made | undefined {
+  const { dice, world } = gen;
+  const inner = (at: Scope) => block(gen, at, dice.between(1, 2), depth - 1);
   const lines = (made: Lines | undefined): Made | undefined => made && { lines: made };
   const rounds = scope.inboxes !== undefined;
   return dice.made<Made | undefined>(
     [
-      [14, () => lines(change(hand, scope, depth))],
-      [scope.self ? 7 : 0, () => lines(sending(hand, scope))],
-      [depth > 0 ? 3 : 0, () => lines(branching(hand, scope, inner))],
-      [depth > 0 ? 2 : 0, () => lines(matched(hand, scope, inner))],
-      [depth > 0 ? 3 : 0, () => lines(loop(hand, scope, depth))],
-      [2, () => naming(hand, scope)],
-      [depth > 0 ? 3 : 0, () => picking(hand, scope, inner)],
-      [1, () => lines([`require ${condition(hand, scope, 1)}`])],
-      [dice.chance(15) ? 1 : 0, () => lines([`assert ${assertion(hand, scope)}, "${world.fresh("why")}"`])],
-      [!rounds || world.risky ? 2 : 0, () => lines(calling(hand, scope))],
-      [scope.self && !rounds ? 3 : 0, () => lines(timing(hand, scope, scope.self as Kind))],
+      [14, () => lines(change(gen, scope, depth))],
+      [scope.self ? 7 : 0, () => lines(sending(gen, scope))],
+      [depth > 0 ? 3 : 0, () => lines(branching(gen, scope, inner))],
+      [depth > 0 ? 2 : 0, () => lines(matched(gen, scope, inner))],
+      [depth > 0 ? 3 : 0, () => lines(loop(gen, scope, depth))],
+      [2, () => naming(gen, scope)],
+      [depth > 0 ? 3 : 0, () => picking(gen, scope, inner)],
+      [1, () => lines([`require ${condition(gen, scope, 1)}`])],
+      [dice.chance(15) ? 1 : 0, () => lines([`assert ${assertion(gen, scope)}, "${world.fresh("why")}"`])],
+      [!rounds || world.risky ? 2 : 0, () => lines(calling(gen, scope))],
+      [scope.self && !rounds ? 3 : 0, () => lines(timing(gen, scope, scope.self as Kind))],
       [
         scope.steps && depth > 0 ? 2 : 0,
-        () => lines(braced(`if ${condition(hand, scope, 1)}`, [`goto ${dice.one(scope.steps ?? [])}`])),
+        () => lines(braced(`if ${condition(gen, scope, 1)}`, [`goto ${dice.one(scope.steps ?? [])}`])),
       ],
-      [scope.returns && depth > 0 ? 1 : 0, () => lines(braced(`if ${condition(hand, scope, 1)}`, ["return"]))],
-      [!rounds ? 2 : 0, () => lines(operation(hand, scope))],
+      [scope.returns && depth > 0 ? 1 : 0, () => lines(braced(`if ${condition(gen, scope, 1)}`, ["return"]))],
+      [!rounds ? 2 : 0, () => lines(operation(gen, scope))],
     ],
     () => undefined,
   );
 }
 
 /** A condition that is usually true. */
-const assertion = (hand: Hand, scope: Scope): string =>
-  `(${condition(hand, scope, 1)} or ${condition(hand, scope, 1)} or ${condition(hand, scope, 1)})`;
+const assertion = (gen: GenContext, scope: Scope): string =>
+  `(${condition(gen, scope, 1)} or ${condition(gen, scope, 1)} or ${condition(gen, scope, 1)})`;
 
 /** Modifies one assignment target. */
-function change(hand: Hand, scope: Scope, depth: number): Lines | undefined {
-  const place = places(hand, scope);
-  if (!place) return undefined;
-  const inside = place.ghost ? ghostly(hand.world, scope) : scope;
-  const made = changed(hand, inside, place, depth);
-  return made && (place.test === undefined ? made : braced(`if ${place.test}`, made));
+function change(gen: GenContext, scope: Scope, depth: number): Lines | undefined {
+  const target = randomTarget(gen, scope);
+  if (!target) return undefined;
+  const inside = target.ghost ? ghostly(gen.world, scope) : scope;
+  const made = changed(gen, inside, target, depth);
+  return made && (target.test === undefined ? made : braced(`if ${target.test}`, made));
 }
 
-function changed(hand: Hand, scope: Scope, place: Place, depth: number): Lines | undefined {
-  const { dice, world } = hand;
-  const { text, shape } = place;
+function changed(gen: GenContext, scope: Scope, target: Target, depth: number): Lines | undefined {
+  const { dice, world } = gen;
+  const { text, shape } = target;
   const careless = world.risky && dice.chance(15);
   // Code cannot test a ghost, so a ghost is assigned an in-range value instead of being incremented under a guard.
-  const testing = !place.ghost;
+  const testing = !target.ghost;
   if (shape.kind === "int" && testing && dice.chance(35)) {
     const by = dice.chance(75) ? 1 : dice.between(1, 2);
     if (dice.chance(65)) {
@@ -98,90 +98,90 @@ function changed(hand: Hand, scope: Scope, place: Place, depth: number): Lines |
     return careless ? [`${text} -= ${by}`] : braced(`if ${text} >= ${shape.low + by}`, [`${text} -= ${by}`]);
   }
   if ((shape.kind === "set" || shape.kind === "bag" || shape.kind === "seq") && dice.chance(70)) {
-    const item = value(hand, shape.item, scope, depth);
+    const item = value(gen, shape.item, scope, depth);
     if (item === undefined) return undefined;
     if (shape.kind !== "seq" && dice.chance(30)) return [`remove ${item} from ${text}`];
     const insert = shape.kind === "seq" ? `append ${item} to ${text}` : `insert ${item} into ${text}`;
     if (shape.max === undefined || careless) return [insert];
     return testing ? braced(`if len(${text}) < ${shape.max}`, [insert]) : undefined;
   }
-  const stores = value(hand, shape, scope, depth);
+  const stores = value(gen, shape, scope, depth);
   return stores === undefined ? undefined : [`${text} := ${stores}`];
 }
 
-function branching(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Lines {
-  const { dice } = hand;
-  const lines = braced(`if ${condition(hand, scope, 2)}`, inner(scope));
+function branching(gen: GenContext, scope: Scope, inner: (scope: Scope) => Lines): Lines {
+  const { dice } = gen;
+  const lines = braced(`if ${condition(gen, scope, 2)}`, inner(scope));
   if (dice.chance(50)) return lines;
-  const head = dice.chance(25) ? `else if ${condition(hand, scope, 1)}` : "else";
+  const head = dice.chance(25) ? `else if ${condition(gen, scope, 1)}` : "else";
   const [first, ...rest] = braced(head, inner(scope));
   return [...lines.slice(0, -1), `${lines.at(-1)} ${first}`, ...rest];
 }
 
-function matched(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Lines | undefined {
-  const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
+function matched(gen: GenContext, scope: Scope, inner: (scope: Scope) => Lines): Lines | undefined {
+  const subject = read(gen, scope, ({ kind }) => kind === "variant" || kind === "option");
   if (!subject) return undefined;
-  const arms = patterns(hand, subject.shape).flatMap(({ text, names }) =>
-    braced(text, text === "_" && hand.dice.chance(50) ? [] : inner(withKnown(scope, ...names))),
+  const arms = patterns(gen, subject.shape).flatMap(({ text, names }) =>
+    braced(text, text === "_" && gen.dice.chance(50) ? [] : inner(withKnown(scope, ...names))),
   );
   return braced(`match ${subject.text}`, arms);
 }
 
 /** A `let` statement. */
-function naming(hand: Hand, scope: Scope): Made | undefined {
-  const { dice, world } = hand;
+function naming(gen: GenContext, scope: Scope): Made | undefined {
+  const { dice, world } = gen;
   const name = world.fresh("x");
   if (dice.chance(30)) {
-    const found = integer(hand, scope, 2);
+    const found = integer(gen, scope, 2);
     const known: Known = { text: name, shape: { kind: "int", low: found.low, high: found.high } };
     return { lines: [`let ${name} = ${found.text}`], scope: withKnown(scope, known) };
   }
-  const source = read(hand, scope, ({ kind }) => kind !== "bool");
+  const source = read(gen, scope, ({ kind }) => kind !== "bool");
   if (!source) return undefined;
   if (dice.chance(50))
     return { lines: [`let ${name} = ${source.text}`], scope: withKnown(scope, { ...source, text: name }) };
   // A union of process types cannot be written as a type annotation.
   if (write(source.shape).includes(" | ")) return undefined;
-  const text = value(hand, source.shape, scope, 2);
+  const text = value(gen, source.shape, scope, 2);
   if (text === undefined) return undefined;
   const scopeAfter = withKnown(scope, { text: name, shape: source.shape });
   return { lines: [`let ${name}: ${write(source.shape)} = ${text}`], scope: scopeAfter };
 }
 
 /** A `pick`, scoped to the rest of the block or to its own block. */
-function picking(hand: Hand, scope: Scope, inner: (scope: Scope) => Lines): Made {
-  const { dice, world } = hand;
-  const from = domain(hand, scope, 1, 3, "any");
+function picking(gen: GenContext, scope: Scope, inner: (scope: Scope) => Lines): Made {
+  const { dice, world } = gen;
+  const from = domain(gen, scope, 1, 3, "any");
   const name = world.fresh("x");
   const inside = withKnown(scope, { text: name, shape: from.item });
-  const where = dice.chance(35) ? ` where ${condition(hand, inside, 1)}` : "";
+  const where = dice.chance(35) ? ` where ${condition(gen, inside, 1)}` : "";
   const head = `pick ${name} in ${from.text}${where}`;
   if (dice.chance(60)) return { lines: [head], scope: inside };
   return { lines: braced(head, inner(inside)) };
 }
 
-function calling(hand: Hand, scope: Scope): Lines | undefined {
-  const usable = hand.world.procedures.filter(({ owner }) => owner === undefined || owner === scope.self);
+function calling(gen: GenContext, scope: Scope): Lines | undefined {
+  const usable = gen.world.procedures.filter(({ owner }) => owner === undefined || owner === scope.self);
   if (usable.length === 0) return undefined;
-  const { name, parameters } = hand.dice.one(usable);
-  const values = parameters.map((parameter) => value(hand, parameter, scope, 1));
+  const { name, parameters } = gen.dice.one(usable);
+  const values = parameters.map((parameter) => value(gen, parameter, scope, 1));
   return values.includes(undefined) ? undefined : [`${name}(${values.join(", ")})`];
 }
 
-function timing(hand: Hand, scope: Scope, self: Kind): Lines | undefined {
+function timing(gen: GenContext, scope: Scope, self: Kind): Lines | undefined {
   if (self.timers.length === 0) return undefined;
-  const { dice } = hand;
+  const { dice } = gen;
   const { name, most } = dice.one(self.timers);
   if (dice.chance(25)) return [`stop ${name}`];
-  return [dice.chance(50) ? `start ${name}` : `start ${name} at ${stored(hand, 0, most, scope, 1)}`];
+  return [dice.chance(50) ? `start ${name}` : `start ${name} at ${stored(gen, 0, most, scope, 1)}`];
 }
 
 /** An `invoke` or `respond` by `self`. */
-function operation(hand: Hand, scope: Scope): Lines | undefined {
-  const { world, dice } = hand;
+function operation(gen: GenContext, scope: Scope): Lines | undefined {
+  const { world, dice } = gen;
   const { history } = world;
   if (!history || history.by !== scope.self || scope.mode !== "code") return undefined;
-  const invoke = dice.one(["read()", `write(${stored(hand, 0, 1, scope, 1)})`]);
+  const invoke = dice.one(["read()", `write(${stored(gen, 0, 1, scope, 1)})`]);
   if (dice.chance(50)) return braced(`if idle(${history.name}, self)`, [`invoke ${history.name}.${invoke}`]);
   return braced(`if not idle(${history.name}, self)`, [`respond ${history.name} with ${dice.chance(50) ? 0 : 1}`]);
 }

@@ -3,7 +3,7 @@
  * each driver action changes one field or sends one message.
  */
 import { domain } from "./domains.ts";
-import type { Hand } from "./reads.ts";
+import type { GenContext } from "./reads.ts";
 import { sending } from "./sending.ts";
 import { fits, type Shape, spell } from "./shapes.ts";
 import { block, braced, type Lines } from "./statements.ts";
@@ -11,61 +11,61 @@ import { value } from "./values.ts";
 import { codeOf, type Field, type Kind, type Known, type Scope, withKnown } from "./world.ts";
 
 /** Driver actions for about `percent` percent of the fields and messages of `self`, or of the global state. */
-export function declareStirring(
-  hand: Hand,
+export function declareDrivers(
+  gen: GenContext,
   self: Kind | undefined,
   percent: number,
   guard: (scope: Scope) => string,
 ): Lines {
-  const { dice, world } = hand;
+  const { dice, world } = gen;
   const fields = (self?.fields ?? world.state).filter(({ storage }) => storage !== "ghost");
-  const stirred = dice.some(fields, percent).flatMap((field) => stir(hand, self, field, guard));
-  const sent = self && dice.chance(percent) ? post(hand, self, guard) : [];
-  return [...stirred, ...sent];
+  const drivers = dice.some(fields, percent).flatMap((field) => driveField(gen, self, field, guard));
+  const sent = self && dice.chance(percent) ? post(gen, self, guard) : [];
+  return [...drivers, ...sent];
 }
 
-function stir(hand: Hand, self: Kind | undefined, field: Field, guard: (scope: Scope) => string): Lines {
-  const { dice, world } = hand;
+function driveField(gen: GenContext, self: Kind | undefined, field: Field, guard: (scope: Scope) => string): Lines {
+  const { dice, world } = gen;
   const { name: text, shape } = field;
   const parameter = dice.chance(60) ? world.fresh("x") : undefined;
   const plain = codeOf(world, self);
-  const from = parameter ? wantedDomain(hand, plain, shape) : undefined;
+  const from = parameter ? wantedDomain(gen, plain, shape) : undefined;
   const scope = parameter && from ? withKnown(plain, { text: parameter, shape: from.item }) : plain;
   const head = parameter && from ? `(${parameter} in ${from.text})` : "";
   const line = changes(
-    hand,
+    gen,
     scope,
     { text, shape },
     parameter && from ? { text: parameter, shape: from.item } : undefined,
   );
   if (line === undefined) return [];
-  const extra = dice.chance(40) ? block(hand, scope, 1, 1) : [];
-  return action(hand, self, head, dice.chance(45) ? guard(scope) : "", [...line, ...extra]);
+  const extra = dice.chance(40) ? block(gen, scope, 1, 1) : [];
+  return action(gen, self, head, dice.chance(45) ? guard(scope) : "", [...line, ...extra]);
 }
 
-function action({ world }: Hand, self: Kind | undefined, parameters: string, guard: string, body: Lines): Lines {
+function action({ world }: GenContext, self: Kind | undefined, parameters: string, guard: string, body: Lines): Lines {
   const name = world.fresh("act");
   world.actions.push({ owner: self, name });
   return braced(`action ${name}${parameters}${guard}`, body);
 }
 
 /** A domain whose values preferably fit this type or its items. */
-function wantedDomain(hand: Hand, scope: Scope, shape: Shape) {
+function wantedDomain(gen: GenContext, scope: Scope, shape: Shape) {
   const item =
     shape.kind === "set" || shape.kind === "seq" || shape.kind === "bag" || shape.kind === "option"
       ? shape.item
       : shape;
   for (let tries = 0; tries < 8; tries++) {
-    const from = domain(hand, scope, 0, 4, "any");
+    const from = domain(gen, scope, 0, 4, "any");
     if (fits(item, from.item)) return from;
   }
-  return domain(hand, scope, 0, 3, "any");
+  return domain(gen, scope, 0, 3, "any");
 }
 
 /** Statements that usually give the target a different value. */
-function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known | undefined): Lines | undefined {
-  const { dice } = hand;
-  const item = (wanted: Shape) => (given && fits(wanted, given.shape) ? given.text : value(hand, wanted, scope, 1));
+function changes(gen: GenContext, scope: Scope, { text, shape }: Known, given: Known | undefined): Lines | undefined {
+  const { dice } = gen;
+  const item = (wanted: Shape) => (given && fits(wanted, given.shape) ? given.text : value(gen, wanted, scope, 1));
   switch (shape.kind) {
     case "bool":
       return [`${text} := not ${text}`];
@@ -110,14 +110,14 @@ function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known 
       return [`${text} := if ${text} = None then ${one === undefined ? "None" : `Some(${one})`} else None`];
     }
     case "map": {
-      const key = value(hand, shape.key, scope, 1);
+      const key = value(gen, shape.key, scope, 1);
       return key === undefined
         ? undefined
-        : changes(hand, scope, { text: `${text}[${key}]`, shape: shape.value }, given);
+        : changes(gen, scope, { text: `${text}[${key}]`, shape: shape.value }, given);
     }
     case "record": {
       const field = dice.one(shape.fields);
-      return changes(hand, scope, { text: `${text}.${field.name}`, shape: field.shape }, given);
+      return changes(gen, scope, { text: `${text}.${field.name}`, shape: field.shape }, given);
     }
     default: {
       const stores = item(shape);
@@ -127,9 +127,9 @@ function changes(hand: Hand, scope: Scope, { text, shape }: Known, given: Known 
 }
 
 /** An action in which `self` sends a message. */
-function post(hand: Hand, self: Kind, guard: (scope: Scope) => string): Lines {
-  const scope = codeOf(hand.world, self);
-  const line = sending(hand, scope);
+function post(gen: GenContext, self: Kind, guard: (scope: Scope) => string): Lines {
+  const scope = codeOf(gen.world, self);
+  const line = sending(gen, scope);
   if (line === undefined) return [];
-  return action(hand, self, "", hand.dice.chance(60) ? guard(scope) : "", [...line, ...block(hand, scope, 1, 1)]);
+  return action(gen, self, "", gen.dice.chance(60) ? guard(scope) : "", [...line, ...block(gen, scope, 1, 1)]);
 }

@@ -7,41 +7,41 @@ import { condition } from "./conditions.ts";
 import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { patterns } from "./patterns.ts";
-import { domainName, type Hand, kindOf, read } from "./reads.ts";
+import { domainName, type GenContext, kindOf, read } from "./reads.ts";
 import { fits, interchangeable, type Shape, sizeAtMost } from "./shapes.ts";
 import { type Scope, withKnown } from "./world.ts";
 
 /** An expression of type `shape`, or undefined if no such value can be written. */
-export function value(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
-  const { dice } = hand;
-  const known = () => read(hand, scope, (found) => fits(shape, found))?.text;
-  if (shape.kind === "bool") return condition(hand, scope, depth);
+export function value(gen: GenContext, shape: Shape, scope: Scope, depth: number): string | undefined {
+  const { dice } = gen;
+  const known = () => read(gen, scope, (found) => fits(shape, found))?.text;
+  if (shape.kind === "bool") return condition(gen, scope, depth);
   const own = (): string | undefined => {
-    if (shape.kind === "int") return stored(hand, shape.low, shape.high, scope, depth);
-    return made(hand, shape, scope, depth);
+    if (shape.kind === "int") return stored(gen, shape.low, shape.high, scope, depth);
+    return made(gen, shape, scope, depth);
   };
   return dice.made<string | undefined>(
     [
       [6, known],
       [8, own],
-      [depth > 0 ? 4 : 0, () => compound(hand, shape, scope, depth - 1)],
+      [depth > 0 ? 4 : 0, () => compound(gen, shape, scope, depth - 1)],
     ],
     () => undefined,
   );
 }
 
 /** Expression forms that work for any type. */
-function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
-  const { dice, world } = hand;
-  const inner = (at = scope) => value(hand, shape, at, depth);
+function compound(gen: GenContext, shape: Shape, scope: Scope, depth: number): string | undefined {
+  const { dice, world } = gen;
+  const inner = (at = scope) => value(gen, shape, at, depth);
   const other = inner();
   if (other === undefined) return undefined;
-  const ifThen = () => `(if ${condition(hand, scope, depth)} then ${inner()} else ${other})`;
+  const ifThen = () => `(if ${condition(gen, scope, depth)} then ${inner()} else ${other})`;
   const choosing = () => {
-    const from = domain(hand, scope, depth, 8, "set");
+    const from = domain(gen, scope, depth, 8, "set");
     const name = world.fresh("x");
     if (!fits(shape, from.item)) return undefined;
-    const where = condition(hand, withKnown(scope, { text: name, shape: from.item }), depth);
+    const where = condition(gen, withKnown(scope, { text: name, shape: from.item }), depth);
     const all = `${name} in ${from.text}`;
     if (world.risky && dice.chance(20)) return `(choose ${all} where ${where})`;
     const test = interchangeable(from.item) ? `count(${all} where ${where}) = 1` : `exists ${all}: ${where}`;
@@ -50,52 +50,52 @@ function compound(hand: Hand, shape: Shape, scope: Scope, depth: number): string
   return dice.made<string | undefined>(
     [
       [4, ifThen],
-      [3, () => matching(hand, scope, inner)],
-      [3, () => held(hand, shape, scope, other)],
-      [3, () => carried(hand, shape, scope, other)],
-      [3, () => placed(hand, shape, scope, other)],
+      [3, () => matching(gen, scope, inner)],
+      [3, () => held(gen, shape, scope, other)],
+      [3, () => carried(gen, shape, scope, other)],
+      [3, () => placed(gen, shape, scope, other)],
       [2, choosing],
-      [2, () => past(hand, scope, (found) => fits(shape, found))],
-      [3, () => defined(hand, scope, depth, (result) => fits(shape, result))],
+      [2, () => past(gen, scope, (found) => fits(shape, found))],
+      [3, () => defined(gen, scope, depth, (result) => fits(shape, result))],
     ],
     () => other,
   );
 }
 
 /** `match e { … }` over a readable variant or option. */
-export function matching(hand: Hand, scope: Scope, arm: (scope: Scope) => string | undefined): string | undefined {
-  const subject = read(hand, scope, ({ kind }) => kind === "variant" || kind === "option");
+export function matching(gen: GenContext, scope: Scope, arm: (scope: Scope) => string | undefined): string | undefined {
+  const subject = read(gen, scope, ({ kind }) => kind === "variant" || kind === "option");
   if (!subject) return undefined;
-  const arms = patterns(hand, subject.shape).map(({ text, names }) => [text, arm(withKnown(scope, ...names))]);
+  const arms = patterns(gen, subject.shape).map(({ text, names }) => [text, arm(withKnown(scope, ...names))]);
   if (arms.some(([, body]) => body === undefined)) return undefined;
   return `(match ${subject.text} { ${arms.map(([pattern, body]) => `${pattern}: ${body}`).join(", ")} })`;
 }
 
 /** A guarded read of an option's value. */
-function held(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
-  const option = read(hand, scope, (found) => found.kind === "option" && fits(shape, found.item));
+function held(gen: GenContext, shape: Shape, scope: Scope, otherwise: string): string | undefined {
+  const option = read(gen, scope, (found) => found.kind === "option" && fits(shape, found.item));
   if (!option) return undefined;
-  if (hand.world.risky && hand.dice.chance(20)) return `${option.text}.value`;
+  if (gen.world.risky && gen.dice.chance(20)) return `${option.text}.value`;
   return `(if ${option.text} is Some then ${option.text}.value else ${otherwise})`;
 }
 
 /** A guarded read of a field of a variant case. */
-function carried(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
-  const whole = read(hand, scope, ({ kind }) => kind === "variant");
+function carried(gen: GenContext, shape: Shape, scope: Scope, otherwise: string): string | undefined {
+  const whole = read(gen, scope, ({ kind }) => kind === "variant");
   if (whole?.shape.kind !== "variant") return undefined;
-  const { name, fields } = hand.dice.one(whole.shape.cases);
+  const { name, fields } = gen.dice.one(whole.shape.cases);
   const field = fields.find((one) => fits(shape, one.shape));
   if (!field) return undefined;
   const text = `${whole.text}.${field.name}`;
-  return hand.world.risky && hand.dice.chance(20)
+  return gen.world.risky && gen.dice.chance(20)
     ? text
     : `(if ${whole.text} is ${name} then ${text} else ${otherwise})`;
 }
 
 /** A guarded read of a sequence element. */
-function placed(hand: Hand, shape: Shape, scope: Scope, otherwise: string): string | undefined {
-  const { dice, world } = hand;
-  const list = read(hand, scope, (found) => found.kind === "seq" && found.max > 0 && fits(shape, found.item));
+function placed(gen: GenContext, shape: Shape, scope: Scope, otherwise: string): string | undefined {
+  const { dice, world } = gen;
+  const list = read(gen, scope, (found) => found.kind === "seq" && found.max > 0 && fits(shape, found.item));
   if (!list) return undefined;
   const at = dice.between(1, sizeAtMost(list.shape));
   const item = dice.one([`${list.text}[${at}]`, `head(${list.text})`, `last(${list.text})`]);
@@ -108,20 +108,20 @@ export const looksBack = ({ past: inside, mode }: Scope): boolean =>
   !inside && mode !== "property" && mode !== "initial";
 
 /** An `old(…)` expression. */
-export function past(hand: Hand, scope: Scope, wanted: (shape: Shape) => boolean): string | undefined {
+export function past(gen: GenContext, scope: Scope, wanted: (shape: Shape) => boolean): string | undefined {
   if (!looksBack(scope)) return undefined;
-  const before = read(hand, { ...scope, past: true }, wanted);
+  const before = read(gen, { ...scope, past: true }, wanted);
   return before && `old(${before.text})`;
 }
 
 /** A call to a define: a global one, one of `self`, or in formulas one of another process. */
 export function defined(
-  hand: Hand,
+  gen: GenContext,
   scope: Scope,
   depth: number,
   wanted: (shape: Shape) => boolean,
 ): string | undefined {
-  const { dice, world } = hand;
+  const { dice, world } = gen;
   if (scope.mode === "initial") return undefined;
   const stepping = scope.mode !== "property";
   const owners = scope.mode === "code" ? [] : scope.known.filter(({ shape }) => kindOf(world, shape));
@@ -134,15 +134,15 @@ export function defined(
   ].filter(({ define }) => wanted(define.result) && (stepping || !define.past));
   if (candidates.length === 0) return undefined;
   const { define, prefix } = dice.one(candidates);
-  const values = define.parameters.map((parameter) => value(hand, parameter, scope, Math.max(0, depth - 1)));
+  const values = define.parameters.map((parameter) => value(gen, parameter, scope, Math.max(0, depth - 1)));
   if (values.includes(undefined)) return undefined;
   return values.length === 0 ? `${prefix}${define.name}` : `${prefix}${define.name}(${values.join(", ")})`;
 }
 
 /** An integer expression that fits low..high, clamped or wrapped if necessary. */
-export function stored(hand: Hand, low: number, high: number, scope: Scope, depth: number): string {
-  const { dice, world } = hand;
-  const found = integer(hand, scope, depth);
+export function stored(gen: GenContext, low: number, high: number, scope: Scope, depth: number): string {
+  const { dice, world } = gen;
+  const found = integer(gen, scope, depth);
   if (found.low >= low && found.high <= high) return found.text;
   if (found.low > high || found.high < low || (depth === 0 && dice.chance(60))) return String(dice.between(low, high));
   if (world.risky && dice.chance(15)) return found.text;
@@ -156,10 +156,10 @@ export function stored(hand: Hand, low: number, high: number, scope: Scope, dept
 }
 
 /** A literal, constructor or comprehension of the type. */
-function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | undefined {
-  const { dice, world } = hand;
+function made(gen: GenContext, shape: Shape, scope: Scope, depth: number): string | undefined {
+  const { dice, world } = gen;
   const less = Math.max(0, depth - 1);
-  const inner = (part: Shape) => value(hand, part, scope, less);
+  const inner = (part: Shape) => value(gen, part, scope, less);
   const all = (shapes: readonly Shape[]): string[] | undefined => {
     const texts = shapes.map(inner);
     return texts.includes(undefined) ? undefined : (texts as string[]);
@@ -171,7 +171,7 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
     case "members": {
       if (!shape.ordered && !shape.single) return undefined;
       if (!shape.single && shape.process && dice.chance(25))
-        return `${shape.name}[${stored(hand, shape.first, shape.first + shape.names.length - 1, scope, less)}]`;
+        return `${shape.name}[${stored(gen, shape.first, shape.first + shape.names.length - 1, scope, less)}]`;
       return dice.one(shape.names);
     }
     case "variant":
@@ -189,7 +189,7 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
       // `{ }` is the empty set, so a record without fields cannot be written.
       if (shape.fields.length === 0) return undefined;
       const texts = all(shape.fields.map((field) => field.shape));
-      const base = depth > 0 && dice.chance(35) ? read(hand, scope, (found) => fits(shape, found)) : undefined;
+      const base = depth > 0 && dice.chance(35) ? read(gen, scope, (found) => fits(shape, found)) : undefined;
       if (base) {
         const changed = dice.one(shape.fields);
         const text = inner(changed.shape);
@@ -210,7 +210,7 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
       return item === undefined ? "None" : `Some(${item})`;
     }
     case "map": {
-      const base = depth > 0 && dice.chance(40) ? read(hand, scope, (found) => fits(shape, found)) : undefined;
+      const base = depth > 0 && dice.chance(40) ? read(gen, scope, (found) => fits(shape, found)) : undefined;
       const key = base && inner(shape.key);
       const item = key && inner(shape.value);
       if (item !== undefined) return `(${base?.text} with { [${key}]: ${item} })`;
@@ -222,16 +222,16 @@ function made(hand: Hand, shape: Shape, scope: Scope, depth: number): string | u
       const name = world.fresh("x");
       const from = domainName(shape.key);
       if (from === undefined) return undefined;
-      const body = value(hand, shape.value, withKnown(scope, { text: name, shape: shape.key }), less);
-      const where = world.risky && dice.chance(5) ? ` where ${condition(hand, scope, 0)}` : "";
+      const body = value(gen, shape.value, withKnown(scope, { text: name, shape: shape.key }), less);
+      const where = world.risky && dice.chance(5) ? ` where ${condition(gen, scope, 0)}` : "";
       return body && `{ ${name}: ${body} for ${name} in ${from}${where} }`;
     }
     case "set":
-      return madeSet(hand, shape, scope, depth);
+      return madeSet(gen, shape, scope, depth);
     case "seq":
-      return madeSequence(hand, shape, scope, depth);
+      return madeSequence(gen, shape, scope, depth);
     case "bag": {
-      const base = read(hand, scope, (found) => fits(shape, found));
+      const base = read(gen, scope, (found) => fits(shape, found));
       const item = inner(shape.item);
       if (base && item !== undefined && dice.chance(40)) {
         if (dice.chance(50)) return `(${base.text} minus {${item}})`;

@@ -14,17 +14,17 @@ import { declareFields, declareKinds, declareTypes, type Profile } from "./decla
 import { type Dice, rolled } from "./dice.ts";
 import { declareFaults, declareMessages } from "./environment.ts";
 import { declareClaims, declareTheory, mostStates } from "./formulas.ts";
-import type { Hand } from "./reads.ts";
+import type { GenContext } from "./reads.ts";
 import { braced } from "./statements.ts";
-import { declareStirring } from "./stirring.ts";
+import { declareDrivers } from "./stirring.ts";
 import { emptyWorld, type Kind } from "./world.ts";
 
 /** The model for the given seed and run number. */
 export const modelOf = (seed: number, run: number): string => rolled(writeModel, seed, run);
 
 function writeModel(dice: Dice): string {
-  const hand: Hand = { dice, world: emptyWorld(dice.chance(17)) };
-  const { world } = hand;
+  const gen: GenContext = { dice, world: emptyWorld(dice.chance(17)) };
+  const { world } = gen;
   const messages = dice.chance(73);
   const profile: Profile = {
     messages,
@@ -34,30 +34,30 @@ function writeModel(dice: Dice): string {
     tasks: dice.chance(25),
     history: dice.chance(10),
   };
-  declareKinds(hand);
-  const types = declareTypes(hand);
-  declareFields(hand, profile);
+  declareKinds(gen);
+  const types = declareTypes(gen);
+  declareFields(gen, profile);
   for (const list of [world.state, ...world.kinds.map(({ fields }) => fields)]) {
     const self = world.kinds.find(({ fields }) => fields === list);
-    list.splice(0, list.length, ...list.filter(({ shape }) => canStart(hand, shape, self)));
+    list.splice(0, list.length, ...list.filter(({ shape }) => canStart(gen, shape, self)));
   }
-  const network = declareMessages(hand, profile);
-  const faults = declareFaults(hand, profile);
+  const network = declareMessages(gen, profile);
+  const faults = declareFaults(gen, profile);
   const budget = { choices: 12 };
-  const state = world.state.map((field) => writeField(hand, field, undefined, budget));
-  const past = profile.history ? declareHistory(hand) : [];
+  const state = world.state.map((field) => writeField(gen, field, undefined, budget));
+  const past = profile.history ? declareHistory(gen) : [];
   const shared = [
-    ...Array.from({ length: dice.between(0, 1) }, () => declareDefine(hand, undefined)),
-    ...(dice.chance(20) ? declareProcedure(hand, undefined) : []),
+    ...Array.from({ length: dice.between(0, 1) }, () => declareDefine(gen, undefined)),
+    ...(dice.chance(20) ? declareProcedure(gen, undefined) : []),
   ];
-  const processes = world.kinds.flatMap((kind) => writeProcess(hand, kind, profile, budget));
+  const processes = world.kinds.flatMap((kind) => writeProcess(gen, kind, profile, budget));
   const actions = [
-    ...Array.from({ length: dice.chance(35) ? 1 : 0 }, () => declareAction(hand, undefined, profile)).flat(),
-    ...declareStirring(hand, undefined, 60, (scope) => guardOf(hand, scope)),
+    ...Array.from({ length: dice.chance(35) ? 1 : 0 }, () => declareAction(gen, undefined, profile)).flat(),
+    ...declareDrivers(gen, undefined, 60, (scope) => guardOf(gen, scope)),
   ];
-  const claims = declareClaims(hand);
-  const start = budget.choices < 12 && dice.chance(25) ? [`initially ${mostStates(hand)}`] : [];
-  const { theory, satisfies } = declareTheory(hand);
+  const claims = declareClaims(gen);
+  const start = budget.choices < 12 && dice.chance(25) ? [`initially ${mostStates(gen)}`] : [];
+  const { theory, satisfies } = declareTheory(gen);
   const parts = [
     theory,
     ["model Random"],
@@ -76,7 +76,7 @@ function writeModel(dice: Dice): string {
   return `${parts.flat().join("\n")}\n`;
 }
 
-function declareHistory({ dice, world }: Hand): string[] {
+function declareHistory({ dice, world }: GenContext): string[] {
   const by = dice.one(world.kinds);
   world.history = { name: world.fresh("ops"), by };
   return [
@@ -90,30 +90,30 @@ function declareHistory({ dice, world }: Hand): string[] {
   ];
 }
 
-function writeProcess(hand: Hand, kind: Kind, profile: Profile, budget: { choices: number }): string[] {
-  const { dice, world } = hand;
+function writeProcess(gen: GenContext, kind: Kind, profile: Profile, budget: { choices: number }): string[] {
+  const { dice, world } = gen;
   const { members, alias } = kind;
   const range = members.single ? "" : `[${members.first}..${members.first + members.names.length - 1}]`;
   const received = world.messages.filter(({ to }) => to.includes(kind));
   const lines = [
-    ...kind.fields.map((field) => writeField(hand, field, kind, budget)),
+    ...kind.fields.map((field) => writeField(gen, field, kind, budget)),
     ...kind.timers.map(({ name, most, storage }) => `${storage} timer ${name}: 0..${most}`),
-    ...Array.from({ length: dice.between(0, 1) }, () => declareDefine(hand, kind)),
-    ...(dice.chance(25) ? declareProcedure(hand, kind) : []),
-    ...Array.from({ length: dice.between(1, 2) }, () => declareAction(hand, kind, profile)).flat(),
-    ...declareStirring(hand, kind, 75, (scope) => guardOf(hand, scope)),
+    ...Array.from({ length: dice.between(0, 1) }, () => declareDefine(gen, kind)),
+    ...(dice.chance(25) ? declareProcedure(gen, kind) : []),
+    ...Array.from({ length: dice.between(1, 2) }, () => declareAction(gen, kind, profile)).flat(),
+    ...declareDrivers(gen, kind, 75, (scope) => guardOf(gen, scope)),
     ...received
       .filter(({ network }) => network.discipline !== "synchronous")
-      .flatMap((message) => declareHandlers(hand, kind, message)),
-    ...(profile.rounds ? declareRounds(hand, kind) : []),
-    ...(profile.tasks && dice.chance(70) ? declareTask(hand, kind) : []),
-    ...(world.faults.has("crash") && dice.chance(30) ? braced("on restart", restart(hand, kind)) : []),
+      .flatMap((message) => declareHandlers(gen, kind, message)),
+    ...(profile.rounds ? declareRounds(gen, kind) : []),
+    ...(profile.tasks && dice.chance(70) ? declareTask(gen, kind) : []),
+    ...(world.faults.has("crash") && dice.chance(30) ? braced("on restart", restart(gen, kind)) : []),
   ];
   return braced(`process ${members.name} as ${alias}${range}${members.ordered ? " ordered" : ""}`, lines);
 }
 
 /** The body of `on restart`. */
-function restart({ dice }: Hand, { fields }: Kind): string[] {
+function restart({ dice }: GenContext, { fields }: Kind): string[] {
   const counters = fields.filter(({ shape, storage }) => shape.kind === "int" && storage !== "ghost");
   return dice
     .some(counters, 60)

@@ -1,7 +1,7 @@
 /**
  * Reference semantics of container expressions and statements, for any item type. Each rule has a text and a result.
  */
-import { arranged, compared, placeOf, type Tree, type Trees } from "./shapes.ts";
+import { arranged, compared, indexIn, type Tree, type Trees } from "./shapes.ts";
 
 /**
  * A `map` has the keys 1 and 2, a `record` has the fields a and b, and a `tagged` is
@@ -42,7 +42,7 @@ const kinds = ["Set", "Seq", "Bag"] as const;
 const sorts: readonly Sort[] = [...kinds, "item", "option", "map", "record", "tagged"];
 const isSame = (a: Tree, b: Tree) => compared(a, b) === 0;
 const others = (items: Trees, item: Tree) => items.filter((other) => !isSame(item, other));
-const without = (items: Trees, item: Tree) => items.filter((_item, at) => at !== placeOf(items, item));
+const without = (items: Trees, item: Tree) => items.filter((_item, at) => at !== indexIn(items, item));
 const less = (a: Trees, b: Trees) => b.reduce<Trees>(without, a);
 const inTurn = (kind: Sort, items: Trees) => (kind === "Set" ? items.toReversed() : items);
 const changed = (items: Trees, at: number, item: Tree) =>
@@ -60,7 +60,7 @@ export const overType = (size: number): readonly Rule[] => [
   rule("Seq", "[@ for @ in Item where @ in $1]", ["Set"], (a) => a.toReversed()),
   rule("Set", "Item intersect $1", ["Set"], (a) => a),
   rule("item", "choose @ in Item where @ in $1", ["Bag"], (a) => a[0]),
-  rule("bool", "{ @: @ in $1 for @ in Item }[$2]", ["Seq", "item"], (a, b) => placeOf(a, b) >= 0),
+  rule("bool", "{ @: @ in $1 for @ in Item }[$2]", ["Seq", "item"], (a, b) => indexIn(a, b) >= 0),
   rule("bool", "({ @: False for @ in Item } with { [$1]: True })[$2]", ["item", "item"], isSame),
 ];
 
@@ -85,8 +85,8 @@ export const expressions: readonly Rule[] = [
   ]),
   ...kinds.flatMap((kind) => [
     rule("int", "len($1)", [kind], (a) => a.length),
-    rule("bool", "$1 in $2", ["item", kind], (a, b) => placeOf(b, a) >= 0),
-    rule("bool", "forall @ in $1: @ notin $2", [kind, "Set"], (a, b) => a.every((item) => placeOf(b, item) < 0)),
+    rule("bool", "$1 in $2", ["item", kind], (a, b) => indexIn(b, a) >= 0),
+    rule("bool", "forall @ in $1: @ notin $2", [kind, "Set"], (a, b) => a.every((item) => indexIn(b, item) < 0)),
     rule("bool", "exists @, @b in $1: @ != @b", [kind], (a) => arranged.Set(a).length > 1),
     rule("int", "count(@ in $1 where @ != $2)", [kind, "item"], (a, b) => others(a, b).length),
     rule("int", "sum($3 for @ in $1, @b in $2)", [kind, "Seq", "int"], (a, b, c) => a.length * b.length * c),
@@ -106,7 +106,7 @@ export const expressions: readonly Rule[] = [
   rule("Set", "toSet($1)", ["Bag"], arranged.Set),
   rule("Set", "{ @b for @ in [$1, $2], @b in @ }", ["Seq", "Seq"], (a, b) => arranged.Set([...a, ...b])),
   rule("int", "count(@ in subsets($1) where $2 in @)", ["Set", "item"], (a, b) =>
-    placeOf(a, b) < 0 ? 0 : 2 ** (a.length - 1),
+    indexIn(a, b) < 0 ? 0 : 2 ** (a.length - 1),
   ),
   rule("bool", "$1 in subsets($2)", ["Set", "Set"], (a, b) => less(a, b).length === 0),
   rule("bool", "isQuorum($1 minus $2, $1)", ["Set", "Set"], (a, b) => 2 * less(a, b).length > a.length),
@@ -114,7 +114,7 @@ export const expressions: readonly Rule[] = [
   rule("Seq", "[$1, $2]", ["item", "item"], (a, b) => [a, b]),
   rule("Seq", "$1[$2..$3]", ["Seq", "int", "int"], (a, b, c) => a.filter((_item, at) => b <= at + 1 && at + 1 <= c)),
   rule("Seq", "$1 + $2", ["Seq", "Seq"], (a, b) => [...a, ...b]),
-  rule("int", "indexOf($1, $2)", ["Seq", "item"], (a, b) => placeOf(a, b) + 1 || undefined),
+  rule("int", "indexOf($1, $2)", ["Seq", "item"], (a, b) => indexIn(a, b) + 1 || undefined),
   rule("map", "{ [2]: $1, [1]: $2 }", ["item", "item"], (a, b) => [b, a]),
   rule("item", "$1.x", ["tagged"], (a) => a[2]),
   rule(
@@ -173,7 +173,7 @@ export const statements: readonly Rule[] = [
     rule(kind, "remove $2 from $1", [kind, "item"], without),
     rule(kind, "for @ in $2 { remove @ from $1 }", [kind, kind], less),
     rule(kind, "for @ in $2 where @ notin $1 { insert @ into $1 }", [kind, "Seq"], (a, b) =>
-      arranged[kind]([...a, ...b.filter((item) => placeOf(a, item) < 0)]),
+      arranged[kind]([...a, ...b.filter((item) => indexIn(a, item) < 0)]),
     ),
   ]),
   ...kinds.flatMap((kind) => [

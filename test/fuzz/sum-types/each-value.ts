@@ -82,7 +82,7 @@ function writePost(dice: Dice, declarations: readonly string[], names: readonly 
   return { text, states: each ? bags(n - 1) * bags(1) : bags(n) };
 }
 
-export async function lookAtEachValue(seed: number, run: number, print = false) {
+export async function fuzzEachValue(seed: number, run: number, print = false) {
   const { text, claims, post } = rolled(writeModel, seed, run);
   if (print) console.log(`${text}\n${post.text}`);
   const request = { engine: run % 4 === 3 ? "interpreter" : "compiled", memory: 2 ** 27 } as const;

@@ -16,12 +16,12 @@ export function compared(a: Tree, b: Tree): number {
   );
 }
 
-export const placeOf = (items: Trees, item: Tree): number => items.findIndex((other) => compared(item, other) === 0);
+export const indexIn = (items: Trees, item: Tree): number => items.findIndex((other) => compared(item, other) === 0);
 
 export const arranged = {
   Seq: (items: Trees): Trees => items,
   Bag: (items: Trees): Trees => items.toSorted(compared),
-  Set: (items: Trees): Trees => arranged.Bag(items.filter((item, at) => placeOf(items, item) === at)).toReversed(),
+  Set: (items: Trees): Trees => arranged.Bag(items.filter((item, at) => indexIn(items, item) === at)).toReversed(),
 };
 
 export interface Shape {

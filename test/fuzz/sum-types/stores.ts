@@ -142,14 +142,14 @@ function writeStores(dice: Dice) {
  * Whether the inferred type of the assigned expression includes this value or size. This matters because assignments
  * that statically fit are not range-checked.
  */
-function isForeseen({ body: [statement] }: Action, value: Tree): boolean {
+function fitsInferredType({ body: [statement] }: Action, value: Tree): boolean {
   if (statement?.kind !== "assign") return true;
   const { type } = statement.value.kind === "checked" ? statement.value.operand : statement.value;
   if (typeof value === "number") return type.kind !== "int" || (type.low <= value && value <= type.high);
   return !("max" in type) || value.length <= (type.max ?? value.length);
 }
 
-export async function lookAtStores(seed: number, run: number, print = false) {
+export async function fuzzStores(seed: number, run: number, print = false) {
   const { text, changes } = rolled(writeStores, seed, run);
   if (print) console.log(text);
   const model = modelIn(text);
@@ -160,7 +160,7 @@ export async function lookAtStores(seed: number, run: number, print = false) {
     return changes.flatMap(({ target: { shape, text: name }, values, isStatement, code }, at) => {
       const value = values[row]!;
       if (value === "open") return [];
-      if (!isStatement && value !== "fails" && !isForeseen(model.actions[at]!, value))
+      if (!isStatement && value !== "fails" && !fitsInferredType(model.actions[at]!, value))
         return [`${code}: its inferred type excludes the value in row ${row}`];
       const after = steps.find(({ label }) => label.action.name === `change${at}`)?.target;
       const wanted = value !== "fails" && shape.has(value) ? shape.write(value) : "an error";

@@ -168,7 +168,7 @@ function wrongRanges(dice: Dice): readonly string[] {
 }
 
 /** Checks the model for the given seed and run number with both evaluators. */
-export async function lookAtSums(seed: number, run: number, print = false) {
+export async function fuzzSums(seed: number, run: number, print = false) {
   const { text, failing } = rolled(writeSums, seed, run);
   if (print) console.log(text);
   const model = modelIn(text);

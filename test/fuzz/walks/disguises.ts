@@ -23,11 +23,11 @@ const symbols: Readonly<Record<string, string>> = {
   ">=": "≥",
 };
 
-export function disguised(dice: Dice, text: string): string {
+export function rewritten(dice: Dice, text: string): string {
   const [own = "", ...others] = text.split(/^(?=model |theory )/m);
   let [name, lines] = ["Twin", own.trimEnd().split("\n").slice(1) as readonly string[]];
   for (let level = dice.one([0, 0, 1, 2]); level > 0; level--) {
-    const { base, edits } = parted(dice, lines, `Base${level}`);
+    const { base, edits } = splitIntoVariant(dice, lines, `Base${level}`);
     others.push([`model ${name} from Base${level}`, ...edits].join("\n"));
     [name, lines] = [`Base${level}`, [...base, "check default { pause.total = 1 } expect holds"]];
   }
@@ -47,7 +47,7 @@ const decoys: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Splits declarations into a base model and the variant edits that restore them. */
-function parted(dice: Dice, lines: readonly string[], name: string, isTask = false) {
+function splitIntoVariant(dice: Dice, lines: readonly string[], name: string, isTask = false) {
   const [base, edits]: [string[], string[]] = [[], []];
   // All handlers of a message have the same decoy and are replaced together.
   const replaced = new Map<string, boolean>();
@@ -58,7 +58,7 @@ function parted(dice: Dice, lines: readonly string[], name: string, isTask = fal
     const decoy = rule && head.replace(...rule);
     if (decoy && !replaced.has(decoy)) replaced.set(decoy, dice.chance(30));
     if (opened && rest.length > 0) {
-      const inner = parted(
+      const inner = splitIntoVariant(
         dice,
         rest.slice(0, -1).map((line) => line.slice(2)),
         `${name}${opened.split(" ")[1]}`,

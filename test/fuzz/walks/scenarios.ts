@@ -5,7 +5,7 @@
 import type { Label } from "../reference/actions.ts";
 import { truth } from "../reference/expressions.ts";
 import type { Twin } from "../reference/model.ts";
-import { keyOf, type Notes, placeIn } from "../reference/state.ts";
+import { keyOf, type Notes, envIn } from "../reference/state.ts";
 import { scopeOf } from "../reference/world.ts";
 
 /** All scenario lines that match this step. A line may match other steps too. */
@@ -25,24 +25,24 @@ function linesFor({ name, kind, self, envelope, forged, values }: Label): readon
 }
 
 export function scenarios(
-  { hand, starts, steps }: Twin,
+  { gen, starts, steps }: Twin,
   notes: Notes,
 ): readonly { readonly text: string; readonly passes: boolean }[] {
-  const { dice } = hand;
+  const { dice } = gen;
   const found: { text: string; passes: boolean }[] = [];
   const [lines, known]: [string[], string[]] = [[], []];
   const end = (line: string, passes: boolean) =>
-    found.push({ text: `run ${hand.fresh("story")} { ${[...lines, line].join("; ")} }`, passes });
+    found.push({ text: `run ${gen.fresh("story")} { ${[...lines, line].join("; ")} }`, passes });
   for (let states = starts(); lines.length < 5 && states.length > 0 && states.length < 10; ) {
     const all = states.flatMap((state) => steps(state, notes)).filter(({ kind }) => kind !== "cut");
     const meant = (line: string) => all.filter(({ label }) => linesFor(label).includes(line));
     const possible = all.flatMap(({ label }) => linesFor(label));
     if (possible.length === 0) break;
     known.push(...possible);
-    const [formula, other, next] = [truth(hand, scopeOf(hand, "formula"), 1), dice.one(known), dice.one(possible)];
+    const [formula, other, next] = [truth(gen, scopeOf(gen, "formula"), 1), dice.one(known), dice.one(possible)];
     end(
       `expect ${formula.text}`,
-      states.every((state) => formula.of(placeIn(state, notes))),
+      states.every((state) => formula.of(envIn(state, notes))),
     );
     end(`expect disabled ${other}`, meant(other).length === 0);
     end(other, meant(other).length > 0 && meant(other).every(({ kind }) => kind === "to"));

@@ -10,11 +10,11 @@ import { differenceIn } from "../../unit/checker/engine/differential.ts";
 import type { Label } from "../reference/actions.ts";
 import type { Graph } from "../reference/explore.ts";
 import { allFair } from "../reference/fairness.ts";
-import { ifDecided, keyOf, type Notes, placeIn, type State } from "../reference/state.ts";
-import { makeModel, owedIn, type TwinModel, textOf } from "../reference/twin-model.ts";
+import { ifDecided, keyOf, type Notes, envIn, type State } from "../reference/state.ts";
+import { makeModel, rulesOutDeadlock, type TwinModel, textOf } from "../reference/twin-model.ts";
 import { rolled } from "../soundness/dice.ts";
 import { jobIn } from "../soundness/examine.ts";
-import { disguised } from "./disguises.ts";
+import { rewritten } from "./disguises.ts";
 import { scenarios } from "./scenarios.ts";
 import { labelText, plainState, stateText } from "./texts.ts";
 
@@ -25,22 +25,22 @@ const maxBranches = 120;
 
 const newNotes = (): Notes => ({ orderShows: false, budget: { left: 500 } });
 
-export async function lookAtWalk(seed: number, run: number, print = false) {
+export async function fuzzWalk(seed: number, run: number, print = false) {
   const model = rolled((dice) => makeModel(dice, true), seed, run);
-  const { dice } = model.twin.hand;
+  const { dice } = model.twin.gen;
   if (model.twin.starts().length > maxBranches) return undefined;
   const runs = (dice.chance(25) && ifDecided(() => scenarios(model.twin, newNotes()))) || [];
-  const text = disguised(dice, textOf(model)).replace(/^model Twin.*/m, (head) =>
+  const text = rewritten(dice, textOf(model)).replace(/^model Twin.*/m, (head) =>
     [head, ...runs.map((one) => one.text)].join("\n"),
   );
   if (print) console.log(text);
   const machine = checker.createMachine(jobIn(text, "Twin").model);
   const differences = [
     ...new Walk(model, machine).differences(),
-    ...runs.flatMap(({ text: story, passes }, at) =>
+    ...runs.flatMap(({ text: scenario, passes }, at) =>
       !runScenario(machine, machine.model.runs[at]!).failure === passes
         ? []
-        : [`${passes ? "fails" : "passes"}: ${story}`],
+        : [`${passes ? "fails" : "passes"}: ${scenario}`],
     ),
   ];
   return differences.length === 0 ? undefined : { differences, shrunk: async () => text };
@@ -65,7 +65,7 @@ class Walk {
 
   differences(): readonly string[] {
     const { twin } = this.#model;
-    const { dice } = twin.hand;
+    const { dice } = twin.gen;
     const machine = this.#machine;
     const waiting = this.#paired("initial states", twin.starts(), stateText, machine.initialStates().states, (state) =>
       this.#text(state),
@@ -147,8 +147,8 @@ class Walk {
       failures.map(({ label }) => label),
       other,
     );
-    this.#same("deadlock", !all.map(({ label }) => label).some(owedIn(model)), deadlocked);
-    const isSo = ({ of }: TwinModel["terminal"][number]) => of(placeIn(here[0], notes));
+    this.#same("deadlock", !all.map(({ label }) => label).some(rulesOutDeadlock(model)), deadlocked);
+    const isSo = ({ of }: TwinModel["terminal"][number]) => of(envIn(here[0], notes));
     const searchable = checker.asSearchable(machine);
     this.#same("terminal", model.terminal.some(isSo), truthOf(searchable.terminal(here[1])));
     this.#same("inside", model.constraints.every(isSo), truthOf(searchable.inside(here[1])));
@@ -161,7 +161,7 @@ class Walk {
       ({ label, target }) => `${other(label)} → ${this.#text(target)}`,
     ).map(([{ label, to }, step]) => {
       this.#labels.push([label, step.label]);
-      if (model.twin.hand.dice.chance(20))
+      if (model.twin.gen.dice.chance(20))
         this.#judge(["step invariant", "refinement"], here, { label, to: [to, step.target] });
       return { name: label.name, to: [to, step.target] };
     });
@@ -206,7 +206,7 @@ class Walk {
       // Strong fairness implies weak fairness.
       return ["weak", strength].map((word) => `${word} ${labelText(this.#labels[steps[0]!]![0])}, steps ${steps}`);
     };
-    const wanted = allFair(this.#model.fair, this.#model.twin.hand).flatMap(({ strength, fits }) =>
+    const wanted = allFair(this.#model.fair, this.#model.twin.gen).flatMap(({ strength, fits }) =>
       counted(strength, ([label]) => fits(label)),
     );
     const found = this.#machine.model.behaviours.fairness.flatMap(({ strength, patterns }) =>

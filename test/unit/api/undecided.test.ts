@@ -12,7 +12,7 @@ import {
   simulate,
   type Workload,
 } from "../../../src/index.ts";
-import { simulatorIn } from "../conformance/simulation/simulators.ts";
+import { simulatorOf } from "../conformance/simulation/simulators.ts";
 
 const model = new URL("switch.spec", import.meta.url);
 const lamp: Process = {
@@ -189,7 +189,7 @@ describe("simulate", () => {
       serving(() => ({})),
       { workload: hasty, properties },
     );
-    const simulator = simulatorIn(protocol);
+    const simulator = simulatorOf(protocol);
     const seed = Array.from({ length: 50 }, (_, at) => at + 1).find((one) => !simulator.run(one).isAnswered);
     expect(seed).toBeDefined();
     const result = await simulate(protocol, { seed, seeds: 1 });

@@ -12,10 +12,10 @@ import { modelOf } from "../../fuzz/soundness/whole-model.ts";
 import { constructs } from "../checker/engine/constructs.ts";
 
 /** Temporal operators, which have no value in a single state. */
-const ofBehaviours: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
+const temporalOperators: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
 
 const executed = operators.map(({ name }) => name);
-const ofStates = executed.filter((name) => !ofBehaviours.has(name));
+const stateOperators = executed.filter((name) => !temporalOperators.has(name));
 
 /** Every operator must appear within this many random models. */
 const maxModels = 400;
@@ -51,13 +51,13 @@ const random = (make: (run: number) => string) => (run: number) => (run < maxMod
 
 describe("every operator", () => {
   it("is in the models on which the engine is compared with the interpreter", () => {
-    expect(missing(ofStates, (number) => constructs[number]?.[1])).toEqual([]);
+    expect(missing(stateOperators, (number) => constructs[number]?.[1])).toEqual([]);
   });
 
   it("is in the random models of test/fuzz/soundness", () => {
     expect(
       missing(
-        ofStates,
+        stateOperators,
         random((run) => modelOf(1, run)),
       ),
     ).toEqual([]);
@@ -74,7 +74,7 @@ describe("every operator", () => {
 
   it("is highlighted in editors, in every spelling", () => {
     const spellings = operators.flatMap(({ ascii, unicode }) => [ascii, ...unicode]);
-    const unknown = spellings.filter((sign) => !scopeOf(`x ${sign} y`, sign)?.startsWith("keyword.operator"));
+    const unknown = spellings.filter((symbol) => !scopeOf(`x ${symbol} y`, symbol)?.startsWith("keyword.operator"));
     expect(unknown).toEqual([]);
   });
 });
@@ -87,15 +87,15 @@ describe("the reference", () => {
   it("has a row for every operator with a symbol", () => {
     const rows = new Set(section.split("\n").flatMap((line) => (line.startsWith("|") ? codeIn(line) : [])));
     const symbols = operators.filter(({ unicode }) => unicode.length > 0);
-    expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((sign) => !rows.has(sign))).toEqual([]);
+    expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((symbol) => !rows.has(symbol))).toEqual([]);
   });
 
   it("gives the precedence of every infix operator", () => {
     const infix = operators.filter(({ level }) => level !== undefined);
     const [, order = ""] = /from lowest to highest: (.*?)\.\s/s.exec(section) ?? [];
     const levels = order.split(/\s·\s/).map(codeIn);
-    const ofInfix = levels.filter((signs) => infix.some(({ ascii }) => signs.includes(ascii)));
-    const levelIn = (sign: string) => 1 + ofInfix.findIndex((signs) => signs.includes(sign));
+    const ofInfix = levels.filter((symbolsAtLevel) => infix.some(({ ascii }) => symbolsAtLevel.includes(ascii)));
+    const levelIn = (symbol: string) => 1 + ofInfix.findIndex((symbolsAtLevel) => symbolsAtLevel.includes(symbol));
     expect(Object.fromEntries(infix.map(({ ascii }) => [ascii, levelIn(ascii)]))).toEqual(
       Object.fromEntries(infix.map(({ ascii, level }) => [ascii, level])),
     );

@@ -14,7 +14,7 @@ import { machineOf } from "../../e2e/models/model.ts";
 import { isFull } from "../../sample.ts";
 
 type Choose = <Item>(items: readonly Item[]) => readonly Item[];
-type Letter = { readonly type: string; readonly from: string; readonly to: string; readonly [field: string]: unknown };
+type Message = { readonly type: string; readonly from: string; readonly to: string; readonly [field: string]: unknown };
 
 /**
  * Enumerates behaviours with the generals acting in one fixed order. The only choices left are what the traitors send,
@@ -29,19 +29,19 @@ function* behaviours(machine: Machine, state: State, choose: Choose): Generator<
 }
 
 /** Runs the code of the loyal generals. Each round ends once all of its messages have been delivered. */
-function battle({ model }: Machine, traitors: readonly string[], order: unknown, lies: readonly Letter[]) {
+function runGenerals({ model }: Machine, traitors: readonly string[], order: unknown, lies: readonly Message[]) {
   const code = generals.processes.General as Process;
   const loyal = nodesOf(model, generals.processes).flatMap(({ me }) => (traitors.includes(me.name) ? [] : [me]));
   const states = new Map(loyal.map((me) => [me.name, code.recover({}, me)]));
-  const toAll = (type: string) => loyal.map(({ name }): Letter => ({ type, order, from: "client", to: name }));
+  const toAll = (type: string) => loyal.map(({ name }): Message => ({ type, order, from: "client", to: name }));
   const rounds = [[...toAll("begin"), ...lies], ...loyal.map(() => toAll("endRound"))];
-  for (const letters of rounds)
-    for (const { to: from, ...input } of letters) {
+  for (const messages of rounds)
+    for (const { to: from, ...input } of messages) {
       const me = loyal.find(({ name }) => name === from)!;
       const steps = [code.step(states.get(from), input, me) ?? []].flat();
       states.set(from, steps[0]?.state ?? states.get(from));
       for (const one of effectsOf({ steps }).sent)
-        if (one.type === "Oral" && states.has(one.to)) letters.push({ ...one, from });
+        if (one.type === "Oral" && states.has(one.to)) messages.push({ ...one, from });
     }
   return { states, told: rounds.flat().filter(({ type }) => type === "Oral") };
 }
@@ -57,8 +57,8 @@ function compare(machine: Machine, steps: readonly Step[]): void {
   const end = steps.at(-1)!.target;
   const traitors = words(end, "byzantine");
   const lies = heard.filter(({ from }) => traitors.includes(from));
-  const { states, told } = battle(machine, traitors, words(end, "order")[0], lies);
-  const texts = (letters: readonly Letter[]) => letters.map(({ call, to, order }) => `${call} ${to} ${order}`).sort();
+  const { states, told } = runGenerals(machine, traitors, words(end, "order")[0], lies);
+  const texts = (messages: readonly Message[]) => messages.map(({ call, to, order }) => `${call} ${to} ${order}`).sort();
   expect(texts(told)).toEqual(texts(heard));
   for (const [name, { decision }] of states)
     if (name !== "g1") expect(["Some", decision]).toEqual(words(end, "decision", name));

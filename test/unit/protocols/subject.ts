@@ -39,7 +39,7 @@ export interface Subject {
     readonly bounds?: Bounds;
   };
   /** The planted bugs, by description. `npm test` runs only the first. */
-  readonly mistakes: { readonly [what: string]: Mistake };
+  readonly bugs: { readonly [what: string]: PlantedBug };
   /** The mutants that survive all detectors, by name without the protocol prefix. */
   readonly explained?: { readonly [mutant: string]: Explained };
   /**
@@ -52,7 +52,7 @@ export interface Subject {
 /** A text replacement in a file of the protocol's folder. `text` must occur exactly once. */
 export type Edit = readonly [file: string, text: string, by: string];
 
-export interface Mistake {
+export interface PlantedBug {
   /** The rule of the paper that the bug violates. */
   readonly rule?: string;
   /** A link to the same bug in a real implementation. */

@@ -28,9 +28,9 @@ it("the table of protocols is up to date", async () => {
     const model = path.basename(modelPathOf(protocol));
     missing.delete(model);
     missing.delete(`${name}.spec`);
-    const { searches, seeds, mistakes } = subjects[name]!;
+    const { searches, seeds, bugs } = subjects[name]!;
     const pairs = searches.reduce((sum, [, count]) => sum + count, 0);
-    const all = Object.values(mistakes);
+    const all = Object.values(bugs);
     const found = `${all.length} (${all.filter(({ by }) => by !== "simulation").length})`;
     rows.push(row(`[${name}](${name}/README.md)`, linked(model), pairs, seeds, found, `\`check cluster ${name}\``));
   }

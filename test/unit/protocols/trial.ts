@@ -13,14 +13,14 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { disk } from "../../../src/node/host.ts";
-import { isCaught, validateTraces } from "../../fuzz/mutation/catchers.ts";
+import { isDetected, validateTraces } from "../../fuzz/mutation/catchers.ts";
 import { load, loadEdited } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
 import { isFull } from "../../sample.ts";
 import { createFakeHost } from "../apps/cli/fake-host.ts";
 import { bundleProgram } from "../conformance/cluster/program.ts";
-import { hold, verdictOf } from "../conformance/logs/logs.ts";
-import { modelPathOf, simulatorIn } from "../conformance/simulation/simulators.ts";
+import { checkLog, verdictOf } from "../conformance/logs/logs.ts";
+import { modelPathOf, simulatorOf } from "../conformance/simulation/simulators.ts";
 import type { Settings, Subject } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
@@ -32,7 +32,7 @@ const search = (protocol: Protocol, [set, , within = protocol.within]: Subject["
   lockstep({ ...protocol, within, set: { ...protocol.set, ...set } });
 
 /** Returns the error message of the first attempt that fails, as one line, or "" if none fails. */
-async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => Promise<unknown>): Promise<string> {
+async function firstReport<Item>(items: readonly Item[], attempt: (item: Item) => Promise<unknown>): Promise<string> {
   try {
     for (const item of items) await attempt(item);
     return "";
@@ -44,7 +44,7 @@ async function firstCard<Item>(items: readonly Item[], attempt: (item: Item) => 
 function firstViolation(protocol: Protocol, clusters: readonly Settings[], seeds: Iterable<number>) {
   for (const runs of clusters) {
     const tried = { ...protocol, runs };
-    const simulator = simulatorIn(tried);
+    const simulator = simulatorOf(tried);
     for (const seed of seeds) {
       const { violation } = simulator.run(seed);
       if (violation) return { tried, seed, text: `${violation.rule} ${violation.why}` };
@@ -66,7 +66,7 @@ function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
 }
 
 export async function trial(name: string): Promise<void> {
-  const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, mistakes } = subjects[name]!;
+  const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, bugs } = subjects[name]!;
   const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
 
@@ -109,29 +109,29 @@ export async function trial(name: string): Promise<void> {
       );
       expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-      expect(verdictOf(hold(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe("accepted");
+      expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe("accepted");
       const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
       if (protocol.object)
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
     });
 
-    it.each(sample(Object.entries(mistakes)))("has its planted bug detected: %s", async (_what, mistake) => {
-      const { edits, processes, shows, by, lacks } = mistake;
+    it.each(sample(Object.entries(bugs)))("has its planted bug detected: %s", async (_what, bug) => {
+      const { edits, processes, shows, by, lacks } = bug;
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
-      const inLockStep = (tried: Protocol) => firstCard(searches.slice(mistake.search), (one) => search(tried, one));
+      const inLockStep = (tried: Protocol) => firstReport(searches.slice(bug.search), (one) => search(tried, one));
       if (by !== "simulation") {
-        const card = await inLockStep(wrong);
-        expect(card).toContain(mistake.isUndecided ? "undecided: reaches its goal" : "✗");
-        expect(card).toContain(shows);
+        const report = await inLockStep(wrong);
+        expect(report).toContain(bug.isUndecided ? "undecided: reaches its goal" : "✗");
+        expect(report).toContain(shows);
       }
       if (by === "simulation" || (by === "both" && isFull)) {
         const among = (tried: Iterable<number>) => firstViolation(wrong, clusters, tried);
-        const found = (mistake.seed && among([mistake.seed])) || among(Range(1, Math.max(seeds, 200) + 1));
+        const found = (bug.seed && among([bug.seed])) || among(Range(1, Math.max(seeds, 200) + 1));
         expect(found, "a run that violates a rule").toBeDefined();
         // Producing the full report minimizes the run, which takes hundreds of additional runs.
         if (by === "simulation" && !found!.text.includes(shows))
-          expect(await firstCard([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
+          expect(await firstReport([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
       }
       if (lacks !== undefined) expect(await inLockStep({ ...wrong, contract: {} })).toContain(lacks);
     });
@@ -142,7 +142,7 @@ export async function trial(name: string): Promise<void> {
       const five = Range(5, 101)
         .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
         .find(({ length }) => length === 5);
-      for (const mutant of five!) expect(await isCaught(() => load(root, name, mutant), name), mutant.name).toBe(true);
+      for (const mutant of five!) expect(await isDetected(() => load(root, name, mutant), name), mutant.name).toBe(true);
     });
   });
 }

@@ -31,7 +31,7 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
   const written: FakeHost["written"] = [];
   const handlers = new Set<() => void>();
   let time = 0;
-  let breaths = 0;
+  let yields = 0;
   const stream = (name: "output" | "errors") => ({
     write: (text: string) => {
       written.push({ stream: name, text });
@@ -85,8 +85,8 @@ export function createFakeHost(files: Map<string, string | Uint8Array>, settings
     },
     cancellable: (work) => ({ value: work() }),
     yieldToEventLoop: async () => {
-      breaths += 1;
-      if (breaths === settings.interruptAfter) for (const handler of handlers) handler();
+      yields += 1;
+      if (yields === settings.interruptAfter) for (const handler of handlers) handler();
     },
   };
 }

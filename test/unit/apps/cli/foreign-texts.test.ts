@@ -118,9 +118,9 @@ const calls: readonly (readonly string[])[] = [
 ];
 
 /** Matches C0 and C1 control characters other than newline, bidirectional controls, and Unicode line separators. */
-const commanding = /(?!\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/u;
-const escapeSign = "\u001b";
-const ownColours = new RegExp(`${escapeSign}\\[(?:1|2|22|3[1-6]|39)m`, "g");
+const controlCharacter = /(?!\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/u;
+const escapeCharacter = "\u001b";
+const ownColours = new RegExp(`${escapeCharacter}\\[(?:1|2|22|3[1-6]|39)m`, "g");
 
 it("the models that contain the hostile text are valid", async () => {
   const codes = ["m.spec", `${name}.spec`, "e.spec", "t.spec"].map((path) => main([path], createFakeHost(files())));
@@ -140,7 +140,7 @@ describe("hostile text is escaped in", () => {
         expect(code, written).not.toBe(70);
         const texts = [written, ...[...host.files].flatMap(([path, text]) => (before.has(path) ? [] : [text]))];
         for (const text of texts.map(String)) {
-          expect(text.replace(ownColours, "")).not.toMatch(commanding);
+          expect(text.replace(ownColours, "")).not.toMatch(controlCharacter);
           // Line breaks are harmless in XML, HTML and SVG.
           if (/^(<\?xml|<!doctype|<svg)/.test(text)) expect(text).not.toMatch(/<script|<img/);
           else expect(text).not.toMatch(/^✓ forged/m);

@@ -66,14 +66,14 @@ terminal when db.version = 1
 ${claims}`;
   const fresh = "invariant Fresh: forall c in Cache: not inFlight(Stale to c) => c.version = db.version";
   const drains = "property Drains: forall c in Cache: inFlight(Stale to c) leadsto not inFlight(Stale to c)";
-  const ways = [
+  const variants = [
     ["--symmetry", "auto"],
     ["--symmetry", "off"],
     ["--symmetry", "auto", "--engine", "interpreter"],
   ];
 
-  it.for(ways)("gives the same verdicts with %s %s", async (way) => {
-    const codeOf = async (network: string, claims: string) => (await check(caches(network, claims), ...way)).code;
+  it.for(variants)("gives the same verdicts with %s %s", async (options) => {
+    const codeOf = async (network: string, claims: string) => (await check(caches(network, claims), ...options)).code;
     expect(await codeOf("fifo", `${fresh} ${drains} fair weak deliver Stale`)).toBe(0);
     expect(await codeOf("unordered", `${fresh} fault loss { total: 1 }`)).toBe(12);
     expect(await codeOf("unordered", drains)).toBe(13);

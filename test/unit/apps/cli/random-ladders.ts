@@ -10,7 +10,7 @@ import { createFakeHost } from "./fake-host.ts";
 const [missed, open, deadlock, unsafe, notLive, asserted, modelError] = [1, 3, 11, 12, 13, 14, 75];
 
 /** Declarations in which `@` marks the condition, each with the exit code if the condition is false. */
-const places: readonly (readonly [string, number])[] = [
+const contexts: readonly (readonly [string, number])[] = [
   ["invariant P: @", unsafe],
   ["step invariant P: @ and old(@)", unsafe],
   ["invariant P: forall p in Node: @", unsafe],
@@ -66,38 +66,38 @@ function writeLadder(dice: Dice) {
   const rung = dice.one([0, 1, top - 1, top, top, top + 1]);
   const hasValue = dice.chance(55);
   const isAtEnd = dice.chance(10);
-  const [place, ifFalse] = isAtEnd ? ["terminal when @", deadlock] : dice.one(places);
+  const [context, ifFalse] = isAtEnd ? ["terminal when @", deadlock] : dice.one(contexts);
   const isReached = (at: number) => (isAtEnd ? at === top : at <= top);
   const code = !isReached(rung) ? 0 : hasValue ? ifFalse : modelError;
   const wrong = isReached(rung) ? top + 1 : top;
   // The value of `Rung` in the file, extra declarations, the CLI arguments, and the acceptable exit codes.
-  type Way = readonly [number, string, string, ...number[]];
-  const ways: Way[] = [
+  type Invocation = readonly [number, string, string, ...number[]];
+  const invocations: Invocation[] = [
     [rung, "", dice.one(["", "--engine interpreter", "--symmetry auto", "--exact"]), code],
     [
       rung,
       "",
       `${dice.one(["--max-depth", "--max-states"])} 2`,
       open,
-      ...(code > 0 || place.startsWith("constraint") ? [code] : []),
+      ...(code > 0 || context.startsWith("constraint") ? [code] : []),
     ],
   ];
-  if (code > 0 && /^(step )?invariant P: [@f]|^refines/.test(place))
-    ways.push([rung, "", "--simulate --walks 3", code]);
-  if (!place.startsWith("refines"))
-    ways.push(
+  if (code > 0 && /^(step )?invariant P: [@f]|^refines/.test(context))
+    invocations.push([rung, "", "--simulate --walks 3", code]);
+  if (!context.startsWith("refines"))
+    invocations.push(
       [wrong, `check first { } expect holds check default { Rung = ${rung} } expect holds`, "", code],
       [wrong, `check first { Rung = ${rung} } expect holds check second { } expect holds`, "", code],
       [wrong, `check default { } expect holds check other { Rung = ${rung} } expect holds`, "--config other", code],
       [wrong, `check default { Rung = ${wrong} } expect holds`, `--set Rung=${rung}`, code],
     );
-  if (hasValue && (isAtEnd || place.includes(" P:"))) {
+  if (hasValue && (isAtEnd || context.includes(" P:"))) {
     const [name, fails] = isAtEnd ? ["deadlock", "deadlocks"] : ["P", dice.one(["violates P", "violates Fine or P"])];
     const met = (isSo: boolean) => (isSo ? 0 : missed);
     const [counted, count] = [dice.one(["states", "transitions"]), top + dice.between(0, 2)];
     const members = [rung, rung + 1, rung + 2].filter((one) => one !== top - 1);
     const family = `check all for Rung in ${rung}..${rung + 2} where Rung != ${top - 1} { }`;
-    ways.push(
+    invocations.push(
       [rung, "invariant Never: False", `--only Fine --only ${name}`, code],
       [rung, `invariant Never: False check default { } checks Fine, ${name} expect holds`, "", code],
       [
@@ -113,7 +113,7 @@ function writeLadder(dice: Dice) {
       [wrong, `${family} expect holds`, "--config all", met(!members.some(isReached))],
     );
   }
-  const [given, checks, options, ...codes] = dice.one(ways);
+  const [given, checks, options, ...codes] = dice.one(invocations);
   const text = [
     "model Ladder",
     `param Rung = ${given} param Half = ${top >> 1}`,
@@ -126,27 +126,27 @@ function writeLadder(dice: Dice) {
       "network set",
       "network unordered capacity 30",
       "network fifo capacity 30",
-      ...(top < 8 || (top === 8 && !place.includes("send")) ? [""] : []),
+      ...(top < 8 || (top === 8 && !context.includes("send")) ? [""] : []),
     ]),
     "process Node as node[2..4] { }",
     "process Climber as climber { action climb when x < Top { x += 1; send Note { n: x } to self } on Note when False { } }",
     "invariant Fine: x <= Top",
     isAtEnd ? "" : "terminal when x = Top",
     checks,
-    place.replaceAll("@", `(${hasValue ? "x != Rung" : dice.one(partial)})`),
+    context.replaceAll("@", `(${hasValue ? "x != Rung" : dice.one(partial)})`),
   ].join("\n");
   return { text, options, codes };
 }
 
-export async function lookAtLadder(seed: number, run: number, print = false) {
+export async function checkLadder(seed: number, run: number, print = false) {
   const { text, options, codes } = rolled(writeLadder, seed, run);
   const host = createFakeHost(new Map([["ladder.spec", text]]));
   const code = await main(`ladder.spec ${options}`.trim().split(" "), host);
-  const told = `${text}\n$ check ladder.spec ${options}\n${host.written.map((line) => line.text).join("")}`;
-  if (print) console.log(told);
+  const transcript = `${text}\n$ check ladder.spec ${options}\n${host.written.map((line) => line.text).join("")}`;
+  if (print) console.log(transcript);
   if (codes.includes(code)) return undefined;
   return {
     differences: [`${text.split("\n").at(-1)}: exit ${codes.join(" or ")} by definition, ${code} found`],
-    shrunk: async () => told,
+    shrunk: async () => transcript,
   };
 }

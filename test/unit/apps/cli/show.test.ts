@@ -18,7 +18,7 @@ const files = new Map(
 const variants = [...files.keys()].filter((path) => path.startsWith("models/") && textUnitOf(path).variant);
 
 /** Returns a unit without its source spans, and without the citations that inherited properties carry. */
-const said = ({ name, declarations }: Unit): unknown =>
+const normalized = ({ name, declarations }: Unit): unknown =>
   JSON.parse(JSON.stringify([name, declarations], (key, value) => (/^(span|cites)$/.test(key) ? undefined : value)));
 
 it.each(variants)("%s", async (path) => {
@@ -29,5 +29,5 @@ it.each(variants)("%s", async (path) => {
   expect(diagnostics).toEqual([]);
   const [unit] = value?.units ?? [];
   expect(unit?.variant).toBeUndefined();
-  expect(unit && said(unit)).toEqual(said(unitOf(path)));
+  expect(unit && normalized(unit)).toEqual(normalized(unitOf(path)));
 });

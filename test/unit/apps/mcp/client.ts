@@ -38,7 +38,7 @@ export async function connect(folder: string) {
   }
 
   /** Calls the tool and applies its edits, until an answer has none. */
-  async function mend(tool: string, given: object): Promise<readonly ToolAnswer[]> {
+  async function repair(tool: string, given: object): Promise<readonly ToolAnswer[]> {
     const answers: ToolAnswer[] = [];
     while (answers.length < 8) {
       const answer = await ask(tool, given);
@@ -51,5 +51,5 @@ export async function connect(folder: string) {
     return answers;
   }
 
-  return { client, ask, mend };
+  return { client, ask, mend: repair };
 }

@@ -9,7 +9,7 @@ import { isFull } from "../../../sample.ts";
 import { connect } from "./client.ts";
 import { bank, dedup, forks, lock, peterson } from "./models.ts";
 
-const core = readFileSync("examples/lock/index.mjs", "utf8");
+const implementation = readFileSync("examples/lock/index.mjs", "utf8");
 const seconds = 3000;
 const patient = { seconds, suggestSeconds: seconds };
 
@@ -110,20 +110,20 @@ terminal when True`;
   });
 
   it("fix a misspelt field in an implementation", async () => {
-    write("index.mjs", core.replace("if (state.holder)", "if (state.holdr?.length)"));
+    write("index.mjs", implementation.replace("if (state.holder)", "if (state.holdr?.length)"));
     await agent.mend("lockstep", { protocol: ".", ...patient });
     expect(read("index.mjs")).toContain("if (state.holder?.length)");
   });
 
   it("make an implementation recover its stored state", async () => {
-    write("index.mjs", core.replace("disk.holder", "null"));
+    write("index.mjs", implementation.replace("disk.holder", "null"));
     const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });
     expect(wrong?.differences).toEqual([{ field: "server.holder on disk", code: "None", model: "Some(c1)" }]);
     expect(wrong?.places?.map(({ file, text }) => `${file} ${text}`)).toEqual(
       expect.arrayContaining(["lock.spec durable holder: Option<Client> = None", "index.mjs { holder: null }"]),
     );
     expect(right?.verdict).toBe("holds");
-    expect(read("index.mjs")).toBe(core);
+    expect(read("index.mjs")).toBe(implementation);
   });
 
   it.each([
@@ -142,7 +142,7 @@ terminal when True`;
 
 describe.runIf(isFull)("the other tools", () => {
   it("simulate models and protocols, and claim no proof", async () => {
-    write("index.mjs", core);
+    write("index.mjs", implementation);
     for (const what of [{ text: lock }, { protocol: "." }])
       expect(await agent.ask("simulate", { ...what, runs: 2, seconds })).toMatchObject({
         verdict: "inconclusive",
@@ -159,7 +159,7 @@ describe.runIf(isFull)("the other tools", () => {
   });
 
   it("name the input that an implementation did not expect", async () => {
-    write("index.mjs", core.replace('if (input.type !== "Request") return undefined;', ""));
+    write("index.mjs", implementation.replace('if (input.type !== "Request") return undefined;', ""));
     expect((await agent.ask("lockstep", { protocol: ".", seconds, suggestSeconds: 0 })).next).toContain('"start"');
   });
 
@@ -185,7 +185,7 @@ describe.runIf(isFull)("the other tools", () => {
 
 describe.runIf(isFull)("the server survives", () => {
   const run = (prelude: string, given: object, signal?: AbortSignal) => {
-    write("index.mjs", `import fs from "node:fs"; ${prelude}\n${core}`);
+    write("index.mjs", `import fs from "node:fs"; ${prelude}\n${implementation}`);
     return agent.ask("lockstep", { protocol: ".", ...given }, { signal });
   };
 

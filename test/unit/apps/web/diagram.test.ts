@@ -11,12 +11,12 @@ import { Traffic } from "../../../../src/output/view/run/traffic.ts";
 import { message, run, step } from "../../../e2e/web/runs.ts";
 
 /** The size of the result pane in a window 1440 pixels wide. */
-const room = { width: 938, ch: 7.25 };
+const pane = { width: 938, ch: 7.25 };
 const abc = ["a", "b", "c"];
 const nodes = (count: number) => Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
-function drawn(data: RunData, width = room.width) {
-  const sheet = measure(data, { ...room, width });
+function drawn(data: RunData, width = pane.width) {
+  const sheet = measure(data, { ...pane, width });
   const { lines, symbols, captions } = marks(data, sheet);
   const stepAt = (y: number) => sheet.rows.findIndex((row) => row.y === y);
   return {
@@ -37,12 +37,12 @@ const sending = (...messages: MessageData[]) => drawn(run(abc, ["a", "b", "b", "
 describe("the layout", () => {
   it.each([10, 14])("has room for %i processes", (count) => {
     const steps = [step("n1", { action: "on RequestVoteResponse", changes: ["x".repeat(200)] })];
-    expect(measure(run(nodes(count), steps, { messages: [message("n1", "n2", 1)] }), room).width).toBe(room.width);
+    expect(measure(run(nodes(count), steps, { messages: [message("n1", "n2", 1)] }), pane).width).toBe(pane.width);
   });
 
   it("breaks lines between changes, at 72 characters", () => {
     const [short, long] = ["x".repeat(30), "y".repeat(100)];
-    const { rows, columns } = measure(run(abc, [step("a", { changes: [short, short, short, `${long} → 1`] })]), room);
+    const { rows, columns } = measure(run(abc, [step("a", { changes: [short, short, short, `${long} → 1`] })]), pane);
     expect(rows[1]?.cells.at(-1)).toEqual([`${short} · ${short}`, short, long, "  → 1"]);
     expect(rows.map(({ height }) => height)).toEqual([28, 82]);
     expect(columns.at(-1)?.characters).toBe(72);
@@ -50,7 +50,7 @@ describe("the layout", () => {
 
   it("omits empty columns, and on a phone everything but the action", () => {
     const names = (data: RunData, isPhone = false) =>
-      measure(data, { ...room, isPhone }).columns.map(({ name }) => name);
+      measure(data, { ...pane, isPhone }).columns.map(({ name }) => name);
     expect(names(run([], [step("–", { changes: ["x: 0 → 1"] })]))).toEqual(["#", "action", "what changed"]);
     expect(names(run(abc, [step("a", { changes: ["x: 0 → 1"] })]), true)).toEqual(["#", "action"]);
     expect(names(run(abc, []))).toEqual(["#", "action"]);

@@ -16,34 +16,34 @@ function searching(milliseconds: number) {
       new Promise((resolve) => setTimeout(() => resolve(Reflect.apply(space[method], space, args)), milliseconds)),
     abandon,
   };
-  const surveyor = new ChartBuilder(remote);
-  surveyor.search(60);
-  return { surveyor, remote, abandon };
+  const builder = new ChartBuilder(remote);
+  builder.search(60);
+  return { surveyor: builder, remote, abandon };
 }
 
 it("stops with a partial chart, and resumes from there", async () => {
-  const { surveyor, abandon } = searching(100);
+  const { surveyor: builder, abandon } = searching(100);
   await vi.advanceTimersByTimeAsync(550);
-  expect(surveyor.progress.value).toMatch(/^searching/);
-  surveyor.stop();
+  expect(builder.progress.value).toMatch(/^searching/);
+  builder.stop();
   await vi.runAllTimersAsync();
-  expect(surveyor.chart.value?.extent).toMatchObject({ end: undefined });
-  surveyor.search(60);
+  expect(builder.chart.value?.extent).toMatchObject({ end: undefined });
+  builder.search(60);
   await vi.runAllTimersAsync();
-  expect(surveyor.chart.value?.extent).toMatchObject({ states: 1000, end: "complete" });
+  expect(builder.chart.value?.extent).toMatchObject({ states: 1000, end: "complete" });
   expect(abandon).not.toHaveBeenCalled();
 });
 
 it("abandons a worker that does not stop", async () => {
-  const { surveyor, abandon } = searching(1e6);
-  surveyor.stop();
+  const { surveyor: builder, abandon } = searching(1e6);
+  builder.stop();
   await vi.advanceTimersByTimeAsync(2000);
   expect(abandon).toHaveBeenCalled();
 });
 
 it("ignores responses for a model that was closed", async () => {
-  const { surveyor, remote } = searching(100);
+  const { surveyor: builder, remote } = searching(100);
   remote.connection.value = undefined;
   await vi.runAllTimersAsync();
-  expect([surveyor.chart.value, remote.failure.value]).toEqual([undefined, undefined]);
+  expect([builder.chart.value, remote.failure.value]).toEqual([undefined, undefined]);
 });

@@ -18,8 +18,8 @@ export function modelOf(text: string): Model {
   if (!program.value || !unit)
     throw new Error([...parsed.diagnostics, ...program.diagnostics].map((item) => item.message).join("\n"));
   const model = lower(program.value, unit, configurations(unit)[0]?.settings ?? []);
-  const mistakes = [...parsed.diagnostics, ...program.diagnostics, ...model.diagnostics];
-  if (!model.value || mistakes.length > 0) throw new Error(mistakes.map((item) => item.message).join("\n"));
+  const diagnostics = [...parsed.diagnostics, ...program.diagnostics, ...model.diagnostics];
+  if (!model.value || diagnostics.length > 0) throw new Error(diagnostics.map((item) => item.message).join("\n"));
   return model.value;
 }
 

@@ -91,7 +91,7 @@ export class Harness {
   #tail: number;
 
   /** `memoEntries` is the size of each property's cache. */
-  constructor(model: Model, slots?: readonly (number | undefined)[], remembered = 64) {
+  constructor(model: Model, slots?: readonly (number | undefined)[], memoEntries = 64) {
     this.layout = layOut(model, { slots });
     const module = new ModuleBuilder();
     module.importMemory({ module: "test", name: "memory", initial: 2048, maximum: 2048, shared: false });
@@ -118,7 +118,7 @@ export class Harness {
       parent: module.global("i32", parent),
       site: module.global("i32", 0, "site"),
     };
-    const compiled = compile(model, this.layout, module, runtime, { maxMemoEntries: remembered });
+    const compiled = compile(model, this.layout, module, runtime, { maxMemoEntries: memoEntries });
     for (const [name, index] of Object.entries({
       unpack: compiled.unpack,
       expand: compiled.expand,
@@ -220,26 +220,26 @@ export const differenceIn = (model: Model, states: readonly State[]): string | u
 /** Compares up to `maxStates` states, starting from `starts` or, by default, the initial states. */
 export function compare(
   model: Model,
-  most = 2000,
+  maxStates = 2000,
   slots?: readonly (number | undefined)[],
-  remembered?: number,
+  memoEntries?: number,
   starts?: readonly State[],
 ): Comparison {
   const machine = createMachine(model);
-  const harness = new Harness(model, slots, remembered);
+  const harness = new Harness(model, slots, memoEntries);
   const comparing = new Comparing(machine, harness);
   try {
-    return comparing.run(most, starts);
+    return comparing.run(maxStates, starts);
   } catch (problem) {
-    if (problem instanceof Crowded) {
+    if (problem instanceof NetworkFull) {
       const more = harness.layout.slots.map((count, at) => (at === problem.network ? 2 * (count ?? 8) : count));
-      return compare(model, most, more, remembered, starts);
+      return compare(model, maxStates, more, memoEntries, starts);
     }
     throw problem;
   }
 }
 
-class Crowded extends Error {
+class NetworkFull extends Error {
   readonly network: number;
   constructor(network: number) {
     super("crowded");
@@ -253,7 +253,7 @@ class Comparing {
   readonly #layout: Layout;
   #steps = 0;
   readonly #reached = new Set<number>();
-  readonly #placeOfSite = new Map<number, string>();
+  readonly #locationOfSite = new Map<number, string>();
 
   constructor(machine: Machine, harness: Harness) {
     this.#machine = machine;
@@ -261,7 +261,7 @@ class Comparing {
     this.#layout = harness.layout;
   }
 
-  run(most: number, starts = this.#machine.initialStates().states): Comparison {
+  run(maxStates: number, starts = this.#machine.initialStates().states): Comparison {
     const seen = new Set<string>();
     const queue: State[] = [];
     const enter = (state: State): void => {
@@ -272,7 +272,7 @@ class Comparing {
     };
     for (const state of starts) enter(state);
     let expanded = 0;
-    for (let state = queue.shift(); state && expanded < most; state = queue.shift()) {
+    for (let state = queue.shift(); state && expanded < maxStates; state = queue.shift()) {
       expanded += 1;
       const expansion = this.#machine.expand(state);
       const difference = this.#compareState(state, expansion);
@@ -287,7 +287,7 @@ class Comparing {
   #encode(state: State): Uint32Array {
     const words = this.#layout.encode(toPlain(this.#layout, state));
     if (words instanceof Uint32Array) return words;
-    throw new Crowded(words.crowded);
+    throw new NetworkFull(words.crowded);
   }
 
   #compareState(state: State, expansion: Expansion): string | undefined {
@@ -298,7 +298,7 @@ class Comparing {
     if (!(again instanceof Uint32Array) || !same(words, again))
       return `encoding what was decoded: ${words} and ${again}`;
     const { cut } = this.#harness.expand(words);
-    if (this.#harness.crowded !== undefined) throw new Crowded(this.#harness.crowded);
+    if (this.#harness.crowded !== undefined) throw new NetworkFull(this.#harness.crowded);
     const found = this.#harness.events.filter((event) => event.kind === "step");
     const context = () => `in ${JSON.stringify(plain, (key, value) => (key === "message" ? value.name : value))}`;
     for (const [at, step] of expansion.steps.entries()) {
@@ -350,10 +350,10 @@ class Comparing {
   #compareSites({ failures }: Expansion, events: readonly Extract<Event, { kind: "fail" }>[]): string | undefined {
     for (const [at, { site }] of events.entries()) {
       const failure = failures[at]?.failure;
-      const place = failure ? asSearchable(this.#machine).classify(failure).location : "nothing";
-      const before = this.#placeOfSite.get(site) ?? place;
-      if (before !== place) return `site ${site} maps to both ${before} and ${place} (${failure?.message})`;
-      this.#placeOfSite.set(site, place);
+      const location = failure ? asSearchable(this.#machine).classify(failure).location : "nothing";
+      const before = this.#locationOfSite.get(site) ?? location;
+      if (before !== location) return `site ${site} maps to both ${before} and ${location} (${failure?.message})`;
+      this.#locationOfSite.set(site, location);
     }
     return undefined;
   }

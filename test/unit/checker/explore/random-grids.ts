@@ -88,7 +88,7 @@ function writeGrid(dice: Dice) {
   };
 }
 
-export async function lookAtGrid(seed: number, run: number, print: boolean, startWorker: StartWorker) {
+export async function checkRandomGrid(seed: number, run: number, print: boolean, startWorker: StartWorker) {
   const { text, wanted, request } = rolled(writeGrid, seed, run);
   if (print) console.log(text, request);
   const computer = {

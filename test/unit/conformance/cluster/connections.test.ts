@@ -101,10 +101,10 @@ describe("addresses", () => {
 const identity = { lockstep: "log/1", protocol: "test", node: "s2", nodes: ["s1", "s2"] } as const;
 const hello: PeerHello = { protocol: "test", nodes: ["s1", "s2"], from: "s1", to: "s2" };
 
-async function enter(limits?: Quotas) {
+async function createNodeServer(limits?: Quotas) {
   const [address] = (await findFreeAddresses(1)) as [Address];
   const heard: Json[] = [];
-  const told: string[] = [];
+  const logged: string[] = [];
   const open = async () => {
     const visitors: ConnectionHandlers = {
       message: (from, frame) => frame !== "nonsense" && heard.push(`${from} ${JSON.stringify(frame)}`) > 0,
@@ -113,14 +113,14 @@ async function enter(limits?: Quotas) {
         return true;
       },
       disconnected: () => {},
-      printLine: (line) => told.push(line),
+      printLine: (line) => logged.push(line),
     };
-    const entrance = new NodeServer(identity, key, visitors, limits);
-    expect(await entrance.listen(address)).toBeUndefined();
-    closing.push(() => entrance.close());
-    return entrance;
+    const server = new NodeServer(identity, key, visitors, limits);
+    expect(await server.listen(address)).toBeUndefined();
+    closing.push(() => server.close());
+    return server;
   };
-  return { address, heard, told, open };
+  return { address, heard, told: logged, open };
 }
 
 function link(address: Address, greeting: ConstructorParameters<typeof Link>[2] = hello) {
@@ -137,14 +137,14 @@ function link(address: Address, greeting: ConstructorParameters<typeof Link>[2] 
 
 describe("a link", () => {
   it("connects as soon as the peer listens, and reconnects after a break", async () => {
-    const { address, heard, open } = await enter();
+    const { address, heard, open } = await createNodeServer();
     const { made, events } = link(address);
     expect(made.send("too early")).toBe(false);
-    const entrance = await open();
+    const server = await open();
     await vi.waitFor(() => expect(events.up).toBe(1), patient);
     expect(made.send("one")).toBe(true);
     await vi.waitFor(() => expect(heard).toEqual(['s1 "one"']), patient);
-    entrance.close();
+    server.close();
     await vi.waitFor(() => expect(events.down).toBe(1), patient);
     await open();
     await vi.waitFor(() => expect(events.up).toBe(2), patient);
@@ -153,7 +153,7 @@ describe("a link", () => {
   });
 
   it("replaces an older connection from the same peer", async () => {
-    const { address, open } = await enter();
+    const { address, open } = await createNodeServer();
     await open();
     const older = link(address);
     await vi.waitFor(() => expect(older.events.up).toBe(1), patient);
@@ -169,7 +169,7 @@ describe("a link", () => {
     [{ ...hello, from: "s2" }, "s2 is not one of its peers"],
     [{ ...hello, from: "x" }, "x is not one of its peers"],
   ])("with a wrong greeting is told the reason", async (greeting, reason) => {
-    const { address, heard, open } = await enter();
+    const { address, heard, open } = await createNodeServer();
     await open();
     const { made, events } = link(address, greeting);
     await vi.waitFor(() => expect(events.refused).toEqual([reason]), patient);
@@ -192,14 +192,14 @@ describe("a link", () => {
 
 describe("a peer that sends invalid data", () => {
   it("is disconnected without affecting the others", async () => {
-    const { address, told, open } = await enter();
+    const { address, told: logged, open } = await createNodeServer();
     await open();
     const client = link(address, { protocol: "test", client: true });
     const peer = link(address);
     await vi.waitFor(() => expect([client.events.up, peer.events.up]).toEqual([1, 1]), patient);
     peer.made.send("nonsense");
     await vi.waitFor(() => expect(peer.events.down).toBeGreaterThan(0), patient);
-    expect(told).toEqual(["s1 sent invalid data; connection closed"]);
+    expect(logged).toEqual(["s1 sent invalid data; connection closed"]);
     for (const bytes of ["GET / HTTP/1.1\r\n\r\n", "\0\0\0\x02{]", `lockstep/2 hello${"x".repeat(64)}`]) {
       const socket = connect(address);
       socket.on("error", () => {});
@@ -228,7 +228,7 @@ describe("a node's admission control and quotas:", () => {
   }
 
   it("rejects a caller without the key, and both sides report it", async () => {
-    const { address, heard, told, open } = await enter();
+    const { address, heard, told: logged, open } = await createNodeServer();
     await open();
     const refused: string[] = [];
     const other = new Link(address, Buffer.alloc(32, 9), hello, { refused: (reason) => refused.push(reason) });
@@ -238,12 +238,12 @@ describe("a node's admission control and quotas:", () => {
     const { socket, state } = call(address);
     socket.write(Buffer.concat([Buffer.from("lockstep/2 hello"), Buffer.alloc(64)]));
     await vi.waitFor(() => expect(state.closed).toBe(true), patient);
-    expect(told).toEqual(["rejected a connection that does not know the key"]);
+    expect(logged).toEqual(["rejected a connection that does not know the key"]);
   });
 
   it("closes a connection whose greeting is too slow, even if bytes keep arriving", async () => {
-    const { address, open } = await enter(limits);
-    const entrance = await open();
+    const { address, open } = await createNodeServer(limits);
+    const server = await open();
     const [silent, slow] = [call(address), call(address)];
     const greeting = Buffer.concat([Buffer.from("lockstep/2 hello"), Buffer.alloc(64)]);
     let at = 0;
@@ -251,12 +251,12 @@ describe("a node's admission control and quotas:", () => {
     closing.push(() => clearInterval(trickle));
     await vi.waitFor(() => expect([silent.state.closed, slow.state.closed]).toEqual([true, true]), patient);
     expect(at).toBeLessThan(greeting.length);
-    expect(entrance.connectionCounts).toEqual({ strangers: 0, clients: 0, peers: 0 });
+    expect(server.connectionCounts).toEqual({ strangers: 0, clients: 0, peers: 0 });
   });
 
   it("limits unauthenticated connections and clients, but always admits peers", async () => {
-    const { address, open } = await enter({ ...limits, greeting: 60_000 });
-    const entrance = await open();
+    const { address, open } = await createNodeServer({ ...limits, greeting: 60_000 });
+    const server = await open();
     const strangers = Array.from({ length: 20 }, () => call(address));
     await vi.waitFor(() => expect(strangers.filter(({ state }) => !state.closed).length).toBe(4), patient);
     const [one, two] = [link(address, client), link(address, client)];
@@ -265,12 +265,12 @@ describe("a node's admission control and quotas:", () => {
     await vi.waitFor(() => expect(three.events.refused).toEqual(["it already has 2 clients"]), patient);
     const peer = link(address);
     await vi.waitFor(() => expect(peer.events.up).toBe(1), patient);
-    expect(entrance.connectionCounts).toMatchObject({ clients: 2, peers: 1 });
-    expect(entrance.connectionCounts.strangers).toBeLessThanOrEqual(4);
+    expect(server.connectionCounts).toMatchObject({ clients: 2, peers: 1 });
+    expect(server.connectionCounts.strangers).toBeLessThanOrEqual(4);
   });
 
   /** Opens a connection that completes the handshake, and that the test then controls. */
-  async function enterByHand(address: Address) {
+  async function connectAuthenticated(address: Address) {
     const visitor = call(address);
     const events = { values: 0 };
     const channel = new Channel(visitor.socket, "caller", key, {
@@ -283,23 +283,23 @@ describe("a node's admission control and quotas:", () => {
   }
 
   it("closes a connection whose frame is incomplete or too long", async () => {
-    const { address, open } = await enter(limits);
+    const { address, open } = await createNodeServer(limits);
     await open();
-    const unfinished = await enterByHand(address);
+    const unfinished = await connectAuthenticated(address);
     unfinished.socket.write(Buffer.from([0, 0, 1, 0, 7]));
     await vi.waitFor(() => expect(unfinished.state.closed).toBe(true), patient);
-    const long = await enterByHand(address);
+    const long = await connectAuthenticated(address);
     long.socket.write(Buffer.from([3, 0, 0, 0]));
     await vi.waitFor(() => expect(long.state.closed).toBe(true), patient);
   });
 
   it("disconnects a client that does not read its responses", async () => {
-    const { address, open } = await enter({ ...limits, value: 60_000 });
-    const entrance = await open();
-    const { socket, channel } = await enterByHand(address);
+    const { address, open } = await createNodeServer({ ...limits, value: 60_000 });
+    const server = await open();
+    const { socket, channel } = await connectAuthenticated(address);
     socket.pause();
     const asking = setInterval(() => channel.send("x".repeat(200_000), 1e6, 1e9), 1);
     closing.push(() => clearInterval(asking));
-    await vi.waitFor(() => expect(entrance.connectionCounts.clients).toBe(0), patient);
+    await vi.waitFor(() => expect(server.connectionCounts.clients).toBe(0), patient);
   });
 });

@@ -12,18 +12,18 @@ import {
 } from "../../../../src/conformance/cluster/network/handshake.ts";
 
 const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 });
-const hand = (role: Role, key: Uint8Array, nonce: Uint8Array): HandshakeParams => ({ role, key, nonce });
+const paramsOf = (role: Role, key: Uint8Array, nonce: Uint8Array): HandshakeParams => ({ role, key, nonce });
 const sides = (key: Uint8Array, one: Uint8Array, two: Uint8Array) =>
-  [hand("caller", key, one), hand("called", key, two)] as const;
-const saidBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
+  [paramsOf("caller", key, one), paramsOf("called", key, two)] as const;
+const sentBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
 
 /** Runs the handshake to its end. `change` can modify the bytes in transit. */
-function converse(caller: HandshakeParams, called: HandshakeParams, change = (words: Buffer, _from: Role) => words) {
+function runHandshake(caller: HandshakeParams, called: HandshakeParams, change = (words: Buffer, _from: Role) => words) {
   let [one, two]: [Progress, Progress] = [handshake(caller, Buffer.alloc(0)), handshake(called, Buffer.alloc(0))];
   for (let turn = 0; turn < 4 && one.kind !== "refused"; turn++) {
-    two = handshake(called, change(saidBy(one), "caller"));
+    two = handshake(called, change(sentBy(one), "caller"));
     if (two.kind === "refused") break;
-    one = handshake(caller, change(saidBy(two), "called"));
+    one = handshake(caller, change(sentBy(two), "called"));
   }
   return [one, two] as const;
 }
@@ -32,7 +32,7 @@ describe("two parties with the same key", () => {
   it("agree on a session with a key for each direction", () => {
     fc.assert(
       fc.property(bytes, bytes, bytes, (key, nonce, other) => {
-        const [one, two] = converse(...sides(key, nonce, other));
+        const [one, two] = runHandshake(...sides(key, nonce, other));
         if (one.kind !== "proved" || two.kind !== "proved") throw new Error(`${one.kind}, ${two.kind}`);
         expect(one.session.sending).toEqual(two.session.receiving);
         expect(one.session.receiving).toEqual(two.session.sending);
@@ -43,10 +43,10 @@ describe("two parties with the same key", () => {
 
   it("wait for missing bytes, and read nothing beyond the proof", () => {
     const [caller, called] = sides(Buffer.alloc(32, 1), Buffer.alloc(32, 2), Buffer.alloc(32, 3));
-    const [one, two] = converse(caller, called);
+    const [one, two] = runHandshake(caller, called);
     for (const [own, words] of [
-      [called, saidBy(one)],
-      [caller, saidBy(two)],
+      [called, sentBy(one)],
+      [caller, sentBy(two)],
     ] as const) {
       for (let length = 0; length < words.length; length++)
         expect(handshake(own, words.subarray(0, length)).kind, `${own.role}, ${length} bytes`).toBe("waiting");
@@ -62,9 +62,9 @@ describe("the handshake fails", () => {
     fc.assert(
       fc.property(bytes, bytes, (one, other) => {
         fc.pre(!Buffer.from(one).equals(other));
-        const [caller] = converse(hand("caller", one, a), hand("called", other, b));
+        const [caller] = runHandshake(paramsOf("caller", one, a), paramsOf("called", other, b));
         expect(caller).toEqual({ kind: "refused", why: "other-key" });
-        expect(saidBy(handshake(hand("caller", one, a), saidBy(handshake(hand("called", other, b), a)))).length).toBe(
+        expect(sentBy(handshake(paramsOf("caller", one, a), sentBy(handshake(paramsOf("called", other, b), a)))).length).toBe(
           48,
         );
       }),
@@ -74,7 +74,7 @@ describe("the handshake fails", () => {
   it("if any byte is modified", () => {
     for (const from of ["caller", "called"] as const) {
       for (let at = 0; at < 80; at++) {
-        const ends = converse(...sides(key, a, b), (words, by) => {
+        const ends = runHandshake(...sides(key, a, b), (words, by) => {
           if (by !== from || words.length <= at) return words;
           const changed = Buffer.from(words);
           changed.writeUInt8(changed.readUInt8(at) ^ 0x20, at);
@@ -86,19 +86,19 @@ describe("the handshake fails", () => {
   });
 
   it("if messages of another session are replayed", () => {
-    const [one, two] = converse(...sides(key, a, b));
-    expect(handshake(hand("called", key, c), saidBy(one))).toEqual({ kind: "refused", why: "other-key" });
-    expect(handshake(hand("caller", key, c), saidBy(two))).toEqual({ kind: "refused", why: "other-key" });
+    const [one, two] = runHandshake(...sides(key, a, b));
+    expect(handshake(paramsOf("called", key, c), sentBy(one))).toEqual({ kind: "refused", why: "other-key" });
+    expect(handshake(paramsOf("caller", key, c), sentBy(two))).toEqual({ kind: "refused", why: "other-key" });
   });
 
   it("if a party's own messages, or those of another listener, are reflected to it", () => {
-    const called = hand("called", key, b);
-    const own = saidBy(handshake(called, saidBy(handshake(hand("caller", key, a), Buffer.alloc(0)))));
+    const called = paramsOf("called", key, b);
+    const own = sentBy(handshake(called, sentBy(handshake(paramsOf("caller", key, a), Buffer.alloc(0)))));
     expect(handshake(called, own)).toEqual({ kind: "refused", why: "other-key" });
-    const other = saidBy(handshake(hand("called", key, c), own.subarray(0, 48)));
+    const other = sentBy(handshake(paramsOf("called", key, c), own.subarray(0, 48)));
     expect(handshake(called, other)).toEqual({ kind: "refused", why: "other-key" });
-    const caller = hand("caller", key, a);
-    const echo = Buffer.concat([saidBy(handshake(caller, Buffer.alloc(0))), Buffer.alloc(32)]);
+    const caller = paramsOf("caller", key, a);
+    const echo = Buffer.concat([sentBy(handshake(caller, Buffer.alloc(0))), Buffer.alloc(32)]);
     expect(handshake(caller, echo)).toEqual({ kind: "refused", why: "other-key" });
   });
 
@@ -106,7 +106,7 @@ describe("the handshake fails", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (words) => {
         fc.pre(words[0] !== "l".charCodeAt(0));
-        expect(handshake(hand("called", key, b), Buffer.from(words))).toEqual({ kind: "refused", why: "stranger" });
+        expect(handshake(paramsOf("called", key, b), Buffer.from(words))).toEqual({ kind: "refused", why: "stranger" });
       }),
     );
   });

@@ -35,7 +35,7 @@ export class LinkProxy {
     for (const socket of this.#sockets) socket.pause();
   }
 
-  mend(): void {
+  restore(): void {
     this.#state = "whole";
     for (const socket of this.#sockets) socket.resume();
   }

@@ -41,7 +41,7 @@ function open(past: Past, name = file): NodeTrace {
 }
 
 const step = (trace: NodeTrace, action: string) => trace.write(trace.stamp([{ action }], undefined));
-const told = () => readTrace(file).slice(1);
+const tracedLines = () => readTrace(file).slice(1);
 
 describe("a restarted node", () => {
   it("continues after its last event, with its vector clock", () => {
@@ -50,7 +50,7 @@ describe("a restarted node", () => {
     const back = open(again);
     back.writeRestart(back.stampRestart({ set: { x: 1 } }, 2));
     step(back, "two");
-    expect(told()).toEqual([
+    expect(tracedLines()).toEqual([
       { node: "a", i: 1, action: "one", vc: { a: 1, b: 4 } },
       { fault: "crash", node: "a", i: 1 },
       { fault: "restart", node: "a", i: 1, start: 2, set: { x: 1 } },
@@ -68,7 +68,7 @@ describe("a restarted node", () => {
     const third = open(again);
     step(third, "three");
     third.close();
-    expect(told().map((line) => ("action" in line ? line.action : line))).toEqual([
+    expect(tracedLines().map((line) => ("action" in line ? line.action : line))).toEqual([
       "one",
       "two",
       "three",
@@ -84,15 +84,15 @@ describe("a restarted node", () => {
     for (const round of [1, 2]) {
       const back = open({ ...again, events });
       back.writeRestart(back.stampRestart({}, 2));
-      expect(told().filter((line) => "action" in line).length, `round ${round}`).toBe(2);
+      expect(tracedLines().filter((line) => "action" in line).length, `round ${round}`).toBe(2);
     }
-    expect(told()[1]).toEqual({ node: "a", i: 2, action: "two", vc: { a: 2 } });
+    expect(tracedLines()[1]).toEqual({ node: "a", i: 2, action: "two", vc: { a: 2 } });
   });
 
   it("writes a gap for missing events before an event from its log", () => {
     step(open(first), "one");
     open({ ...again, events: [{ node: "a", i: 4, action: "four", vc: { a: 4 } }] });
-    expect(told().slice(1)).toEqual([
+    expect(tracedLines().slice(1)).toEqual([
       { gap: "a", from: 2, to: 3 },
       { node: "a", i: 4, action: "four", vc: { a: 4 } },
     ]);
@@ -101,19 +101,19 @@ describe("a restarted node", () => {
   it("writes an open-ended gap if the machine went down or the trace is missing", () => {
     step(open(first), "one");
     step(open({ ...again, complete: false }), "later");
-    expect(told().slice(1)).toEqual([
+    expect(tracedLines().slice(1)).toEqual([
       { gap: "a", from: 2 },
       { node: "a", i: 3, action: "later", vc: { a: 3 } },
     ]);
     rmSync(file);
     open(again);
-    expect(told()).toEqual([{ gap: "a", from: 1 }]);
+    expect(tracedLines()).toEqual([{ gap: "a", from: 1 }]);
   });
 
   it("starts a new trace if its data is new", () => {
     step(open(first), "one");
     step(open(first), "two");
-    expect(told()).toEqual([{ node: "a", i: 1, action: "two", vc: { a: 1 } }]);
+    expect(tracedLines()).toEqual([{ node: "a", i: 1, action: "two", vc: { a: 1 } }]);
   });
 
   it("refuses to continue another system's trace, or a file that is not a trace", () => {
@@ -162,7 +162,7 @@ describe("merged traces", () => {
   });
 
   /** Merges traces of `a` and `b` with the given guarantees, and a client history without any. */
-  const promise = async (
+  const mergeWithGuarantees = async (
     one: Partial<HeaderLine["logged"]> & Pick<HeaderLine, "order">,
     other: Partial<HeaderLine["logged"]> & Pick<HeaderLine, "order">,
   ) => {
@@ -191,7 +191,7 @@ describe("merged traces", () => {
     const subsets = [0, 1, 2, 3, 4, 5, 6, 7].map((bits) => all.filter((_order, at) => (bits >> at) & 1));
     for (const one of subsets)
       for (const other of subsets) {
-        const { order, dropped } = await promise({ order: one }, { order: other });
+        const { order, dropped } = await mergeWithGuarantees({ order: one }, { order: other });
         const both = (["vc", "ts"] as const).filter((item) => one.includes(item) && other.includes(item));
         expect(order, `${one} and ${other}`).toEqual(both);
         for (const [item, words] of [
@@ -207,7 +207,7 @@ describe("merged traces", () => {
 
   it("guarantee no more than each file does", async () => {
     const order = ["vc"] as const;
-    const { logged, dropped } = await promise(
+    const { logged, dropped } = await mergeWithGuarantees(
       { order, variables: ["x", "y"], msg: true, faults: ["crash", "restart"] },
       { order, variables: ["x"], msg: false, faults: true },
     );
@@ -287,7 +287,7 @@ it("earlier client traces are included when the system resumes", () => {
   after.traceOf("a");
   expect([after.old, names(after)]).toEqual([[], ["clients", "a"]]);
   after.close();
-  const anew = open(false);
-  expect(names(anew)).toEqual(["clients"]);
-  anew.close();
+  const fresh = open(false);
+  expect(names(fresh)).toEqual(["clients"]);
+  fresh.close();
 });

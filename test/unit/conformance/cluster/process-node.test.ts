@@ -87,7 +87,7 @@ describe("the disk of a node", () => {
   it("rejects a value that JSON would silently change", async () => {
     const system = await lock(holding(new Set(["c1"])));
     await system.ask("c1: Request server");
-    expect(system.said.join("\n")).toContain("server has ended: store.holder cannot store Set");
+    expect(system.output.join("\n")).toContain("server has ended: store.holder cannot store Set");
   });
 
   it("stores any value with a custom encoding", async () => {

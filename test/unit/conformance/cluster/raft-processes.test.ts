@@ -14,7 +14,7 @@ import { objectOf } from "../histories/objects.ts";
 import { mergeTraces } from "./merge-files.ts";
 import { bundleProgram, type Program } from "./program.ts";
 import { nodes, type RaftRun, runRaft } from "./raft-run.ts";
-import { committedLog, objections, readTrace, storedLog, tracedValue } from "./witness.ts";
+import { committedLog, historyViolations, readTrace, storedLog, tracedValue } from "./witness.ts";
 
 const model = path.resolve("models/raft.spec");
 let program: Program;
@@ -23,14 +23,14 @@ beforeAll(async () => {
 });
 afterAll(() => program.remove());
 
-function judge({ folder, history, befell }: RaftRun, operations: number): void {
+function checkRun({ folder, history, injectedFaults }: RaftRun, operations: number): void {
   expect(history.filter(({ operation }) => operation === "invoke").length).toBe(operations + 3);
-  expect(objections(committedLog(folder, nodes), history), befell.join(", ")).toEqual([]);
+  expect(historyViolations(committedLog(folder, nodes), history), injectedFaults.join(", ")).toEqual([]);
   const lines = history.map((line) => `${JSON.stringify(line)}\n`).join("");
   const { history: read, diagnostics } = readHistory("history", Buffer.from(lines, "utf8"), {});
   expect(diagnostics).toEqual([]);
   const { verdict, misfits } = checkHistory(read.operations, { object: objectOf("kv", read.operations) });
-  expect([verdict, misfits], befell.join(", ")).toEqual(["linearizable", []]);
+  expect([verdict, misfits], injectedFaults.join(", ")).toEqual(["linearizable", []]);
 }
 
 describe("three servers", () => {
@@ -44,7 +44,7 @@ describe("three servers", () => {
       every: 0.3,
       traced: true,
     });
-    judge(run, isFull ? 1000 : 100);
+    checkRun(run, isFull ? 1000 : 100);
     await checkTraces(run);
     run.remove();
   });
@@ -59,9 +59,9 @@ describe("three servers", () => {
       every: 0.1,
       traced: false,
     });
-    judge(run, 10_000);
+    checkRun(run, 10_000);
     expect(run.history.length).toBeGreaterThan(20_000);
-    expect(run.befell.length).toBeGreaterThanOrEqual(6);
+    expect(run.injectedFaults.length).toBeGreaterThanOrEqual(6);
     run.remove();
   });
 });
@@ -76,7 +76,7 @@ it.runIf(isFull)("the traces conform to the model with all kinds of fault", asyn
     every: 0.2,
     traced: true,
   });
-  judge(run, 150);
+  checkRun(run, 150);
   await checkTraces(run);
   const whole = path.join(run.folder, "trace.jsonl");
   const { status, stdout } = spawnSync(process.execPath, [program.file, "conform", model, whole], {
@@ -88,13 +88,13 @@ it.runIf(isFull)("the traces conform to the model with all kinds of fault", asyn
 
 describe("the test detects the planted bug that", () => {
   it.runIf(isFull)("nothing is synced", async () => {
-    const mistaken = await bundleProgram({
+    const mutant = await bundleProgram({
       file: "conformance/cluster/node/durable-data.ts",
       replace: "log.sync();",
       by: "",
     });
     const run = await runRaft({
-      program: mistaken.file,
+      program: mutant.file,
       seed: 3,
       operations: 120,
       clients: 4,
@@ -102,8 +102,8 @@ describe("the test detects the planted bug that", () => {
       every: 0.5,
       traced: false,
     });
-    expect(objections(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(/was acknowledged and is lost/);
-    mistaken.remove();
+    expect(historyViolations(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(/was acknowledged and is lost/);
+    mutant.remove();
     run.remove();
   });
 });

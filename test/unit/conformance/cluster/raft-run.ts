@@ -38,7 +38,7 @@ export interface RunSettings {
 export interface RaftRun {
   readonly folder: string;
   readonly history: readonly OperationLine[];
-  readonly befell: readonly string[];
+  readonly injectedFaults: readonly string[];
   remove(): void;
 }
 
@@ -71,7 +71,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
     ),
   );
   const history: OperationLine[] = [];
-  const befell: string[] = [];
+  const injectedFaults: string[] = [];
   const shell = createSystemShell(raft, systemWith(raft, "models/raft.spec"), {
     addresses,
     key: key.bytes,
@@ -95,7 +95,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
         while (!over && answered() < threshold) await sleep(20);
         if (over && number >= settings.faults.length) return;
         const kind = settings.faults[number % settings.faults.length];
-        if (kind) befell.push(await strike(kind, cluster, proxies, random));
+        if (kind) injectedFaults.push(await injectFault(kind, cluster, proxies, random));
       }
     })();
     await work;
@@ -103,7 +103,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
     await faults;
     // A write in the leader's own term commits the entries that it inherited, and replicates them to all nodes.
     await load(3, 1);
-    return { folder, history, befell, remove: () => rmSync(folder, { recursive: true, force: true }) };
+    return { folder, history, injectedFaults, remove: () => rmSync(folder, { recursive: true, force: true }) };
   } finally {
     shell.close();
     await cluster.stop();
@@ -112,7 +112,7 @@ export async function runRaft(settings: RunSettings): Promise<RaftRun> {
 }
 
 /** Injects a fault, ends it, and returns its description. */
-async function strike(
+async function injectFault(
   kind: FaultKind,
   cluster: Cluster,
   proxies: ReadonlyMap<string, LinkProxy>,
@@ -140,7 +140,7 @@ async function strike(
     case "silence":
       for (const proxy of ofVictim) kind === "cut" ? proxy.cut() : proxy.silence();
       await sleep(duration + 500);
-      for (const proxy of ofVictim) proxy.mend();
+      for (const proxy of ofVictim) proxy.restore();
       break;
   }
   return `${kind} ${victim}`;

@@ -22,21 +22,21 @@ import {
 import { ClientRecords } from "../../../../src/conformance/cluster/traces/client-records.ts";
 import type { Protocol } from "../../../../src/index.ts";
 import { disk } from "../../../../src/node/host.ts";
-import { hold, verdictOf } from "../logs/logs.ts";
+import { checkLog, verdictOf } from "../logs/logs.ts";
 import { mergeTraces } from "./merge-files.ts";
 
 const key = new Uint8Array(32);
 
 /** `model` is the path of the protocol's model file. */
-export function systemWith(protocol: Protocol, model: string, liars: readonly string[] = []): System {
+export function systemWith(protocol: Protocol, model: string, byzantineNodes: readonly string[] = []): System {
   const models = protocolModels({ model, protocol }, { set: [], fault: [] }, { ...files, ...disk });
   if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
-  return systemOf(protocol, models, liars);
+  return systemOf(protocol, models, byzantineNodes);
 }
 
 export class RunningSystem {
   /** The replies to clients, and the nodes' status lines other than those about connections. */
-  readonly said: string[] = [];
+  readonly output: string[] = [];
   readonly system: System;
   readonly folder = mkdtempSync(path.join(tmpdir(), "lockstep-system-"));
   readonly #model: string;
@@ -55,9 +55,9 @@ export class RunningSystem {
     protocol: Protocol,
     model: string,
     dieAfter: { readonly [node: string]: number } = {},
-    liars: readonly string[] = [],
+    byzantineNodes: readonly string[] = [],
   ): Promise<RunningSystem> {
-    const system = systemWith(protocol, model, liars);
+    const system = systemWith(protocol, model, byzantineNodes);
     const free = await findFreeAddresses(system.nodes.length);
     const addresses = new Map(system.nodes.map(({ me }, at) => [me.name as string, free[at] as Address]));
     const running = new RunningSystem(protocol, model, system, addresses);
@@ -71,13 +71,13 @@ export class RunningSystem {
     this.system = system;
     this.#addresses = addresses;
     const { header } = system;
-    const fail = ({ failure }: Failure) => void this.said.push(failure);
+    const fail = ({ failure }: Failure) => void this.output.push(failure);
     this.#records = must(ClientRecords.open({ folder: this.folder, continues: false, clients: [], header, fail }));
     this.#shell = createSystemShell(protocol, system, {
       addresses,
       key,
       isRunning: this.isRunning,
-      printLine: (line) => this.said.push(line),
+      printLine: (line) => this.output.push(line),
       log: (line) => this.#records.add(line),
       traceOf: (name) => this.#records.traceOf(name),
     });
@@ -90,22 +90,22 @@ export class RunningSystem {
       await startNode(this.system, {
         ...{ node: name, addresses: this.#addresses, key, folder: path.join(this.folder, name) },
         ...{ trace: path.join(this.folder, `${name}.jsonl`), waits: {} },
-        printLine: (line) => this.#hear(name, line),
+        printLine: (line) => this.#onStatusLine(name, line),
         crashPoint: () => left-- <= 0,
       }),
     );
     this.#nodes.set(name, node);
     node.ended.then((failure) => {
       if (this.#nodes.get(name) === node) this.#nodes.delete(name);
-      if (failure) this.said.push(`${name} has ended: ${failure.failure}`);
+      if (failure) this.output.push(`${name} has ended: ${failure.failure}`);
     });
   }
 
-  #hear(name: string, line: string): void {
+  #onStatusLine(name: string, line: string): void {
     const [, change, peer] = /^(is connected to|has lost its connection to) (.*)$/.exec(line) ?? [];
     if (change === "is connected to") this.#links.add(`${name} ${peer}`);
     else if (change) this.#links.delete(`${name} ${peer}`);
-    else if (!line.startsWith("listens")) this.said.push(`${name} ${line}`);
+    else if (!line.startsWith("listens")) this.output.push(`${name} ${line}`);
   }
 
   /** Waits until all running nodes are connected. Messages between nodes are lost until then. */
@@ -130,10 +130,10 @@ export class RunningSystem {
 
   /** Runs a line of the interactive client, and returns its output. */
   async ask(line: string): Promise<string> {
-    const before = this.said.length;
+    const before = this.output.length;
     const feedback = await this.#shell.perform(line.split(" "));
     const { lines, hint = [] } = feedback ?? { lines: ["no command"] };
-    return [...this.said.slice(before), ...lines, hint].flat().join("\n");
+    return [...this.output.slice(before), ...lines, hint].flat().join("\n");
   }
 
   /** Stops the system, and checks the merged trace against the model with the given settings. */
@@ -148,7 +148,7 @@ export class RunningSystem {
     const traces = processes.map((name) => path.join(this.folder, `${name}.jsonl`));
     const whole = path.join(this.folder, "trace.jsonl");
     must(await mergeTraces([...this.#records.files, ...traces], whole));
-    return verdictOf(hold(this.#model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
+    return verdictOf(checkLog(this.#model, readFileSync(whole, "utf8"), settings === undefined ? {} : { settings }));
   }
 
   remove(): void {

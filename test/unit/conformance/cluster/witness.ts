@@ -26,10 +26,10 @@ const nameOf = ({ client, sequence }: { client: string; sequence: number }) => `
 export function committedLog(folder: string, nodes: readonly string[]): readonly Command[] {
   const logs = nodes.map((node) => storedLog(folder, node, nodes));
   const committed: Command[] = [];
-  for (let place = 0; ; place++) {
+  for (let index = 0; ; index++) {
     const votes = new Map<string, { count: number; command: Command }>();
     for (const log of logs) {
-      const entry = log[place];
+      const entry = log[index];
       if (!entry) continue;
       const vote = `${entry.term} ${nameOf(entry.value!)}`;
       votes.set(vote, { count: (votes.get(vote)?.count ?? 0) + 1, command: entry.value! });
@@ -41,13 +41,13 @@ export function committedLog(folder: string, nodes: readonly string[]): readonly
 }
 
 /** Returns the ways in which the history disagrees with the log, if any. */
-export function objections(log: readonly Command[], history: readonly OperationLine[]): readonly string[] {
-  const places = new Map<string, { place: number; result: string }>();
+export function historyViolations(log: readonly Command[], history: readonly OperationLine[]): readonly string[] {
+  const applied = new Map<string, { index: number; result: string }>();
   let store = emptyStore;
-  for (const [place, command] of log.entries()) {
+  for (const [index, command] of log.entries()) {
     store = applyCommand(store, command);
     const result = findResult(store, command);
-    if (result && !places.has(nameOf(command))) places.set(nameOf(command), { place, result: JSON.stringify(result) });
+    if (result && !applied.has(nameOf(command))) applied.set(nameOf(command), { index, result: JSON.stringify(result) });
   }
   const found: string[] = [];
   const floors = new Map<string, number>();
@@ -56,13 +56,13 @@ export function objections(log: readonly Command[], history: readonly OperationL
     const name = `${client} ${id}`;
     if (operation === "invoke") floors.set(name, floor);
     if (operation !== "ok") continue;
-    const effect = places.get(name);
+    const effect = applied.get(name);
     if (!effect) found.push(`${name} was acknowledged and is lost`);
     else {
       if (effect.result !== JSON.stringify(result))
         found.push(`${name} was answered ${JSON.stringify(result)}, not ${effect.result}`);
-      if (effect.place <= (floors.get(name) ?? -1)) found.push(`${name} takes effect before it began`);
-      floor = Math.max(floor, effect.place);
+      if (effect.index <= (floors.get(name) ?? -1)) found.push(`${name} takes effect before it began`);
+      floor = Math.max(floor, effect.index);
     }
   }
   return found;

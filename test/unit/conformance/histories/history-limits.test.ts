@@ -15,12 +15,12 @@ const [good, stale] = ["2", "1"].map((read) => op("write", "1") + op("write", "2
  * Cancels the `nth` unit of cancellable work. With `after`, the work runs to completion before it is reported as
  * cancelled.
  */
-function ending(nth: number, ended: "time" | "interrupted", after = false): Partial<Host> {
-  let pieces = 0;
+function cancelling(nth: number, ended: "time" | "interrupted", after = false): Partial<Host> {
+  let units = 0;
   return {
     cancellable(work, milliseconds) {
       expect(milliseconds).toBeLessThanOrEqual(10_500);
-      if (++pieces !== nth) return { value: work() };
+      if (++units !== nth) return { value: work() };
       if (after) work();
       return { ended };
     },
@@ -38,26 +38,26 @@ describe.each([
     [2, `${reason} while preparing`],
     [3, `${reason} while preparing`],
     [4, `as a register is undecided: ${reason}`],
-  ])("in work unit %i leaves the history undecided", async (nth, said) => {
-    const run = await runHistory(good, limit, { host: ending(nth, ended) });
-    expect(run).toMatchObject({ exit, text: expect.stringContaining(said) });
+  ])("in work unit %i leaves the history undecided", async (nth, message) => {
+    const run = await runHistory(good, limit, { host: cancelling(nth, ended) });
+    expect(run).toMatchObject({ exit, text: expect.stringContaining(message) });
     expect(run.output).toMatch(/^\? /);
-    const { checks } = JSON.parse((await runHistory(good, [...limit, "--json"], { host: ending(nth, ended) })).output);
+    const { checks } = JSON.parse((await runHistory(good, [...limit, "--json"], { host: cancelling(nth, ended) })).output);
     expect(checks).toMatchObject([{ verdict: "undecided" }]);
   });
 
   it("while an alternative interpretation is searched leaves the history undecided", async () => {
     const pairs = op("write", "[1 2]") + op("read", "nil", "[1 2]");
-    expect((await runHistory(pairs, limit, { host: ending(6, ended) })).exit).toBe(exit);
+    expect((await runHistory(pairs, limit, { host: cancelling(6, ended) })).exit).toBe(exit);
   });
 
   it("while a violation is being explained keeps the violation", async () => {
-    const run = await runHistory(stale, [...limit, "--svg", "h.svg"], { host: ending(5, ended, true) });
+    const run = await runHistory(stale, [...limit, "--svg", "h.svg"], { host: cancelling(5, ended, true) });
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining(`the violation was not located: ${reason}`) });
   });
 
   it.each([6, 7])("in work unit %i, while the explanation is being refined, keeps the explanation", async (nth) => {
-    const run = await runHistory(stale, limit, { host: ending(nth, ended) });
+    const run = await runHistory(stale, limit, { host: cancelling(nth, ended) });
     expect(run).toMatchObject({ exit: 12, text: expect.stringContaining("lines 5–6, cannot be linearized") });
   });
 });

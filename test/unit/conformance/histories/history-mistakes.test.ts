@@ -10,14 +10,14 @@ import { type PlantedBug, plantIn } from "../../../plant-bug.ts";
 import { isSampled } from "../../../sample.ts";
 import { explainable } from "./history-oracle.ts";
 import { declaredIn, objectNames } from "./objects.ts";
-import { createHistory, firstAgain, lateEnqueue, smallShape } from "./random-history.ts";
+import { createHistory, rewrittenInitialValue, lateEnqueue, smallShape } from "./random-history.ts";
 
 type Variant = typeof Histories & typeof Objects;
 const variantWith = (bug: Omit<PlantedBug, "what">) =>
   plantIn<Variant>("conformance/histories", bug, ["index.ts", "objects/index.ts"]);
 
 /** Histories that are too rare to be generated at random. They are tried first. */
-const rare: Readonly<Record<string, readonly Histories.Operation[]>> = { queue: lateEnqueue, register: firstAgain };
+const rare: Readonly<Record<string, readonly Histories.Operation[]>> = { queue: lateEnqueue, register: rewrittenInitialValue };
 
 /** Describes the first seed for which the variant gives a wrong result, if there is one. */
 function firstError(variant: Variant, seeds = 3000): string | undefined {
@@ -45,7 +45,7 @@ function firstError(variant: Variant, seeds = 3000): string | undefined {
   return undefined;
 }
 
-const mistakes: readonly PlantedBug[] = [
+const plantedBugs: readonly PlantedBug[] = [
   {
     what: "an operation is linearized before another that completed before it began",
     file: "search.ts",
@@ -215,10 +215,10 @@ describe("random histories", () => {
     expect(firstError(same, 500)).toBeUndefined();
   });
 
-  it.each(mistakes.filter((_, at) => isSampled(at, 9)).map((mistake) => [mistake.what, mistake] as const))(
+  it.each(plantedBugs.filter((_, at) => isSampled(at, 9)).map((bug) => [bug.what, bug] as const))(
     "expose the bug that %s",
-    async (_, mistake) => {
-      const variant = await variantWith(mistake);
+    async (_, bug) => {
+      const variant = await variantWith(bug);
       expect(firstError(variant)).toBeDefined();
     },
   );

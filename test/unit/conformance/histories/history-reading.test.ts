@@ -23,7 +23,7 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const read = (text: string, keyed = false) => prepareHistory("a.log", bytes(text), { keyed, specify });
 
 /** The operations without their line numbers, which differ between formats. */
-const gist = (history: History) =>
+const withoutLines = (history: History) =>
   history.operations.map(({ client, call, result, outcome, begin, end }) => ({
     client,
     call,
@@ -60,7 +60,7 @@ const ednMap = ({ type, process, f, value }: Event) =>
 
 describe("a history", () => {
   const lines = events.map((event) => JSON.stringify(event));
-  const want = gist(read(`${lines.join("\n")}\n`).history);
+  const want = withoutLines(read(`${lines.join("\n")}\n`).history);
 
   it("has operations with begin, end, outcome and result", () => {
     expect(want).toEqual([
@@ -88,7 +88,7 @@ describe("a history", () => {
     const input = read(text);
     expect(input.diagnostics).toEqual([]);
     expect(input.format).toBe(format);
-    expect(gist(input.history)).toEqual(want);
+    expect(withoutLines(input.history)).toEqual(want);
   });
 
   it("round-trips through the trace format", () => {
@@ -108,8 +108,8 @@ describe("a history", () => {
       const text = written.sort((a, b) => a.at - b.at).map(({ line }) => `${JSON.stringify(line)}\n`);
       const input = prepareHistory("a.jsonl", bytes(text.join("")), { keyed: false, specify });
       expect(input.diagnostics).toEqual([]);
-      expect(gist(input.history)).toEqual(
-        gist({ operations, events: 0 }).map((item) => ({ ...item, result: item.result })),
+      expect(withoutLines(input.history)).toEqual(
+        withoutLines({ operations, events: 0 }).map((item) => ({ ...item, result: item.result })),
       );
       expect(input.about?.specification.name).toBe("store");
     }
@@ -172,32 +172,32 @@ describe("a damaged history", () => {
 
   it("has its errors reported at the right lines", () => {
     const notText = new Uint8Array([...bytes(`${whole}\n{"value": "`), 0xff, ...bytes('"}\n')]);
-    const place = ({ diagnostics, cutAt }: ReturnType<typeof read>) => {
+    const firstDiagnostic = ({ diagnostics, cutAt }: ReturnType<typeof read>) => {
       const span = diagnostics[0]?.span;
       return [diagnostics[0]?.message, span && positionAt(span.source, span.start).line, cutAt];
     };
-    expect(place(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual([
+    expect(firstDiagnostic(prepareHistory("a.jsonl", notText, { keyed: false, specify }))).toEqual([
       "this line is not UTF-8",
       8,
       8,
     ]);
-    expect(place(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual([
+    expect(firstDiagnostic(read(`${whole}\n{"type": "invoke", "process": 9}`))).toEqual([
       "an operation must have a name, `f`",
       8,
       8,
     ]);
-    expect(place(read(`${whole}\n{"process": 1, "f": "read"}`))).toEqual([
+    expect(firstDiagnostic(read(`${whole}\n{"process": 1, "f": "read"}`))).toEqual([
       "`type` must be `invoke`, `ok`, `fail` or `info`",
       8,
       8,
     ]);
-    expect(place(read('[{"type": "invoke", "process": 1, "f": "read"}\n, oh]'))).toEqual([
+    expect(firstDiagnostic(read('[{"type": "invoke", "process": 1, "f": "read"}\n, oh]'))).toEqual([
       "expected a JSON object or the `]` that closes the array",
       2,
       2,
     ]);
-    expect(place(read(`{:type :ok, :process 1\n :f :read`))).toEqual(["`{` has no matching `}`", 1, 1]);
-    expect(place(read("{:type :invoke, :process 1, :f :read}\n\n{:type :ok ")).slice(1)).toEqual([3, 3]);
+    expect(firstDiagnostic(read(`{:type :ok, :process 1\n :f :read`))).toEqual(["`{` has no matching `}`", 1, 1]);
+    expect(firstDiagnostic(read("{:type :invoke, :process 1, :f :read}\n\n{:type :ok ")).slice(1)).toEqual([3, 3]);
     expect(read('[{"type": "invoke", "process": 1, "f": "read"},').diagnostics[0]?.message).toMatch(/not closed/);
   });
 

@@ -16,7 +16,7 @@ const all = (element: Element, name: string): readonly Element[] => [
   ...element.children.flatMap((child) => all(child, name)),
 ];
 
-const accountOf = (operations: readonly Operation[], object: (typeof objectNames)[number]): HistoryReport => ({
+const reportOf = (operations: readonly Operation[], object: (typeof objectNames)[number]): HistoryReport => ({
   path: "a <&> b.jsonl",
   object,
   events: 2 * operations.length,
@@ -34,9 +34,9 @@ const histories = objectNames.flatMap((object) =>
 describe("a timeline", () => {
   it("has a bar within bounds for each linearized or open operation, and linearization points in order", () => {
     for (const { object, operations } of histories) {
-      const account = accountOf(operations, object);
-      const { result } = account;
-      const picture = readXml(historyTimeline(account));
+      const report = reportOf(operations, object);
+      const { result } = report;
+      const picture = readXml(historyTimeline(report));
       const [width, height] = [Number(picture.attributes.width), Number(picture.attributes.height)];
       const violation = result.partitions[0]?.violation;
       const placed = violation?.order ?? result.partitions[0]?.order ?? [];
@@ -50,29 +50,29 @@ describe("a timeline", () => {
         expect(x + Number(attributes.width ?? 0)).toBeLessThanOrEqual(width);
         expect(y + Number(attributes.height ?? 0)).toBeLessThanOrEqual(height);
       }
-      const places = all(picture, "circle").map((dot) => Number(dot.attributes.cx));
-      expect(places).toHaveLength(placed.length);
-      for (const [at, place] of places.entries()) {
-        expect(place).toBeGreaterThan(places[at - 1] ?? 0);
+      const points = all(picture, "circle").map((dot) => Number(dot.attributes.cx));
+      expect(points).toHaveLength(placed.length);
+      for (const [at, point] of points.entries()) {
+        expect(point).toBeGreaterThan(points[at - 1] ?? 0);
         // Each linearization point lies between the invocation and the completion of its operation.
         const bar = all(bars[at] as Element, "rect")[0]?.attributes;
-        expect(place).toBeGreaterThan(Number(bar?.x));
-        expect(place).toBeLessThan(Number(bar?.x) + Number(bar?.width));
+        expect(point).toBeGreaterThan(Number(bar?.x));
+        expect(point).toBeLessThan(Number(bar?.x) + Number(bar?.width));
       }
     }
   });
 
   it("marks an operation that cannot be linearized with a symbol as well as a colour", () => {
     const { operations, object } = histories.find(
-      (item) => accountOf(item.operations, item.object).result.verdict === "violated",
+      (item) => reportOf(item.operations, item.object).result.verdict === "violated",
     ) as (typeof histories)[number];
-    const picture = readXml(historyTimeline(accountOf(operations, object)));
+    const picture = readXml(historyTimeline(reportOf(operations, object)));
     expect(all(picture, "text").filter((item) => item.text.startsWith("✗ "))).toHaveLength(2); // The second mark is in the legend.
   });
 
   it("stays small for long histories", () => {
     const operations = createHistory(1, { ...smallShape("register", 1), operations: 3000, lies: 0 });
-    const picture = historyTimeline(accountOf(operations, "register"));
+    const picture = historyTimeline(reportOf(operations, "register"));
     expect(picture.length).toBeLessThan(40_000);
     expect(picture).toContain("later operations are not drawn");
   });
@@ -82,7 +82,7 @@ describe("the text report", () => {
   it("fits the width of the terminal", () => {
     for (const { object, operations } of histories) {
       for (const width of [60, 80, 120]) {
-        const lines = historyText(accountOf(operations, object), createPaint(false), width).split("\n");
+        const lines = historyText(reportOf(operations, object), createPaint(false), width).split("\n");
         for (const line of lines) expect(displayWidth(line), line).toBeLessThanOrEqual(width);
       }
     }

@@ -57,8 +57,8 @@ for (const name of names) {
     continue;
   }
   const read = performance.now();
-  const goesOn = () => performance.now() - read < Number(values["max-time"]) * 1000;
-  const result = checkHistory(input.about.operations, input.about, goesOn);
+  const shouldContinue = () => performance.now() - read < Number(values["max-time"]) * 1000;
+  const result = checkHistory(input.about.operations, input.about, shouldContinue);
   const end = performance.now();
   const seconds = (end - start) / 1000;
   if (seconds > slowest.seconds) slowest = { name, seconds };

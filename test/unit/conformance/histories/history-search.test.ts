@@ -79,8 +79,8 @@ describe("the explanation of a violation", () => {
         const violation = locateViolation({ ...result, partitions }, operations, specified(object).objectFor)
           .partitions[0]?.violation;
         if (!violation?.exact) continue;
-        const holdsUpTo = (place: number) => {
-          const prefix = prefixOf({ operations, events: 0 }, place).operations;
+        const holdsUpTo = (position: number) => {
+          const prefix = prefixOf({ operations, events: 0 }, position).operations;
           return explainable(prefix, object) === prefix.filter(({ outcome }) => outcome === "ok").length;
         };
         const { end } = violation.operation;
@@ -139,12 +139,12 @@ describe("a long history", () => {
   it("with an impossible result fails at that operation", () => {
     const operations = createHistory(3, long("register", { pending: 0.002 }));
     const at = operations.findLastIndex((operation) => operation.call.name === "read" && operation.outcome === "ok");
-    const lie: Operation = { ...(operations[at] as Operation), result: 99 };
-    operations[at] = lie;
+    const corrupted: Operation = { ...(operations[at] as Operation), result: 99 };
+    operations[at] = corrupted;
     const { verdict, partitions } = checkHistory(operations, { object: objectOf("register", operations) });
     expect(verdict).toBe("violated");
     expect(partitions[0]?.violation?.exact).toBe(true);
-    expect(partitions[0]?.violation?.operation).toBe(lie);
+    expect(partitions[0]?.violation?.operation).toBe(corrupted);
     expect(partitions[0]?.violation?.unplaced[0]?.reasons).not.toEqual([]);
   });
 
@@ -204,9 +204,9 @@ describe("limits", () => {
   });
 
   it("on time are enforced by the caller", () => {
-    let looks = 0;
-    const result = checkHistory(operations, { object: objectOf("queue", operations) }, () => looks++ < 1);
-    expect(looks).toBeLessThanOrEqual(2);
+    let polls = 0;
+    const result = checkHistory(operations, { object: objectOf("queue", operations) }, () => polls++ < 1);
+    expect(polls).toBeLessThanOrEqual(2);
     expect(result.configurations).toBeGreaterThan(0);
   });
 

@@ -37,17 +37,17 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
   const operations: Operation[] = [];
   const open = new Map<number, Open>();
   const names = Array.from({ length: shape.clients }, (_, client) => client);
-  let lives = shape.clients;
+  let nextClient = shape.clients;
   let begun = 0;
   let time = 0;
   while (begun < shape.operations || open.size > 0) {
-    const place = random.between(0, shape.clients - 1);
-    const client = names[place] ?? 0;
-    const operation = open.get(place);
+    const slot = random.between(0, shape.clients - 1);
+    const client = names[slot] ?? 0;
+    const operation = open.get(slot);
     if (!operation) {
       if (begun === shape.operations) continue;
       const call = drawCall(random, shape, begun);
-      open.set(place, { client, call, begin: time++, at: operations.length });
+      open.set(slot, { client, call, begin: time++, at: operations.length });
       operations.push({
         client: `c${client}`,
         call,
@@ -62,7 +62,7 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
       else if (random.chance(shape.pending / 2)) lose();
       else {
         const key = String(operation.call.key ?? "");
-        const { state, result } = effect(stores.get(key) ?? firstOf(shape.object), `c${client}`, operation.call);
+        const { state, result } = effect(stores.get(key) ?? initialStateOf(shape.object), `c${client}`, operation.call);
         stores.set(key, state);
         operation.effect = { result };
       }
@@ -80,19 +80,19 @@ export function createHistory(seed: number, shape: Shape): Operation[] {
         end: time++,
         lastLine: time,
       };
-      open.delete(place);
+      open.delete(slot);
     }
     /** Leaves the operation pending forever. The client continues under a new name. */
     function lose(): void {
-      open.delete(place);
-      names[place] = lives++;
+      open.delete(slot);
+      names[slot] = nextClient++;
     }
   }
-  for (let lie = 0; lie < shape.lies; lie++) tell(random, operations, shape);
+  for (let lie = 0; lie < shape.lies; lie++) corruptResult(random, operations, shape);
   return operations;
 }
 
-const firstOf = (object: ObjectName): Datum => (object === "queue" ? [] : object === "counter" ? 0 : null);
+const initialStateOf = (object: ObjectName): Datum => (object === "queue" ? [] : object === "counter" ? 0 : null);
 
 function drawCall(random: Random, { object, values, keys, unique }: Shape, number: number): Call {
   const value = unique ? number : random.between(0, values - 1);
@@ -152,10 +152,10 @@ function effect(state: Datum, client: string, call: Call): { state: Datum; resul
 }
 
 /** Replaces one result with another that is plausible for the operation. */
-function tell(random: Random, operations: Operation[], { object, values }: Shape): void {
-  const told = operations.flatMap((operation, at) => (operation.result === undefined ? [] : [at]));
-  if (told.length === 0) return;
-  const at = random.pick(told);
+function corruptResult(random: Random, operations: Operation[], { object, values }: Shape): void {
+  const withResults = operations.flatMap((operation, at) => (operation.result === undefined ? [] : [at]));
+  if (withResults.length === 0) return;
+  const at = random.pick(withResults);
   const operation = operations[at] as Operation;
   const value = random.between(0, values - 1);
   const other =
@@ -189,7 +189,7 @@ const during = (begin: number, end: number, name: string, value: Datum): Operati
 });
 
 /** A long read returns the initial value, rather than the value of a pending write that restores it. */
-export const firstAgain: readonly Operation[] = [
+export const rewrittenInitialValue: readonly Operation[] = [
   during(0, 5, "read", null),
   during(1, 2, "write", 1),
   during(3, Number.POSITIVE_INFINITY, "write", null),

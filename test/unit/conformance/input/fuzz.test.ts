@@ -61,8 +61,8 @@ it("accounts for every line of a damaged file, and loses no record without repor
   fc.assert(
     fc.property(records, layout, edits, (texts, lay, changes) => {
       let text = Buffer.from(lay(texts)).toString("latin1");
-      for (const [place, removed, added] of changes) {
-        const at = place % (text.length + 1);
+      for (const [position, removed, added] of changes) {
+        const at = position % (text.length + 1);
         text = text.slice(0, at) + added + text.slice(at + removed);
       }
       const bytes = Buffer.from(text, "latin1");

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { verdictOf } from "../../../../src/conformance/logs/index.ts";
-import { hold } from "../logs/logs.ts";
+import { checkLog } from "../logs/logs.ts";
 
 const model = `model Relay
 message Baton from First to Second
@@ -24,7 +24,7 @@ const header = { trace: "lockstep/1", model: "Relay", constants: {}, nodes: ["a"
 const passed = { node: "a", i: 1, action: "pass", set: { done: true }, msg: { sent: [baton] } };
 const got = { node: "b", i: 1, action: "on Baton", set: { got: true }, msg: { received: baton } };
 const end = { end: { a: 1, b: 1 } };
-const right = [header, passed, got, end];
+const correct = [header, passed, got, end];
 const swapped = [header, got, passed, end];
 const nameless = (run: readonly object[]) => run.map((line) => ({ ...line, action: undefined }));
 
@@ -34,15 +34,15 @@ const textOf = (lines: readonly (object | string)[]): string => `${lines.map(jso
 const withLogger = (fields: string) => (line: object) => `{${fields},${json(line).slice(1)}`;
 
 /** The verdict, or the first error. */
-function judge(lines: readonly (object | string)[], text = model): string {
-  const outcome = hold(text, textOf(lines));
+function validate(lines: readonly (object | string)[], text = model): string {
+  const outcome = checkLog(text, textOf(lines));
   if (outcome.kind !== "held") return `error: ${outcome.diagnostics.at(-1)?.message}`;
   const { damage, isContradictory } = outcome.conformance;
   return damage.length > 0 && !isContradictory ? `error: ${damage[0]?.message}` : verdictOf(outcome.conformance);
 }
 
 function surveyOf(lines: readonly (object | string)[]) {
-  const outcome = hold(model, textOf(lines));
+  const outcome = checkLog(model, textOf(lines));
   if (outcome.kind !== "held") throw new Error("the log was refused");
   return outcome.conformance.survey;
 }
@@ -62,13 +62,13 @@ describe("a logger's own fields", () => {
     ["a struct with null for absent fields", (line) => json({ ...nulls, ...JSON.parse(json(line)) })],
   ])("%s", (_name, write) => {
     const runs = [
-      right,
-      nameless(right),
+      correct,
+      nameless(correct),
       swapped,
       nameless(swapped),
-      right.with(2, { ...got, msg: { received: { ...baton, from: "b" } } }),
+      correct.with(2, { ...got, msg: { received: { ...baton, from: "b" } } }),
     ];
-    expect(runs.map((run) => judge(run.map(write)))).toEqual([
+    expect(runs.map((run) => validate(run.map(write)))).toEqual([
       "accepted",
       "accepted",
       "rejected",
@@ -80,12 +80,12 @@ describe("a logger's own fields", () => {
   it("do not turn a network fault into a node fault", () => {
     const lost = { level: "warn", node: "b", fault: "loss", msg: baton };
     const lossy = model.replace("process First", "fault loss\nprocess First");
-    expect(judge([header, passed, lost, { end: { a: 1, b: 0 } }], lossy)).toBe("accepted");
+    expect(validate([header, passed, lost, { end: { a: 1, b: 0 } }], lossy)).toBe("accepted");
   });
 
   it("may be null inside `msg`", () => {
     expect(
-      judge(right.with(1, { ...passed, msg: { sent: [{ ...baton, fields: null }], received: null } } as never)),
+      validate(correct.with(1, { ...passed, msg: { sent: [{ ...baton, fields: null }], received: null } } as never)),
     ).toBe("accepted");
   });
 });
@@ -103,13 +103,13 @@ describe("other output", () => {
     '12:00 ERROR Get "http://h": refused {"attempt": 2}',
   ])("is skipped and counted: %s", (other) => {
     const lines = [other, header, passed, other, got, end, other];
-    expect(judge(lines)).toBe("accepted");
+    expect(validate(lines)).toBe("accepted");
     expect(surveyOf(lines).input).toMatchObject({ lines: 7, used: 4, skipped: 3 });
   });
 
   it("that quotes or resembles an event is an error, not a violation", () => {
     for (const other of [`DEBUG sending ${json(passed)}`, '{"level":"debug","msg":"retry","node":"a","i":1}'])
-      expect(judge([header, other, passed, got, end])).toContain(
+      expect(validate([header, other, passed, got, end])).toContain(
         "error: the log contradicts itself, possibly because this line was read as an event",
       );
   });
@@ -134,12 +134,12 @@ describe("a damaged event is an error", () => {
     ["{'node': 'b', 'i': 1}", "this line is not JSON"],
     ['":"b"}}}', "this line is not JSON"],
   ])("%j", (line, message) => {
-    expect(judge([header, passed, line, end])).toBe(`error: ${message}`);
+    expect(validate([header, passed, line, end])).toBe(`error: ${message}`);
   });
 
   it("including when its vector clock is under another name", () => {
     const lines = [{ ...header, order: ["vc"] }, { ...passed, clock: { a: 1 } }, { end: { a: 1 } }];
-    expect(judge(lines)).toBe("error: unknown field `clock`: did you mean `vc`?");
+    expect(validate(lines)).toBe("error: unknown field `clock`: did you mean `vc`?");
   });
 
   it("but other unknown fields are only noted in the result", () => {
@@ -157,7 +157,7 @@ describe("order", () => {
   ];
 
   it("of lines holds within a compact array", () => {
-    expect([right, swapped].map((run) => judge([run]))).toEqual(["accepted", "rejected"]);
+    expect([correct, swapped].map((run) => validate([run]))).toEqual(["accepted", "rejected"]);
   });
 
   it.each([
@@ -168,31 +168,31 @@ describe("order", () => {
     ['"2025-03-01T09:00:00.000000001+01:00"', '"2025-03-01T08:00:00.000000002Z"'],
   ])("of timestamps is exact: %s before %s", (early, late) => {
     for (const write of [(time: string) => time, (time: string) => `[${time}, ${time}]`])
-      expect([timed(write(early), write(late)), timed(write(late), write(early))].map((run) => judge(run))).toEqual([
+      expect([timed(write(early), write(late)), timed(write(late), write(early))].map((run) => validate(run))).toEqual([
         "accepted",
         "rejected",
       ]);
   });
 
   it("of timestamps uses the event's own `ts` rather than the logger's", () => {
-    expect(judge(timed('1.5,"ts":[3,4]', '2.5,"ts":[1,2]'))).toBe("rejected");
+    expect(validate(timed('1.5,"ts":[3,4]', '2.5,"ts":[1,2]'))).toBe("rejected");
   });
 
   it("of timestamps is an error if they go backwards within a node", () => {
     const again = json({ ...passed, i: 2, ts: [1, 2] });
-    expect(judge(timed("[3,4]", "[5,6]").toSpliced(2, 0, again))).toContain("event 2 of a happened before event 1");
+    expect(validate(timed("[3,4]", "[5,6]").toSpliced(2, 0, again))).toContain("event 2 of a happened before event 1");
   });
 
   it("of timestamps is an error if they cannot be compared", () => {
-    expect(judge(timed("[1,2]", "1740816000.5"))).toContain("they cannot be compared");
-    expect(judge(timed("[2,1]", "[3,4]"))).toBe("error: `ts` ends before it begins");
-    expect(judge(timed('"noon"', '"later"'))).toContain("error: `ts` must be");
-    expect(judge(timed("2", "1", "time"))).toBe("error: the header orders events by `ts`, but no event has one");
+    expect(validate(timed("[1,2]", "1740816000.5"))).toContain("they cannot be compared");
+    expect(validate(timed("[2,1]", "[3,4]"))).toBe("error: `ts` ends before it begins");
+    expect(validate(timed('"noon"', '"later"'))).toContain("error: `ts` must be");
+    expect(validate(timed("2", "1", "time"))).toBe("error: the header orders events by `ts`, but no event has one");
   });
 
   it("of lines gets a note if the timestamps of a logger or a prefix contradict it", () => {
     const notesOf = (write: (line: object, second: number) => object | string, seconds: readonly number[]) =>
-      surveyOf(right.map((line, at) => write(line, seconds[at]!))).notes.join();
+      surveyOf(correct.map((line, at) => write(line, seconds[at]!))).notes.join();
     for (const write of [
       (line: object, second: number) => ({ ...line, time: second }),
       (line: object, second: number) => `[pod/p/c] 2025-03-01T08:00:0${second}Z ${json(line)}`,

@@ -23,15 +23,15 @@ async function merge(a: string | Uint8Array) {
   const b = `${JSON.stringify(fields, null, 2)}\n${early.replaceAll(',"', ',\n  "')}\n{"end":{"b":1}}\n`;
   const host = createFakeHost(new Map(Object.entries({ a, b })), { columns: 200 });
   const exit = await main(["merge", "a", "b", "--out", out], host);
-  const said = host.written.map(({ text }) => text).join("");
-  return { exit, said, lines: exit === 0 ? readFileSync(out, "utf8").trimEnd().split("\n").slice(1) : [] };
+  const output = host.written.map(({ text }) => text).join("");
+  return { exit, said: output, lines: exit === 0 ? readFileSync(out, "utf8").trimEnd().split("\n").slice(1) : [] };
 }
 
 it("merges prefixed and indented files by exact timestamps, and reports skipped lines", async () => {
   const text = ["starting", header, late, '{"end":{"a":1}}'].map((line) => `a-1  | ${line}\r\n`).join("");
-  const { lines, said } = await merge(Buffer.from(text, "utf16le"));
+  const { lines, said: output } = await merge(Buffer.from(text, "utf16le"));
   expect(lines).toEqual([early, late, '{"end":{"a":1,"b":1}}']);
-  expect(said).toContain("a: skipped 1 of 4 lines: 1 plain text (line 1)");
+  expect(output).toContain("a: skipped 1 of 4 lines: 1 plain text (line 1)");
 });
 
 it("reports that it omits a truncated last line", async () => {

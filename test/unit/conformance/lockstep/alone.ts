@@ -13,7 +13,7 @@ interface Node {
   readonly timers: readonly object[];
 }
 
-export interface Together {
+export interface SystemState {
   readonly nodes: readonly Node[];
   /** The messages sent so far, as `TYPE FROM TO`: `Ready r1 coordinator`. */
   readonly sent: readonly string[];
@@ -36,22 +36,22 @@ export const textOf = (data: unknown): string =>
   );
 
 /** Returns all reachable states. `actions` lists, per process type, the inputs that a node can receive at any time. */
-export function statesAlone(
+export function reachableStates(
   processes: Processes,
   kinds: { readonly [kind: string]: readonly string[] },
   actions: Actions,
   maxCrashes: number,
-): readonly Together[] {
+): readonly SystemState[] {
   const all = Object.entries(kinds).flatMap(([kind, names]) =>
     names.map((name) => ({ kind, process: processes[kind]!, me: { name, nodes: kinds } as unknown as NodeContext })),
   );
-  const known = new Map<string, Together>();
-  const add = (state: Together) => {
+  const known = new Map<string, SystemState>();
+  const add = (state: SystemState) => {
     const text = textOf(state);
     if (!known.has(text)) known.set(text, state);
   };
 
-  const take = (before: Together, at: number, node: Node, input: { readonly type: string }) => {
+  const take = (before: SystemState, at: number, node: Node, input: { readonly type: string }) => {
     const { process, me } = all[at]!;
     const changed = (after: Node) => ({ ...before, sent, nodes: before.nodes.with(at, after) });
     const crash = () => {

@@ -13,9 +13,9 @@ it("accepts honest code among Byzantine nodes", async () => {
 });
 
 it("finds a reader that trusts a single Byzantine server", async () => {
-  const card = await failureOf("rumour.spec", { Server: server, Reader: reader(1) });
-  expect(card).toMatch(/receives forged/);
-  expect(card).toMatch(/reader.believed +Some\(0\) +None/);
+  const report = await failureOf("rumour.spec", { Server: server, Reader: reader(1) });
+  expect(report).toMatch(/receives forged/);
+  expect(report).toMatch(/reader.believed +Some\(0\) +None/);
 });
 
 it("finds a reader that waits for Byzantine servers", async () => {
@@ -38,9 +38,9 @@ it("lets `forgery` supply the fields of a forged message that the model does not
     model: "rumour.spec",
     processes: { Server: server, Reader: reader(2) },
     messages: { Value: ({ value }) => ({ value }) },
-    forgery: ({ value }, overheard, liar) => ({
+    forgery: ({ value }, overheard, forger) => ({
       value,
-      seal: [liar.name, ...overheard("Value").map(({ from }) => from)].join(),
+      seal: [forger.name, ...overheard("Value").map(({ from }) => from)].join(),
     }),
     contract: { listens: ({ input }) => void (input?.seal && heard.add(input.seal)) },
   });

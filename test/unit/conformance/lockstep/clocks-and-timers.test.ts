@@ -73,9 +73,9 @@ it.each<[string, () => unknown]>([
   ["Date.now", inOtherRealm("() => Date.now() === 0")],
   ["Date.now", inOtherRealm("const read = Date.now; () => read() === 0")],
 ])("fails when the result depends on %s: %s", async (name, isWrong) => {
-  const card = await failureOf("lock.spec", { Server: serverThat(isWrong) }, { set });
-  expect(card).toContain(`server is not deterministic: its result depends on \`${name}()\``);
-  expect(card).toMatch(/at +test\/unit\/conformance\/lockstep\/clocks-and-timers\.test\.ts:\d+/);
+  const report = await failureOf("lock.spec", { Server: serverThat(isWrong) }, { set });
+  expect(report).toContain(`server is not deterministic: its result depends on \`${name}()\``);
+  expect(report).toMatch(/at +test\/unit\/conformance\/lockstep\/clocks-and-timers\.test\.ts:\d+/);
 });
 
 it("warns once for each call site, with its line, when the result does not depend on it", async () => {

@@ -41,10 +41,10 @@ it("finds a violation that the model allows, and shows the trace", async () => {
       return input.type === "Request" && state.holder ? { ...step, store: { holder: state.holder } } : step;
     },
   };
-  const card = await failureOf({ Server: wasteful });
-  expect(card).toContain("the holder was written without changing");
-  expect(card).toContain("no redundant writes");
-  expect(card).toMatch(/4 +server +receives Request from/);
+  const report = await failureOf({ Server: wasteful });
+  expect(report).toContain("the holder was written without changing");
+  expect(report).toContain("no redundant writes");
+  expect(report).toMatch(/4 +server +receives Request from/);
 });
 
 it("also checks steps that change nothing, and the start of a node", async () => {

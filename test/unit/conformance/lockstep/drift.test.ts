@@ -55,7 +55,7 @@ it("finds a server whose lease is shorter than the tenant's stay", async () => {
       return input.type === "Ask" && step ? { ...step, later: { type: "lease", after: 1500 } } : step;
     },
   };
-  const card = await failureOf("tenancy.spec", { ...both, Server: hasty });
-  expect(card).toContain("the durations of the timers client.stay and server.lease are not in the same ratio");
-  expect(card).toContain("server.lease  4 ticks in the model, 1500 ms in the code");
+  const report = await failureOf("tenancy.spec", { ...both, Server: hasty });
+  expect(report).toContain("the durations of the timers client.stay and server.lease are not in the same ratio");
+  expect(report).toContain("server.lease  4 ticks in the model, 1500 ms in the code");
 });

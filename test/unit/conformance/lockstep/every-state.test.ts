@@ -18,13 +18,13 @@ import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
 import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
 import type { ProductState } from "../../../../src/conformance/lockstep/product-state.ts";
 import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
-import { statesAlone, textOf } from "./alone.ts";
+import { reachableStates, textOf } from "./alone.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 
 const processes = { Coordinator: coordinator, ResourceManager: manager };
 
 /** Returns all reachable product states. */
-function pairsOf(set: { readonly [name: string]: number }): readonly ProductState[] {
+function productStatesOf(set: { readonly [name: string]: number }): readonly ProductState[] {
   const selected = jobsOf("models/two-phase-commit.spec", { config: "recovers", set }, files);
   if ("diagnostics" in selected) throw new Error(selected.diagnostics[0]?.message);
   const [{ model }] = selected.jobs;
@@ -51,13 +51,13 @@ it.each([
   [0, 51, 51],
   [1, 301, 261],
 ])("visits every state that the code can reach with %i crashes", (crashes, alone, together) => {
-  const states = statesAlone(
+  const states = reachableStates(
     processes,
     { Coordinator: ["coordinator"], ResourceManager: ["r1", "r2"] },
     { Coordinator: ["abort", "commit"], ResourceManager: ["prepare", "chooseToAbort"] },
     crashes,
   );
-  const pairs = pairsOf({ Managers: 2, "crash.total": crashes });
+  const pairs = productStatesOf({ Managers: 2, "crash.total": crashes });
   const sentBy = new Map<string, (readonly string[])[]>();
   for (const {
     nodes,

@@ -45,16 +45,16 @@ it.each(Object.entries(impure))("finds code that %s", async (_what, [step, shows
     ...server,
     step: (state, input, me) => step(state, input, me) ?? server.step(state, input, me),
   };
-  const card = await failureOf("lock.spec", { Server: either });
-  expect(card).toContain(shows);
-  expect(card).toMatch(/\n {2}[01] product states? · 0 steps/);
+  const report = await failureOf("lock.spec", { Server: either });
+  expect(report).toContain(shows);
+  expect(report).toMatch(/\n {2}[01] product states? · 0 steps/);
 });
 
 /**
  * A lock server that keeps waiting clients in a set or map, and relies on its iteration order to serve the oldest
  * first.
  */
-const lineIn = (collect: (names: readonly string[]) => object): Process => ({
+const queueingServer = (collect: (names: readonly string[]) => object): Process => ({
   recover: () => ({ holder: null, line: collect([]) }),
   step({ holder, line }, { type, from }) {
     if (type === "Request" && holder === null)
@@ -67,9 +67,9 @@ const lineIn = (collect: (names: readonly string[]) => object): Process => ({
 });
 
 it.each([
-  ["sets", lineIn((names) => new Set(names))],
-  ["persistent maps", lineIn((names) => persistentMap(names.map((name) => [name, name])))],
-  ["sets of `immutable`", lineIn((names) => ImmutableSet(names))],
+  ["sets", queueingServer((names) => new Set(names))],
+  ["persistent maps", queueingServer((names) => persistentMap(names.map((name) => [name, name])))],
+  ["sets of `immutable`", queueingServer((names) => ImmutableSet(names))],
 ])("distinguishes equal %s if the code depends on their order", async (_what, line) => {
   expect(await lockstep("line.spec", { Server: line })).toMatchObject({ pairs: 182, never: [] });
 });

@@ -39,19 +39,19 @@ it("passes when the goal is reached from every product state", async () => {
 
 it("finds code that stops making progress", async () => {
   const trusting = changed(manager, (step) => step && { ...step, later: undefined });
-  const card = await failureOf({ ResourceManager: trusting });
-  expect(card).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from a state reached in \d steps?/);
-  expect(card).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
-  expect(card.replace(/\s+/g, " ")).toContain(
+  const report = await failureOf({ ResourceManager: trusting });
+  expect(report).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from a state reached in \d steps?/);
+  expect(report).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
+  expect(report.replace(/\s+/g, " ")).toContain(
     "does not reach its goal when checked against TwoPhase (recovers) for Managers=2, crash ≤ 1",
   );
 });
 
 it("finds code that cycles forever", async () => {
   const deaf = changed(manager, (step, type) => (type === "Commit" || type === "Abort" ? undefined : step));
-  const card = await failureOf({ ResourceManager: deaf });
-  expect(card).toContain("the state repeats, so the run cycles forever");
-  expect(card).toMatch(/r1 +timer inquiry/);
+  const report = await failureOf({ ResourceManager: deaf });
+  expect(report).toContain("the state repeats, so the run cycles forever");
+  expect(report).toMatch(/r1 +timer inquiry/);
 });
 
 it("finds unanswered requests, and contract violations that occur only in the fault-free phase", async () => {

@@ -152,9 +152,9 @@ const hidden: { readonly [what: string]: readonly [name: string, make: () => Pro
 };
 
 it.each(Object.entries(hidden))("finds %s", async (_what, [name, make]) => {
-  const card = await failureOf("lock.spec", { Server: make() });
-  expect(card).toContain("server is not deterministic");
-  expect(card).toContain(`\`${name}\``);
+  const report = await failureOf("lock.spec", { Server: make() });
+  expect(report).toContain("server is not deterministic");
+  expect(report).toContain(`\`${name}\``);
 });
 
 it("reports the same error in a second search", async () => {

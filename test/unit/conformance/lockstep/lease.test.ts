@@ -39,7 +39,7 @@ const busy: Process = {
   },
 };
 
-const mistakes: { readonly [name: string]: readonly [process: Process, shows: string] } = {
+const plantedBugs: { readonly [name: string]: readonly [process: Process, shows: string] } = {
   "ends too early": [
     timed((later, type) => (type === "Request" ? [later, { type: "patience", after: 1000 }] : later)),
     "expired(lease) is false",
@@ -55,6 +55,6 @@ const mistakes: { readonly [name: string]: readonly [process: Process, shows: st
   ],
 };
 
-it.each(Object.entries(mistakes))("finds a lease that %s", async (_name, [process, shows]) => {
+it.each(Object.entries(plantedBugs))("finds a lease that %s", async (_name, [process, shows]) => {
   expect(await failureOf("lease.spec", { Server: process })).toContain(shows);
 });

@@ -18,11 +18,11 @@ const changed = (change: (step: ReturnType<Process["step"]>, type: string) => un
   ...server,
   step: (state, input, me) => change(server.step(state, input, me), input.type) as ReturnType<Process["step"]>,
 });
-const cardOf = (process: Process) => failureOf("lock.spec", { Server: process });
+const reportOf = (process: Process) => failureOf("lock.spec", { Server: process });
 
 it("finds a missing write", async () => {
   const forgetful = changed((step) => ({ ...step, store: undefined }));
-  expect(await cardOf(forgetful)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
+  expect(await reportOf(forgetful)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
   #  who     what happens              model       what changed, messages
   1  c1      takes a step              ask         phase: Idle → Waiting
                                                    c1 ─Request→ server
@@ -43,7 +43,7 @@ it("finds a reply that is sent before the write", async () => {
   const hasty = changed((step) =>
     step && "send" in step ? [{ send: step.send }, { ...step, send: undefined }] : step,
   );
-  expect(await cardOf(hasty)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
+  expect(await reportOf(hasty)).toBe(`✗ the code takes a step that the model does not allow    2 steps, shortest
   #  who     what happens                model               what changed, messages
   1  c1      takes a step                ask                 phase: Idle → Waiting
                                                              c1 ─Request→ server
@@ -63,7 +63,7 @@ it("finds a reply that is sent before the write", async () => {
 
 it("finds an ignored message", async () => {
   const deaf = changed((step, type) => (type === "Release" ? undefined : step));
-  expect(await cardOf(deaf)).toBe(`✗ the code takes a step that the model does not allow    5 steps, shortest
+  expect(await reportOf(deaf)).toBe(`✗ the code takes a step that the model does not allow    5 steps, shortest
   #  who     what happens                model       what changed, messages
   1  c1      takes a step                ask         phase: Idle → Waiting
                                                      c1 ─Request→ server
@@ -86,7 +86,7 @@ it("finds an ignored message", async () => {
 it("reports impure code, and shows the call", async () => {
   let calls = 0;
   const counting = changed((step) => (step ? { ...step, state: { holder: null, calls: calls++ } } : step));
-  expect(await cardOf(counting)).toMatch(
+  expect(await reportOf(counting)).toMatch(
     /server is not deterministic: .*\n {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)\n/s,
   );
   const careless: Process = {
@@ -96,12 +96,12 @@ it("reports impure code, and shows the call", async () => {
       return { state };
     },
   };
-  expect(await cardOf(careless)).toMatch(
+  expect(await reportOf(careless)).toMatch(
     /server modifies its arguments; .* {2}call {3}step\(\{\}, \{ from: "c1", type: "Request" \}\)/s,
   );
   const throwing = changed((step, type) => (type === "Request" ? [""].at(1)!.length : step));
-  expect(await cardOf(throwing)).toContain("server throws TypeError");
-  expect(await cardOf({ ...server, recover: async () => ({}) })).toContain("is a promise");
+  expect(await reportOf(throwing)).toContain("server throws TypeError");
+  expect(await reportOf({ ...server, recover: async () => ({}) })).toContain("is a promise");
 });
 
 it("reports invalid arguments", async () => {
@@ -114,7 +114,7 @@ it("reports invalid arguments", async () => {
 });
 
 it("reports a value that is not in the model's type", async () => {
-  expect(await cardOf({ ...server, recover: () => ({ holder: "c7" }) })).toMatch(
+  expect(await reportOf({ ...server, recover: () => ({ holder: "c7" }) })).toMatch(
     /server.holder +"c7" where the model expects c1, c2 +None/,
   );
 });

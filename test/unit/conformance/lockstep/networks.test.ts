@@ -14,9 +14,9 @@ const worker: Process = {
 };
 
 it("finds a message that the code discards while the model keeps it queued", async () => {
-  const card = await failureOf("queue.spec", { Worker: worker });
-  expect(card).toContain("task = None is false");
-  expect(card).toContain("on Task must handle the message here");
+  const report = await failureOf("queue.spec", { Worker: worker });
+  expect(report).toContain("task = None is false");
+  expect(report).toContain("on Task must handle the message here");
 });
 
 it("accepts the same code if messages may be lost", async () => {

@@ -52,7 +52,7 @@ it("finds a backup that accepts writes from a deposed primary", async () => {
         : backup.step(state, input, me);
     },
   };
-  const card = await failureOf("primary-backup.spec", { ...both, Backup: careless });
-  expect(card).toContain("takeOver");
-  expect(card).toMatch(/backup.value +1 +0\n/);
+  const report = await failureOf("primary-backup.spec", { ...both, Backup: careless });
+  expect(report).toContain("takeOver");
+  expect(report).toMatch(/backup.value +1 +0\n/);
 });

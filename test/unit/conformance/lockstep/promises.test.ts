@@ -23,8 +23,8 @@ it.each<[string, (turn: Turn) => unknown, string]>([
     "a generator",
   ],
 ])("refuses a rule that %s", async (_what, Request, kind) => {
-  const card = await failureOf("lock.spec", { Server: { ...server, step: rules({ Request }) } });
-  expect(card.replace(/\s+/g, " ")).toContain(`the rule \`Request\` returns ${kind}, but rules must be synchronous`);
+  const report = await failureOf("lock.spec", { Server: { ...server, step: rules({ Request }) } });
+  expect(report.replace(/\s+/g, " ")).toContain(`the rule \`Request\` returns ${kind}, but rules must be synchronous`);
 });
 
 it.each(["update", "store", "keep", "append", "send", "later", "action"] as const)(
@@ -41,8 +41,8 @@ it.each(["update", "store", "keep", "append", "send", "later", "action"] as cons
 it("fails when a promise that a rule does not return uses the turn", async () => {
   const step = rules({ start: (turn) => void Promise.resolve(turn).then(grant) });
   const Server: Process = { ...server, step: (...given) => step(...given) ?? server.step(...given) };
-  const card = await failureOf("lock.spec", { Server }, { set: { Clients: 1 } });
-  expect(card.replace(/\s+/g, " ")).toContain("the turn of the rule `start` is used after the rule has returned");
+  const report = await failureOf("lock.spec", { Server }, { set: { Clients: 1 } });
+  expect(report.replace(/\s+/g, " ")).toContain("the turn of the rule `start` is used after the rule has returned");
 });
 
 const lock: Protocol = { model: "lock.spec", processes: { Server: server } };
@@ -99,6 +99,6 @@ it.each<[string, Protocol]>([
 });
 
 it("reports the path of a value that is not plain data", async () => {
-  const card = await failureOf("lock.spec", { Server: { ...server, recover: () => ({ locks: [new WeakSet()] }) } });
-  expect(card).toContain("`locks.0` in the return value of `recover` is an instance of WeakSet");
+  const report = await failureOf("lock.spec", { Server: { ...server, recover: () => ({ locks: [new WeakSet()] }) } });
+  expect(report).toContain("`locks.0` in the return value of `recover` is an instance of WeakSet");
 });

@@ -18,7 +18,7 @@ it("accepts code that recovers the same state as the model", async () => {
 
 it("finds memory that is not recovered", async () => {
   const forgetful: Process = { ...node, recover: ({ done = false }) => ({ done, closed: false }) };
-  const card = await failureOf("recovery.spec", { Node: forgetful });
-  expect(card).toContain("✗ the code recovers to a state that the model does not allow    2 steps, shortest");
-  expect(card).toContain("n.closed  False     True");
+  const report = await failureOf("recovery.spec", { Node: forgetful });
+  expect(report).toContain("✗ the code recovers to a state that the model does not allow    2 steps, shortest");
+  expect(report).toContain("n.closed  False     True");
 });

@@ -39,8 +39,8 @@ it.each([
   expect(replay).toEqual(way);
   const again = await failureOf(lock, { Server: wrong }, { replay });
   expect(again.replay).toEqual(way);
-  const card = (text: string) => text.slice(0, text.indexOf("✗ Server does not conform to"));
-  expect(card(again.message)).toBe(card(message));
+  const counterexample = (text: string) => text.slice(0, text.indexOf("✗ Server does not conform to"));
+  expect(counterexample(again.message)).toBe(counterexample(message));
   expect((await lockstep(lock, {}, { replay })).pairs).toBe(1);
 });
 

@@ -47,6 +47,6 @@ it("finds a bug at the edge of the bounds", async () => {
       return state.entries.length === 2 && step && "append" in step ? { ...step, append: {} } : step;
     },
   };
-  const card = await failureOf("replicated-log.spec", { Leader: forgetful, Follower: follower }, options);
-  expect(card).toContain("leader.log");
+  const report = await failureOf("replicated-log.spec", { Leader: forgetful, Follower: follower }, options);
+  expect(report).toContain("leader.log");
 });

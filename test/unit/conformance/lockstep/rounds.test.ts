@@ -32,9 +32,9 @@ it("compares crashes during a round only if the model can lose the unsent messag
 });
 
 it("finds nodes that decide too early", async () => {
-  const card = await failureOf("flood-set.spec", { Node: node(1) });
-  expect(card).toMatch(/2 +all +run a round +round/);
-  expect(card).toMatch(/n1.decided +Some\(0\) +None/);
+  const report = await failureOf("flood-set.spec", { Node: node(1) });
+  expect(report).toMatch(/2 +all +run a round +round/);
+  expect(report).toMatch(/n1.decided +Some\(0\) +None/);
 });
 
 it("finds a node that ignores the messages of a round", async () => {

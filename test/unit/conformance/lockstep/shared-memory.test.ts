@@ -30,9 +30,9 @@ it("accepts managers that read the other managers' votes", async () => {
 });
 
 it("finds a manager that ignores the other votes", async () => {
-  const card = await failureOf("models/transaction-commit.spec", { ResourceManager: manager(() => true) });
-  expect(card).toContain("canCommit is false");
-  expect(card).toMatch(/r\d.vote +Committed +Aborted/);
+  const report = await failureOf("models/transaction-commit.spec", { ResourceManager: manager(() => true) });
+  expect(report).toContain("canCommit is false");
+  expect(report).toMatch(/r\d.vote +Committed +Aborted/);
 });
 
 it("finds a manager that starts late and overwrites the other votes", async () => {
@@ -85,8 +85,8 @@ it("passes shared memory to the goal", async () => {
     lockstep({ model: commit, processes: { ResourceManager: manager(() => isAllowed) }, goal });
   expect((await found(false).catch(({ message }: Error) => message)) as string).not.toContain("work");
   const lazy: Process = { ...manager(() => false), step: () => undefined };
-  const card = lockstep({ model: commit, processes: { ResourceManager: lazy }, goal });
-  await expect(card).rejects.toThrow("does not reach its goal: work");
+  const report = lockstep({ model: commit, processes: { ResourceManager: lazy }, goal });
+  await expect(report).rejects.toThrow("does not reach its goal: work");
 });
 
 it("reports variables that cannot be shared", async () => {

@@ -30,7 +30,7 @@ const wrong = (
   },
 });
 
-const mistakes: { readonly [what: string]: Process } = {
+const plantedBugs: { readonly [what: string]: Process } = {
   "with an extra field": wrong({ again: true }, ({ again }) => again === true),
   "that the code distinguishes from a client's input": wrong({}, ({ from }) => from === "asker"),
   "in a process that defines `inputs`": { ...wrong({}, () => true), inputs: () => [{ type: "ask", from: "client" }] },
@@ -41,7 +41,7 @@ it("accepts a client that retries", async () => {
   expect((await lockstep("retry.spec", { Client: client })).never).toEqual([]);
 });
 
-it.each(Object.entries(mistakes))("finds a bug behind a timer %s", async (_what, process) => {
+it.each(Object.entries(plantedBugs))("finds a bug behind a timer %s", async (_what, process) => {
   expect(await failureOf("retry.spec", { Client: process })).toContain(
     "the code takes a step that the model does not allow",
   );

@@ -24,7 +24,7 @@ const changed = (process: Process, changes: Changes): Process => ({
   },
 });
 
-const mistakes: { readonly [name: string]: readonly [processes: Partial<typeof right>, shows: string] } = {
+const plantedBugs: { readonly [name: string]: readonly [processes: Partial<typeof right>, shows: string] } = {
   "a vote that is sent but not written": [
     { ResourceManager: changed(manager, { prepare: (step) => ({ ...step, store: {} }) }) },
     "r1.vote on disk  Working   Prepared",
@@ -74,6 +74,6 @@ const mistakes: { readonly [name: string]: readonly [processes: Partial<typeof r
   ],
 };
 
-it.each(Object.entries(mistakes))("finds %s", async (_name, [processes, shows]) => {
+it.each(Object.entries(plantedBugs))("finds %s", async (_name, [processes, shows]) => {
   expect(await failureOf(model, { ...right, ...processes }, options)).toContain(shows);
 });

@@ -21,7 +21,7 @@ const typesOf = async (model: string): Promise<string> => {
 const models = readdirSync("models", { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".spec"));
 
 /** Compiles the files together, and returns the compiler's errors. */
-function complaints(texts: ReadonlyMap<string, string>): readonly string[] {
+function compileErrors(texts: ReadonlyMap<string, string>): readonly string[] {
   const files = new Map([...texts].map(([name, text]) => [path.resolve(name), text]));
   const options: ts.CompilerOptions = {
     strict: true,
@@ -57,7 +57,7 @@ it("compiles for every model", async () => {
   const sampled = models.filter((_, at) => isSampled(at, 8));
   const files = new Map<string, string>();
   for (const name of sampled) files.set(`${name}.ts`, await typesOf(`models/${name}`));
-  expect(complaints(files)).toEqual([]);
+  expect(compileErrors(files)).toEqual([]);
 });
 
 const lockServer = `
@@ -192,8 +192,8 @@ it("accepts correct code, and reports misspelled names", async () => {
     expect(text).toContain(right);
     files.set(`lock/wrong-${at}.ts`, text.replace(right, mistaken));
   }
-  const found = complaints(files);
-  expect(found.filter((complaint) => !complaint.includes("wrong-"))).toEqual([]);
+  const found = compileErrors(files);
+  expect(found.filter((error) => !error.includes("wrong-"))).toEqual([]);
   for (const [at, [, , says]] of wrong.entries())
-    expect(found.filter((complaint) => complaint.includes(`wrong-${at}`)).join("\n")).toContain(says);
+    expect(found.filter((error) => error.includes(`wrong-${at}`)).join("\n")).toContain(says);
 });

@@ -202,8 +202,8 @@ describe("a child program", () => {
         write({ state: { ...won, seen: "KEYS" }, store: won, send: { type: "Grant", to: input.from } }, keys("1", "2"));
       });`;
     const Server = program(`"${process.execPath}" -e '${script.replaceAll("\n", " ")}'`);
-    const card = await failureOf("lock.spec", { Server }, { set: { ...set, "crash.total": 0 } });
-    expect(card).toContain(violation);
-    expect(card).toContain("Release");
+    const report = await failureOf("lock.spec", { Server }, { set: { ...set, "crash.total": 0 } });
+    expect(report).toContain(violation);
+    expect(report).toContain("Release");
   });
 });

@@ -32,10 +32,10 @@ function statesOf(machine: Machine): readonly State[] {
   return states;
 }
 
-type IsMeant = typeof isCodeAction;
+type ActionFilter = typeof isCodeAction;
 
 /** Describes the actions that a node can take without receiving a message, and their effects. */
-function effectsOf(machine: Machine, state: State, name: string, kind: string, isMeant: IsMeant): string {
+function effectsOf(machine: Machine, state: State, name: string, kind: string, isIncluded: ActionFilter): string {
   const { actions, variables } = machine.model;
   const all = (of: State) =>
     variables.flatMap((variable) =>
@@ -43,7 +43,7 @@ function effectsOf(machine: Machine, state: State, name: string, kind: string, i
     );
   const before = all(state);
   return actions
-    .filter((action) => action.process?.name === kind && action.kind !== "handler" && isMeant(action))
+    .filter((action) => action.process?.name === kind && action.kind !== "handler" && isIncluded(action))
     .flatMap((action) => {
       const { steps, cut } = machine.take(state, { action, self: name });
       const effects = steps.map(({ label, target, sent }) => {
@@ -56,10 +56,10 @@ function effectsOf(machine: Machine, state: State, name: string, kind: string, i
     .join("\n");
 }
 
-it.each<[string, IsMeant]>([
+it.each<[string, ActionFilter]>([
   ["all actions", () => true],
   ["the actions that code implements", isCodeAction],
-])("equal views imply equal steps in all models, for %s", (_which, isMeant) => {
+])("equal views imply equal steps in all models, for %s", (_which, isIncluded) => {
   let compared = 0;
   for (const file of models) {
     const machine = machineOf(file);
@@ -67,14 +67,14 @@ it.each<[string, IsMeant]>([
     const states = statesOf(machine);
     for (const { name: kind, members } of machine.model.processes)
       for (const name of members) {
-        const view = new NodeView(machine, { name, parts: [{ name, kind: { name: kind } }] }, isMeant);
+        const view = new NodeView(machine, { name, parts: [{ name, kind: { name: kind } }] }, isIncluded);
         const shown = comparedVariables(machine.model, kind);
         const known = new Map<string, string>();
         for (const state of states) {
           const text = view.textOf(state);
           if (text === undefined) continue;
           const key = `${text}\n${shown.map((variable) => machine.show(state.get(variable, name))).join()}`;
-          const effects = effectsOf(machine, state, name, kind, isMeant);
+          const effects = effectsOf(machine, state, name, kind, isIncluded);
           if (known.has(key)) compared++;
           expect(known.get(key) ?? effects, `${name} of ${file}`).toBe(effects);
           known.set(key, effects);

@@ -3,7 +3,7 @@
  * message that the model cannot receive may be ignored, but neither excuses any other difference.
  */
 import { describe, expect, it } from "vitest";
-import { hold, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "./logs.ts";
 
 const model = `model Count
 param Voters = 2
@@ -65,7 +65,7 @@ function verdict(events: readonly object[], text = unordered): string {
     if (!("fault" in event)) counts[node] = (counts[node] ?? 0) + 1;
     return { i: counts[node], ...event };
   });
-  return verdictOf(hold(text, [header, ...lines, { end: counts }].map((line) => `${JSON.stringify(line)}\n`).join("")));
+  return verdictOf(checkLog(text, [header, ...lines, { end: counts }].map((line) => `${JSON.stringify(line)}\n`).join("")));
 }
 
 describe("implementation steps", () => {

@@ -20,8 +20,8 @@ export function logOf(model: string, nodes: readonly string[], lines: readonly L
     last[node] = "gap" in line ? Number(line.to) : last[node]! + Number("action" in line);
     return "gap" in line ? line : { ...line, i: last[node] };
   });
-  const told = { variables: [], args: true, msg: false, pre: false, faults: true, ...logged };
-  const header = { trace: "lockstep/1", model, constants: {}, nodes, logged: told, order: ["lines"] };
+  const loggedFields = { variables: [], args: true, msg: false, pre: false, faults: true, ...logged };
+  const header = { trace: "lockstep/1", model, constants: {}, nodes, logged: loggedFields, order: ["lines"] };
   return [header, ...numbered, { end }].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
@@ -65,7 +65,7 @@ export async function runConform(
   expect(result?.verdict === "accepted").toBe(code === 0);
   expect(problems.length === 0).toBe(code === 0);
   expect(problems.includes("failure")).toBe(verdicts.includes("violated"));
-  expect([sarif.mistakes, sarif.document.runs[0]?.invocations[0]?.exitCode]).toEqual([[], code]);
+  expect([sarif.schemaErrors, sarif.document.runs[0]?.invocations[0]?.exitCode]).toEqual([[], code]);
 
   const checks = Object.fromEntries(document.checks.map(({ name, verdict }) => [name, verdict]));
   return { code, text: output.replace(/\s+/g, " "), checks, result: result! };

@@ -8,7 +8,7 @@ import type { HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { isFull, isSampled } from "../../../sample.ts";
 import { election, twoPhase } from "./crowds.ts";
-import { hold, isEvent, isHeader, tell, textOf, verdictOf } from "./logs.ts";
+import { checkLog, isEvent, isHeader, withDetail, textOf, verdictOf } from "./logs.ts";
 import { randomRun } from "./random-run.ts";
 
 const seeds = Array.from({ length: isFull ? 4 : 1 }, (_none, at) => at + 1);
@@ -45,7 +45,7 @@ describe.each(protocols.filter((_, at) => isSampled(at, 4)))("%s with 16 members
   it.each(seeds)("run %i is accepted with names and arguments only", (seed) => {
     const lines = run(model, parameter, 16, seed);
     for (const order of orders) {
-      const outcome = hold(model, textOf(tell(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
+      const outcome = checkLog(model, textOf(withDetail(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
       expect(`${order.join()}: ${verdictOf(outcome)}`).toBe(`${order.join()}: accepted`);
     }
   });
@@ -64,7 +64,7 @@ describe("a run is accepted whichever fields are omitted", () => {
     for (let bits = 0; bits < 2 ** parts.length; bits++) {
       const gone = parts.filter((_part, at) => (bits >> at) & 1);
       const order = orders[(bits + seed) % orders.length] ?? [];
-      const less = tell(lines, { order }).map((line): TraceLine => {
+      const less = withDetail(lines, { order }).map((line): TraceLine => {
         if (isHeader(line)) {
           const { variables, args, msg } = line.logged;
           const logged = {
@@ -79,7 +79,7 @@ describe("a run is accepted whichever fields are omitted", () => {
           Object.entries(line).filter(([part]) => !gone.some((other) => other === part)),
         ) as unknown as TraceLine;
       });
-      const verdict = verdictOf(hold(model, textOf(less), { limits: { places: 2000 } }));
+      const verdict = verdictOf(checkLog(model, textOf(less), { limits: { places: 2000 } }));
       const words = `without ${gone.join()}, ordered by ${order.join()}: ${verdict}`;
       // If neither the action nor the received message is logged, the search may reach its limit.
       const isVague = gone.includes("action") && gone.includes("msg");
@@ -98,7 +98,7 @@ describe("the reduction that follows one node when no more messages can arrive f
       const random = createRandom(seed);
       const model = random.chance(0.5) ? twoPhase : asSet(twoPhase);
       const order = random.pick(orders);
-      const lines = [...tell(run(model, "Managers", 2, seed), { namesOnly: true, order })].slice(0, -1);
+      const lines = [...withDetail(run(model, "Managers", 2, seed), { namesOnly: true, order })].slice(0, -1);
       const cut = lines.slice(0, random.between(4, 12));
       const events = cut.filter(isEvent);
       // Replace one event's action, usually with another action of the same node.
@@ -106,12 +106,12 @@ describe("the reduction that follows one node when no more messages can arrive f
       const others = events.filter(({ node, action }) => node === changed.node && action !== changed.action);
       const names = [null, ...others.map(({ action }) => action), "abort", "again", "commit"];
       const wrong = random.chance(0.7) ? random.pick(names) : changed.action;
-      const told = cut.map((line) => (line === changed ? { ...changed, action: wrong } : line));
+      const edited = cut.map((line) => (line === changed ? { ...changed, action: wrong } : line));
       const end = Object.fromEntries(
         ["coordinator", "r1", "r2"].map((node) => [node, events.filter((one) => one.node === node).length]),
       );
-      const text = textOf([...told, { end }]);
-      const [one, all] = [hold(model, text), hold(inAllOrders(model), text)];
+      const text = textOf([...edited, { end }]);
+      const [one, all] = [checkLog(model, text), checkLog(inAllOrders(model), text)];
       const words = verdictOf(one);
       expect(`${seed}: ${words}`).toBe(`${seed}: ${verdictOf(all)}`);
       expect(one.kind === "held" && one.conformance.notLocal).toBeUndefined();

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { readLines } from "../../../../src/conformance/input/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
-import { hold, requestOf, verdictOf } from "./logs.ts";
+import { checkLog, requestOf, verdictOf } from "./logs.ts";
 
 const model = `model Counter
 param Step = 1
@@ -17,107 +17,107 @@ const header =
   '{"trace":"lockstep/1","model":"Counter","constants":{"Step":1},"nodes":["c1","c2"],"logged":{"variables":["value"],"args":true,"msg":true,"pre":false,"faults":true},"order":["vc"]}';
 const event = (node: string, i: number, more = "") =>
   `{"node":"${node}","i":${i},"action":"add","set":{"value":${i}},"vc":{"${node}":${i}${more}}}`;
-const whole = [header, event("c1", 1), event("c2", 1), event("c1", 2, ',"c2":1'), '{"end":{"c1":2,"c2":1}}'];
+const intact = [header, event("c1", 1), event("c2", 1), event("c1", 2, ',"c2":1'), '{"end":{"c1":2,"c2":1}}'];
 
 /** Returns the verdict, followed by each diagnostic as `line: message`. */
-function judge(lines: readonly string[] | Uint8Array, text = model): readonly string[] {
-  const outcome = hold(text, lines instanceof Uint8Array ? lines : `${lines.join("\n")}\n`);
+function validate(lines: readonly string[] | Uint8Array, text = model): readonly string[] {
+  const outcome = checkLog(text, lines instanceof Uint8Array ? lines : `${lines.join("\n")}\n`);
   const diagnostics = outcome.kind === "held" ? outcome.conformance.damage : outcome.diagnostics;
-  const told = diagnostics.map(
+  const messages = diagnostics.map(
     ({ span, message }) => `${span ? positionAt(span.source, span.start).line : "–"}: ${message}`,
   );
-  return [outcome.kind === "held" ? outcome.conformance.result.verdict : "refused", ...told];
+  return [outcome.kind === "held" ? outcome.conformance.result.verdict : "refused", ...messages];
 }
 
 it("reports no diagnostics for an intact log", () => {
-  expect(judge(whole)).toEqual(["accepted"]);
+  expect(validate(intact)).toEqual(["accepted"]);
 });
 
 describe("the header", () => {
   const cases: readonly [string, readonly string[], string][] = [
     ["an empty file", [], "the log is empty: it has no header"],
-    ["no header", whole.slice(1), "the first line must be the header"],
+    ["no header", intact.slice(1), "the first line must be the header"],
     [
       "text that is not a log",
       ["hello", "world"],
       "the log has no header and no events: all 2 lines are unrelated output",
     ],
-    ["another model", whole.with(0, header.replace('"Counter"', '"Raft"')), "the log was recorded for model `Raft`"],
+    ["another model", intact.with(0, header.replace('"Counter"', '"Raft"')), "the log was recorded for model `Raft`"],
     [
       "a constant that the model does not have",
-      whole.with(0, header.replace('"Step":1', '"Stepp":1')),
+      intact.with(0, header.replace('"Step":1', '"Stepp":1')),
       "the log's constant `Stepp` is not a parameter of the model",
     ],
-    ["other nodes", whole.with(0, header.replace('"c2"]', '"c3"]')), "the node `c2` is not listed in the header"],
+    ["other nodes", intact.with(0, header.replace('"c2"]', '"c3"]')), "the node `c2` is not listed in the header"],
     [
       "a missing field",
-      whole.with(0, header.replace('"nodes":["c1","c2"],', "")),
+      intact.with(0, header.replace('"nodes":["c1","c2"],', "")),
       "this `trace` line is missing the field `nodes`",
     ],
-    ["another version", whole.with(0, header.replace("lockstep/1", "lockstep/9")), 'has the format "lockstep/9"'],
+    ["another version", intact.with(0, header.replace("lockstep/1", "lockstep/9")), 'has the format "lockstep/9"'],
   ];
   it.each(cases)("%s", (_name, lines, message) => {
-    const [verdict, ...told] = judge(lines.length === 0 ? new Uint8Array() : lines);
+    const [verdict, ...messages] = validate(lines.length === 0 ? new Uint8Array() : lines);
     expect(verdict).toBe("refused");
-    expect(told.join("\n")).toContain(message);
+    expect(messages.join("\n")).toContain(message);
   });
 
   it("constants that contradict the events cause a rejection", () => {
-    expect(judge(whole.with(0, header.replace('"Step":1', '"Step":2')))[0]).toBe("rejected");
+    expect(validate(intact.with(0, header.replace('"Step":1', '"Step":2')))[0]).toBe("rejected");
   });
 });
 
 describe("the lines", () => {
   const cases: readonly [string, readonly string[], string][] = [
-    ["a line that is not JSON", whole.with(2, "{"), "3: this line is not JSON"],
+    ["a line that is not JSON", intact.with(2, "{"), "3: this line is not JSON"],
     [
       "other output instead of an event",
-      whole.with(2, '{"hello":1}'),
+      intact.with(2, '{"hello":1}'),
       "5: `end` says that c2 logged 1 event, but the log contains 0",
     ],
     [
       "an event without a number",
-      whole.with(2, whole[2]?.replace('"i":1,', "") ?? ""),
+      intact.with(2, intact[2]?.replace('"i":1,', "") ?? ""),
       "3: this `action` line is missing the field `i`",
     ],
     [
       "an event number that is a string",
-      whole.with(2, whole[2]?.replace('"i":1,', '"i":"1",') ?? ""),
+      intact.with(2, intact[2]?.replace('"i":1,', '"i":"1",') ?? ""),
       "3: `i` must be a positive integer",
     ],
-    ["an unknown node", whole.with(2, event("c7", 1)), "3: the node `c7` is not listed in the header"],
-    ["a missing event", whole.toSpliced(1, 1), "–: event 1 of c1 is missing"],
+    ["an unknown node", intact.with(2, event("c7", 1)), "3: the node `c7` is not listed in the header"],
+    ["a missing event", intact.toSpliced(1, 1), "–: event 1 of c1 is missing"],
     [
       "a huge event number",
-      whole.with(3, event("c1", 2_000_000_000, ',"c2":1')),
+      intact.with(3, event("c1", 2_000_000_000, ',"c2":1')),
       "–: events 2 to 1999999999 of c1 are missing",
     ],
     [
       "a duplicate event",
-      whole.toSpliced(2, 0, whole[1] ?? ""),
+      intact.toSpliced(2, 0, intact[1] ?? ""),
       "3: event 1 of c1 appears twice; this line is ignored",
     ],
     [
       "events out of order",
-      [whole[0], whole[3], whole[2], whole[1], whole[4]].map(String),
+      [intact[0], intact[3], intact[2], intact[1], intact[4]].map(String),
       "4: event 1 of c1 appears after event 2; it is checked in numerical order",
     ],
-    ["a second header", whole.toSpliced(2, 0, header), "3: the log has a second header"],
-    ["a line after `end`", [...whole, event("c2", 2)], "6: unexpected line after the `end` at line 5"],
-    ["no `end` line", whole.slice(0, -1), "–: the log was cut off: its last line, 4, is not an `end` line"],
+    ["a second header", intact.toSpliced(2, 0, header), "3: the log has a second header"],
+    ["a line after `end`", [...intact, event("c2", 2)], "6: unexpected line after the `end` at line 5"],
+    ["no `end` line", intact.slice(0, -1), "–: the log was cut off: its last line, 4, is not an `end` line"],
     [
       "wrong counts in `end`",
-      whole.with(4, '{"end":{"c1":3,"c2":1}}'),
+      intact.with(4, '{"end":{"c1":3,"c2":1}}'),
       "5: `end` says that c1 logged 3 events, but the log contains 2",
     ],
     [
       "a clock whose own entry is wrong",
-      whole.with(1, whole[1]?.replace('"vc":{"c1":1', '"vc":{"c1":2') ?? ""),
+      intact.with(1, intact[1]?.replace('"vc":{"c1":1', '"vc":{"c1":2') ?? ""),
       "2: the node's own entry in the vector clock is 2, but must equal `i`, which is 1",
     ],
     [
       "a clock that goes backwards",
-      whole
+      intact
         .with(2, event("c2", 1, ',"c1":1'))
         .toSpliced(4, 0, event("c2", 2))
         .with(5, '{"end":{"c1":2,"c2":2}}'),
@@ -125,18 +125,18 @@ describe("the lines", () => {
     ],
     [
       "a clock that refers to a nonexistent event",
-      whole.with(3, event("c1", 2, ',"c2":9')),
+      intact.with(3, event("c1", 2, ',"c2":9')),
       "4: this vector clock refers to event 9 of c2, which has only 1",
     ],
   ];
   it.each(cases)("%s", (_name, lines, message) => {
-    const [verdict, ...told] = judge(lines);
-    expect(told).toContain(message);
+    const [verdict, ...messages] = validate(lines);
+    expect(messages).toContain(message);
     expect(["accepted", "rejected", "unknown"]).toContain(verdict);
   });
 
   it("cause a rejection if they contradict each other, but not if they are merely unreadable", () => {
-    const outcomes = cases.map(([name, lines]) => [name, hold(model, `${lines.join("\n")}\n`)] as const);
+    const outcomes = cases.map(([name, lines]) => [name, checkLog(model, `${lines.join("\n")}\n`)] as const);
     const [contradictory, others] = [true, false].map((wanted) =>
       outcomes.filter(([, one]) => one.kind === "held" && one.conformance.isContradictory === wanted),
     );
@@ -156,8 +156,8 @@ describe("the lines", () => {
   });
 
   it("truncated in the middle of a line", () => {
-    const bytes = new TextEncoder().encode(whole.slice(0, 4).join("\n").slice(0, -12));
-    expect(judge(bytes)).toEqual([
+    const bytes = new TextEncoder().encode(intact.slice(0, 4).join("\n").slice(0, -12));
+    expect(validate(bytes)).toEqual([
       "accepted",
       "4: this line is not JSON: the log was cut off in the middle of it",
       "–: the log was cut off: its last line, 4, is not an `end` line",
@@ -165,13 +165,13 @@ describe("the lines", () => {
   });
 
   it("not UTF-8", () => {
-    const bytes = new TextEncoder().encode(`${whole.join("\n")}\n`);
+    const bytes = new TextEncoder().encode(`${intact.join("\n")}\n`);
     const at = bytes.indexOf("a".charCodeAt(0), header.length + 20);
-    expect(judge(bytes.with(at, 0xff))).toContain("2: this line is not UTF-8");
+    expect(validate(bytes.with(at, 0xff))).toContain("2: this line is not UTF-8");
   });
 
   it("are reported only up to a limit when many have errors", () => {
-    const outcome = hold(model, `${header}\n${'{"node":nonsense}\n'.repeat(5000)}`);
+    const outcome = checkLog(model, `${header}\n${'{"node":nonsense}\n'.repeat(5000)}`);
     expect(outcome.kind === "held" && [outcome.conformance.damage.length, outcome.conformance.damageCount]).toEqual([
       20, 5001,
     ]);
@@ -180,7 +180,7 @@ describe("the lines", () => {
 
 describe("reading in chunks", () => {
   it("handles chunk boundaries anywhere in a line", () => {
-    const bytes = new TextEncoder().encode(`${whole.join("\n")}\n`);
+    const bytes = new TextEncoder().encode(`${intact.join("\n")}\n`);
     for (const size of [1, 7, 64]) {
       const pieces = Array.from({ length: Math.ceil(bytes.length / size) }, (_none, at) =>
         bytes.subarray(at * size, (at + 1) * size),

@@ -22,8 +22,8 @@ function pathOf(model: string, log: string) {
   const path = machine
     .initialStates()
     .states.filter((state) => {
-      const liars = fitted.whole.byzantine?.variable;
-      return !liars || equal(state.get(liars), start!.state.get(liars));
+      const byzantine = fitted.whole.byzantine?.variable;
+      return !byzantine || equal(state.get(byzantine), start!.state.get(byzantine));
     })
     .slice(0, 1);
   for (const { label } of recent.slice(1).flatMap(({ via }) => via?.steps ?? [])) {

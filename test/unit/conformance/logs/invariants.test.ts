@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { logOf, runConform } from "./command-run.ts";
-import { hold } from "./logs.ts";
+import { checkLog } from "./logs.ts";
 
 const counter = (properties: string, body = "") => `model Counter
 process Node as node {
@@ -57,7 +57,7 @@ describe("invariants", () => {
     expect(checks).toMatchObject({ "invariant Huge": "undecided", "invariant Sane": "holds" });
     expect(text).toContain("undecided: Huge: abandoned");
 
-    const outcome = hold(model, ups(1), { limits: { workPerState: 1000 } });
+    const outcome = checkLog(model, ups(1), { limits: { workPerState: 1000 } });
     const endings = outcome.kind === "held" && outcome.conformance.path.invariants.map(({ ending }) => ending?.kind);
     expect(endings).toEqual(["given up", undefined]);
   });

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "vitest";
 import { isFull } from "../../../sample.ts";
-import { hold, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "./logs.ts";
 
 const model = `model Plans
 type Plan = Map<1..40, Option<Bool>>
@@ -30,7 +30,7 @@ it.each([
     { node, i: 2, action: null, set: { seen: true } },
     { end: { planner: 2 } },
   ];
-  expect(verdictOf(hold(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
+  expect(verdictOf(checkLog(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
 });
 
 it.runIf(isFull)("abandons a property that is too expensive for one state, and still checks the others", () => {
@@ -38,7 +38,7 @@ it.runIf(isFull)("abandons a property that is too expensive for one state, and s
     "invariant Endless: ∀ a, b, c ∈ 1..2000: a + b + c > 2 ∨ planner.seen\ninvariant Cheap: ¬planner.seen\n";
   const logged = { variables: [], args: false, msg: false, pre: false, faults: true };
   const header = { trace: "lockstep/1", model: "Plans", constants: {}, nodes: ["planner"], logged, order: ["lines"] };
-  const outcome = hold(model + claims, `${JSON.stringify(header)}\n{"end":{"planner":0}}\n`);
+  const outcome = checkLog(model + claims, `${JSON.stringify(header)}\n{"end":{"planner":0}}\n`);
   const invariants = [
     { property: { name: "Endless" }, states: 0, ending: { kind: "given up" } },
     { property: { name: "Cheap" }, states: 1 },

@@ -9,7 +9,7 @@ import type { EventLine, TraceLine, VectorClock } from "../../../../src/base/log
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
 import { bundleProgram } from "../cluster/program.ts";
 import { couldHaveBeen, type Mutant, mutantKinds, mutate } from "./log-mutants.ts";
-import { hold, isEvent, textOf, verdictOf } from "./logs.ts";
+import { checkLog, isEvent, textOf, verdictOf } from "./logs.ts";
 import { collectLogs, type ProcessLog } from "./process-logs.ts";
 
 const count = process.env.LOCKSTEP_FULL ? 40 : 2;
@@ -26,9 +26,9 @@ afterAll(() => remove());
 /** Initial bounds. Growing them again for each log would dominate the running time. */
 const bounds = { MaxTerm: 8, MaxElections: 8, MaxLog: 16, Values: 16, InFlight: 16 };
 
-function judge({ model }: ProcessLog, lines: readonly TraceLine[]): string {
+function validate({ model }: ProcessLog, lines: readonly TraceLine[]): string {
   const mapping = model === "models/raft.spec" ? { bounds } : {};
-  return verdictOf(hold(model, textOf(lines), { mapping }));
+  return verdictOf(checkLog(model, textOf(lines), { mapping }));
 }
 const nameOf = ({ model, seed, script }: ProcessLog): string => `${model} ${seed} (${script})`;
 
@@ -37,11 +37,11 @@ const nameOf = ({ model, seed, script }: ProcessLog): string => `${model} ${seed
  * actions of the model, so a mutant is occasionally valid for a reason that `couldHaveBeen` does not recognize: one
  * entry fewer was applied, a reply went to another node, or the next step did the work of the dropped one.
  */
-const few = { inFile: 2 + count / 10, repaired: 2 + count / 3 };
+const maxSurvivors = { inFile: 2 + count / 10, repaired: 2 + count / 3 };
 
 it("accepts the original logs", () => {
   expect(logs).toHaveLength(count);
-  for (const log of logs) expect(`${nameOf(log)} ${judge(log, log.lines)}`).toBe(`${nameOf(log)} accepted`);
+  for (const log of logs) expect(`${nameOf(log)} ${validate(log, log.lines)}`).toBe(`${nameOf(log)} accepted`);
 });
 
 it("rejects nearly all raw edits of a file", () => {
@@ -50,7 +50,7 @@ it("rejects nearly all raw edits of a file", () => {
   for (const [at, log] of logs.entries()) {
     const mutant = inFile(log.lines, at, createRandom(log.seed));
     if (!mutant) throw new Error(`${nameOf(log)} is too short to mutate`);
-    const verdict = judge(log, mutant.lines);
+    const verdict = validate(log, mutant.lines);
     const entry = tally[mutant.kind] ?? { made: 0, rejected: 0 };
     tally[mutant.kind] = entry;
     entry.made += 1;
@@ -58,7 +58,7 @@ it("rejects nearly all raw edits of a file", () => {
     else others.push(`${nameOf(log)}: ${mutant.kind}: ${mutant.what}: ${verdict}`);
   }
   if (process.env.LOCKSTEP_FIGURES) process.stdout.write(`${JSON.stringify({ tally, others })}\n`);
-  expect(others.length, others.join("\n")).toBeLessThanOrEqual(few.inFile);
+  expect(others.length, others.join("\n")).toBeLessThanOrEqual(maxSurvivors.inFile);
 });
 
 /**
@@ -70,19 +70,19 @@ function inFile(
   at: number,
   random: Random,
 ): Pick<Mutant, "kind" | "what" | "lines"> | undefined {
-  const places = [...lines.keys()].filter((place) => isEvent(lines[place] as TraceLine));
-  const nodeOf = (place: number): string => (lines[place] as { readonly node: string }).node;
-  const pairs = places.flatMap((place) => {
-    const next = places.find((other) => other > place && nodeOf(other) === nodeOf(place));
-    return next === undefined ? [] : [[place, next] as const];
+  const indexes = [...lines.keys()].filter((index) => isEvent(lines[index] as TraceLine));
+  const nodeOf = (index: number): string => (lines[index] as { readonly node: string }).node;
+  const pairs = indexes.flatMap((index) => {
+    const next = indexes.find((other) => other > index && nodeOf(other) === nodeOf(index));
+    return next === undefined ? [] : [[index, next] as const];
   });
   // The logs alternate between two protocols, so the kind of mutant changes every two logs.
   const wanted = mutantKinds[Math.floor(at / 2) % mutantKinds.length] ?? "altered value";
   const kind = wanted === "swapped pair" && pairs.length === 0 ? "dropped event" : wanted;
   if (kind === "altered value") return mutate(lines, kind, random);
   if (kind === "dropped event") {
-    const place = random.pick(places);
-    return { kind, what: `line ${place + 1}`, lines: lines.toSpliced(place, 1) };
+    const index = random.pick(indexes);
+    return { kind, what: `line ${index + 1}`, lines: lines.toSpliced(index, 1) };
   }
   const [one, other] = random.pick(pairs);
   const [first, second] = [lines[one] as TraceLine, lines[other] as TraceLine];
@@ -117,11 +117,11 @@ it("accepts a repaired mutant only if it is a valid behaviour", () => {
       if (!mutant) continue;
       const entry = tally[kind] ?? { made: 0, rejected: 0 };
       tally[kind] = entry;
-      const verdict = judge(log, mutant.lines);
+      const verdict = validate(log, mutant.lines);
       entry.made += 1;
       if (verdict !== "accepted") entry.rejected += 1;
       else if (!couldHaveBeen(mutant, log.lines)) unexplained.push(`${nameOf(log)}: ${kind}: ${mutant.what}`);
     }
   if (process.env.LOCKSTEP_FIGURES) process.stdout.write(`${JSON.stringify({ tally, unexplained })}\n`);
-  expect(unexplained.length, unexplained.join("\n")).toBeLessThanOrEqual(few.repaired);
+  expect(unexplained.length, unexplained.join("\n")).toBeLessThanOrEqual(maxSurvivors.repaired);
 });

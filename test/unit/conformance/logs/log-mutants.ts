@@ -41,7 +41,7 @@ function leaves(value: Json | undefined, path: Path = []): readonly Path[] {
 
 function alter(lines: readonly TraceLine[], random: Random): Mutant | undefined {
   const header = lines.find(isHeader);
-  const at = random.pick([...lines.keys()].filter((place) => valuesOf(lines[place]).length > 0));
+  const at = random.pick([...lines.keys()].filter((index) => valuesOf(lines[index]).length > 0));
   const event = lines[at];
   if (!event || !isEvent(event) || !header) return undefined;
   const path = random.pick(valuesOf(event));
@@ -55,8 +55,8 @@ function alter(lines: readonly TraceLine[], random: Random): Mutant | undefined 
 function valuesOf(line: TraceLine | undefined): readonly Path[] {
   if (!line || !isEvent(line)) return [];
   const { args, set, pre, msg } = line;
-  const told = { ...(args ? { args } : {}), ...(set ? { set } : {}), ...(pre ? { pre } : {}), ...(msg ? { msg } : {}) };
-  return leaves(told as unknown as Json);
+  const logged = { ...(args ? { args } : {}), ...(set ? { set } : {}), ...(pre ? { pre } : {}), ...(msg ? { msg } : {}) };
+  return leaves(logged as unknown as Json);
 }
 
 function changeAt(value: Json, [step, ...rest]: Path, change: (old: Json) => Json): Json {
@@ -75,7 +75,7 @@ function another(old: Json, nodes: readonly string[], random: Random): Json {
 }
 
 function drop(lines: readonly TraceLine[], random: Random): Mutant | undefined {
-  const at = random.pick([...lines.keys()].filter((place) => isEvent(lines[place] as TraceLine)));
+  const at = random.pick([...lines.keys()].filter((index) => isEvent(lines[index] as TraceLine)));
   const event = lines[at];
   if (!event || !isEvent(event)) return undefined;
   const { node, i } = event;
@@ -177,12 +177,12 @@ const isDelta = (value: Json): boolean =>
 
 /** Returns the last logged value of a variable of the node before the event, if there is one. */
 function valueBefore({ node, i }: EventLine, name: string, lines: readonly TraceLine[]): Json | undefined {
-  const telling = lines.filter(
+  const earlierLines = lines.filter(
     (line) =>
       (isEvent(line) && line.node === node && line.i < i) ||
       ("fault" in line && line.fault === "restart" && line.node === node && line.i < i),
   ) as readonly Pick<EventLine, "set">[];
-  return telling.findLast(({ set }) => name in (set ?? {}))?.set?.[name];
+  return earlierLines.findLast(({ set }) => name in (set ?? {}))?.set?.[name];
 }
 
 const at = (value: Json | undefined, path: Path): Json | undefined =>

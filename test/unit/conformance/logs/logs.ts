@@ -19,20 +19,20 @@ import { runOnce } from "../../../../src/conformance/simulation/run.ts";
 import type { RunPlan } from "../../../../src/conformance/simulation/run-plan.ts";
 import { type Library, link } from "../../../../src/language/ir/index.ts";
 import { parse, type Setting } from "../../../../src/language/syntax/index.ts";
-import { sceneIn } from "../simulation/simulators.ts";
+import { simulationConfigOf } from "../simulation/simulators.ts";
 
-export const calm: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reordering: true };
+export const faultFree: Partial<RunPlan> = { faults: [], loss: 0, duplication: 0, reordering: true };
 
 /** Returns the log of a simulated run. `changes` overrides parts of the plan that is derived from the seed. */
 export function simulated(protocol: Protocol, seed: number, changes: Partial<RunPlan> = {}): readonly TraceLine[] {
   const lines: TraceLine[] = [];
-  const scene = sceneIn(protocol);
-  const plan = { ...planForSeed(scene, seed), ...changes };
-  runOnce(scene, { seed, plan, write: (line) => lines.push(JSON.parse(line) as TraceLine) });
+  const config = simulationConfigOf(protocol);
+  const plan = { ...planForSeed(config, seed), ...changes };
+  runOnce(config, { seed, plan, write: (line) => lines.push(JSON.parse(line) as TraceLine) });
   return lines;
 }
 
-export interface Telling {
+export interface LogDetail {
   readonly order?: HeaderLine["order"];
   /** Whether events keep only their names and arguments. */
   readonly namesOnly?: boolean;
@@ -44,9 +44,9 @@ export const isEvent = (line: TraceLine): line is EventLine => "action" in line;
 export const isHeader = (line: TraceLine): line is HeaderLine => "trace" in line;
 
 /** Returns the same run, logged in less detail. */
-export function tell(
+export function withDetail(
   lines: readonly TraceLine[],
-  { order = ["vc"], namesOnly = false, faults = true }: Telling,
+  { order = ["vc"], namesOnly = false, faults = true }: LogDetail,
 ): readonly TraceLine[] {
   return lines.flatMap((line): readonly TraceLine[] => {
     if (isHeader(line)) {
@@ -105,7 +105,7 @@ const settingsOf = (text: string): readonly Setting[] => {
   return check?.kind === "check" ? check.settings : [];
 };
 
-export interface Asked {
+export interface CheckOptions {
   readonly mapping?: TraceMapping;
   /** Model settings, such as `restart.total = 2`. */
   readonly settings?: string;
@@ -131,25 +131,25 @@ function programOf(model: string): Pick<ConformanceRequest, "program" | "unit"> 
   return { program, unit };
 }
 
-export function requestOf(model: string, log: string | Uint8Array, asked: Asked = {}): ConformanceRequest {
+export function requestOf(model: string, log: string | Uint8Array, options: CheckOptions = {}): ConformanceRequest {
   const bytes = typeof log === "string" ? new TextEncoder().encode(log) : log;
   return {
     ...programOf(model),
-    settings: asked.settings === undefined ? [] : settingsOf(asked.settings),
+    settings: options.settings === undefined ? [] : settingsOf(options.settings),
     path: "run.jsonl",
     open: () => [bytes],
-    mapping: asked.mapping ?? {},
-    limits: { ...defaultLimits, ...asked.limits },
-    advise: asked.advise ?? false,
-    seekRemedies: asked.seekRemedies ?? false,
+    mapping: options.mapping ?? {},
+    limits: { ...defaultLimits, ...options.limits },
+    advise: options.advise ?? false,
+    seekRemedies: options.seekRemedies ?? false,
   };
 }
 
 /** Without a time limit, a check is never stopped. */
 export type Finished = Exclude<ConformanceOutcome, { kind: "stopped" }>;
 
-export function hold(model: string, log: string | Uint8Array, asked: Asked = {}): Finished {
-  const outcome = conform(requestOf(model, log, asked));
+export function checkLog(model: string, log: string | Uint8Array, options: CheckOptions = {}): Finished {
+  const outcome = conform(requestOf(model, log, options));
   if (outcome.kind === "stopped") throw new Error("the check was stopped");
   return outcome;
 }

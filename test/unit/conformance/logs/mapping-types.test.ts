@@ -11,7 +11,7 @@ import { requestOf } from "./logs.ts";
 const { program, unit } = requestOf("models/raft.spec", "");
 const model = lower(program, unit, []).value;
 
-const fine = `{
+const validMapping = `{
   events: { electionTimeout: "timeout", receiveVote: ["on RequestVoteResponse"], heartbeat: { ignore: "no transition" } },
   variables: { term: "currentTerm" },
   messages: { Vote: "RequestVoteResponse" },
@@ -19,7 +19,7 @@ const fine = `{
   silent: { apply: "the log does not tell of it" },
   bounds: { MaxTerm: 9 },
 }`;
-const wrong: readonly (readonly [what: string, mapping: string, complaint: string])[] = [
+const invalidMappings: readonly (readonly [what: string, mapping: string, complaint: string])[] = [
   ["an action", `{ events: { electionTimeout: "tiemout" } }`, '"tiemout"'],
   ["one of several actions", `{ events: { vote: ["timeout", "become leader"] } }`, '"become leader"'],
   ["a variable", `{ variables: { term: "currentTrem" } }`, '"currentTrem"'],
@@ -33,7 +33,7 @@ const wrong: readonly (readonly [what: string, mapping: string, complaint: strin
 ];
 
 /** Compiles all the mappings together against Raft's types, and returns the compiler's errors for each. */
-function complaints(mappings: readonly string[]): readonly string[] {
+function compilerErrors(mappings: readonly string[]): readonly string[] {
   if (!model) throw new Error("the model cannot be lowered");
   const project = new Project({
     useInMemoryFileSystem: true,
@@ -61,9 +61,9 @@ function complaints(mappings: readonly string[]): readonly string[] {
 }
 
 it("lets the compiler find names that are not in the model", () => {
-  const [accepted, ...told] = complaints([fine, ...wrong.map(([, mapping]) => mapping)]);
+  const [accepted, ...errors] = compilerErrors([validMapping, ...invalidMappings.map(([, mapping]) => mapping)]);
   expect(accepted).toBe("");
-  for (const [at, [what, , complaint]] of wrong.entries()) expect(told[at], what).toContain(complaint);
+  for (const [at, [what, , message]] of invalidMappings.entries()) expect(errors[at], what).toContain(message);
 });
 
 it("writes the same types to a file from the command line", async () => {

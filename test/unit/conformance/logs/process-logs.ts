@@ -74,14 +74,14 @@ async function execute(
   const folder = mkdtempSync(path.join(tmpdir(), "lockstep-log-"));
   const all = ["cluster", ...options, "--trace-dir", folder, "--do", script];
   const child = spawn(process.execPath, [program, ...all], { stdio: ["ignore", "pipe", "pipe"] });
-  let said = "";
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (said += text));
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
   const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
-  if (code === 151 && attempts > 1 && said.includes("did not start")) {
+  if (code === 151 && attempts > 1 && output.includes("did not start")) {
     rmSync(folder, { recursive: true, force: true });
     return execute(program, script, options, attempts - 1);
   }
-  if (code !== 0) throw new Error(`${script} exited with code ${code}:\n${said}`);
+  if (code !== 0) throw new Error(`${script} exited with code ${code}:\n${output}`);
   const text = readFileSync(path.join(folder, "trace.jsonl"), "utf8");
   rmSync(folder, { recursive: true, force: true });
   return text.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line) as TraceLine]));

@@ -3,7 +3,7 @@
  * enforced.
  */
 import { expect, it } from "vitest";
-import { hold, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "./logs.ts";
 
 const model = `model Line
 message Number { n: 0..9 } from Sender to Receiver
@@ -22,7 +22,7 @@ function verdict(sent: readonly number[], received: readonly number[], text = mo
     ...received.map((n, at) => ({ node: "receiver", i: at + 1, msg: { received: message(n) } })),
     { end: { sender: sent.length, receiver: received.length } },
   ];
-  return verdictOf(hold(text, lines.map((line) => `${JSON.stringify(line)}\n`).join("")));
+  return verdictOf(checkLog(text, lines.map((line) => `${JSON.stringify(line)}\n`).join("")));
 }
 
 const forty = Array.from({ length: 40 }, (_, at) => at % 10);

@@ -83,17 +83,17 @@ export function randomRun({ model, constants, seed, steps, weight = () => 1 }: W
 
   let [state] = machine.initialStates().states;
   for (let taken = 0; state && taken < steps; taken++) {
-    const ways = machine.expand(state).steps.map((step) => ({ step, chance: weight(step.label) }));
-    const total = ways.reduce((sum, { chance }) => sum + chance, 0);
+    const candidates = machine.expand(state).steps.map((step) => ({ step, chance: weight(step.label) }));
+    const total = candidates.reduce((sum, { chance }) => sum + chance, 0);
     if (total === 0) break;
     let at = (random.between(0, 999_999) / 1_000_000) * total;
-    const way = ways.find(({ chance }) => {
+    const chosen = candidates.find(({ chance }) => {
       at -= chance;
       return at < 0;
     });
-    if (!way) break;
-    write(way.step, state);
-    state = way.step.target;
+    if (!chosen) break;
+    write(chosen.step, state);
+    state = chosen.step.target;
   }
   return [
     {

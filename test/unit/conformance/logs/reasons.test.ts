@@ -6,7 +6,7 @@
 import { describe, expect, it } from "vitest";
 import { conformanceText } from "../../../../src/output/report/conform/index.ts";
 import { createPaint } from "../../../../src/output/report/index.ts";
-import { type Asked, hold, verdictOf } from "./logs.ts";
+import { type CheckOptions, checkLog, verdictOf } from "./logs.ts";
 
 const header = (model: string, nodes: readonly string[], more: object = {}) =>
   JSON.stringify({
@@ -33,11 +33,11 @@ function log(first: string, events: readonly object[]): string {
   return [first, ...lines, JSON.stringify({ end: counts }), ""].join("\n");
 }
 
-function told(model: string, text: string, asked: Asked = {}): string {
-  const outcome = hold(model, text, asked);
+function reportOf(model: string, text: string, asked: CheckOptions = {}): string {
+  const outcome = checkLog(model, text, asked);
   if (outcome.kind === "refused") return outcome.diagnostics.map(({ message }) => message).join("\n");
-  const account = { path: "run.jsonl", conformance: outcome.conformance, mapping: asked.mapping ?? {} };
-  return conformanceText(account, createPaint(false), 200);
+  const report = { path: "run.jsonl", conformance: outcome.conformance, mapping: asked.mapping ?? {} };
+  return conformanceText(report, createPaint(false), 200);
 }
 
 const lease = `model Lease
@@ -74,7 +74,7 @@ describe("a received message that is not in flight", () => {
     log(header("Lease", nodes), [...until, { node: "c1", action: "on Granted", msg: granted(fields) }]);
 
   it("is compared with the closest message in flight", () => {
-    const text = told(lease, grant({ request: 1, lease: 7 }));
+    const text = reportOf(lease, grant({ request: 1, lease: 7 }));
     expect(text).toContain("The model can take this step, but the values differ:");
     expect(text).toContain("log    Granted {request: 1, lease: 7} from server to c1");
     expect(text).toContain("model  Granted {request: 1, lease: 1} from server to c1");
@@ -87,7 +87,7 @@ describe("a received message that is not in flight", () => {
       { node: "c1", action: "ask" },
       { node: "c1", action: "on Granted", msg: granted({ request: 2, lease: 1 }) },
     ]);
-    const text = told(lease, behind);
+    const text = reportOf(lease, behind);
     expect(text).toContain("The model has no Granted {request: 2, lease: 1} from server to c1. Closest matches:");
     expect(text).toContain("Granted {request: 1, lease: 1} from server to c1");
     expect(text).toContain("c1: on Granted is not enabled: msg.request = request is false");
@@ -95,7 +95,7 @@ describe("a received message that is not in flight", () => {
 
   it("is reported as missing when no message of that type is in flight", () => {
     const none = log(header("Lease", nodes), [{ node: "c1", action: "on Granted", msg: granted({ request: 1 }) }]);
-    expect(told(lease, none)).toContain("c1: on Granted is not enabled: no Granted to c1");
+    expect(reportOf(lease, none)).toContain("c1: on Granted is not enabled: no Granted to c1");
   });
 
   it("is reported as such when the vector clock includes no event that sent it", () => {
@@ -104,7 +104,7 @@ describe("a received message that is not in flight", () => {
       { node: "server", action: "on Ask", vc: { server: 1, c1: 1 } },
       { node: "c1", action: "on Granted", msg: granted({ request: 1, lease: 1 }), vc: { c1: 2 } },
     ]);
-    expect(told(lease, clocks)).toContain("includes no event that sent the message");
+    expect(reportOf(lease, clocks)).toContain("includes no event that sent the message");
   });
 });
 
@@ -130,8 +130,8 @@ terminal when True
       },
     ]);
   const mapping = { silent: { putBack: "not logged" } };
-  expect(verdictOf(hold(model, pass(9), { mapping }))).toBe("accepted");
-  const text = told(model, pass(10), { mapping });
+  expect(verdictOf(checkLog(model, pass(9), { mapping }))).toBe("accepted");
+  const text = reportOf(model, pass(10), { mapping });
   expect(text).toContain("log    Token {q: 10} from n1 to n2");
   expect(text).toContain("model  Token {q: 9} from n1 to n2");
   expect(text).not.toContain("hold ≠ None is false");
@@ -154,12 +154,12 @@ describe("handler coverage", () => {
     ]);
 
   it("lists each variant of a handler that was not exercised", () => {
-    expect(told(lease, run(false))).toContain("never exercised: Server.on Release when msg.lease ≠ lease");
-    expect(told(lease, run(true))).toContain("never exercised: Server.on Release when msg.lease = lease");
+    expect(reportOf(lease, run(false))).toContain("never exercised: Server.on Release when msg.lease ≠ lease");
+    expect(reportOf(lease, run(true))).toContain("never exercised: Server.on Release when msg.lease = lease");
   });
 
   it("lists a handler once if none of its variants was exercised", () => {
-    expect(told(lease, log(header("Lease", nodes), [{ node: "c1", action: "ask" }]))).toContain(
+    expect(reportOf(lease, log(header("Lease", nodes), [{ node: "c1", action: "ask" }]))).toContain(
       "never exercised: Server.on Ask, Server.on Release, Client.on Granted, Client.release",
     );
   });
@@ -183,11 +183,11 @@ terminal when True
     "durable y: Seq<0..9, Most> = [1, 2, 3, 4, 5]",
     "durable y: Set<0..Most> = {0, Start}",
   ])("%s", (fields) => {
-    expect(verdictOf(hold(model(fields), lines(5)))).toBe("accepted");
+    expect(verdictOf(checkLog(model(fields), lines(5)))).toBe("accepted");
   });
 
   it("is an error if the model has no initial state", () => {
-    expect(told(model("durable y: 0..Most = Start"), lines(-5))).toBe(
+    expect(reportOf(model("durable y: 0..Most = Start"), lines(-5))).toBe(
       "Tiny has no initial state with the log's constants (Start = -5): y becomes -5, outside 0..3",
     );
   });
@@ -200,7 +200,7 @@ terminal when True
 `;
   const names = ["p1", "p2", "p3", "p4", "p5"];
   const events = ["p1", "p1", "p2", "p3", "p4", "p5"].map((node) => ({ node, action: "up" }));
-  expect(told(model, log(header("Wait", names), events))).toContain("p2, p3, p4 and p5 wait for p1");
+  expect(reportOf(model, log(header("Wait", names), events))).toContain("p2, p3, p4 and p5 wait for p1");
 });
 
 describe("events without an action name", () => {
@@ -216,11 +216,11 @@ describe("events without an action name", () => {
     ]);
 
   it("match any step of their node that makes the logged changes", () => {
-    expect(verdictOf(hold(lease, run({ set: { lease: 0 } })))).toBe("accepted");
-    expect(verdictOf(hold(lease, run({ set: { request: 2 } })))).toBe("accepted");
-    expect(verdictOf(hold(lease, run({ set: { lease: 5 } })))).toBe("rejected");
-    expect(verdictOf(hold(lease, run({ set: { request: 2, lease: 0 } })))).toBe("rejected");
-    expect(verdictOf(hold(lease, run({})))).toBe("rejected");
+    expect(verdictOf(checkLog(lease, run({ set: { lease: 0 } })))).toBe("accepted");
+    expect(verdictOf(checkLog(lease, run({ set: { request: 2 } })))).toBe("accepted");
+    expect(verdictOf(checkLog(lease, run({ set: { lease: 5 } })))).toBe("rejected");
+    expect(verdictOf(checkLog(lease, run({ set: { request: 2, lease: 0 } })))).toBe("rejected");
+    expect(verdictOf(checkLog(lease, run({})))).toBe("rejected");
   });
 
   it("match the steps that have the logged arguments", () => {
@@ -235,14 +235,14 @@ terminal when True
         { node: "p", args: { more: 3 }, set: { x: 3 } },
         { node: "p", args, set: { x } },
       ]);
-    expect(verdictOf(hold(steps, event({ less: 1 }, 2)))).toBe("accepted");
-    expect(verdictOf(hold(steps, event({ twice: true }, 4)))).toBe("rejected");
-    expect(told(steps, event({ often: true }, 4))).toContain("`often` is not a parameter of any action of P");
+    expect(verdictOf(checkLog(steps, event({ less: 1 }, 2)))).toBe("accepted");
+    expect(verdictOf(checkLog(steps, event({ twice: true }, 4)))).toBe("rejected");
+    expect(reportOf(steps, event({ often: true }, 4))).toContain("`often` is not a parameter of any action of P");
   });
 
   it("are not read as events when they have an unknown field", () => {
     const wrong = run({ actoin: "release" });
-    expect(told(lease, wrong)).toContain("in its readable part");
+    expect(reportOf(lease, wrong)).toContain("in its readable part");
   });
 });
 
@@ -264,12 +264,12 @@ terminal when True
   const gap = '{"gap":"p1","from":2}';
 
   it("may hide a crash of its node", () => {
-    expect(verdictOf(hold(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe("accepted");
+    expect(verdictOf(checkLog(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe("accepted");
   });
 
   it("may not hide a crash of another node, because the header says that crashes are logged", () => {
     const other = run(up("p1", 1), gap, up("p1", 3), up("p2", 1), up("p2", 2, 1));
-    expect(verdictOf(hold(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
-    expect(told(model, other, { limits: { gap: 2 } })).not.toContain("without being logged");
+    expect(verdictOf(checkLog(model, other, { limits: { gap: 2 } }))).not.toBe("accepted");
+    expect(reportOf(model, other, { limits: { gap: 2 } })).not.toContain("without being logged");
   });
 });

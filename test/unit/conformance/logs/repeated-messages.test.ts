@@ -1,6 +1,6 @@
 /** Tests that the number of times a step sends a message matters, unless the network is a set. */
 import { expect, it } from "vitest";
-import { hold, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "./logs.ts";
 
 it.each([
   ["set", 0, "rejected"],
@@ -25,5 +25,5 @@ process Node as node {
     { node, i: 1, action: null, set: { rung: true }, msg: { sent } },
     { end: { node: 1 } },
   ];
-  expect(verdictOf(hold(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
+  expect(verdictOf(checkLog(model, lines.map((line) => `${JSON.stringify(line)}\n`).join("")))).toBe(verdict);
 });

@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { createFakeHost, type FakeHost } from "../../apps/cli/fake-host.ts";
 import { logOf, runConform } from "./command-run.ts";
-import { hold, verdictOf } from "./logs.ts";
+import { checkLog, verdictOf } from "./logs.ts";
 
 const model = (more: string, process = "") => `model Counter
 param Max = 1
@@ -29,14 +29,14 @@ const ticking = (files: Map<string, string>) => createFakeHost(files, { tick: 10
 
 /** Simulates Ctrl-C, which stops cancellable work at any point, by interrupting at the given read of the clock. */
 const interruptedAt =
-  (look: number) =>
+  (clockRead: number) =>
   (files: Map<string, string>): FakeHost => {
     const interrupt = new Error("interrupt");
-    let [looks, isCancellable] = [0, false];
+    let [clockReads, isCancellable] = [0, false];
     return {
       ...createFakeHost(files),
       now() {
-        if (isCancellable && ++looks === look) throw interrupt;
+        if (isCancellable && ++clockReads === clockRead) throw interrupt;
         return 0;
       },
       cancellable(work) {
@@ -107,7 +107,7 @@ it("an event with too many unlogged arguments is undecided even without a time l
   const text = model("", "action guess(a in 1..1000, b in 1..1000, c in 1..1000) when a + b + c = 3 { }");
   const verdictWith = (args: object) =>
     verdictOf(
-      hold(text, logOf("Counter", ["node"], [{ node: "node", action: "guess", args }]), {
+      checkLog(text, logOf("Counter", ["node"], [{ node: "node", action: "guess", args }]), {
         limits: { instances: 5000 },
       }),
     );
@@ -122,7 +122,7 @@ it("an event with too many unlogged arguments is undecided even without a time l
 it("an interrupt exits with 130 in every phase, and keeps earlier findings", async () => {
   const text = model("invariant NotOne: node.count ≠ 1\ninvariant Slow: ∀ a ∈ 1..5000: a + node.count > 0");
   const log = logWith("up", "up", "down", "up");
-  const runs = await sweep((look) => runConform(text, log, ["--max-time", "9"], interruptedAt(look)));
+  const runs = await sweep((clockRead) => runConform(text, log, ["--max-time", "9"], interruptedAt(clockRead)));
   expect(phasesOf(runs)).toEqual(["reading", "fitting", "search", "invariants", "explanation", "remedies", undefined]);
   expect(withoutRepeats(runs.map(({ code }) => code))).toEqual([130, 12]);
   const found = runs.map(({ checks }) => Object.values(checks).filter((verdict) => verdict === "violated").length);

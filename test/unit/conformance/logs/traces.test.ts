@@ -12,16 +12,16 @@ import { createPaint } from "../../../../src/output/report/index.ts";
 import raftProtocol from "../../../../src/protocols/raft/index.ts";
 import { isFull, isSampled } from "../../../sample.ts";
 import {
-  type Asked,
+  type CheckOptions,
   byNode,
-  calm,
-  hold,
+  faultFree,
+  checkLog,
   isEvent,
   isHeader,
   linesOf,
   simulated,
-  type Telling,
-  tell,
+  type LogDetail,
+  withDetail,
   textOf,
   verdictOf,
 } from "./logs.ts";
@@ -37,39 +37,39 @@ const folder = "test/fixtures/logs";
 const logged = (name: string): readonly TraceLine[] => linesOf(readFileSync(join(folder, name), "utf8"));
 const seeds = isFull ? [1, 2, 3, 4, 5, 6] : [8];
 
-function held(model: string, lines: readonly TraceLine[], asked: Asked = {}): Conformance {
-  const outcome = hold(model, textOf(lines), asked);
+function conformanceOf(model: string, lines: readonly TraceLine[], asked: CheckOptions = {}): Conformance {
+  const outcome = checkLog(model, textOf(lines), asked);
   if (outcome.kind === "refused") throw new Error(outcome.diagnostics.map(({ message }) => message).join("; "));
   return outcome.conformance;
 }
 
 describe("a run of Raft is accepted", () => {
-  const ways: readonly [string, Telling][] = [
+  const detailLevels: readonly [string, LogDetail][] = [
     ["fully logged, ordered by vector clocks", {}],
     ["fully logged, with no order between nodes", { order: [] }],
   ];
-  it.each(ways.filter((_, at) => isSampled(at, 2)))("%s", (_name, telling) => {
+  it.each(detailLevels.filter((_, at) => isSampled(at, 2)))("%s", (_name, detail) => {
     for (const seed of seeds) {
-      const lines = tell(simulated(raftProtocol, seed), telling);
-      expect(`${seed} ${verdictOf(hold(raft, textOf(lines)))}`).toBe(`${seed} accepted`);
+      const lines = withDetail(simulated(raftProtocol, seed), detail);
+      expect(`${seed} ${verdictOf(checkLog(raft, textOf(lines)))}`).toBe(`${seed} accepted`);
     }
   });
 
   it("with names and arguments only, ordered by clocks", () => {
-    const lines = tell(logged("raft-calm.jsonl"), { namesOnly: true });
-    expect(verdictOf(hold(raft, textOf(lines), { limits: { places: 20_000 } }))).toBe("accepted");
+    const lines = withDetail(logged("raft-calm.jsonl"), { namesOnly: true });
+    expect(verdictOf(checkLog(raft, textOf(lines), { limits: { places: 20_000 } }))).toBe("accepted");
   });
 
   it("written by separate processes, with the files concatenated", () => {
-    expect(verdictOf(hold(raft, textOf(byNode(logged("raft-calm.jsonl")))))).toBe("accepted");
+    expect(verdictOf(checkLog(raft, textOf(byNode(logged("raft-calm.jsonl")))))).toBe("accepted");
   });
 
   it.runIf(isFull)("with its faults unlogged, if the model allows them", () => {
-    const lines = tell(logged("raft-restarts.jsonl"), { faults: false });
-    expect(verdictOf(hold(raft, textOf(lines), { settings: "restart.total = 9" }))).toBe("accepted");
-    expect(verdictOf(hold(raft, textOf(lines), { settings: "restart.total = 0" }))).toBe("rejected");
+    const lines = withDetail(logged("raft-restarts.jsonl"), { faults: false });
+    expect(verdictOf(checkLog(raft, textOf(lines), { settings: "restart.total = 9" }))).toBe("accepted");
+    expect(verdictOf(checkLog(raft, textOf(lines), { settings: "restart.total = 0" }))).toBe("rejected");
     // The search limit is reached first, so the result is undecided.
-    const few = held(raft, lines, { settings: "restart.total = 1", limits: { places: 3000 } });
+    const few = conformanceOf(raft, lines, { settings: "restart.total = 1", limits: { places: 3000 } });
     expect(few.result.verdict).toBe("unknown");
     expect(few.result.limits.join()).toContain("restart may happen at most once without being logged");
   });
@@ -83,13 +83,13 @@ describe("a run of Raft is accepted", () => {
         return line === applied ? { ...applied, set: { lastApplied: 7 } } : line;
       });
     const asked = { settings: "restart.total = 1, duplication.total = 1", limits: { places: 3000 } };
-    expect(verdictOf(hold(raft, textOf(wrong(false)), asked))).toBe("unknown");
-    expect(verdictOf(hold(raft, textOf(wrong(["crash", "restart", "duplication"])), asked))).toBe("rejected");
+    expect(verdictOf(checkLog(raft, textOf(wrong(false)), asked))).toBe("unknown");
+    expect(verdictOf(checkLog(raft, textOf(wrong(["crash", "restart", "duplication"])), asked))).toBe("rejected");
   });
 
   it("or is undecided, with advice on what else to log", () => {
-    const lines = tell(logged("raft-calm.jsonl"), { order: [], namesOnly: true });
-    const conformance = held(raft, lines, { limits: { places: 100 } });
+    const lines = withDetail(logged("raft-calm.jsonl"), { order: [], namesOnly: true });
+    const conformance = conformanceOf(raft, lines, { limits: { places: 100 } });
     const text = conformanceText({ path: "run.jsonl", conformance, mapping: {} }, createPaint(false), 200);
     expect(conformance.result.verdict).toBe("unknown");
     expect(text.replace(/\s+/g, " ")).toContain(
@@ -98,8 +98,8 @@ describe("a run of Raft is accepted", () => {
   });
 
   it.runIf(isFull)("of 3,000 events", () => {
-    const long = simulated(raftProtocol, 1, { ...calm, calm: 30_000, operations: 500 });
-    const { survey, result } = held(raft, tell(long, {}));
+    const long = simulated(raftProtocol, 1, { ...faultFree, calm: 30_000, operations: 500 });
+    const { survey, result } = conformanceOf(raft, withDetail(long, {}));
     expect(survey.events).toBeGreaterThan(3_000);
     expect(result).toMatchObject({ verdict: "accepted", choices: 0 });
   });
@@ -110,10 +110,10 @@ describe("a run of two-phase commit is accepted", () => {
     ["fully logged", {}],
     ["without any order", { order: [] as const }],
     ["with names only, and no order", { order: [] as const, namesOnly: true }],
-  ])("%s", (_name, telling) => {
+  ])("%s", (_name, detail) => {
     for (let seed = 1; seed <= (isFull ? 60 : 4); seed++) {
-      const lines = tell(transaction(seed), telling);
-      expect(`${seed} ${verdictOf(hold(twoPhase, textOf(lines)))}`).toBe(`${seed} accepted`);
+      const lines = withDetail(transaction(seed), detail);
+      expect(`${seed} ${verdictOf(checkLog(twoPhase, textOf(lines)))}`).toBe(`${seed} accepted`);
     }
   });
 });
@@ -121,13 +121,13 @@ describe("a run of two-phase commit is accepted", () => {
 const bundled = ["examples/raft-names-only.jsonl", ...readdirSync(folder).map((name) => join(folder, name))];
 it.each(bundled.filter((_, at) => isSampled(at, 3)))("the bundled log %s is accepted", (name) => {
   const model = name.includes("/raft") ? raft : twoPhase;
-  expect(verdictOf(hold(model, readFileSync(name)))).toBe("accepted");
+  expect(verdictOf(checkLog(model, readFileSync(name)))).toBe("accepted");
 });
 
 const events = (lines: readonly TraceLine[]): readonly EventLine[] => lines.filter(isEvent);
 
 describe("gaps", () => {
-  const lines = tell(transaction(2), {});
+  const lines = withDetail(transaction(2), {});
   const [first] = events(lines).filter(({ action }) => action === "prepare");
 
   it("match any steps of the node", () => {
@@ -138,16 +138,16 @@ describe("gaps", () => {
       if (line === first) return gap;
       return "end" in line ? { end: { ...line.end, [node]: (line.end[node] ?? 1) - 1 } } : line;
     });
-    expect(verdictOf(hold(twoPhase, textOf(holed)))).toBe("accepted");
+    expect(verdictOf(checkLog(twoPhase, textOf(holed)))).toBe("accepted");
     const open = holed.map((line): TraceLine => (line === gap ? { gap: node, from: i } : line));
-    expect(verdictOf(hold(twoPhase, textOf(open)))).toBe("accepted");
-    expect(verdictOf(hold(twoPhase, textOf(open), { limits: { gap: 0 } }))).toBe("unknown");
+    expect(verdictOf(checkLog(twoPhase, textOf(open)))).toBe("accepted");
+    expect(verdictOf(checkLog(twoPhase, textOf(open), { limits: { gap: 0 } }))).toBe("unknown");
   });
 
   it("do not excuse an event that no steps explain", () => {
     if (!first) throw new Error("the run has no `prepare` event");
     const wrong = lines.map((line): TraceLine => (line === first ? { ...first, set: { vote: "Committed" } } : line));
-    expect(verdictOf(hold(twoPhase, textOf(wrong)))).toBe("rejected");
+    expect(verdictOf(checkLog(twoPhase, textOf(wrong)))).toBe("rejected");
   });
 });
 
@@ -160,7 +160,7 @@ describe("a rejection", () => {
     if (!request) throw new Error("the log has no client request");
     const entry = { "#keep": 1, "#append": [{ term: 7, value: { client: "c9", sequence: 1, operation: {} } }] };
     const wrong = lines.map((line): TraceLine => (line === request ? { ...request, set: { log: entry } } : line));
-    const conformance = held(raft, wrong, { seekRemedies: true });
+    const conformance = conformanceOf(raft, wrong, { seekRemedies: true });
     const [prefix] = conformance.rejection?.prefixes ?? [];
     const [blocked] = prefix?.blocked ?? [];
     expect(conformance.result.verdict).toBe("rejected");
@@ -184,7 +184,7 @@ describe("a rejection", () => {
       (line): TraceLine =>
         line === impostor ? { ...rest, ...(leader.args ? { args: leader.args } : {}), action: "clientRequest" } : line,
     );
-    const [prefix] = held(raft, wrong).rejection?.prefixes ?? [];
+    const [prefix] = conformanceOf(raft, wrong).rejection?.prefixes ?? [];
     const blocked = prefix?.blocked.find(({ node }) => node === other);
     expect(blocked?.refusals[0]?.reason).toContain("role = Leader");
     expect(blocked?.refusals[0]?.values.map(({ text }) => text)).toContain("role");
@@ -192,7 +192,7 @@ describe("a rejection", () => {
 
   it("says that one duplication would explain it", () => {
     const duplicated = logged("raft-duplication.jsonl");
-    const conformance = held(raft, duplicated, { settings: "duplication.total = 0", seekRemedies: true });
+    const conformance = conformanceOf(raft, duplicated, { settings: "duplication.total = 0", seekRemedies: true });
     expect(conformance.result.verdict).toBe("rejected");
     expect(conformance.remedies).toContainEqual({
       words: "one duplication is allowed",
@@ -205,7 +205,7 @@ describe("a rejection", () => {
     const renamed = lines.map(
       (line): TraceLine => (isEvent(line) && line.action === "timeout" ? { ...line, action: "tiemout" } : line),
     );
-    const [prefix] = held(raft, renamed).rejection?.prefixes ?? [];
+    const [prefix] = conformanceOf(raft, renamed).rejection?.prefixes ?? [];
     expect(prefix?.blocked.map(({ problem }) => problem)).toContain(
       "`tiemout` is not an action of Server in the model",
     );
@@ -213,7 +213,7 @@ describe("a rejection", () => {
 });
 
 describe("mappings", () => {
-  const lines = tell(transaction(2), {});
+  const lines = withDetail(transaction(2), {});
   const renamed = lines.map((line): TraceLine => {
     if ("trace" in line) return { ...line, logged: { ...line.logged, variables: ["ballot", "prepared", "decision"] } };
     if (!isEvent(line)) return line;
@@ -226,9 +226,9 @@ describe("mappings", () => {
   });
 
   it("translate the log's names to the model's", () => {
-    expect(verdictOf(hold(twoPhase, textOf(renamed)))).toBe("rejected");
+    expect(verdictOf(checkLog(twoPhase, textOf(renamed)))).toBe("rejected");
     const mapping = { events: { "ready!": "prepare" }, variables: { ballot: "vote" } };
-    expect(verdictOf(hold(twoPhase, textOf(renamed), { mapping }))).toBe("accepted");
+    expect(verdictOf(checkLog(twoPhase, textOf(renamed), { mapping }))).toBe("accepted");
   });
 
   it("can map an event to several actions, ignore events and declare silent actions", () => {
@@ -247,22 +247,22 @@ process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
       '"action":"add","set":{"value":2,"even":false}',
     );
     const mapping = { events: { addAndSettle: ["add", "settle"], hello: { ignore: "a greeting" } } };
-    expect(verdictOf(hold(model, both, { mapping }))).toBe("accepted");
+    expect(verdictOf(checkLog(model, both, { mapping }))).toBe("accepted");
     const hidden = log(
       '"action":"add","set":{"value":1,"even":false}',
       '"action":"add","set":{"value":2,"even":false}',
       '"action":"settle","set":{"even":true}',
     );
-    expect(verdictOf(hold(model, hidden))).toBe("accepted");
+    expect(verdictOf(checkLog(model, hidden))).toBe("accepted");
     const alone = log('"action":"add","set":{"value":1,"even":false}', '"action":"add","set":{"value":2}');
-    expect(verdictOf(hold(model, alone))).toBe("accepted");
+    expect(verdictOf(checkLog(model, alone))).toBe("accepted");
     const skipped = log(
       '"action":"add","set":{"value":1,"even":false}',
       '"action":"add","set":{"value":2,"even":false}',
       '"action":"add","pre":{"even":true},"set":{"value":3,"even":false}',
     );
-    expect(verdictOf(hold(model, skipped))).toBe("rejected");
-    expect(verdictOf(hold(model, skipped, { mapping: { silent: { settle: "not logged" } } }))).toBe("accepted");
+    expect(verdictOf(checkLog(model, skipped))).toBe("rejected");
+    expect(verdictOf(checkLog(model, skipped, { mapping: { silent: { settle: "not logged" } } }))).toBe("accepted");
   });
 
   it("need not give the bounds, which grow to fit the log", () => {
@@ -270,7 +270,7 @@ process Counter as c { durable value: 0..Most = 0  durable even: Bool = True
     const model =
       "model Counter\nparam Most = 2\nprocess Counter as c { durable value: 0..Most = 0\n  action add bound value < Most { value += 1 } }\n";
     const events = Array.from({ length: 100 }, (_none, at) => `{"node":"c","i":${at + 1},"action":"add"}\n`).join("");
-    const outcome = hold(model, `${header}${events}{"end":{"c":100}}\n`);
+    const outcome = checkLog(model, `${header}${events}{"end":{"c":100}}\n`);
     expect(verdictOf(outcome)).toBe("accepted");
     expect(outcome.kind === "held" && outcome.conformance.fitted.lifted).toEqual([{ name: "Most", from: 2, to: 128 }]);
   });
@@ -287,7 +287,7 @@ invariant OneOn: ∀ p, q ∈ Node: p.on ∧ q.on → p = q
 {"node":"n2","i":1,"action":"turn","set":{"on":true}}
 {"end":{"n1":1,"n2":1}}
 `;
-  const outcome = hold(model, log);
+  const outcome = checkLog(model, log);
   expect(verdictOf(outcome)).toBe("accepted, OneOn broken");
   expect(outcome.kind === "held" && outcome.conformance.path.broken?.place?.via?.item?.line).toBe(3);
 });
@@ -295,8 +295,8 @@ invariant OneOn: ∀ p, q ∈ Node: p.on ∧ q.on → p = q
 describe("the advisor", () => {
   it("gives no advice for a complete log, and suggests a variable for an incomplete one", () => {
     const lines = logged("raft-calm.jsonl");
-    expect(held(raft, tell(lines, {}), { advise: true }).advice).toMatchObject({ ambiguous: 0 });
-    const { advice } = held(raft, tell(lines, { namesOnly: true }), { advise: true });
+    expect(conformanceOf(raft, withDetail(lines, {}), { advise: true }).advice).toMatchObject({ ambiguous: 0 });
+    const { advice } = conformanceOf(raft, withDetail(lines, { namesOnly: true }), { advise: true });
     expect(advice?.ambiguous).toBeGreaterThan(10);
     expect(["commitIndex", "lastApplied", "log", "matchIndex", "nextIndex"]).toContain(advice?.variables[0]?.name);
   });

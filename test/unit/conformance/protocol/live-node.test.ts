@@ -68,7 +68,7 @@ const names: ModelNames = {
 
 const done: unknown[] = [];
 let left = Number.POSITIVE_INFINITY;
-const ground: NodeBackend = {
+const backend: NodeBackend = {
   isUp: () => left-- > 0,
   write: ({ fields, items }, disk, [note]) => done.push({ write: fields, items, disk, note }),
   note: (note) => done.push({ note }),
@@ -76,7 +76,7 @@ const ground: NodeBackend = {
   later: ({ key, input }, after) => done.push({ later: input, key, after }),
 };
 const started = (disk = {}) => {
-  const node = new LiveNode(lock, me, ground, names);
+  const node = new LiveNode(lock, me, backend, names);
   node.recover(disk);
   return node;
 };

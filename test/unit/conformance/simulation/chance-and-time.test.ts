@@ -30,14 +30,14 @@ describe("random numbers", () => {
 });
 
 it("the event queue orders events by time, then by insertion order", () => {
-  const agenda = new EventQueue();
+  const queue = new EventQueue();
   const random = createRandom(5);
   const happened: (readonly [number, number])[] = [];
   for (let entered = 0; entered < 500; entered++)
-    agenda.after(random.between(0, 40), () => void happened.push([agenda.now, entered]));
-  while (agenda.runNext(30));
+    queue.after(random.between(0, 40), () => void happened.push([queue.now, entered]));
+  while (queue.runNext(30));
   expect(happened.every(([time]) => time <= 30)).toBe(true);
   const sorted = [...happened].sort(([time, entered], [other, later]) => time - other || entered - later);
   expect(happened).toEqual(sorted);
-  expect(agenda.runNext(30)).toBe(false);
+  expect(queue.runNext(30)).toBe(false);
 });

@@ -1,7 +1,7 @@
 /** Tests that a process with a `detector` is notified of failed nodes, and only of those. */
 import { lockstep, type Process, type Protocol } from "lockstep";
 import { expect, it } from "vitest";
-import { broken } from "./simulators.ts";
+import { firstViolationOf } from "./simulators.ts";
 
 const node: Process = {
   recover: () => ({ alone: false }),
@@ -21,5 +21,5 @@ it.each([
   ["does not mistake pauses and late messages for crashes", { "crash.total": 0 }, "nothing was found"],
   ["mistakes the model's partitions for crashes", { "crash.total": 0, "partition.total": 1 }, "quiet: told"],
 ])("%s", (_what, runs, found) => {
-  expect(broken({ ...watch, contract, runs }, 10)).toBe(found);
+  expect(firstViolationOf({ ...watch, contract, runs }, 10)).toBe(found);
 });

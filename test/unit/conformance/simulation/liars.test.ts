@@ -7,10 +7,10 @@ import { expect, it, onTestFinished } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { RunningSystem } from "../cluster/running-system.ts";
 import { reader, server } from "../lockstep/rumour.ts";
-import { hold, verdictOf } from "../logs/logs.ts";
-import { broken, runs, simulatorIn } from "./simulators.ts";
+import { checkLog, verdictOf } from "../logs/logs.ts";
+import { firstViolationOf, runs, simulatorOf } from "./simulators.ts";
 
-const liar: Process = {
+const byzantineServer: Process = {
   recover: () => ({ value: 0 }),
   step(state, { type, from, seed }) {
     if (type === "start") return { state: { ...state, times: 1 + (seed % 2) } };
@@ -23,7 +23,7 @@ const model = readFileSync(file, "utf8");
 const rumour = (enough: number): Protocol => ({
   model: "../lockstep/rumour.spec",
   processes: { Server: server, Reader: reader(enough) },
-  liars: { Server: liar },
+  liars: { Server: byzantineServer },
   contract: { "servers know the truth": ({ after }) => (after.value === 0 ? "it does not" : undefined) },
   properties: () => ({
     NoLie: (states) => [...states].find(([, { believed, value }]) => believed === 0 || value === 0)?.[0],
@@ -32,13 +32,13 @@ const rumour = (enough: number): Protocol => ({
 
 function traceOf(protocol: Protocol, seed: number): string {
   const lines: string[] = [];
-  simulatorIn(protocol).run(seed, (line) => lines.push(`${line}\n`));
+  simulatorOf(protocol).run(seed, (line) => lines.push(`${line}\n`));
   return lines.join("");
 }
 const traces = Array.from({ length: 12 }, (_, seed) => traceOf(rumour(2), seed));
 const withS1 = traces.find((trace) => trace.includes('"byzantine":["s1"]'))!;
 
-it("checks the rules only for honest nodes", () => expect(broken(rumour(2), 20)).toBe("nothing was found"));
+it("checks the rules only for honest nodes", () => expect(firstViolationOf(rumour(2), 20)).toBe("nothing was found"));
 
 it("finds a reader that trusts a Byzantine node, and names that node", async () => {
   const { failure } = await runs(rumour(1), 20);
@@ -49,11 +49,11 @@ it("finds a reader that trusts a Byzantine node, and names that node", async () 
 it("tries every set of Byzantine nodes that the model allows, and the model accepts the traces", () => {
   const liars = traces.map((trace) => /"byzantine":\[(.*?)\]/.exec(trace)?.[1]);
   expect(new Set(liars)).toEqual(new Set(["", '"s1"', '"s2"', '"s3"']));
-  for (const trace of traces) expect(verdictOf(hold(model, trace))).toBe("accepted");
+  for (const trace of traces) expect(verdictOf(checkLog(model, trace))).toBe("accepted");
 });
 
 it("accepts forged messages only from the nodes that the header lists, if it has a list", () => {
-  const naming = (text: string) => verdictOf(hold(model, withS1.replace(',"byzantine":["s1"]', text)));
+  const naming = (text: string) => verdictOf(checkLog(model, withS1.replace(',"byzantine":["s1"]', text)));
   expect(naming("")).toBe("accepted");
   expect(naming(',"byzantine":[]')).toBe("rejected");
   expect(naming(',"byzantine":["s1","s2"]')).toContain("the header declares {s1, s2} as byzantine");
@@ -61,11 +61,11 @@ it("accepts forged messages only from the nodes that the header lists, if it has
 
 it("does not enumerate all messages that a Byzantine node could have sent", () => {
   const wide = model.replace("Value { value: 0..1 }", "Value { value: 0..1000000000 }");
-  expect(verdictOf(hold(wide, withS1))).toBe("accepted");
+  expect(verdictOf(checkLog(wide, withS1))).toBe("accepted");
 });
 
 it("rejects a Byzantine implementation for an unknown process type", () => {
-  expect(() => simulatorIn({ ...rumour(2), liars: { Sever: liar } })).toThrow("`liars` has an entry for Sever");
+  expect(() => simulatorOf({ ...rumour(2), liars: { Sever: byzantineServer } })).toThrow("`liars` has an entry for Sever");
 });
 
 it("runs a Byzantine node as a real process", async () => {

@@ -4,7 +4,7 @@ import type { Process, Protocol } from "../../../../src/index.ts";
 import { server as lockServer } from "../lockstep/lock.ts";
 import { lease, server as leaseServer } from "./lease.ts";
 import { register, replica } from "./register.ts";
-import { broken, runs } from "./simulators.ts";
+import { firstViolationOf, runs } from "./simulators.ts";
 
 /** Wraps a process so that `change` can plant a bug in each of its steps. */
 const changed = (code: Process, change: (step: object, input: { readonly type: string }) => object): Process => ({
@@ -28,7 +28,7 @@ describe("a lock server whose clients come from the model", () => {
     const processes = {
       Server: changed(lockServer, (step, { type }) => (type === "Request" ? { ...step, store: undefined } : step)),
     };
-    expect(broken({ ...lock, processes }, 3)).toContain("the code takes a step that the model does not allow");
+    expect(firstViolationOf({ ...lock, processes }, 3)).toContain("the code takes a step that the model does not allow");
   });
 });
 
@@ -44,7 +44,7 @@ describe("a lease with timers", () => {
         leaseServer.step(state, input.type === "Release" ? { ...input, from: state.holder } : input, me),
     };
     const processes = { Server: obliging };
-    expect(broken({ ...lease, processes }, 10)).toMatch(
+    expect(firstViolationOf({ ...lease, processes }, 10)).toMatch(
       /^a lease lasts as long as it was promised: client-\d loses it/,
     );
   });
@@ -69,7 +69,7 @@ describe("a replicated register", () => {
           }
         : step,
     );
-    expect(broken({ ...register, processes: { Replica: hasty } }, 20)).toContain(
+    expect(firstViolationOf({ ...register, processes: { Replica: hasty } }, 20)).toContain(
       "no order of the operations explains read",
     );
   });

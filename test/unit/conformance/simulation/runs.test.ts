@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { register } from "./register.ts";
-import { broken, runs, simulatorIn } from "./simulators.ts";
+import { firstViolationOf, runs, simulatorOf } from "./simulators.ts";
 
 /** Two nodes share a counter by repeatedly sending their value to each other. */
 const counter: Process = {
@@ -31,7 +31,7 @@ describe("a run", () => {
   it("is deterministic for a given seed", () => {
     const traceOf = (seed: number) => {
       const lines: string[] = [];
-      simulatorIn(register).run(seed, (line) => lines.push(line));
+      simulatorOf(register).run(seed, (line) => lines.push(line));
       return lines.join("\n");
     };
     expect(traceOf(7)).toBe(traceOf(7));
@@ -47,7 +47,7 @@ describe("a run", () => {
   it("fails if the code never reaches its goal", () => {
     const step: Process["step"] = (state, input, me) =>
       input.type === "restart" ? undefined : counter.step(state, input, me);
-    expect(broken(but({ step }), 40)).toBe("goal: they differ");
+    expect(firstViolationOf(but({ step }), 40)).toBe("goal: they differ");
   });
 
   it("fails if a property is violated", () => {
@@ -55,7 +55,7 @@ describe("a run", () => {
       Small: (states: ReadonlyMap<string, { count: number }>) =>
         [...states.values()].some(({ count }) => count > 2) ? "somebody counts to 3" : undefined,
     });
-    expect(broken({ ...counting, properties }, 20)).toBe("Small: somebody counts to 3");
+    expect(firstViolationOf({ ...counting, properties }, 20)).toBe("Small: somebody counts to 3");
   });
 
   it("reports implementation errors", () => {
@@ -63,18 +63,18 @@ describe("a run", () => {
       (part: object | undefined): Process["step"] =>
       (_state, { type }) =>
         type === "start" ? part : undefined;
-    expect(broken(but({ step: () => ({ sent: {} }) as object }), 1)).toContain(
+    expect(firstViolationOf(but({ step: () => ({ sent: {} }) as object }), 1)).toContain(
       "has the unknown field `sent`; a step may have state, store",
     );
-    expect(broken(but({ step: step({ later: { type: "again", after: "soon" } }) }), 1)).toContain(
+    expect(firstViolationOf(but({ step: step({ later: { type: "again", after: "soon" } }) }), 1)).toContain(
       "which `waits` does not define; it defines retry",
     );
     const restless: Process["step"] = () => ({ later: { type: "again", after: 0 } });
-    expect(broken(but({ step: restless }), 1)).toContain("took 2000 steps without time advancing");
+    expect(firstViolationOf(but({ step: restless }), 1)).toContain("took 2000 steps without time advancing");
     const hasty = () => {
       throw new Error("not yet");
     };
-    expect(broken(but({ recover: hasty }), 1)).toContain("throws Error: not yet");
+    expect(firstViolationOf(but({ recover: hasty }), 1)).toContain("throws Error: not yet");
   });
 });
 
@@ -110,6 +110,6 @@ it("checks histories only for parameters that promise linearizability", () => {
       return kind === "read" ? "never written" : true;
     },
   };
-  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas > 1 }, 1)).toContain("no order");
-  expect(broken({ ...deaf, linearizable: ({ Replicas }) => Replicas === 1 }, 1)).toBe("nothing was found");
+  expect(firstViolationOf({ ...deaf, linearizable: ({ Replicas }) => Replicas > 1 }, 1)).toContain("no order");
+  expect(firstViolationOf({ ...deaf, linearizable: ({ Replicas }) => Replicas === 1 }, 1)).toBe("nothing was found");
 });

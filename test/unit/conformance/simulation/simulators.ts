@@ -16,24 +16,24 @@ const reach = { ...files, ...disk };
 export const modelPathOf = ({ model }: Protocol): string =>
   pathOfModel(model, import.meta.filename, reach) ?? "no model";
 
-export function sceneIn(protocol: Protocol): SimulationConfig {
+export function simulationConfigOf(protocol: Protocol): SimulationConfig {
   const models = protocolModels({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
   if ("diagnostics" in models) throw new Error(models.diagnostics.map(({ message }) => message).join("\n"));
   return createSimulationConfig(protocol, { ...models, specification: objectOfProtocol({ protocol }, reach)?.value });
 }
 
-export function simulatorIn(protocol: Protocol): Simulator {
+export function simulatorOf(protocol: Protocol): Simulator {
   const prepared = prepareRuns({ model: modelPathOf(protocol), protocol }, { set: [], fault: [] }, reach);
   if ("diagnostics" in prepared) throw new Error(prepared.diagnostics.map(({ message }) => message).join("\n"));
   return prepared.simulator;
 }
 
 export const runs = (protocol: Protocol, seeds: number): Promise<CampaignResult> =>
-  runSeeds(simulatorIn(protocol), { from: 1, seeds, runner: pollingRunner() });
+  runSeeds(simulatorOf(protocol), { from: 1, seeds, runner: pollingRunner() });
 
 /** Returns the rule that the first failing seed violates, with its message. */
-export function broken(protocol: Protocol, seeds: number): string {
-  const simulator = simulatorIn(protocol);
+export function firstViolationOf(protocol: Protocol, seeds: number): string {
+  const simulator = simulatorOf(protocol);
   for (let seed = 1; seed <= seeds; seed++) {
     const { violation } = simulator.run(seed);
     if (violation) return `${violation.rule}: ${violation.why}`;

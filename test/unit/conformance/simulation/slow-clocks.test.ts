@@ -1,8 +1,8 @@
 /** Tests slow clocks and paused nodes, in simulated runs and in their traces. */
 import type { Process, Protocol } from "lockstep";
 import { expect, it } from "vitest";
-import { hold, simulated, textOf, verdictOf } from "../logs/logs.ts";
-import { broken, modelPathOf, simulatorIn } from "./simulators.ts";
+import { checkLog, simulated, textOf, verdictOf } from "../logs/logs.ts";
+import { firstViolationOf, modelPathOf, simulatorOf } from "./simulators.ts";
 
 const alarm = (after: number): Process => ({
   recover: () => ({ phase: "Unset" }),
@@ -21,11 +21,11 @@ it.each([
   [0.9, 1, "nothing was found"],
   [1.1, 0, "nothing was found"],
 ])("with a clockDrift of %d and %d ticks of drift in the model: %s", (clockDrift, total, found) => {
-  expect(broken({ ...alarms, properties, clockDrift, runs: { "drift.total": total } }, 20)).toBe(found);
+  expect(firstViolationOf({ ...alarms, properties, clockDrift, runs: { "drift.total": total } }, 20)).toBe(found);
 });
 
 it("reports that drift is not simulated if `clockDrift` is not set", () => {
-  expect(simulatorIn(alarms).missing).toEqual(["fault drift"]);
+  expect(simulatorOf(alarms).missing).toEqual(["fault drift"]);
 });
 
 const slow = { faults: [], drift: { early: 2 } };
@@ -37,5 +37,5 @@ it.each([
   ["a pause", "accepted", paused, 0],
 ])("the trace of %s is %s", (_what, verdict, plan, total) => {
   const trace = textOf(simulated(alarms, 1, plan));
-  expect(verdictOf(hold(modelPathOf(alarms), trace, { settings: `drift.total = ${total}` }))).toBe(verdict);
+  expect(verdictOf(checkLog(modelPathOf(alarms), trace, { settings: `drift.total = ${total}` }))).toBe(verdict);
 });

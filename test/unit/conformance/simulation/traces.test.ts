@@ -4,17 +4,17 @@ import { expect, it } from "vitest";
 import type { Process, Protocol } from "../../../../src/index.ts";
 import { isFull } from "../../../sample.ts";
 import { server, workload } from "../lockstep/lock.ts";
-import { hold, verdictOf } from "../logs/logs.ts";
+import { checkLog, verdictOf } from "../logs/logs.ts";
 import { register, replica } from "./register.ts";
-import { modelPathOf, simulatorIn } from "./simulators.ts";
+import { modelPathOf, simulatorOf } from "./simulators.ts";
 
 function verdicts(protocol: Protocol, seeds: readonly number[]): readonly string[] {
-  const simulator = simulatorIn(protocol);
+  const simulator = simulatorOf(protocol);
   const model = readFileSync(modelPathOf(protocol), "utf8");
   return seeds.map((seed) => {
     const lines: string[] = [];
     simulator.run(seed, (line) => lines.push(`${line}\n`));
-    return verdictOf(hold(model, lines.join("")));
+    return verdictOf(checkLog(model, lines.join("")));
   });
 }
 
@@ -44,7 +44,7 @@ it("workload clients become processes of the model, however many there are", () 
 });
 
 it("no restart is logged for a node that crashes again before its first step", () => {
-  const simulator = simulatorIn(register);
+  const simulator = simulatorOf(register);
   const restarts: string[] = [];
   for (let seed = 1; seed <= 60; seed++)
     simulator.run(seed, (line) => line.includes('"restart"') && restarts.push(line));

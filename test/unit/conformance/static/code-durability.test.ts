@@ -3,7 +3,7 @@
  * order. Most snippets are the body of a method of a class in which `x` and `z` are durable and `y` is not.
  */
 import { describe, expect, it } from "vitest";
-import { causes, judge, judgePoints } from "./code-snippets.ts";
+import { causes, durabilityFindings, tracePointFindings } from "./code-snippets.ts";
 
 const before = ["sent-before-durable"];
 const left = ["left-not-durable"];
@@ -22,7 +22,7 @@ function rules(body: string, more = ""): readonly string[] {
 declare function write(record: unknown): void;
 declare function transmit(to: string, message: unknown): void;
 `;
-  return judge(text).map((item) => item.replace(/ \d+$/, ""));
+  return durabilityFindings(text).map((item) => item.replace(/ \d+$/, ""));
 }
 
 const persist = "this.persist({ x: this.x, z: this.z });";
@@ -77,11 +77,11 @@ describe("changes to a variable", () => {
   it("a module-level variable is state", () => {
     const code =
       "let x = 0;\nexport function handle() {\n  x = 1;\n  send();\n  persist();\n}\ndeclare function send(): void;";
-    expect(judge(code)).toEqual(["sent-before-durable 4"]);
+    expect(durabilityFindings(code)).toEqual(["sent-before-durable 4"]);
   });
 
   it("an assignment in a constructor is not a change, because there was no earlier state", () => {
-    expect(judge("class P {\n  x = 0;\n  constructor() {\n    this.x = 1;\n    send();\n  }\n}")).toEqual([]);
+    expect(durabilityFindings("class P {\n  x = 0;\n  constructor() {\n    this.x = 1;\n    send();\n  }\n}")).toEqual([]);
   });
 });
 
@@ -228,22 +228,22 @@ describe("annotations and options", () => {
 
   it("the configured names select the functions and variables", () => {
     const code = "class P {\n  go() {\n    this.x = 1;\n    this.log.append(1);\n    this.net.post(2);\n  }\n}";
-    expect(judge(code)).toEqual(["left-not-durable 3"]);
-    expect(judge(code, { persist: ["log.append"], send: ["post"] })).toEqual([]);
-    expect(judge(code, { persist: ["disk.append"], send: ["net.post"] })).toEqual(["sent-before-durable 5"]);
-    expect(judge(code.replaceAll("x", "w"), { send: ["post"], variables: new Map([["x", "w"]]) })).toEqual([
+    expect(durabilityFindings(code)).toEqual(["left-not-durable 3"]);
+    expect(durabilityFindings(code, { persist: ["log.append"], send: ["post"] })).toEqual([]);
+    expect(durabilityFindings(code, { persist: ["disk.append"], send: ["net.post"] })).toEqual(["sent-before-durable 5"]);
+    expect(durabilityFindings(code.replaceAll("x", "w"), { send: ["post"], variables: new Map([["x", "w"]]) })).toEqual([
       "sent-before-durable 5",
     ]);
   });
 
   it("code that does not parse is a syntax error", () => {
-    expect(judge("class P {\n  go( {\n}")).toEqual(expect.arrayContaining([expect.stringContaining("code-syntax")]));
+    expect(durabilityFindings("class P {\n  go( {\n}")).toEqual(expect.arrayContaining([expect.stringContaining("code-syntax")]));
   });
 });
 
 describe("every unpersisted change is reported, even after one", () => {
   /** Returns the line numbers of the reported changes. */
-  const told = (text: string) =>
+  const changeLines = (text: string) =>
     causes(`class P {\n  go(other: boolean) {\n${text}\n  }\n}\ndeclare function send(): void;`);
 
   it.each<readonly [string, string, readonly number[]]>([
@@ -254,7 +254,7 @@ describe("every unpersisted change is reported, even after one", () => {
     ["on a longer path", "if (other) { this.x = 1;\nthis.z = 1; } else\nthis.x = 2;\nsend();", [3, 4, 5]],
     ["that is suppressed", "this.x = 1; // not durable: why\nthis.z = 1;\nsend();", [4]],
     ["that is suppressed, to the same variable", "this.x = 1;\n// not durable: why\nthis.x = 2;\nsend();", [3]],
-  ])("%s", (_what, text, expected) => expect(told(text)).toEqual(expected));
+  ])("%s", (_what, text, expected) => expect(changeLines(text)).toEqual(expected));
 });
 
 describe("restoring durable state is not a change", () => {
@@ -269,26 +269,26 @@ describe("restoring durable state is not a change", () => {
     ["but an object passed as an argument is changed", "const p = given; p.x = 1; send(); persist();", before],
   ])("%s", (_what, body, expected) => {
     const text = `class P { x = 0; begin() {} }\nexport function start(given: P) { ${body} }\ndeclare function send(): void;`;
-    expect(judge(text).map((item) => item.replace(/ \d+$/, ""))).toEqual(expected);
+    expect(durabilityFindings(text).map((item) => item.replace(/ \d+$/, ""))).toEqual(expected);
   });
 
   it("assignments in a function that is configured as a restore function", () => {
     const text = "class P {\n  recover() {\n    this.x = read();\n    this.send();\n  }\n}";
-    expect(judge(text)).toEqual(["sent-before-durable 4"]);
-    expect(judge(text, { restore: ["recover"] })).toEqual([]);
+    expect(durabilityFindings(text)).toEqual(["sent-before-durable 4"]);
+    expect(durabilityFindings(text, { restore: ["recover"] })).toEqual([]);
   });
 
   it("a variable with the same name in the class of a process for which it is not durable", () => {
     const text = (name: string) => `class ${name} {\n  go() {\n    this.x = 1;\n    this.send();\n  }\n}`;
-    expect(judge(text("Client"))).toEqual([]);
-    expect(judge(text("P"))).toEqual(["sent-before-durable 4"]);
-    expect(judge(text("Whoever"))).toEqual(["sent-before-durable 4"]);
+    expect(durabilityFindings(text("Client"))).toEqual([]);
+    expect(durabilityFindings(text("P"))).toEqual(["sent-before-durable 4"]);
+    expect(durabilityFindings(text("Whoever"))).toEqual(["sent-before-durable 4"]);
   });
 });
 
 describe("a trace point's name", () => {
   const known = (call: string) =>
-    judgePoints(`export function go(node: string) { ${call}; }\ndeclare function trace(...all: unknown[]): void;`);
+    tracePointFindings(`export function go(node: string) { ${call}; }\ndeclare function trace(...all: unknown[]): void;`);
   it.each([
     `trace("act")`,
     `trace(node, "act")`,

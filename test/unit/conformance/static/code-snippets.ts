@@ -20,7 +20,7 @@ process P as p[1..2] {
 const model = modelOf(spec);
 
 /** Returns the findings located in the snippet, including those about trace points, as `rule line: message`. */
-export function judgePoints(code: string, names: Partial<CodeNames> = {}): readonly string[] {
+export function tracePointFindings(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
   const { findings } = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
   return findings.flatMap(({ rule, span, message }) =>
@@ -29,7 +29,7 @@ export function judgePoints(code: string, names: Partial<CodeNames> = {}): reado
 }
 
 /** Returns the errors and the durability findings as `rule line`. Findings about trace points are omitted. */
-export function judge(code: string, names: Partial<CodeNames> = {}): readonly string[] {
+export function durabilityFindings(code: string, names: Partial<CodeNames> = {}): readonly string[] {
   const source = { path: "snippet.ts", text: code };
   const report = checkCode([{ source, isChecked: true }], model, { ...defaultNames, ...names });
   return [...report.errors, ...report.durability.diagnostics].map(({ rule, span }) =>
@@ -41,8 +41,8 @@ export function judge(code: string, names: Partial<CodeNames> = {}): readonly st
 export function causes(code: string): readonly number[] {
   const source = { path: "snippet.ts", text: code };
   const { durability } = checkCode([{ source, isChecked: true }], model, defaultNames);
-  const places = durability.diagnostics.flatMap(({ related = [] }) =>
+  const lines = durability.diagnostics.flatMap(({ related = [] }) =>
     related.flatMap(({ span, message }) => (/ changes?$/.test(message) ? [positionAt(source, span.start).line] : [])),
   );
-  return [...new Set(places)].sort((one, other) => one - other);
+  return [...new Set(lines)].sort((one, other) => one - other);
 }

@@ -25,7 +25,7 @@ function filesIn(folder: string): Map<string, string> {
 
 const project = "examples/vote";
 const names = "--trace-point journal.step --persist disk.save --send network.post --variable votedFor=vote".split(" ");
-const theirs = [project, "--model", `${project}/vote.spec`, ...names];
+const projectArguments = [project, "--model", `${project}/vote.spec`, ...names];
 
 async function check(files: ReadonlyMap<string, string>, ...args: readonly string[]) {
   const host = createFakeHost(new Map<string, string | Uint8Array>(files), { columns: 120 });
@@ -38,7 +38,7 @@ async function check(files: ReadonlyMap<string, string>, ...args: readonly strin
   return { code, output: text("output"), errors: text("errors"), files: host.files };
 }
 
-interface Told {
+interface JsonReport {
   readonly exit: number;
   readonly results: readonly {
     readonly verdict: string;
@@ -50,10 +50,10 @@ interface Told {
 
 async function findings(files: ReadonlyMap<string, string>, ...args: readonly string[]) {
   const { code, output } = await check(files, ...args, "--json");
-  const told = JSON.parse(output) as Told;
-  expect(told.exit).toBe(code);
-  expect(told.results[0]?.verdict).toBe(code === 0 ? "accepted" : "rejected");
-  return (told.results[0]?.findings ?? []).map((item) =>
+  const report = JSON.parse(output) as JsonReport;
+  expect(report.exit).toBe(code);
+  expect(report.results[0]?.verdict).toBe(code === 0 ? "accepted" : "rejected");
+  return (report.results[0]?.findings ?? []).map((item) =>
     item.file === undefined ? item.rule : `${item.rule} ${path.basename(item.file)}:${item.line}`,
   );
 }
@@ -71,7 +71,7 @@ function planted(file: string, replace: string, by: string): Map<string, string>
 
 describe("a user's project", () => {
   it("conforms, and the report says what was checked", async () => {
-    const { code, output } = await check(filesIn(project), ...theirs);
+    const { code, output } = await check(filesIn(project), ...projectArguments);
     expect(output).toBe(
       [
         `✓ ${project} conforms to OneVote, as far as static analysis can tell`,
@@ -147,7 +147,7 @@ describe("a user's project", () => {
     ["an argument is missing", `step("ask", { peer })`, `step("ask")`, ["trace-arguments voter.ts:40"]],
     ["there is an extra argument", `step("stand")`, `step("stand", { why: "slow" })`, ["trace-arguments voter.ts:32"]],
   ])("%s", async (_what, replace, by, expected) => {
-    expect(await findings(planted("voter.ts", replace, by), ...theirs)).toEqual(expected);
+    expect(await findings(planted("voter.ts", replace, by), ...projectArguments)).toEqual(expected);
   });
 
   it.each([
@@ -166,12 +166,12 @@ describe("a user's project", () => {
     ],
     ["the state is saved unconditionally", "if (changed) await this.keep();\n", "await this.keep();\n"],
   ])("still conforms when %s", async (_what, replace, by) => {
-    expect(await findings(planted("voter.ts", replace, by), ...theirs)).toEqual([]);
+    expect(await findings(planted("voter.ts", replace, by), ...projectArguments)).toEqual([]);
   });
 
   it("shows the path that leads to a finding", async () => {
     const files = planted("voter.ts", "    if (changed) await this.keep();\n", "");
-    const { code, output } = await check(files, ...theirs);
+    const { code, output } = await check(files, ...projectArguments);
     expect(code).toBe(12);
     expect(output).toContain(
       `voter.ts:69:17 error[sent-before-durable] \`Granted\` may be sent before \`term\` and \`vote\` (the`,
@@ -183,38 +183,38 @@ describe("a user's project", () => {
   });
 
   it("is undecided when the given names match no code", async () => {
-    const without = theirs.filter((word) => word !== "--variable" && word !== "votedFor=vote");
+    const without = projectArguments.filter((word) => word !== "--variable" && word !== "votedFor=vote");
     const { code, output } = await check(filesIn(project), ...without);
     expect(code).toBe(3);
     expect(output).toContain(
       "undecided: votedFor is persisted before sending: no code modifies a variable with this name",
     );
     expect((await check(filesIn(project), ...without, "--unchecked", "votedFor")).code).toBe(0);
-    const silent = await check(filesIn(project), ...theirs.map((word) => (word === "network.post" ? "emit" : word)));
+    const silent = await check(filesIn(project), ...projectArguments.map((word) => (word === "network.post" ? "emit" : word)));
     expect(silent.code).toBe(3);
     expect(silent.output).toContain("undecided: state is persisted before sending: no send calls were found");
   });
 
   it("allows an untraced action, and a change whose comment gives a reason", async () => {
     const silent = planted("voter.ts", `        this.around.journal.step("on Granted");\n`, "");
-    expect(await findings(silent, ...theirs, "--untraced", "on Granted")).toEqual([]);
+    expect(await findings(silent, ...projectArguments, "--untraced", "on Granted")).toEqual([]);
     const excused = planted(
       "voter.ts",
       "    this.vote = this.name;\n",
       "    // not durable: only a test\n    this.vote = this.name;\n",
     );
-    const { output } = await check(excused, ...theirs);
+    const { output } = await check(excused, ...projectArguments);
     expect(output).toContain("marked as not durable at examples/vote/voter.ts:30: only a test");
   });
 
   it("writes JUnit and SARIF reports", async () => {
     const files = planted("voter.ts", `step("on Granted")`, `step("on Grant")`);
-    const { code, files: after } = await check(files, ...theirs, "--junit", "code.xml", "--sarif", "code.sarif");
+    const { code, files: after } = await check(files, ...projectArguments, "--junit", "code.xml", "--sarif", "code.sarif");
     expect(code).toBe(12);
     const xml = readXml(String(after.get("code.xml")));
     expect(xml.attributes).toMatchObject({ tests: "3", failures: "2", errors: "0" });
-    const { document, mistakes } = readSarif(String(after.get("code.sarif")));
-    expect(mistakes).toEqual([]);
+    const { document, schemaErrors } = readSarif(String(after.get("code.sarif")));
+    expect(schemaErrors).toEqual([]);
     expect(document.runs[0]?.results.map((item) => [item.ruleId, item.locations[0]?.physicalLocation])).toEqual([
       [
         "missing-trace-point",
@@ -268,7 +268,7 @@ describe("invalid input", () => {
   });
 
   it("an --untraced action that the model lacks", async () => {
-    expect(await findings(filesIn(project), ...theirs, "--untraced", "asks")).toEqual([
+    expect(await findings(filesIn(project), ...projectArguments, "--untraced", "asks")).toEqual([
       expect.stringContaining("unknown-action"),
     ]);
   });

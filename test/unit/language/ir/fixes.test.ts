@@ -25,7 +25,7 @@ check default { Most = 3, crash.total = 0 } checks Small expect holds
 run once { n1.work }
 `;
 
-function mistakesOf(text: string) {
+function errorsOf(text: string) {
   const found = jobsOf("a.spec", {}, { kind: () => "file", read: () => Buffer.from(text), packageFolder: "." });
   return "diagnostics" in found ? found.diagnostics : [];
 }
@@ -56,12 +56,12 @@ it.each([
   let text = right.replace(meant, written);
   expect(text).not.toBe(right);
   for (let round = 0; round < 6 && text !== right; round++)
-    text = applyEdits(text, mistakesOf(text).find(({ fix }) => fix)?.fix?.edits ?? []);
+    text = applyEdits(text, errorsOf(text).find(({ fix }) => fix)?.fix?.edits ?? []);
   expect(text).toBe(right);
 });
 
 it("offers no fix that would change the meaning", () => {
-  expect(mistakesOf(right.replace("mod", "^")).map(({ fix }) => fix)).toEqual([undefined]);
+  expect(errorsOf(right.replace("mod", "^")).map(({ fix }) => fix)).toEqual([undefined]);
 });
 
 it.each([
@@ -69,5 +69,5 @@ it.each([
   ["process", "ordered process", "n[1..3] ordered"],
   ["count += 1", "count.add(1)", "no methods"],
 ])("gives a hint when %j is written as %j", (meant, written, hint) => {
-  expect(mistakesOf(right.replace(meant, written))[0]?.hint).toContain(hint);
+  expect(errorsOf(right.replace(meant, written))[0]?.hint).toContain(hint);
 });

@@ -23,13 +23,13 @@ const fits = ([name, ...parts]: Term, [found, ...inner]: Term): boolean =>
 /**
  * Replaces some parts of a value with variables. Read as an expression, the pattern rebuilds the value that it matched.
  */
-const blurred = (dice: Dice, [name, ...parts]: Term, path: string): Term => [
+const withVariables = (dice: Dice, [name, ...parts]: Term, path: string): Term => [
   name,
-  ...parts.map((part, at): Term => (dice.chance(25) ? [`${path}${at}`] : blurred(dice, part, `${path}${at}`))),
+  ...parts.map((part, at): Term => (dice.chance(25) ? [`${path}${at}`] : withVariables(dice, part, `${path}${at}`))),
 ];
 
 const somePatterns = (dice: Dice): readonly Term[] => [
-  ...Array.from({ length: dice.between(1, 4) }, (_none, at) => blurred(dice, dice.one(values), `v${at}`)),
+  ...Array.from({ length: dice.between(1, 4) }, (_none, at) => withVariables(dice, dice.one(values), `v${at}`)),
   ...dice.one<Term[]>([[["_"]], [["None"], ["Some", ["rest"]]], [["None"]]]),
 ];
 
@@ -45,13 +45,13 @@ it("the first matching pattern wins", async () => {
         assert match x { ${arms.map((arm) => arm.join(": "))} } = meant, "expression"
         match x { ${arms.map(([one, result]) => `${one} { x := None assert ${result} = old(meant), "statement" }`).join(" ")} }
       }`;
-    const needless = patterns.filter((_one, at) => !firsts.includes(at)).map(() => "unreachable");
-    const told = [...(firsts.includes(-1) ? ["non-exhaustive"] : []), ...needless];
+    const unreachable = patterns.filter((_one, at) => !firsts.includes(at)).map(() => "unreachable");
+    const expectedErrors = [...(firsts.includes(-1) ? ["non-exhaustive"] : []), ...unreachable];
     expect(
       diagnose(model).map(({ message }) => message.split(" ")[0]),
       model,
-    ).toEqual([...told, ...told]);
-    if (told.length > 0) continue;
+    ).toEqual([...expectedErrors, ...expectedErrors]);
+    if (expectedErrors.length > 0) continue;
     expect(await verdict(model), model).toBe("14 states, 28 transitions, depth 1");
     expect(compare(modelOf(model)).difference, model).toBeUndefined();
   }

@@ -23,14 +23,14 @@ function linked(files: Readonly<Record<string, string>>): { program: Program; to
   return { program: value, told: diagnostics };
 }
 
-const place = ({ span }: Pick<Diagnostic, "span">) =>
+const locationOf = ({ span }: Pick<Diagnostic, "span">) =>
   span ? `${span.source.path}:${positionAt(span.source, span.start).line}` : "";
 
 /** Formats each diagnostic with its location, hint and related locations. */
-const complaints = (told: readonly Diagnostic[]): readonly string[] =>
-  told.map((item) => {
-    const related = (item.related ?? []).map((other) => `${place(other)} ${other.message}`);
-    return [`${place(item)} ${item.message}`, ...(item.hint ? [item.hint] : []), ...related].join(" | ");
+const formatted = (linkDiagnostics: readonly Diagnostic[]): readonly string[] =>
+  linkDiagnostics.map((item) => {
+    const related = (item.related ?? []).map((other) => `${locationOf(other)} ${other.message}`);
+    return [`${locationOf(item)} ${item.message}`, ...(item.hint ? [item.hint] : []), ...related].join(" | ");
   });
 
 function lastUnit({ units }: Program): Unit {
@@ -41,15 +41,15 @@ function lastUnit({ units }: Program): Unit {
 
 /** The last model of the last file. */
 function modelIn(files: Readonly<Record<string, string>>): Model {
-  const { program, told } = linked(files);
+  const { program, told: linkDiagnostics } = linked(files);
   const { value, diagnostics } = lower(program, lastUnit(program), []);
-  expect(complaints([...told, ...diagnostics])).toEqual([]);
+  expect(formatted([...linkDiagnostics, ...diagnostics])).toEqual([]);
   if (!value) throw new Error("there is no model");
   return value;
 }
 
 /** A unit's declarations without spans, doc comments and citations. */
-const said = (unit: Unit): unknown =>
+const declarationsOf = (unit: Unit): unknown =>
   JSON.parse(JSON.stringify(unit.declarations, (key, value) => (/^(span|doc|cites)$/.test(key) ? undefined : value)));
 
 const base = `model Door
@@ -151,12 +151,12 @@ describe("a variant equals its base with the edits applied", () => {
     ],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, byHand]) => {
-    const { program, told } = linked({ "all.spec": `${base}model Other from Door\n${variant}` });
-    expect(complaints(told)).toEqual([]);
+    const { program, told: linkDiagnostics } = linked({ "all.spec": `${base}model Other from Door\n${variant}` });
+    expect(formatted(linkDiagnostics)).toEqual([]);
     const written = linked({ "written.spec": byHand });
-    expect(said(lastUnit(program))).toEqual(said(lastUnit(written.program)));
+    expect(declarationsOf(lastUnit(program))).toEqual(declarationsOf(lastUnit(written.program)));
     const { value, diagnostics } = lower(program, lastUnit(program), []);
-    expect(complaints(diagnostics)).toEqual([]);
+    expect(formatted(diagnostics)).toEqual([]);
     expect(value?.name).toBe("Other");
   });
 });
@@ -188,7 +188,7 @@ describe("across files", () => {
 
   it("keeps the source locations of inherited declarations", () => {
     const model = modelIn({ ...door, "other.spec": 'use "door.spec"\nmodel Other from Door\ninvariant More: True' });
-    expect(model.properties.map(({ name, span }) => `${name} ${place({ span })}`)).toEqual([
+    expect(model.properties.map(({ name, span }) => `${name} ${locationOf({ span })}`)).toEqual([
       "NotTooMany door.spec:23",
       "Few door.spec:24",
       "More other.spec:3",
@@ -289,8 +289,8 @@ process Guest as h[1..3] { }`,
     "cyclic bases": ["model Other from Third\nmodel Third from Other", "b.spec:3 `Other` is a variant of itself"],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, ...expected]) => {
-    const { told } = linked({ "a.spec": base, "b.spec": `use "a.spec"\n${variant}` });
-    expect(complaints(told)).toEqual(expected);
+    const { told: linkDiagnostics } = linked({ "a.spec": base, "b.spec": `use "a.spec"\n${variant}` });
+    expect(formatted(linkDiagnostics)).toEqual(expected);
   });
 
   it("is only a warning if it changes nothing", () => {
@@ -303,10 +303,10 @@ process Porter {
     inside += 1
   }
 }`;
-    const { program, told } = linked({ "a.spec": base, "b.spec": variant });
-    expect(complaints(told)).toEqual([]);
+    const { program, told: linkDiagnostics } = linked({ "a.spec": base, "b.spec": variant });
+    expect(formatted(linkDiagnostics)).toEqual([]);
     const warnings = program.variants.get("Other")?.warnings ?? [];
-    expect(complaints(warnings)).toEqual(["b.spec:6 this replacement is identical to the declaration in Door, so it changes nothing"]);
+    expect(formatted(warnings)).toEqual(["b.spec:6 this replacement is identical to the declaration in Door, so it changes nothing"]);
   });
 });
 
@@ -326,8 +326,8 @@ describe("an inherited declaration that becomes invalid", () => {
     ],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, expected]) => {
-    const { program, told } = linked({ "a.spec": base, "b.spec": `use "a.spec"\nmodel Other from Door\n${variant}` });
-    expect(complaints([...told, ...lower(program, lastUnit(program), []).diagnostics])).toEqual([expected]);
+    const { program, told: linkDiagnostics } = linked({ "a.spec": base, "b.spec": `use "a.spec"\nmodel Other from Door\n${variant}` });
+    expect(formatted([...linkDiagnostics, ...lower(program, lastUnit(program), []).diagnostics])).toEqual([expected]);
   });
 
   it("has no related location if the error is in the variant's own text", () => {

@@ -14,13 +14,13 @@ export const examples = readdirSync(folder)
   .map((name) => ({ name, text: readFileSync(new URL(name, folder), "utf8") }));
 
 /** Copies `node` without spans, comments and undefined properties. */
-export function withoutPlaces(node: unknown): unknown {
-  if (Array.isArray(node)) return node.map(withoutPlaces);
+export function withoutSpans(node: unknown): unknown {
+  if (Array.isArray(node)) return node.map(withoutSpans);
   if (typeof node !== "object" || node === null) return node;
   return Object.fromEntries(
     Object.entries(node)
       .filter(([key, value]) => key !== "span" && key !== "comments" && value !== undefined)
-      .map(([key, value]) => [key, withoutPlaces(value)]),
+      .map(([key, value]) => [key, withoutSpans(value)]),
   );
 }
 
@@ -30,12 +30,12 @@ export const commentsOf = (file: File): string[] =>
 /** Parses `text`, and throws if it has any diagnostics. */
 export function parseCleanly(text: string): File {
   const { value, diagnostics } = parse(source(text));
-  if (!value || diagnostics.length > 0) throw new Error(`${complaintsOf(text).join("\n")}\n${text}`);
+  if (!value || diagnostics.length > 0) throw new Error(`${syntaxErrorsOf(text).join("\n")}\n${text}`);
   return value;
 }
 
 /** Formats each diagnostic of `text` as one line: location, rule, message and details. */
-export function complaintsOf(text: string): string[] {
+export function syntaxErrorsOf(text: string): string[] {
   return parse(source(text)).diagnostics.map(({ span, rule, message, expected, found, hint }) => {
     const at = span ? positionAt(span.source, span.start) : { line: 0, column: 0 };
     const extras = [expected && `expected ${expected}`, found && `found ${found}`, hint && `hint: ${hint}`];

@@ -4,7 +4,7 @@ import { applyEdits, type Diagnostic, spanText } from "../../../../src/base/sour
 import { link, lower } from "../../../../src/language/ir/index.ts";
 import { parse } from "../../../../src/language/syntax/index.ts";
 
-function mistakesOf(text: string): readonly Diagnostic[] {
+function errorsOf(text: string): readonly Diagnostic[] {
   const { value: file, diagnostics } = parse({ path: "m.spec", text });
   const program = link("m.spec", { resolve: (use) => use, load: () => ({ file, failed: false }) }).value!;
   return [...diagnostics, ...lower(program, program.units[0]!, []).diagnostics];
@@ -27,29 +27,29 @@ describe("several storage keywords", () => {
 
   it("get one diagnostic, whose fix matches the hint and repairs the model", () => {
     for (const text of texts) {
-      const mistakes = mistakesOf(text);
+      const errors = errorsOf(text);
       expect(
-        mistakes.map(({ message }) => message),
+        errors.map(({ message }) => message),
         text,
       ).toEqual(["a field can have only one storage keyword"]);
-      const { edits } = mistakes[0]!.fix!;
-      expect(mistakes[0]!.hint, text).toContain(`write \`${edits[0]!.text} x\``);
-      expect(mistakesOf(applyEdits(text, edits)), text).toEqual([]);
+      const { edits } = errors[0]!.fix!;
+      expect(errors[0]!.hint, text).toContain(`write \`${edits[0]!.text} x\``);
+      expect(errorsOf(applyEdits(text, edits)), text).toEqual([]);
     }
   });
 
   it("get a hint on how to clear a shared field after a crash", () => {
-    expect(mistakesOf(inProcess("volatile shared entry: Bool = False"))[0]?.hint).toBe(
+    expect(errorsOf(inProcess("volatile shared entry: Bool = False"))[0]?.hint).toBe(
       "write `shared entry`: a shared field survives a crash; to clear it, add `on restart { entry := … }`",
     );
   });
 
   it("get a hint on where `timer` goes", () => {
-    expect(mistakesOf(inProcess("timer volatile t: 0..2"))[0]?.hint).toContain("`volatile timer t: 0..3`");
+    expect(errorsOf(inProcess("timer volatile t: 0..2"))[0]?.hint).toContain("`volatile timer t: 0..3`");
   });
 
   it("are allowed if the last one is the field name", () => {
-    expect(mistakesOf(inProcess("volatile shared: Bool = False durable timer state: 0..2"))).toEqual([]);
+    expect(errorsOf(inProcess("volatile shared: Bool = False durable timer state: 0..2"))).toEqual([]);
   });
 });
 
@@ -76,6 +76,6 @@ describe("a variant written inside another type", () => {
     const { span, hint } = diagnostics[0]!;
     const named = `type Name = ${spanText(span!)}`;
     expect(hint).toBe(`declare \`${named}\`, and write \`Name\` here`);
-    expect(mistakesOf(`${applyEdits(text, [{ span: span!, text: "Name" }])}\n${named}`)).toEqual([]);
+    expect(errorsOf(`${applyEdits(text, [{ span: span!, text: "Name" }])}\n${named}`)).toEqual([]);
   });
 });

@@ -78,12 +78,12 @@ function raw(dice: Dice, depth: number): Expression {
 export const formula = (dice: Dice): Expression => parenthesise(raw(dice, dice.between(1, 4)), 0, true);
 
 /** The enclosing bulleted list (unless brackets intervene), and the minimum column for its contents. */
-interface Around {
+interface ListContext {
   readonly list?: Junction["operator"];
   readonly floor: number;
 }
 
-class Page {
+class LayoutWriter {
   text = "";
   readonly #dice: Dice;
 
@@ -113,7 +113,7 @@ class Page {
     this.text += pieces.join("");
   }
 
-  #bullets({ symbol, operator, items }: Junction, around: Around): void {
+  #bullets({ symbol, operator, items }: Junction, around: ListContext): void {
     // Keep nested lists at least three columns apart. Otherwise, moving a line by two columns could merge them.
     this.#breaks(around.floor + 2, 30);
     const { column } = this;
@@ -126,7 +126,7 @@ class Page {
   }
 
   /** Writes an operator at the end of a line, within it, or at the start of a new line in column `start` or later. */
-  #sign(sign: string, start: number, around: Around, operator?: string): void {
+  #sign(sign: string, start: number, around: ListContext, operator?: string): void {
     // An `∨` must not be indented further than an `∧` that it continues.
     const free = operator === undefined || operator !== around.list;
     if (free && this.#breaks(start, 25, operator === "or" ? 0 : 4)) this.#put(sign, " ");
@@ -140,7 +140,7 @@ class Page {
    * Writes a bracketed list. Indentation is free inside it, but what follows must be right of the enclosing bullet
    * again.
    */
-  #inside(open: string, items: readonly Expression[], close: string, around: Around, heads?: readonly string[]): void {
+  #inside(open: string, items: readonly Expression[], close: string, around: ListContext, heads?: readonly string[]): void {
     this.#put(open);
     items.forEach((item, index) => {
       if (index > 0) this.#put(", ");
@@ -153,7 +153,7 @@ class Page {
     this.#put(close);
   }
 
-  write(e: Expression, around: Around): void {
+  write(e: Expression, around: ListContext): void {
     const start = this.column;
     if (e.kind === "name") this.#put(e.name);
     else if (e.kind === "paren") this.#inside("(", [e.inner], ")", around);
@@ -201,8 +201,8 @@ class Page {
 
 /** A model with `e` as its invariant, in a random layout. */
 export function layOut(dice: Dice, e: Expression): string {
-  const page = new Page(dice);
-  page.text = dice.chance(30) ? "model M\ninvariant I: " : `model M\ninvariant I:\n${" ".repeat(dice.between(0, 8))}`;
-  page.write(e, { floor: 0 });
-  return `${page.text}\n`;
+  const writer = new LayoutWriter(dice);
+  writer.text = dice.chance(30) ? "model M\ninvariant I: " : `model M\ninvariant I:\n${" ".repeat(dice.between(0, 8))}`;
+  writer.write(e, { floor: 0 });
+  return `${writer.text}\n`;
 }

@@ -8,7 +8,7 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { type File, parse, print } from "../../../../src/language/syntax/index.ts";
 import type { Expression } from "../../../../src/language/syntax/tree.ts";
-import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
+import { syntaxErrorsOf, parseCleanly, source, withoutSpans } from "./compare.ts";
 import { formula, layOut, seeded } from "./layouts.ts";
 
 const count = process.env.LOCKSTEP_FULL ? 6_000 : 150;
@@ -40,7 +40,7 @@ function meaning(node: unknown): unknown {
 }
 
 /** Asserts deep equality. Calls `expect` only on a mismatch, because it is slower than all the parsing. */
-function demandSame(found: unknown, meant: unknown, seed: number, text: string): void {
+function expectSame(found: unknown, meant: unknown, seed: number, text: string): void {
   if (!isDeepStrictEqual(found, meant)) expect(found, `${seed}: ${text}`).toEqual(meant);
 }
 
@@ -51,12 +51,12 @@ describe("random formulas with lists", () => {
       const meant = formula(dice);
       const text = layOut(dice, meant);
       const tree = parseCleanly(text);
-      demandSame(withoutPlaces(formulaIn(tree)), withoutPlaces(meant), seed, text);
+      expectSame(withoutSpans(formulaIn(tree)), withoutSpans(meant), seed, text);
       for (const spelling of [undefined, "ascii", "unicode"] as const) {
         const printed = print(tree, { spelling });
         const again = parseCleanly(printed);
-        demandSame(meaning(formulaIn(again)), meaning(meant), seed, printed);
-        demandSame(print(again, { spelling }), printed, seed, text);
+        expectSame(meaning(formulaIn(again)), meaning(meant), seed, printed);
+        expectSame(print(again, { spelling }), printed, seed, text);
       }
     }
   });
@@ -70,7 +70,7 @@ describe("random formulas with lists", () => {
       // A first line that follows `:` keeps its column.
       const start = behind === "" ? " ".repeat("invariant I:".length) : "";
       const moved = `${head}\n${by}${start}${text?.replaceAll("\n", `\n${by}`)}`;
-      demandSame(withoutPlaces(formulaOf(moved)), withoutPlaces(meant), seed, moved);
+      expectSame(withoutSpans(formulaOf(moved)), withoutSpans(meant), seed, moved);
     }
   });
 
@@ -99,7 +99,7 @@ describe("random formulas with lists", () => {
       const diagnostics = [...moved.diagnostics, ...(moved.value?.deprecations ?? [])];
       seen[diagnostics.length > 0 ? "refused" : "same"]++;
       if (diagnostics.length === 0) {
-        demandSame(meaning(formulaOf(lines.join("\n"))), meaning(meant), seed, lines.join("\n"));
+        expectSame(meaning(formulaOf(lines.join("\n"))), meaning(meant), seed, lines.join("\n"));
       }
     }
     expect(seen.refused).toBeGreaterThan(count / 10);
@@ -111,8 +111,8 @@ describe("random formulas with lists", () => {
 function reading(text: string): string {
   const lines = text.split("\n").map((line) => line.replace(/^ {6}/, ""));
   const whole = `model M\ninvariant I:${lines.join("\n")}\n`;
-  const complaints = complaintsOf(whole);
-  if (complaints.length > 0) return complaints.join("\n");
+  const errors = syntaxErrorsOf(whole);
+  if (errors.length > 0) return errors.join("\n");
   const [warning] = parseCleanly(whole).deprecations ?? [];
   if (warning?.span) {
     const { line, column } = positionAt(warning.span.source, warning.span.start);
@@ -315,8 +315,8 @@ describe("a list", () => {
       \t∧ b`,
       "4:2 the alignment of this line with the `∧` above depends on the tab width | read as a ∧ b",
     ],
-  ])("%s is deprecated", (_, text, complaint) => {
-    expect(reading(text)).toBe(complaint);
+  ])("%s is deprecated", (_, text, diagnostic) => {
+    expect(reading(text)).toBe(diagnostic);
   });
 });
 
@@ -332,10 +332,10 @@ describe("`⇒`, `⇔`, `⇝` and `until` have no relative precedence", () => {
   });
 
   it("a combination that was never accepted is an error", () => {
-    const [complaint, ...others] = complaintsOf("model M\nassume a ⇝ b until c");
+    const [diagnostic, ...others] = syntaxErrorsOf("model M\nassume a ⇝ b until c");
     expect(others).toEqual([]);
-    expect(complaint).toContain(message);
-    expect(complaint).toContain("write `(a ⇝ b) until c` or `a ⇝ (b until c)`");
+    expect(diagnostic).toContain(message);
+    expect(diagnostic).toContain("write `(a ⇝ b) until c` or `a ⇝ (b until c)`");
   });
 });
 

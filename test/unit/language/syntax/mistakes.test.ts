@@ -1,7 +1,7 @@
 /** Tests syntax errors: each gets one diagnostic with its location, and causes no follow-on errors. */
 import { describe, expect, it } from "vitest";
 import { parse } from "../../../../src/language/syntax/index.ts";
-import { complaintsOf, parseCleanly, source, withoutPlaces } from "./compare.ts";
+import { syntaxErrorsOf, parseCleanly, source, withoutSpans } from "./compare.ts";
 
 describe("a file with five errors", () => {
   const text = `model Five
@@ -20,7 +20,7 @@ invariant I: ∀ p ∈ P: p.x < 2
 `;
 
   it("gets five diagnostics", () => {
-    expect(complaintsOf(text)).toEqual([
+    expect(syntaxErrorsOf(text)).toEqual([
       "2:9 foreign-sign: unsupported symbol `==` | found `==` | hint: a `param` declaration uses a single `=`",
       "3:24 syntax: unexpected `|` | expected a type | found `|`",
       "6:12 syntax: unexpected `whn` | expected `{` | found `whn` | hint: did you mean `when`?",
@@ -162,12 +162,12 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
 ];
 
 describe("a single error", () => {
-  it.each(single)("%s", (declaration, complaint) => {
+  it.each(single)("%s", (declaration, expected) => {
     const text = `model M\nparam before = 1\n${declaration}\nparam behind = 2\n`;
-    const complaints = complaintsOf(text).map((line) => line.replace(/^3:\d+ /, ""));
+    const errors = syntaxErrorsOf(text).map((line) => line.replace(/^3:\d+ /, ""));
     // Dropping a stray character can cause a second error.
-    expect(complaints[0]).toBe(complaint);
-    expect(complaints.length).toBeLessThanOrEqual(declaration.includes("¿") ? 2 : 1);
+    expect(errors[0]).toBe(expected);
+    expect(errors.length).toBeLessThanOrEqual(declaration.includes("¿") ? 2 : 1);
     const names = parse(source(text)).value?.units[0]?.declarations.flatMap((d) =>
       d.kind === "param" ? d.name.text : [],
     );
@@ -187,7 +187,7 @@ describe("an error in a variant", () => {
       "2:22 syntax: unexpected `:=` | expected `because` | found `:=` | hint: `:=` is for assignment statements; write `=` here",
     ],
     ["replace a { }", "2:9 syntax: unexpected `a` | expected a declaration | found `a`"],
-  ])("%s", (text, complaint) => expect(complaintsOf(lead + text)[0]).toContain(complaint));
+  ])("%s", (text, expected) => expect(syntaxErrorsOf(lead + text)[0]).toContain(expected));
 
   it("skips only the declaration that contains it", () => {
     const text = `${lead}process P {\n  replace action a whn True { }\n  replace define b = 1\n}\nremove c because "d"\n`;
@@ -199,7 +199,7 @@ describe("an error in a variant", () => {
   });
 
   it("a theory cannot be a variant", () => {
-    expect(complaintsOf("theory T from U")[0]).toContain(
+    expect(syntaxErrorsOf("theory T from U")[0]).toContain(
       "1:10 variant: only a model can be a variant | hint: to satisfy only part of a theory, use `only { … }` or `except … because`",
     );
   });
@@ -220,7 +220,7 @@ action c {
   x := 2
 param N = 3
 `;
-    expect(complaintsOf(text)).toEqual([
+    expect(syntaxErrorsOf(text)).toEqual([
       "4:10 unbalanced: unclosed `{` | expected `}`",
       "10:10 unbalanced: unclosed `{` | expected `}`",
     ]);
@@ -231,7 +231,7 @@ param N = 3
   it("that are missing at the start of a block are reported once", () => {
     const text =
       "model M\nprocess P as p {\n  action a when x\n    y := 1\n  }\n  action b { y := 2 }\n}\nparam N = 1\n";
-    expect(complaintsOf(text)).toEqual(["4:5 syntax: unexpected `y` | expected `{` | found `y`"]);
+    expect(syntaxErrorsOf(text)).toEqual(["4:5 syntax: unexpected `y` | expected `{` | found `y`"]);
   });
 });
 
@@ -239,7 +239,7 @@ describe("operators from other languages", () => {
   it("are parsed as their equivalents", () => {
     const wrong = parse(source("model M\nassume a == b && !(c <= d) || \\A x \\in S: x /= y\n")).value;
     const right = parseCleanly("model M\nassume a = b ∧ ¬(c <= d) ∨ ∀ x ∈ S: x != y\n");
-    expect(withoutPlaces(wrong)).toEqual(withoutPlaces(right));
+    expect(withoutSpans(wrong)).toEqual(withoutSpans(right));
   });
 });
 
@@ -252,13 +252,13 @@ describe("invisible characters", () => {
     ["assume a\r// b", "3:9 hidden-character: invisible character U+000D (a carriage return without a line feed)"],
     ["assume \ufeffa", "3:8 hidden-character: invisible character U+FEFF (zero-width no-break space)"],
     ["assume a\u3164", "3:8 hidden-character: this name contains the invisible character U+3164"],
-  ])("%j", (line, complaint) => {
-    const complaints = complaintsOf(`model M\nparam a = 1\n${line}\nparam b = 2\r\n`);
-    expect(complaints).toEqual([expect.stringContaining(complaint)]);
+  ])("%j", (line, expected) => {
+    const errors = syntaxErrorsOf(`model M\nparam a = 1\n${line}\nparam b = 2\r\n`);
+    expect(errors).toEqual([expect.stringContaining(expected)]);
   });
 
   it("do not include a byte order mark at the start of the file", () => {
-    expect(complaintsOf("\ufeffmodel M\nparam a = 1\n")).toEqual([]);
+    expect(syntaxErrorsOf("\ufeffmodel M\nparam a = 1\n")).toEqual([]);
   });
 });
 
@@ -278,8 +278,8 @@ describe("files without a model or theory", () => {
       "modle X\nstate y: = 3",
       "1:1 syntax: unexpected `modle` | expected `theory` or `model` | found `modle` | hint: did you mean `model`?",
     ],
-  ])("%j", (text, complaint) => {
-    expect(complaintsOf(text)[0]).toBe(complaint);
+  ])("%j", (text, expected) => {
+    expect(syntaxErrorsOf(text)[0]).toBe(expected);
     expect(parse(source(text)).value).toBeUndefined();
   });
 });

@@ -4,14 +4,14 @@ import { describe, expect, it } from "vitest";
 import { parse, print } from "../../../../src/language/syntax/index.ts";
 import { isSampled } from "../../../sample.ts";
 import { file } from "./arbitrary-files.ts";
-import { commentsOf, examples, parseCleanly, runs, source, withoutPlaces } from "./compare.ts";
+import { commentsOf, examples, parseCleanly, runs, source, withoutSpans } from "./compare.ts";
 
 describe.each(examples.filter((_, at) => isSampled(at, 3)))("$name", ({ text }) => {
   const tree = parseCleanly(text);
   const printed = print(tree);
 
   it("prints to a text with the same tree", () => {
-    expect(withoutPlaces(parseCleanly(printed))).toEqual(withoutPlaces(tree));
+    expect(withoutSpans(parseCleanly(printed))).toEqual(withoutSpans(tree));
   });
   it("is formatted idempotently", () => {
     expect(print(parseCleanly(printed))).toBe(printed);
@@ -23,7 +23,7 @@ describe.each(examples.filter((_, at) => isSampled(at, 3)))("$name", ({ text }) 
     const respelt = print(tree, { spelling });
     const back = print(parseCleanly(respelt), { spelling: spelling === "ascii" ? "unicode" : "ascii" });
     const again = print(parseCleanly(back), { spelling });
-    expect(withoutPlaces(parseCleanly(again))).toEqual(withoutPlaces(parseCleanly(respelt)));
+    expect(withoutSpans(parseCleanly(again))).toEqual(withoutSpans(parseCleanly(respelt)));
     if (spelling === "ascii") expect(respelt.replace(/\/\/.*|"[^"\n]*"/g, "")).not.toMatch(/[∀∃∈∧∨¬→≠≤≥□◇]/u);
   });
 });
@@ -35,7 +35,7 @@ describe("random trees", () => {
         const printed = print(tree);
         const { value, diagnostics } = parse(source(printed));
         expect(diagnostics, printed).toEqual([]);
-        expect(withoutPlaces(value), printed).toEqual(withoutPlaces(tree));
+        expect(withoutSpans(value), printed).toEqual(withoutSpans(tree));
         if (value) expect(print(value), printed).toBe(printed);
         const respelt = print(tree, { spelling });
         const again = parse(source(respelt));
@@ -77,7 +77,7 @@ describe("comments anywhere", () => {
         const tree = parseCleanly(commented);
         const printed = print(tree);
         const again = parseCleanly(printed);
-        expect(withoutPlaces(again), commented).toEqual(withoutPlaces(tree));
+        expect(withoutSpans(again), commented).toEqual(withoutSpans(tree));
         expect(commentsOf(again).sort(), commented).toEqual(commentsOf(tree).sort());
         expect(print(again), commented).toBe(printed);
       }),

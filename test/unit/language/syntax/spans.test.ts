@@ -2,18 +2,18 @@
 import { expect, it } from "vitest";
 import { type Span, spanText } from "../../../../src/base/source/index.ts";
 import type { Declaration } from "../../../../src/language/syntax/tree.ts";
-import { examples, parseCleanly, withoutPlaces } from "./compare.ts";
+import { examples, parseCleanly, withoutSpans } from "./compare.ts";
 
-interface Placed {
+interface Spanned {
   readonly span: Span;
 }
 
 /** Collects every object in `node` that has a span, with the name of the property that holds it. */
-function placesIn(node: unknown, found: { node: Placed; key: string }[] = [], key = ""): typeof found {
-  if (Array.isArray(node)) for (const item of node) placesIn(item, found, key);
+function spannedNodesIn(node: unknown, found: { node: Spanned; key: string }[] = [], key = ""): typeof found {
+  if (Array.isArray(node)) for (const item of node) spannedNodesIn(item, found, key);
   else if (typeof node === "object" && node !== null) {
-    if ("span" in node) found.push({ node: node as Placed, key });
-    for (const [inner, value] of Object.entries(node)) if (inner !== "span") placesIn(value, found, inner);
+    if ("span" in node) found.push({ node: node as Spanned, key });
+    for (const [inner, value] of Object.entries(node)) if (inner !== "span") spannedNodesIn(value, found, inner);
   }
   return found;
 }
@@ -26,7 +26,7 @@ const conditionOf = (declaration: Declaration | undefined) =>
 it.each(examples)("the spans in $name cover their nodes", ({ text }) => {
   const tree = parseCleanly(text);
   let checked = 0;
-  for (const { node, key } of placesIn(tree)) {
+  for (const { node, key } of spannedNodesIn(tree)) {
     const covered = spanText(node.span);
     expect(covered).toBe(covered.trim());
     if ("text" in node && key !== "comments") expect(covered).toBe(node.text);
@@ -36,7 +36,7 @@ it.each(examples)("the spans in $name cover their nodes", ({ text }) => {
     if ("storage" in node) continue;
     if (checked++ % 5 > 0) continue;
     const alone = parseCleanly(`model M\nassume ${covered}`).units[0]?.declarations[0];
-    expect(withoutPlaces(conditionOf(alone)), covered).toEqual(withoutPlaces(node));
+    expect(withoutSpans(conditionOf(alone)), covered).toEqual(withoutSpans(node));
   }
   expect(checked).toBeGreaterThan(3);
 });

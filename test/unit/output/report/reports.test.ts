@@ -38,8 +38,8 @@ async function run(...args: readonly string[]) {
   const host = createFakeHost(new Map(models));
   const code = await main([...args, "--junit", "out/junit.xml", "--sarif", "out/check.sarif", "--quiet"], host);
   const xml = readXml(String(host.files.get("out/junit.xml")));
-  const { document, mistakes } = readSarif(String(host.files.get("out/check.sarif")));
-  expect(mistakes).toEqual([]);
+  const { document, schemaErrors } = readSarif(String(host.files.get("out/check.sarif")));
+  expect(schemaErrors).toEqual([]);
   const [first] = document.runs;
   expect(first?.invocations[0]?.exitCode).toBe(code);
   const suites = xml.children.map(({ attributes, children }) => {
@@ -189,8 +189,8 @@ describe("a check's reports", () => {
     expect(await main(["--replay", "bad.itf.json", ...options], host)).toBe(1);
     const xml = readXml(String(host.files.get("junit.xml")));
     expect(xml.attributes).toMatchObject({ tests: "1", failures: "1", errors: "0" });
-    const { document, mistakes } = readSarif(String(host.files.get("check.sarif")));
-    expect(mistakes).toEqual([]);
+    const { document, schemaErrors } = readSarif(String(host.files.get("check.sarif")));
+    expect(schemaErrors).toEqual([]);
     expect(document.runs[0]?.results.map((item) => item.ruleId)).toEqual(["stale"]);
   });
 });
@@ -233,8 +233,8 @@ describe("reports with arbitrary text", () => {
   });
 
   it("have absolute paths as file URIs in SARIF", () => {
-    const { document, mistakes } = readSarif(sarifText(conclusionOf([check]), { version: "1", category: "run" }));
-    expect(mistakes).toEqual([]);
+    const { document, schemaErrors } = readSarif(sarifText(conclusionOf([check]), { version: "1", category: "run" }));
+    expect(schemaErrors).toEqual([]);
     expect(document.runs[0]?.results[0]?.locations[0]?.physicalLocation.artifactLocation.uri).toBe(
       "file:///abs/dir%20with%20space/a%23b%3F.spec",
     );

@@ -8,12 +8,12 @@ type Shape = { readonly [property: string]: (value: unknown, at: string) => read
 const wrong = (at: string, what: string): readonly string[] => [`${at}: ${what}`];
 const text = (value: unknown, at: string) =>
   typeof value === "string" && value !== "" ? [] : wrong(at, `not a non-empty string: ${JSON.stringify(value)}`);
-const integer = (least: number) => (value: unknown, at: string) =>
-  Number.isInteger(value) && (value as number) >= least
+const integer = (min: number) => (value: unknown, at: string) =>
+  Number.isInteger(value) && (value as number) >= min
     ? []
-    : wrong(at, `not an integer of at least ${least}: ${value}`);
-const truth = (value: unknown, at: string) => (typeof value === "boolean" ? [] : wrong(at, "not a boolean"));
-const one =
+    : wrong(at, `not an integer of at least ${min}: ${value}`);
+const booleanValue = (value: unknown, at: string) => (typeof value === "boolean" ? [] : wrong(at, "not a boolean"));
+const oneOf =
   (...values: readonly string[]) =>
   (value: unknown, at: string) =>
     values.includes(value as string) ? [] : wrong(at, `not one of ${values}: ${value}`);
@@ -25,11 +25,11 @@ const uri = (value: unknown, at: string) =>
     ? []
     : wrong(at, `not a URI reference: ${value}`);
 const list =
-  (each: (value: unknown, at: string) => readonly string[], least = 0) =>
+  (each: (value: unknown, at: string) => readonly string[], min = 0) =>
   (value: unknown, at: string) =>
-    Array.isArray(value) && value.length >= least
+    Array.isArray(value) && value.length >= min
       ? value.flatMap((item, index) => each(item, `${at}[${index}]`))
-      : wrong(at, `not a list of at least ${least} items`);
+      : wrong(at, `not a list of at least ${min} items`);
 const texts = (value: unknown, at: string) =>
   Object.entries(value as object).flatMap(([name, item]) => text(item, `${at}.${name}`));
 
@@ -55,7 +55,7 @@ const region = object(
   { startLine: integer(1) },
   { startColumn: integer(1), endLine: integer(1), endColumn: integer(1) },
 );
-const level = one("none", "note", "warning", "error");
+const level = oneOf("none", "note", "warning", "error");
 const location = object(
   { physicalLocation: object({ artifactLocation: object({ uri }), region }) },
   { logicalLocations: list(object({ fullyQualifiedName: text })) },
@@ -77,10 +77,10 @@ const run = object({
     }),
   }),
   automationDetails: object({ id: text }),
-  columnKind: one("utf16CodeUnits", "unicodeCodePoints"),
+  columnKind: oneOf("utf16CodeUnits", "unicodeCodePoints"),
   invocations: list(
     object({
-      executionSuccessful: truth,
+      executionSuccessful: booleanValue,
       exitCode: integer(0),
       toolExecutionNotifications: list(
         object({ level, message, associatedRule: object({ id: text, index: integer(0) }) }),
@@ -98,7 +98,7 @@ const run = object({
     }),
   ),
 });
-const log = object({ $schema: text, version: one("2.1.0"), runs: list(run, 1) });
+const log = object({ $schema: text, version: oneOf("2.1.0"), runs: list(run, 1) });
 
 export interface SarifDocument {
   readonly runs: readonly {
@@ -125,11 +125,11 @@ export interface SarifDocument {
 }
 
 /** Parses a SARIF document, and returns it with all its validation errors. */
-export function readSarif(source: string): { readonly document: SarifDocument; readonly mistakes: readonly string[] } {
+export function readSarif(source: string): { readonly document: SarifDocument; readonly schemaErrors: readonly string[] } {
   const document = JSON.parse(source) as SarifDocument;
-  const mistakes = [...log(document, "log")];
+  const schemaErrors = [...log(document, "log")];
   for (const { tool, results } of document.runs)
     for (const { ruleId, ruleIndex } of results)
-      if (tool.driver.rules[ruleIndex]?.id !== ruleId) mistakes.push(`${ruleId} is not rule ${ruleIndex}`);
-  return { document, mistakes };
+      if (tool.driver.rules[ruleIndex]?.id !== ruleId) schemaErrors.push(`${ruleId} is not rule ${ruleIndex}`);
+  return { document, schemaErrors };
 }

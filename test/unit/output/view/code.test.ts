@@ -18,13 +18,13 @@ import { modelPathOf, runs } from "../../conformance/simulation/simulators.ts";
 import { subjects } from "../../protocols/subjects.ts";
 import { expectDrawable } from "./runs.ts";
 
-async function mistaken(name: string, stalls = false): Promise<Protocol> {
-  const { mistakes, searches } = subjects[name]!;
+async function withPlantedBug(name: string, stalls = false): Promise<Protocol> {
+  const { bugs, searches } = subjects[name]!;
   const {
     edits,
     processes,
     search = 0,
-  } = Object.values(mistakes).find((one) => one.by !== "simulation" && (!stalls || one.lacks))!;
+  } = Object.values(bugs).find((one) => one.by !== "simulation" && (!stalls || one.lacks))!;
   const protocol = await loadEdited(process.cwd(), name, edits ?? []);
   const [set, , within = protocol.within] = searches[search]!;
   return {
@@ -40,7 +40,7 @@ describe.runIf(isFull)("code", () => {
   test.each(["raft", "paxos", "byzantine-generals", "lease-lock", "pbft", "two-phase-commit"])(
     "of %s compared with its model",
     async (name) => {
-      const protocol = await mistaken(name, name === "two-phase-commit");
+      const protocol = await withPlantedBug(name, name === "two-phase-commit");
       const compared = await compareFile({
         protocol,
         path: modelPathOf(protocol),
@@ -62,7 +62,7 @@ describe.runIf(isFull)("code", () => {
   );
 
   test.each(["raft", "paxos", "primary-backup", "two-phase-commit"])("of %s in a simulated run", async (name) => {
-    const protocol = await mistaken(name);
+    const protocol = await withPlantedBug(name);
     const prepared = prepareRuns(
       { model: modelPathOf(protocol), protocol },
       { set: [], fault: [] },
@@ -73,8 +73,8 @@ describe.runIf(isFull)("code", () => {
     const about = { code: name, file: name, from: 1, missing: [], isModelDriven: false, seconds: 0, again: "again" };
     const run = simulatedData({ ...about, model: prepared.model, result }).runs[0]!;
     expectDrawable(run);
-    const { explanation: account } = result.failure!;
-    const { rows } = account.kind === "run" ? account.run : account.walk;
+    const { explanation } = result.failure!;
+    const { rows } = explanation.kind === "run" ? explanation.run : explanation.walk;
     const actions = run.steps.filter(({ process }) => process !== "network").map(({ action }) => action);
     expect(actions.slice(-rows.length)).toEqual(rows.map(({ what }) => what));
     for (const { begin, name } of run.messages.filter(
@@ -90,12 +90,12 @@ describe.runIf(isFull)("code", () => {
     const text = lines.map(
       (line, at) => `${JSON.stringify(at === wrong ? { ...line, set: { currentTerm: 0 } } : line)}\n`,
     );
-    const held = conform({
+    const checked = conform({
       ...requestOf(modelPathOf(protocol), text.join(""), { limits: { work: 0 } }),
       movesToKeep: maxMovesShown,
     });
-    if (held.kind !== "held") throw new Error(held.diagnostics[0]?.message);
-    const run = logData({ path: "run.jsonl", conformance: held.conformance, mapping: {} }).runs[0]!;
+    if (checked.kind !== "held") throw new Error(checked.diagnostics[0]?.message);
+    const run = logData({ path: "run.jsonl", conformance: checked.conformance, mapping: {} }).runs[0]!;
     expectDrawable(run);
     const failing = run.steps.findIndex(({ fails }) => fails);
     expect(failing).toBeGreaterThan(maxMovesShown / 2);

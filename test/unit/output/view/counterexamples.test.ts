@@ -58,9 +58,9 @@ test.each(readdirSync("counterexamples").filter((_, at) => isSampled(at, 23)))("
     const words = [process, ...action.split(" "), ...changes, ...messages, ...values, ...state.inFlight];
     expect(words.filter((word) => !rows[at]!.includes(word))).toEqual([]);
   }
-  const said = [...data.remarks.flatMap(({ lines }) => lines), ...data.blocked.map(({ reason }) => reason)];
+  const explanations = [...data.remarks.flatMap(({ lines }) => lines), ...data.blocked.map(({ reason }) => reason)];
   const flat = (text: string) => text.replace(/\s+/g, " ");
-  expect(said.filter((line) => !flat(printed).includes(flat(line)))).toEqual([]);
+  expect(explanations.filter((line) => !flat(printed).includes(flat(line)))).toEqual([]);
 
   type Envelope = Parameters<typeof messageText>[0];
   const keyOf = (envelope: Envelope) =>

@@ -35,8 +35,8 @@ export function spaceOf(model: string, config?: string) {
     settings: [],
     continue: true,
   });
-  const [job, [mistake]] = [value?.jobs.at(-1), [...library.diagnostics, ...diagnostics]];
-  if (!job || mistake) throw new Error(mistake?.message);
+  const [job, [diagnostic]] = [value?.jobs.at(-1), [...library.diagnostics, ...diagnostics]];
+  if (!job || diagnostic) throw new Error(diagnostic?.message);
   const machine = createMachine(job.model);
   let time = 0;
   return { job, machine, space: liveSpace(job, machine, () => (time += 100)) };

@@ -39,7 +39,7 @@ action next when m < 3 { m += 1 }
 action leap when m = 0 { m := 2 }
 refines Slow with { n = m }`;
 
-const counter = (most: number) => `model Counter state x: 0..${most} = 0 action up when x < ${most} { x += 1 }`;
+const counter = (max: number) => `model Counter state x: 0..${max} = 0 action up when x < ${max} { x += 1 }`;
 const texts: Record<string, string> = { flawed, crowded, refining };
 const inFull = <Item>(...items: Item[]) => (isFull ? items : []);
 
@@ -103,13 +103,13 @@ describe("a state space", () => {
     ]),
   ])("is grouped by the values that the interpreter computes: %s", (name, expressions) => {
     const { job, machine, space } = spaceOf(texts[name] ?? `models/${name}.spec`);
-    const atlas = new ExploredGraph(new Stepper(job, machine)).search(() => false);
+    const explored = new ExploredGraph(new Stepper(job, machine)).search(() => false);
     for (const expression of expressions) {
       const { graph, bands } = chartOf(space, { expression });
       const read = readExpression(expression, machine);
       const names = bands.map((band) => band.name.replace("no value", "–"));
       for (const [state, { band }] of graph!.entries()) {
-        const value = "show" in read ? read.show(atlas.state(state)) : "";
+        const value = "show" in read ? read.show(explored.state(state)) : "";
         expect(band, expression).toBe(names.includes(value) ? names.indexOf(value) : 11);
       }
     }

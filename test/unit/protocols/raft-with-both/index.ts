@@ -15,7 +15,7 @@ import { withMembershipObligations } from "../../../../src/protocols/raft-member
 import membership from "../../../../src/protocols/raft-membership/index.ts";
 import { withMembership } from "../../../../src/protocols/raft-membership/server.ts";
 
-const dues = withMembershipObligations(withSnapshotObligations(raftDues));
+const obligations = withMembershipObligations(withSnapshotObligations(raftDues));
 const { goal, workload, waits } = membership;
 
 const both: Protocol = {
@@ -25,7 +25,7 @@ const both: Protocol = {
   contract: {
     ...compaction.contract,
     ...membership.contract,
-    ...contractOf(dues),
+    ...contractOf(obligations),
     "§5.1: a snapshot has the latest configuration among the entries that it replaces": ({
       me,
       before,
@@ -33,17 +33,17 @@ const both: Protocol = {
       after,
     }) => {
       if (input?.type !== "takeSnapshot") return undefined;
-      const gone = [before.snapshot, ...before.log.slice(0, before.log.length - after.log.length)];
-      const due = gone.findLast((one) => one?.configuration)?.configuration ?? null;
-      return (after.snapshot?.configuration ?? null) === due
+      const compacted = [before.snapshot, ...before.log.slice(0, before.log.length - after.log.length)];
+      const expected = compacted.findLast((one) => one?.configuration)?.configuration ?? null;
+      return (after.snapshot?.configuration ?? null) === expected
         ? undefined
-        : `the snapshot of ${me.name} should have the configuration ${due}`;
+        : `the snapshot of ${me.name} should have the configuration ${expected}`;
     },
   },
   goal,
   workload,
   waits,
-  timing: timingOf(dues, waits),
+  timing: timingOf(obligations, waits),
   properties: (parameters) => ({ ...membership.properties!(parameters), ...properties() }),
 };
 export default both;

@@ -22,7 +22,7 @@ export const byzantineGenerals: Subject = {
     answers: /^g1 ignored it.*^Attack$/ms,
     exit: 3,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "calls.ts takesPart: drop operand 2": {
       kind: "missed",

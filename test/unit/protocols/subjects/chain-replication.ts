@@ -21,5 +21,5 @@ export const chainReplication: Subject = {
     script: "put kept yes; kill s2; load 4 2; kill s1; load 4 2; kill s3; start s3; get kept",
     answers: /^yes$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -23,5 +23,5 @@ export const conflictResolution: Subject = {
     ].join("; "),
     answers: /^n1: holds sequence=2 values=\["tea"\]/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -12,5 +12,5 @@ export const failureDetector: Subject = {
   seeds: 300,
   runs: [{ Recovers: false, Crashes: 2, Nodes: 4 }],
   cluster: { script: "kill n3; run; start n3; run", answers: /suspects.*n3/ },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -23,6 +23,6 @@ export const keyValueStore: Subject = {
     script: "load 9 2; put kept tea; kill r1; kill r2; kill s1; start s1; start r1; start r2; get kept",
     answers: /^"?tea"?$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: { "session.ts session.recover: drop field 5": unread, "session.ts session.Answer: drop field 8": unread },
 };

@@ -20,7 +20,7 @@ export const leaseLock: Subject = {
     script: "add 3; ann: acquire c1; kill c1; kill service; kill storage; start service; start storage; add 4; read",
     answers: /^7$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "service.ts service: drop field 3": equivalent("it differs only for token 0, which no client sends"),
     "terms.ts intervalOf: off by one 1": {

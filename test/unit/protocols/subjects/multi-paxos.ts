@@ -2,16 +2,16 @@
 import { plantedBugs } from "../../../../src/protocols/multi-paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
-const calm = { "restart.total": 0 };
+const noFaults = { "restart.total": 0 };
 
 export const multiPaxos: Subject = {
   code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
   // In order: majorities; crashes; competing proposers and catching up; gaps in the log.
   searches: [
-    [{ ...calm, Servers: 1, Acceptors: 3 }, 171],
+    [{ ...noFaults, Servers: 1, Acceptors: 3 }, 171],
     [{ Servers: 1, Rounds: 2 }, 125],
-    [calm, 224],
-    [{ ...calm, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
+    [noFaults, 224],
+    [{ ...noFaults, Slots: 2, Window: 2, Commands: 1, News: 0 }, 1583],
   ],
   seeds: 150,
   runs: [
@@ -23,7 +23,7 @@ export const multiPaxos: Subject = {
     script: "put kept yes; load 4 2; kill p1; load 4 2; kill p2; kill p3; start p1; start p3; get kept",
     answers: /^"?yes"?$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "proposer.ts proposer.Promise: shift boundary 1": equivalent(
       "within a slot, proposals with the same number have the same value",

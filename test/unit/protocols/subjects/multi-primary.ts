@@ -16,7 +16,7 @@ export const multiPrimary: Subject = {
     script: "put kept yes; load 4 2; kill p1; kill p2; start p1; start p2; get kept",
     answers: /^yes$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "write-log.ts emptyLog: drop field 4": equivalent(
       "`emptyLog` is only passed to `extended`, which recomputes `full`",

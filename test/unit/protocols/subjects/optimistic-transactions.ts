@@ -18,5 +18,5 @@ export const optimisticTransactions: Subject = {
     script: `load 10 3; put x kept; ${all("kill")}; ${all("start")}; get x; get y`,
     answers: /^kept$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -2,26 +2,26 @@
 import { plantedBugs } from "../../../../src/protocols/paxos/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
-const calm = { "restart.total": 0 };
+const noFaults = { "restart.total": 0 };
 
 export const paxos: Subject = {
   code: ["node.ts"],
   searches: [
-    [calm, 298],
-    [{ ...calm, Proposers: 1, Rounds: 2 }, 213],
-    [{ ...calm, Proposers: 1, Acceptors: 3 }, 165],
+    [noFaults, 298],
+    [{ ...noFaults, Proposers: 1, Rounds: 2 }, 213],
+    [{ ...noFaults, Proposers: 1, Acceptors: 3 }, 165],
     [{}, 3491],
   ],
   further: [
-    { ...calm, Acceptors: 3 },
-    { ...calm, Acceptors: 1 },
+    { ...noFaults, Acceptors: 3 },
+    { ...noFaults, Acceptors: 1 },
   ],
   seeds: 2000,
   cluster: {
     script: "run; kill p1; kill p2; kill p3; start p2; start p3; run",
     answers: /^(v\d)$.*^\1$/ms,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "node.ts proposing.Promise: shift boundary 1": equivalent("proposals with the same number have the same value"),
   },

@@ -3,7 +3,7 @@ import { everyOrder } from "../../../../src/protocols/pbft/bounds.ts";
 import { plantedBugs } from "../../../../src/protocols/pbft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
 
-const liar = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });
+const byzantine = (who: string, forges: string) => ({ "byzantine.who": `{${who}}`, "byzantine.forges": `{${forges}}` });
 
 const waitedAtFirst = equivalent(
   "`waited` is read only during a wait; a recovered replica is not waiting, and every wait starts by setting it",
@@ -12,13 +12,13 @@ const waitedAtFirst = equivalent(
 export const pbft: Subject = {
   code: ["checkpoints.ts", "client.ts", "log.ts", "ordering.ts", "replica.ts", "service.ts", "view-change.ts"],
   searches: [
-    [liar("r3", "PrePrepare, Prepare, Reply"), 52],
-    [{ ...liar("r3", "Reply"), "restart.total": 1 }, 213],
-    [{ ...liar("r3", "Commit, Checkpoint, StateTransfer"), Period: 1 }, 429],
-    [{ ...liar("r0", "PrePrepare"), Requests: 2 }, 242],
-    [{ ...liar("r0", "PrePrepare, ViewChange, NewView"), MaxView: 1 }, 666],
-    [{ ...liar("r1", "ViewChange, NewView"), MaxView: 1 }, 597],
-    [liar("r3", ""), 1305, everyOrder],
+    [byzantine("r3", "PrePrepare, Prepare, Reply"), 52],
+    [{ ...byzantine("r3", "Reply"), "restart.total": 1 }, 213],
+    [{ ...byzantine("r3", "Commit, Checkpoint, StateTransfer"), Period: 1 }, 429],
+    [{ ...byzantine("r0", "PrePrepare"), Requests: 2 }, 242],
+    [{ ...byzantine("r0", "PrePrepare, ViewChange, NewView"), MaxView: 1 }, 666],
+    [{ ...byzantine("r1", "ViewChange, NewView"), MaxView: 1 }, 597],
+    [byzantine("r3", ""), 1305, everyOrder],
   ],
   seeds: 100,
   // 2 is the longest trace, 3 takes every action, 5 has a Byzantine primary and later views, and 22 crashes during a restart.
@@ -36,7 +36,7 @@ export const pbft: Subject = {
     answers: /^42$/m,
     bounds: { MaxView: 4, Requests: 8 },
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "checkpoints.ts checkpoints.StateTransfer: shift boundary 3": equivalent(
       "a replica that has executed exactly that far installs the state that it already has, because correct replicas signed it",

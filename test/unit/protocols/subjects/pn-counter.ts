@@ -23,5 +23,5 @@ export const pnCounter: Subject = {
     ].join("; "),
     answers: /^n1: counted sequence=3 value=5\b/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -24,7 +24,7 @@ export const primaryBackup: Subject = {
     script: "put kept yes; load 4 2; kill r1; suspect peer=r1 r2; load 4 2; kill r2; start r2; get kept",
     answers: /^yes$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "replica.ts replica.request: drop change of a collection 1": equivalent(
       "a client's sequence numbers increase along the list, so the session check already covers the committed prefix",

@@ -23,5 +23,5 @@ export const quorumReplication: Subject = {
     script: "load 9 2; kill r3; write tea; kill r1; kill r2; kill c1; start c1; start r2; start r3; read",
     answers: /^"?tea"?$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -6,18 +6,18 @@ import type { Protocol } from "lockstep";
 import { lastIndexOf } from "../../../../src/protocols/raft/log.ts";
 import type { Entry, ServerState } from "../../../../src/protocols/raft/types.ts";
 
-type Part = (state: ServerState) => boolean;
+type Constraint = (state: ServerState) => boolean;
 
 /** Combines one constraint each for s1, s2 and s3 into a `within` function. */
-export const parts =
-  (...all: readonly Part[]): Protocol["within"] =>
+export const perServer =
+  (...all: readonly Constraint[]): Protocol["within"] =>
   (states) =>
     [...states].every(([name, state]) => all[Number(name.slice(1)) - 1]!(state)) || "edge";
 
 /** Only s1 is a candidate in term 1, only s2 in term 2, and only s3 in term 3. */
-export const inTurn: Part = ({ votedFor, currentTerm }) => !votedFor || votedFor === `s${currentTerm}`;
+export const inTurn: Constraint = ({ votedFor, currentTerm }) => !votedFor || votedFor === `s${currentTerm}`;
 
-const missesTheFirstTerm: Part = (state) =>
+const missesTheFirstTerm: Constraint = (state) =>
   inTurn(state) && state.log.length <= 1 && state.log.every(({ term, value }) => term > 1 && value);
 
 /** Keeps one representative membership change, and commands in place of no-op entries. */
@@ -25,7 +25,7 @@ const isTypical = ({ value, configuration }: Entry) => value || `${configuration
 
 /** The scenario in which s1's entry reaches no other server. Then s3 elects s2, whose command overwrites that entry. */
 export const overwritten = (maxCommitted: number) =>
-  parts(
+  perServer(
     (s1) => s1.votedFor !== "s2" && inTurn(s1) && s1.log.every(isTypical),
     (s2) => missesTheFirstTerm(s2) && s2.commitIndex <= maxCommitted && lastIndexOf(s2) <= 1,
     (s3) => missesTheFirstTerm(s3) && s3.currentTerm !== 1 && s3.commitIndex === 0,

@@ -3,7 +3,7 @@
 import type { ServerState } from "../../../../src/protocols/raft/types.ts";
 import { plantedBugs } from "../../../../src/protocols/raft-compaction/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
-import { inTurn, overwritten, parts } from "./raft-bounds.ts";
+import { inTurn, overwritten, perServer } from "./raft-bounds.ts";
 
 const leads = (s1: ServerState) => inTurn(s1) && s1.commitIndex <= 1;
 const acknowledges = (s2: ServerState) =>
@@ -15,19 +15,19 @@ export const raftCompaction: Subject = {
     [{ Servers: 2, "restart.total": 1 }, 234],
     // In the next three searches s3 lags behind: with a crash, with an entry after the snapshot, and as a candidate in
     // the next term.
-    [{ "restart.total": 1 }, 384, parts(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
-    [{ MaxLog: 2 }, 761, parts(leads, acknowledges, (s3) => !s3.votedFor)],
+    [{ "restart.total": 1 }, 384, perServer(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],
+    [{ MaxLog: 2 }, 761, perServer(leads, acknowledges, (s3) => !s3.votedFor)],
     [
       { MaxElections: 2, "loss.total": 0 },
       123,
-      parts(leads, acknowledges, (s3) => s3.log.length === 0 && (!s3.votedFor || s3.currentTerm === 2)),
+      perServer(leads, acknowledges, (s3) => s3.log.length === 0 && (!s3.votedFor || s3.currentTerm === 2)),
     ],
     [{ MaxLog: 2, MaxElections: 2, "loss.total": 0 }, 386, overwritten(1)],
     // s3 has applied more entries than the snapshot covers, and s1 has not learned this.
     [
       { MaxLog: 2 },
       214,
-      parts(
+      perServer(
         (s1) => inTurn(s1) && s1.matchIndex.s3 === 0,
         (s2) => inTurn(s2) && s2.log.length !== 1 && s2.commitIndex === 0,
         (s3) => !s3.votedFor && s3.log.length !== 1 && !s3.snapshot,
@@ -41,7 +41,7 @@ export const raftCompaction: Subject = {
     script: "kill s3; put kept 4711; load 10 1; kill s1; kill s2; start s2; start s3; get kept",
     answers: /^4711$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "snapshots.ts snapshotOf: drop field 4": {
       kind: "missed",

@@ -1,10 +1,10 @@
 /** Test settings for Raft with membership changes. */
 import { plantedBugs } from "../../../../src/protocols/raft-membership/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
-import { overwritten, parts } from "./raft-bounds.ts";
+import { overwritten, perServer } from "./raft-bounds.ts";
 
 const joint = { method: "JointConsensus" };
-const room = (MaxTerm: number, MaxLog: number) => ({
+const boundsOf = (MaxTerm: number, MaxLog: number) => ({
   MaxTerm,
   MaxLog,
   Values: MaxLog,
@@ -21,7 +21,7 @@ export const raftMembership: Subject = {
     [
       { ...joint, MaxLog: 1, MaxElections: 2, "restart.total": 1 },
       931,
-      parts(
+      perServer(
         () => true,
         (s2) => s2.role === "Follower",
       ),
@@ -30,7 +30,7 @@ export const raftMembership: Subject = {
   ],
   seeds: 100,
   runs: [{ ...joint, Servers: 5 }, { "crash.total": 1 }],
-  bounds: { 1: room(16, 16), 2: room(32, 64), 3: room(16, 32) },
+  bounds: { 1: boundsOf(16, 16), 2: boundsOf(32, 64), 3: boundsOf(16, 32) },
   cluster: {
     // s1 is the only initial member and therefore the leader. After the next two writes it has stepped down, and it is
     // never restarted.
@@ -38,5 +38,5 @@ export const raftMembership: Subject = {
     script: 'put x 4711; reconfigure members=["s2","s3"] s1; put y 1; put y 2; kill s1; kill s2; start s2; get x',
     answers: /^4711$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
 };

@@ -1,9 +1,9 @@
 /** Test settings for Raft. */
 import { plantedBugs } from "../../../../src/protocols/raft/planted-bugs.ts";
 import { equivalent, type Subject } from "../subject.ts";
-import { overwritten, parts } from "./raft-bounds.ts";
+import { overwritten, perServer } from "./raft-bounds.ts";
 
-const calm = { "restart.total": 0, "loss.total": 0 };
+const noFaults = { "restart.total": 0, "loss.total": 0 };
 
 export const raft: Subject = {
   // `log.ts` is mutated under raft-compaction, because most of it deals with snapshots.
@@ -11,13 +11,13 @@ export const raft: Subject = {
   searches: [
     [{ MaxElections: 1 }, 298],
     [{}, 2008],
-    [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...calm }, 2015],
-    [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...calm }, 481, overwritten(0)],
+    [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...noFaults }, 2015],
+    [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...noFaults }, 481, overwritten(0)],
     // Vote requests are reordered.
     [
-      { InFlight: 2, ...calm },
+      { InFlight: 2, ...noFaults },
       28,
-      parts(
+      perServer(
         (s1) => s1.role !== "Leader",
         (s2) => s2.role === "Follower",
       ),
@@ -36,7 +36,7 @@ export const raft: Subject = {
     script: "load 20 2; put x 4711; kill s1; kill s2; kill s3; start s1; start s2; get x",
     answers: /^4711$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "commitment.ts commitment.apply: drop early return 2": {
       kind: "missed",

@@ -16,7 +16,7 @@ export const saga: Subject = {
     script: "kill t2; beginSaga saga1; abortSaga saga1; kill saga1; start saga1; start t2; run; kill t1; start t1; run",
     answers: /^(saga1 Aborted, saga2 \w+)$[\s\S]*^\1$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "coordinator.ts coordinator.step.Refuse: drop operand 1": equivalent(
       "while a saga runs, earlier services have marked it Done and never refuse it, and later ones have not been asked",

@@ -16,7 +16,7 @@ export const threePhaseCommit: Subject = {
     answers:
       /^(\w+)$[\s\S]*^\1$[\s\S]*^s2: outcome phase="(?=\1)(Committed" balances=\{"ann":5|Aborted" balances=\{\})/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "site.ts move: drop field 5": equivalent(
       "only a repeated Prepare, Align or restart leaves the stable fields unchanged, and those change nothing else, because a site that obeys a coordinator has collected no answers",

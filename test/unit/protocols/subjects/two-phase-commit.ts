@@ -19,7 +19,7 @@ export const twoPhaseCommit: Subject = {
     script: "prepare r1; prepare r2; prepare r3; run; kill coordinator; start coordinator; outcome coordinator",
     answers: /^coordinator: outcome outcome="Committed"$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: { "coordinator.ts coordinator: drop field 7": ofInputs },
   mindsEveryEffect: true,
 };

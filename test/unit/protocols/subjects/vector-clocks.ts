@@ -17,6 +17,6 @@ export const vectorClocks: Subject = {
     script: "kill n2; ann: update content=tea n1; kill n1; start n1; bob: read n1",
     answers: /^n1: holds .*"tea".* bob$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: { "vector.ts join: drop field 2": equivalent("every caller's first vector has an entry for each site") },
 };

@@ -13,8 +13,8 @@ const onlyS2Leads = (states: States) => [...states.values()].every(({ leader }) 
 const s1LeadsSecond = (states: States) =>
   [...states.values()].every(({ leader, acceptedEpoch }) => leader !== "s1" || acceptedEpoch > 0);
 
-const calm = { "restart.total": 0, "loss.total": 0 };
-const outrun = {
+const noFaults = { "restart.total": 0, "loss.total": 0 };
+const laterPromise = {
   kind: "missed",
   why: "a follower must promise a later epoch to a third server and then return, which exceeds these bounds; the test in the protocol's folder covers it",
 } as const;
@@ -31,15 +31,15 @@ export const zab: Subject = {
     "store.ts",
   ],
   searches: [
-    [{ ...calm, MaxHeartbeats: 1 }, 81],
+    [{ ...noFaults, MaxHeartbeats: 1 }, 81],
     [{}, 586],
     [{ "restart.total": 0, MaxLog: 2, InFlight: 2 }, 138],
-    [{ ...calm, MaxElections: 2, MaxGivingUp: 2 }, 738, s1LeadsSecond],
-    [{ ...calm, Servers: 3 }, 278, onlyS2Leads],
+    [{ ...noFaults, MaxElections: 2, MaxGivingUp: 2 }, 738, s1LeadsSecond],
+    [{ ...noFaults, Servers: 3 }, 278, onlyS2Leads],
   ],
   further: [
-    { ...calm, MaxElections: 2, MaxGivingUp: 2 },
-    { ...calm, Servers: 3 },
+    { ...noFaults, MaxElections: 2, MaxGivingUp: 2 },
+    { ...noFaults, Servers: 3 },
   ],
   seeds: 300,
   /**
@@ -53,7 +53,7 @@ export const zab: Subject = {
     script: "put kept for-good; load 6 2; kill s1; kill s2; kill s3; start s2; start s3; get kept; start s1; load 6 2",
     answers: /^for-good$/m,
   },
-  mistakes: plantedBugs,
+  bugs: plantedBugs,
   explained: {
     "election.ts election.lead: drop field 4": equivalent(
       "until `best` is set, it is only tested for presence, so undefined behaves like null",
@@ -61,7 +61,7 @@ export const zab: Subject = {
     "broadcast.ts isSynchronized: drop operand 1": equivalent(
       "a leader sends proposals and commits only to followers that promised its epoch, so the epoch is never later than the follower's; messages of an earlier epoch leave the queue before this leader's NEWLEADER",
     ),
-    "discovery.ts discovery.CEpoch: drop branch 3": outrun,
-    "synchronization.ts synchronization.NewLeader: drop operand 1": outrun,
+    "discovery.ts discovery.CEpoch: drop branch 3": laterPromise,
+    "synchronization.ts synchronization.NewLeader: drop operand 1": laterPromise,
   },
 };

@@ -33,12 +33,12 @@ const workspace = new SpecWorkspace(
   library,
 );
 const sources = [...workspace.sources.values()];
-const place = (source: Source, at: number) => `${source.path}:${Object.values(positionAt(source, at)).join(":")}`;
+const locationOf = (source: Source, at: number) => `${source.path}:${Object.values(positionAt(source, at)).join(":")}`;
 
 /** The number of positions tried in each file. Set `LOCKSTEP_PLACES=20` for a long run. */
-const places = Number(process.env.LOCKSTEP_PLACES ?? (isFull ? 2 : 1));
+const positionsPerFile = Number(process.env.LOCKSTEP_PLACES ?? (isFull ? 2 : 1));
 /** Picks `count` items, spread evenly and deterministically by the golden ratio. */
-const spread = <Item>(items: readonly Item[], count = places): readonly Item[] =>
+const spread = <Item>(items: readonly Item[], count = positionsPerFile): readonly Item[] =>
   items.length <= count
     ? items
     : Array.from(
@@ -55,7 +55,7 @@ it("every name is built in or resolves to a declaration of that name", () => {
         .at(span.start)
         .map(({ symbol }) => symbol && (symbol.span ? spanText(symbol.span) : symbol.name));
       const isKnown = meanings.length > 0 && meanings.every((name) => name && spanText(span).startsWith(name));
-      return isKnown ? [] : `${place(source, span.start)} ${spanText(span)}`;
+      return isKnown ? [] : `${locationOf(source, span.start)} ${spanText(span)}`;
     });
   });
   expect(wrong).toEqual([]);
@@ -98,8 +98,8 @@ describe("renaming", () => {
           return { ...selected, value: selected.value?.checks.map((one) => isJob(one) || one.members) };
         }),
     );
-    const mistakes = [...diagnostics, ...lowered.flatMap((one) => one.diagnostics)].map(({ message }) => message);
-    return { path, mistakes, models: lowered.map(({ value }) => digest(value)) };
+    const errors = [...diagnostics, ...lowered.flatMap((one) => one.diagnostics)].map(({ message }) => message);
+    return { path, mistakes: errors, models: lowered.map(({ value }) => digest(value)) };
   }
 
   // If the analysis misses that two occurrences must share a name, they get different names here, which changes the
@@ -120,7 +120,7 @@ describe("renaming", () => {
       }),
     );
     for (const { path } of sources) expect.soft(meaning(path, renamed)).toEqual(meaning(path, workspace));
-    expect(renamed.diagnostics.map(({ message, span }) => `${place(span!.source, span!.start)} ${message}`)).toEqual(
+    expect(renamed.diagnostics.map(({ message, span }) => `${locationOf(span!.source, span!.start)} ${message}`)).toEqual(
       [],
     );
   });
@@ -129,9 +129,9 @@ describe("renaming", () => {
     for (const source of sources) {
       const file = new EditedFile(source, library);
       const all = workspace.analysis(source.path).occurrences.filter((one) => !("refused" in asRenamable(one)));
-      for (const { span } of spread(all, Math.ceil(places / 4))) {
+      for (const { span } of spread(all, Math.ceil(positionsPerFile / 4))) {
         const answer = file.rename(span.start, "quiteFresh");
-        expect.soft("refused" in answer && answer.refused, place(source, span.start)).toBe(false);
+        expect.soft("refused" in answer && answer.refused, locationOf(source, span.start)).toBe(false);
       }
     }
   });
@@ -146,11 +146,11 @@ it("an existing word is among the completions of its first letter", () => {
       ({ kind, start }) => (kind === "name" || kind === "keyword") && !isNew(start),
     );
     file.diagnostics();
-    return spread(words, 2 * places).flatMap(({ text, start, end }) => {
+    return spread(words, 2 * positionsPerFile).flatMap(({ text, start, end }) => {
       file.update(source.text.slice(0, start + 1) + source.text.slice(end));
       return file.completions(start + 1).items.some(({ label }) => label === text)
         ? []
-        : `${place(source, start)} ${text}`;
+        : `${locationOf(source, start)} ${text}`;
     });
   });
   expect(missed).toEqual([]);
@@ -181,16 +181,16 @@ it("truncated and corrupted sources survive every query, and get the same diagno
       const own = libraryOf([{ path, text }]);
       const files = { ...library, load: (wanted: string) => (wanted === path ? own : library).load(wanted) };
       const { diagnostics } = selectJobs(path, files, { all: false, only: [], settings: [], families: true });
-      const told = reportableDiagnostics(own.diagnostics, diagnostics).map(({ message }) =>
+      const expected = reportableDiagnostics(own.diagnostics, diagnostics).map(({ message }) =>
         expect.stringContaining(message),
       );
-      if (told.length > 0)
+      if (expected.length > 0)
         expect
           .soft(
             file.diagnostics().map(({ message }) => message),
             `${path} at ${at}`,
           )
-          .toEqual(told);
+          .toEqual(expected);
     }
   }
 });

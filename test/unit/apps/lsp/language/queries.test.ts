@@ -130,22 +130,22 @@ describe("completion in a freshly opened file", () => {
 });
 
 describe("diagnostics", () => {
-  const told = (text: string, base = "") =>
+  const diagnosticsOf = (text: string, base = "") =>
     opened(text, [{ path: "base.spec", text: base }])
       .file.diagnostics()
       .map(({ start, end, rule, severity }) => `${severity} ${rule} ${text.slice(start, end)}`);
 
   it("are found in theories, objects and other configurations", () => {
-    expect(told("theory T axiom A: x")).toEqual(["error unknown-name x"]);
-    expect(told("theory T object O { state v: Bool = True op f() { w := v } }")).toEqual(["error unknown-name w"]);
-    expect(told(model("", "check big { N = True } expect holds"))).toEqual(["error parameter-range True"]);
+    expect(diagnosticsOf("theory T axiom A: x")).toEqual(["error unknown-name x"]);
+    expect(diagnosticsOf("theory T object O { state v: Bool = True op f() { w := v } }")).toEqual(["error unknown-name w"]);
+    expect(diagnosticsOf(model("", "check big { N = True } expect holds"))).toEqual(["error parameter-range True"]);
   });
 
   it("of an imported file are shown at its `use`", () => {
     const variant = 'use "base" model V from B';
-    expect(told(variant, "model B invariant I: x")).toEqual(['error unknown-name "base"']);
-    expect(told(variant, "model B invariant")).toEqual(['error syntax "base"']);
-    expect(told(`${variant} replace param N = 1`, "model B param N = 1")).toEqual([
+    expect(diagnosticsOf(variant, "model B invariant I: x")).toEqual(['error unknown-name "base"']);
+    expect(diagnosticsOf(variant, "model B invariant")).toEqual(['error syntax "base"']);
+    expect(diagnosticsOf(`${variant} replace param N = 1`, "model B param N = 1")).toEqual([
       "warning unchanged replace param N = 1",
     ]);
   });
@@ -160,7 +160,7 @@ describe("diagnostics", () => {
   });
 
   it("reject huge member counts immediately", () => {
-    expect(told("model M type V = v[1..2000000000] process P as p[1..2000000000] { }").join()).toMatch(
+    expect(diagnosticsOf("model M type V = v[1..2000000000] process P as p[1..2000000000] { }").join()).toMatch(
       /too-many.*too-many/,
     );
   });

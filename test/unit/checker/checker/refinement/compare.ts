@@ -28,12 +28,12 @@ export async function interpreted(text: string): Promise<Found> {
   return foundIn(await search(searchable, { now, deadlock: false }));
 }
 
-export async function compiled(text: string, team?: { readonly startWorker: StartWorker }): Promise<Found> {
+export async function compiled(text: string, pool?: { readonly startWorker: StartWorker }): Promise<Found> {
   const machine = createMachine(modelOf(text));
   const options = { now, memoryBytes: 2 ** 28, seed: 1, exact: false, deadlock: false };
   const { outcome } = await compileAndSearch(machine, {
     ...options,
-    ...(team ? { ...team, workers: 2, spreadFrom: 1, sleep } : { workers: 1 }),
+    ...(pool ? { ...pool, workers: 2, spreadFrom: 1, sleep } : { workers: 1 }),
   });
   return foundIn(outcome);
 }

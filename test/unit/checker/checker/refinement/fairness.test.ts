@@ -143,8 +143,8 @@ describe("fairness of several processes", () => {
     expect(summary(await check(text("fair weak Node")))).toBe("Upper: holds");
     const { machine, verdict } = await check(text("fair weak (Node.light) as Somebody"));
     expect(verdict.properties).toMatchObject([{ name: "Upper" }]);
-    const told = verdict.findings.map((finding) => explainFinding(finding, machine).owed);
-    for (const owed of told) expect(owed).toMatchObject({ model: "Upper", strength: "weak" });
+    const unmet = verdict.findings.map((finding) => explainFinding(finding, machine).owed);
+    for (const owed of unmet) expect(owed).toMatchObject({ model: "Upper", strength: "weak" });
   });
 
   it("is reported with the violated condition and the enabled steps", async () => {

@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => bundle.end());
 
-async function marksOfTeam(model: Model): Promise<Uint8Array> {
+async function marksWithWorkers(model: Model): Promise<Uint8Array> {
   const { marks } = await compileAndSearch(createMachine(model), {
     now: () => performance.now(),
     sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
@@ -79,7 +79,7 @@ describe("the bundled models", () => {
       expect(compiled.verdict.findings.map(({ kind }) => kind)).toEqual([]);
       const rules = new Set(compiled.warnings.map((text) => text.split(" ")[0]));
       expect(rules, compiled.warnings.join("\n")).toEqual(new Set(warns ? [warns.rule] : []));
-      expect(await marksOfTeam(model)).toEqual(compiled.verdict.marks);
+      expect(await marksWithWorkers(model)).toEqual(compiled.verdict.marks);
       if (slow && compiled.verdict.statistics.states > 15_000) return;
       const interpreted = await examine(model, { engine: "interpreter" });
       expect(interpreted.verdict.marks).toEqual(compiled.verdict.marks);
@@ -105,7 +105,7 @@ describe("random models", () => {
       const interpreted = await examine(model, { ...limits, engine: "interpreter" });
       expect(interpreted.verdict.marks, text).toEqual(marks);
       expect(interpreted.warnings, text).toEqual(compiled.warnings);
-      if (compared % 5 === 0) expect(await marksOfTeam(model), text).toEqual(marks);
+      if (compared % 5 === 0) expect(await marksWithWorkers(model), text).toEqual(marks);
     }
     if (full) expect(warned).toBeGreaterThan(0);
     expect(warned).toBeLessThan(compared);

@@ -5,7 +5,7 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
 import { check, summary } from "../../explore/liveness/check.ts";
 import { allSymmetry, compareBehaviours } from "./behaviours.ts";
-import { crowdModel } from "./random-crowds.ts";
+import { symmetricModel } from "./random-crowds.ts";
 
 const mutex = (count: number, rest: string) => `model Mutex
 process Node as n[1..${count}] {
@@ -98,6 +98,6 @@ model Door state open: Bool = True action swing { open := ¬open } fair weak swi
 it("random models get the same verdicts with and without symmetry reduction", async () => {
   for (let run = 0; run < (isFull ? 200 : 6); run++) {
     const again = `npm run soundness -- --only crowds --seed 1 --run ${run}`;
-    expect(await compareBehaviours(crowdModel(1, run), run % 10 === 9), again).toEqual([]);
+    expect(await compareBehaviours(symmetricModel(1, run), run % 10 === 9), again).toEqual([]);
   }
 });

@@ -56,19 +56,19 @@ export async function compareReduced(
   const differences = [
     ...differing("verdict", verdict, verdictOf(reduced)),
     ...differing("properties", propertiesOf(full), propertiesOf(reduced)),
-    ...(reduced.kind === "violated" ? falseSteps(machine, reduced.violations[0]) : []),
+    ...(reduced.kind === "violated" ? validateCounterexample(machine, reduced.violations[0]) : []),
   ];
   if (full.kind !== "holds") return { ...compared, differences };
   differences.push(...differing("depth", full.statistics.depth, reduced.statistics.depth));
   if (full.statistics.states > maxCounted) return { ...compared, differences };
   const layout = layOut(model, { slots: layOut(model).slots.map((count) => count && count * 8) });
-  const { count, strangers } = countOrbits(
+  const { count, unreachableImages } = countOrbits(
     layout,
     sorts,
     plainStates(machine, (state) => toPlain(layout, state)),
   );
   differences.push(...differing("orbits", count, reduced.statistics.states));
-  if (strangers > 0) differences.push(`${strangers} permuted states are unreachable`);
+  if (unreachableImages > 0) differences.push(`${unreachableImages} permuted states are unreachable`);
   if (alsoExact) {
     const { statistics } = await exploreReduced(machine, sorts, { exact: true });
     differences.push(...differing("representatives", count, statistics.states));
@@ -117,7 +117,7 @@ function plainStates(machine: Machine, plainOf: (state: State) => PlainState): r
  * Validates a counterexample and returns its problems: an invalid start, an invalid step, or an end that shows no
  * violation.
  */
-export function falseSteps(machine: Machine, violation: Violation<State, Step, Label, Failure>): readonly string[] {
+export function validateCounterexample(machine: Machine, violation: Violation<State, Step, Label, Failure>): readonly string[] {
   const path = "path" in violation ? violation.path : undefined;
   if (!path) return [];
   const { states, steps } = path;

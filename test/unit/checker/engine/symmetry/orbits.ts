@@ -11,7 +11,7 @@ type Names = ReadonlyMap<string, string>;
 export interface Orbits {
   readonly count: number;
   /** The number of permuted states that are unreachable. If it is not zero, the members are not symmetric. */
-  readonly strangers: number;
+  readonly unreachableImages: number;
 }
 
 export function countOrbits(layout: Layout, sorts: readonly Sort[], states: readonly PlainState[]): Orbits {
@@ -25,19 +25,19 @@ export function countOrbits(layout: Layout, sorts: readonly Sort[], states: read
     }
     return found;
   };
-  let strangers = 0;
+  let unreachableImages = 0;
   for (const [at, state] of states.entries()) {
-    for (const names of exchangesOf(sorts)) {
+    for (const names of transpositionsOf(sorts)) {
       const image = numbers.get(keyOf(layout, renamed(layout, state, names)));
-      if (image === undefined) strangers += 1;
+      if (image === undefined) unreachableImages += 1;
       else parents[root(at)] = root(image);
     }
   }
-  return { count: states.filter((_state, at) => root(at) === at).length, strangers };
+  return { count: states.filter((_state, at) => root(at) === at).length, unreachableImages };
 }
 
 /** The adjacent transpositions, which generate all permutations. */
-function exchangesOf(sorts: readonly Sort[]): readonly Names[] {
+function transpositionsOf(sorts: readonly Sort[]): readonly Names[] {
   return sorts.flatMap(({ members }) =>
     members.slice(1).map((name, at) => {
       const before = members[at]!;

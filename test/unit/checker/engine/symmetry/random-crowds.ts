@@ -6,7 +6,7 @@
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 
 /** Returns model number `run` for `seed`. */
-export const crowdModel = (seed: number, run: number): string =>
+export const symmetricModel = (seed: number, run: number): string =>
   rolled(run % 3 === 0 ? writeModel : writeTurns, seed, run);
 
 /** A feature that a model has in addition to each member's counter. In `conditions`, @ and # stand for two members. */

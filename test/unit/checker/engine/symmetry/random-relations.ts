@@ -68,7 +68,7 @@ function writeModel(dice: Dice): string {
   const parameters = ["other in Node", "value in Value"].filter((one) => code.includes(one.slice(0, 5)));
   const choices = count * (code.includes("other") ? count : 1) * (code.includes("value") ? 2 : 1);
   const chosen = `${dice.one(["[p for p in Node]", "[p.1 for p in { (0, q) for q in Node }]", "[p for i in 1..1, p in Node]"])}[${dice.between(1, count)}]`;
-  const telling =
+  const symmetryBreaker =
     dice.chance(30) &&
     dice.one([
       `constraint not ${chosen}.moved`,
@@ -100,9 +100,9 @@ function writeModel(dice: Dice): string {
     `process Node as n[1..${count}] {`,
     "shared moved: Bool = False",
     ...own,
-    `action put${parameters.length > 0 ? `(${parameters})` : ""} when steps < ${choices < 10 ? 3 : 2} { steps += 1; ${telling ? "moved := True; " : ""}${code} }`,
+    `action put${parameters.length > 0 ? `(${parameters})` : ""} when steps < ${choices < 10 ? 3 : 2} { steps += 1; ${symmetryBreaker ? "moved := True; " : ""}${code} }`,
     "}",
-    `terminal when ${String(telling).startsWith("terminal") ? "count(p in Node where p.moved) > 1" : "True"}`,
-    telling || "",
+    `terminal when ${String(symmetryBreaker).startsWith("terminal") ? "count(p in Node where p.moved) > 1" : "True"}`,
+    symmetryBreaker || "",
   ].join("\n");
 }

@@ -67,5 +67,5 @@ it("random formulas at random boundaries agree with the reference procedure", as
     expect(result.differences, `model ${run}\n${text}`).toEqual([]);
     samples.push(result.sample);
   }
-  expect(samples.filter(({ isLost }) => isLost).length / samples.length).toBeGreaterThan(0.1);
+  expect(samples.filter(({ isRefutedByPrefix }) => isRefutedByPrefix).length / samples.length).toBeGreaterThan(0.1);
 });

@@ -5,8 +5,8 @@
  * counterexample.
  */
 import { check, summary } from "./check.ts";
-import { decideSlowly, temporalParts } from "./slow.ts";
-import { isLostSomewhere } from "./slow-beginnings.ts";
+import { decideByReference, temporalParts } from "./slow.ts";
+import { hasRefutingPrefix } from "./slow-beginnings.ts";
 import { graphOf } from "./slow-graph.ts";
 
 export interface Sample {
@@ -18,7 +18,7 @@ export interface Sample {
   /** The property holds only because steps were cut. */
   readonly heldUp: boolean;
   /** The property is refuted by a finite prefix, but by no lasso. */
-  readonly isLost: boolean;
+  readonly isRefutedByPrefix: boolean;
   /** The features that the model uses: "messages" and "faults". */
   readonly has: readonly string[];
 }
@@ -48,23 +48,23 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   if (verdict.statistics.states < fewStates && run % smallOnesToo !== 0) return { kind: "left out" };
   const operators = temporalParts(property.formula);
   const graph = operators > maxOperators ? undefined : graphOf(machine, maxStates);
-  const lasting = graph ? decideSlowly(graph, property.formula, fairness, false) : "too large";
+  const lasting = graph ? decideByReference(graph, property.formula, fairness, false) : "too large";
   if (!graph || lasting === "too large") return { kind: "left out" };
   // If steps are cut, a finite prefix may refute the formula although no lasso does.
-  const isLost = lasting === "holds" && graph.isCut && isLostSomewhere(graph, property.formula);
-  if (isLost === "too large") return { kind: "left out" };
-  const slowly = isLost ? "violated" : lasting;
+  const isRefutedByPrefix = lasting === "holds" && graph.isCut && hasRefutingPrefix(graph, property.formula);
+  if (isRefutedByPrefix === "too large") return { kind: "left out" };
+  const reference = isRefutedByPrefix ? "violated" : lasting;
   const found = verdict.properties.find(({ name }) => name === property.name);
   const differences: string[] = [];
-  if (found?.verdict !== slowly) differences.push(`automata: ${found?.verdict}, reference: ${slowly}`);
+  if (found?.verdict !== reference) differences.push(`automata: ${found?.verdict}, reference: ${reference}`);
   const heldUp = (found?.heldUp ?? []).length > 0;
-  const loosely = slowly === "holds" ? decideSlowly(graph, property.formula, fairness, true) : "holds";
+  const loosely = reference === "holds" ? decideByReference(graph, property.formula, fairness, true) : "holds";
   if (heldUp !== (loosely === "violated"))
     differences.push(
       `automata: held up by ${found?.heldUp?.join() ?? "nothing"}, reference without cut steps: ${loosely}`,
     );
   const unbounded = text.replace(/^constraint .*$/m, "").replace(/ bound (x < \d|not flag|level = 0) /g, " ");
-  if (slowly === "violated" && unbounded !== text) {
+  if (reference === "violated" && unbounded !== text) {
     // Bounds can hide behaviours, but never add any.
     const { verdict: whole } = await check(unbounded, { maxStates: 10 * maxStates });
     const same = whole.properties.find(({ name }) => name === property.name);
@@ -79,12 +79,12 @@ export async function compare(text: string, run: number): Promise<Comparison> {
   if (summary(compiled) !== summary(again))
     differences.push(`second pass: ${summary(again)}; recorded during the search: ${summary(compiled)}`);
   const sample = {
-    violated: slowly === "violated",
+    violated: reference === "violated",
     states: graph.places.length,
     conditions: fairness.length,
     operators,
     heldUp,
-    isLost: isLost === true,
+    isRefutedByPrefix === true,
     has: [...(model.messages.length > 0 ? ["messages"] : []), ...(model.faults.length > 0 ? ["faults"] : [])],
   };
   return { kind: "compared", sample, differences };

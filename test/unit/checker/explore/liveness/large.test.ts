@@ -12,7 +12,7 @@ const each = (members: number, of: (member: number) => Formula) =>
   Array.from({ length: members }, (_none, at) => of(at));
 
 /** Formulas about one member. `a` and `b` are its predicates, and `c` is a predicate of the next member. */
-const said: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Formula>> = {
+const shapes: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Formula>> = {
   "◇□a": (a) => eventually(always(a)),
   "□◇a": (a) => always(eventually(a)),
   "◇a": (a) => eventually(a),
@@ -30,13 +30,13 @@ const said: Readonly<Record<string, (a: Formula, b: Formula, c: Formula) => Form
   "◇(a ∧ ◇(b ∧ ◇c))": (a, b, c) => eventually(and(a, eventually(and(b, eventually(c))))),
   "□◇(a ∧ (b until c))": (a, b, c) => always(eventually(and(a, until(b, c)))),
 };
-const names = Object.keys(said);
+const names = Object.keys(shapes);
 /** Twelve instances of this formula exceed the checker's limit. */
 const wide = "□◇(a ∧ (b until c))";
 
 /** Instantiates the named formula for one of `members` members. */
 const ofMember = (name: string, members: number) => (member: number) =>
-  said[name]!(state(member), state(members + member), state((member + 1) % members));
+  shapes[name]!(state(member), state(members + member), state((member + 1) % members));
 
 /**
  * With `few`, exactly one `a` and one `b` are true at each position, as with `x = v`. Otherwise any combination can be.

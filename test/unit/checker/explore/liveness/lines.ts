@@ -27,27 +27,27 @@ export function graphOf({ truths, loop }: Line, atoms: number): StateGraph {
 
 /** The formula's value at each position. Two backward passes over the lasso reach the fixed points. */
 export function valuesOn(line: Line, formula: Formula): readonly boolean[] {
-  const places = line.truths;
-  const next = (at: number) => (at + 1 < places.length ? at + 1 : line.loop);
+  const positions = line.truths;
+  const next = (at: number) => (at + 1 < positions.length ? at + 1 : line.loop);
   const fixed = (from: boolean, rule: (at: number, later: boolean) => boolean) => {
-    const values = places.map(() => from);
+    const values = positions.map(() => from);
     for (let round = 0; round < 2; round++)
-      for (let at = places.length - 1; at >= 0; at--) values[at] = rule(at, values[next(at)]!);
+      for (let at = positions.length - 1; at >= 0; at--) values[at] = rule(at, values[next(at)]!);
     return values;
   };
   switch (formula.kind) {
     case "constant":
-      return places.map(() => formula.value);
+      return positions.map(() => formula.value);
     case "state":
-      return places.map((truth) => truth.has(formula.atom));
+      return positions.map((truth) => truth.has(formula.atom));
     case "taken":
-      return places.map(() => false);
+      return positions.map(() => false);
     case "not":
       return valuesOn(line, formula.operand).map((value) => !value);
     case "and":
     case "or": {
       const all = formula.operands.map((operand) => valuesOn(line, operand));
-      return places.map((_place, at) =>
+      return positions.map((_place, at) =>
         formula.kind === "and" ? all.every((values) => values[at]) : all.some((values) => values[at]),
       );
     }

@@ -6,7 +6,7 @@ import { type Formula, findBehaviour, GraphDraft } from "../../../../../src/chec
 import { range } from "../../../../fuzz/reference/types.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
-import { decideSlowly, temporalParts } from "./slow.ts";
+import { decideByReference, temporalParts } from "./slow.ts";
 
 function formulaOf(dice: Dice, size: number, leaf: () => Formula): Formula {
   if (size <= 0) return dice.chance(40) ? not(leaf()) : leaf();
@@ -104,14 +104,14 @@ function onGraph(dice: Dice): readonly Question[] {
   return range(1, 4).flatMap(() => {
     const formula = formulaOf(dice, dice.between(1, 4), leaf);
     const found =
-      temporalParts(formula) > 6 ? "too large" : decideSlowly({ places, initial }, formula, fairness, false);
+      temporalParts(formula) > 6 ? "too large" : decideByReference({ places, initial }, formula, fairness, false);
     return found === "too large"
       ? []
       : [{ about: { about, labels, initial }, graph, fairness, formula, holds: found === "holds" }];
   });
 }
 
-export async function lookAtFormulas(seed: number, run: number, print = false) {
+export async function checkRandomFormulas(seed: number, run: number, print = false) {
   for (const { graph, holds, ...question } of rolled(run % 2 === 0 ? onLines : onGraph, seed, run)) {
     if (print) console.log(JSON.stringify(question));
     const { kind } = await findBehaviour(graph, question.formula, true, question.fairness, async () => false);

@@ -11,7 +11,7 @@ export type Size = "small" | "large";
 export const livenessModel = (seed: number, run: number, size: Size = "large"): string =>
   rolled((dice) => writeModel(dice, size), seed, run);
 
-interface Hand {
+interface Context {
   readonly dice: Dice;
   /** The process names, or undefined if the processes are unordered and cannot be named. */
   readonly members: readonly string[] | undefined;
@@ -43,7 +43,7 @@ function writeModel(dice: Dice, size: Size): string {
     const restart = kind === "crash" && dice.chance(30) ? ", restart: False" : "";
     return `fault ${kind} { total: ${dice.between(1, 2)}${restart} }`;
   });
-  const hand: Hand = { dice, members, most, messages, faults: kinds, actions: names };
+  const context: Context = { dice, members, most, messages, faults: kinds, actions: names };
   const lines = [
     "model Random",
     ...(messages ? ["message Ping { v: Bool } from Node to Node", network] : []),
@@ -52,11 +52,11 @@ function writeModel(dice: Dice, size: Size): string {
     `process Node as n[1..${count}] ${members ? "ordered " : ""}{`,
     `  ${dice.one(["durable", "volatile", "shared"])} x: 0..${most} ${dice.chance(15) ? `in 0..${most}` : "= 0"}`,
     `  ${dice.one(["durable", "volatile", "shared"])} ready: Bool = False`,
-    ...names.map((name) => `  ${action(hand, name)}`),
+    ...names.map((name) => `  ${action(context, name)}`),
     ...(dice.chance(isSmall ? 20 : 85)
-      ? [`  action prepare ${guard(hand)}{ ready := ${dice.one(["True", "not ready", "x > 0"])} }`]
+      ? [`  action prepare ${guard(context)}{ ready := ${dice.one(["True", "not ready", "x > 0"])} }`]
       : []),
-    ...(messages ? [`  on Ping from p ${guard(hand)}{ ${received(hand)} }`] : []),
+    ...(messages ? [`  on Ping from p ${guard(context)}{ ${received(context)} }`] : []),
     "}",
     ...(dice.chance(75)
       ? [`action turn(i in 0..${most}) when ${dice.one(["level ≠ i", "flag", "level < i"])} { level := i }`]
@@ -87,7 +87,7 @@ function writeModel(dice: Dice, size: Size): string {
     lines.push(`fair ${dice.one(["weak", "strong"])} ${target}${each}`);
   }
   if (dice.chance(30)) lines.push(`fair ${dice.one(["weak", "strong"])} (Node.${names[0]} | Node.${names[1]}) as pair`);
-  lines.push(`property Wanted: ${property(hand, hasTurn)}`, "terminal when True");
+  lines.push(`property Wanted: ${property(context, hasTurn)}`, "terminal when True");
   return `${lines.join("\n")}\n`;
 }
 
@@ -97,7 +97,7 @@ function networkFor(dice: Dice, count: number): string {
   return `network ${dice.one(["unordered", "unordered", "set", "fifo"])} capacity ${capacity} overflow ${overflow}`;
 }
 
-function received({ dice, most }: Hand): string {
+function received({ dice, most }: Context): string {
   return dice.one([
     "flag := msg.v",
     `x := ${dice.between(0, most)}`,
@@ -108,15 +108,15 @@ function received({ dice, most }: Hand): string {
   ]);
 }
 
-function guard({ dice, most, members }: Hand): string {
+function guard({ dice, most, members }: Context): string {
   if (dice.chance(35)) return "";
   const own = members ? [`${dice.one(members)} ≠ self`] : [];
   const texts = ["flag", "not flag", `x < ${most}`, "x > 0", "level = x", "ready", "level > 0 or flag", ...own];
   return `when ${dice.one(texts)} `;
 }
 
-function action(hand: Hand, name: string): string {
-  const { dice, most, messages } = hand;
+function action(context: Context, name: string): string {
+  const { dice, most, messages } = context;
   const body = {
     up1: `x := if x < ${most} then x + 1 else 0`,
     down1: `x := if x > 0 then x - 1 else x`,
@@ -128,7 +128,7 @@ function action(hand: Hand, name: string): string {
     messages && dice.chance(50)
       ? ` send Ping { v: ${dice.one(["True", "flag", "ready"])} } to ${dice.one(["self", "Node"])}`
       : "";
-  return `action ${name} ${guard(hand)}${bound}{ ${body}${sends} }`;
+  return `action ${name} ${guard(context)}${bound}{ ${body}${sends} }`;
 }
 
 // -------------------------------------------------------------------------------------------------------- formulas
@@ -136,19 +136,19 @@ function action(hand: Hand, name: string): string {
 /** Whether `taken` is allowed at a position in a formula; see the rule `taken-position`. */
 type Position = "no" | "yes";
 
-function property(hand: Hand, hasTurn: boolean): string {
-  const { dice } = hand;
-  if (dice.chance(30)) return `∀ p ∈ Node: ${formula(hand, 3, "no", "p", hasTurn)}`;
-  if (dice.chance(15)) return `∃ p ∈ Node: ${formula(hand, 3, "no", "p", hasTurn)}`;
-  return formula(hand, 3, "no", undefined, hasTurn);
+function property(context: Context, hasTurn: boolean): string {
+  const { dice } = context;
+  if (dice.chance(30)) return `∀ p ∈ Node: ${formula(context, 3, "no", "p", hasTurn)}`;
+  if (dice.chance(15)) return `∃ p ∈ Node: ${formula(context, 3, "no", "p", hasTurn)}`;
+  return formula(context, 3, "no", undefined, hasTurn);
 }
 
 /** Generates a formula with temporal operators nested `depth` deep on at least one branch. */
-function formula(hand: Hand, depth: number, taken: Position, bound: string | undefined, hasTurn: boolean): string {
-  const { dice } = hand;
-  if (depth === 0) return atom(hand, taken, bound, hasTurn);
-  const deep = (position: Position) => formula(hand, depth - 1, position, bound, hasTurn);
-  const shallow = (position: Position) => formula(hand, dice.chance(20) ? 1 : 0, position, bound, hasTurn);
+function formula(context: Context, depth: number, taken: Position, bound: string | undefined, hasTurn: boolean): string {
+  const { dice } = context;
+  if (depth === 0) return atom(context, taken, bound, hasTurn);
+  const deep = (position: Position) => formula(context, depth - 1, position, bound, hasTurn);
+  const shallow = (position: Position) => formula(context, dice.chance(20) ? 1 : 0, position, bound, hasTurn);
   switch (dice.between(0, 11)) {
     case 0:
     case 1:
@@ -169,14 +169,14 @@ function formula(hand: Hand, depth: number, taken: Position, bound: string | und
     case 9:
       return `¬(${deep("no")})`;
     case 10:
-      return `□ (${atom(hand, "yes", bound, hasTurn)} → (${deep("no")}))`;
+      return `□ (${atom(context, "yes", bound, hasTurn)} → (${deep("no")}))`;
     default:
       return `□ ◇ (${deep("yes")})`;
   }
 }
 
-function atom(hand: Hand, taken: Position, bound: string | undefined, hasTurn: boolean): string {
-  const { dice, most, actions, messages, faults } = hand;
+function atom(context: Context, taken: Position, bound: string | undefined, hasTurn: boolean): string {
+  const { dice, most, actions, messages, faults } = context;
   const own =
     bound === undefined
       ? []

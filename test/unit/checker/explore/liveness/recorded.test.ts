@@ -91,7 +91,7 @@ describe("a graph recorded during the search", () => {
       const machine = createMachine(modelIn(text));
       const alone = { now: () => 0, memoryBytes: 2 ** 28, seed: 1, exact: false, classes: stepClasses(machine.model) };
       const { graph: one } = await compileAndSearch(machine, { ...alone, workers: 1 });
-      const { graph: team } = await compileAndSearch(machine, {
+      const { graph: parallel } = await compileAndSearch(machine, {
         ...alone,
         workers: 3,
         spreadFrom: 10,
@@ -99,10 +99,10 @@ describe("a graph recorded during the search", () => {
         sleep,
       });
       expect(one).toBeDefined();
-      expect(contentOf(team?.graph)).toEqual(contentOf(one?.graph));
+      expect(contentOf(parallel?.graph)).toEqual(contentOf(one?.graph));
       let [state] = machine.initialStates().states;
       for (let depth = 0; state && depth < 12; depth++) {
-        expect(team?.numberOf(state)).toBe(one?.numberOf(state));
+        expect(parallel?.numberOf(state)).toBe(one?.numberOf(state));
         state = machine.expand(state).steps.at(-1)?.target;
       }
     }
@@ -171,17 +171,17 @@ property Back: always eventually x = 0`;
     it(what, async () => {
       const { startWorker, end } = await bundleWorker();
       const start = vi.fn(startWorker);
-      const figures = { cores: 2, freeMemory: () => 2 ** 32, cpuSeconds: () => 0, peakMemory: () => 0 };
-      const world = {
+      const resources = { cores: 2, freeMemory: () => 2 ** 32, cpuSeconds: () => 0, peakMemory: () => 0 };
+      const environment = {
         ...createFakeHost(new Map()),
-        computer: { ...figures, sleep, startWorker: start as typeof startWorker },
+        computer: { ...resources, sleep, startWorker: start as typeof startWorker },
       };
       const machine = createMachine(modelIn(text));
       const classes = stepClasses(machine.model);
       const asked = { ...usualRequest, ...more, spreadFrom: 0, renaming: allSymmetry(machine.model) };
-      const { verdict } = await checkSafety(machine, asked, world);
+      const { verdict } = await checkSafety(machine, asked, environment);
       const by = async (workers: number) => {
-        const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, world, async () => false);
+        const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, environment, async () => false);
         return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
       };
       expect(await by(2)).toEqual(await by(1));

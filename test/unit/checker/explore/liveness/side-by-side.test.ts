@@ -12,7 +12,7 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
 import { createFakeHost } from "../../../apps/cli/fake-host.ts";
 import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
-import { crowdModel } from "../../engine/symmetry/random-crowds.ts";
+import { symmetricModel } from "../../engine/symmetry/random-crowds.ts";
 import { bundleWorker } from "../worker-bundle.ts";
 import { usualRequest } from "./check.ts";
 
@@ -43,8 +43,8 @@ async function decided(
   };
   // Exact mode runs the safety search on one thread.
   const request = { ...usualRequest, workers, exact: true, spreadFrom: 10, renaming: allSymmetry(machine.model) };
-  const world = { ...createFakeHost(new Map()), computer, ...more };
-  const { properties, findings, limit } = await checkModel(machine, request, world);
+  const environment = { ...createFakeHost(new Map()), computer, ...more };
+  const { properties, findings, limit } = await checkModel(machine, request, environment);
   const traces = findings.map((one) => "trace" in one && one.trace?.steps.map(({ target }) => machine.key(target)));
   return { verdicts: properties.map(({ name, verdict, heldUp }) => [name, verdict, heldUp]), traces, limit };
 }
@@ -52,13 +52,13 @@ async function decided(
 it("random models give the same results when later cases finish first, also with symmetry reduction", async () => {
   let started = 0;
   const inThisThread: StartWorker = (task) => {
-    const carryOut = createTaskHandler(structuredClone(task));
+    const handle = createTaskHandler(structuredClone(task));
     const delay = task.kind === "cases" ? 3 * (++started % 2) : 0;
     let report: (found: never) => void;
     return {
       send: async (order) => {
         await sleep(delay);
-        report(structuredClone(await carryOut(structuredClone(order))) as never);
+        report(structuredClone(await handle(structuredClone(order))) as never);
       },
       onReport: (handler) => {
         report = handler;
@@ -69,7 +69,7 @@ it("random models give the same results when later cases finish first, also with
   };
   const models = isFull ? 50 : 3;
   for (let run = 0; run < models; run++) {
-    const text = crowdModel(5, run);
+    const text = symmetricModel(5, run);
     expect(await decided(text, 3, inThisThread), text).toEqual(await decided(text, 1, inThisThread));
   }
   expect(started).toBeGreaterThan(models / 2);

@@ -4,8 +4,8 @@
  * remains.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
-import { onwardFrom, temporalIn, type Walkable } from "./slow.ts";
-import { edgesOf, partsOf } from "./slow-parts.ts";
+import { nextGuesses, temporalIn, type Walkable } from "./slow.ts";
+import { edgesOf, componentsOf } from "./slow-parts.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
 /** The truth value of each predicate and event at one position. */
@@ -15,7 +15,7 @@ const maxTemporal = 6;
 const maxLiterals = 7;
 const maxNodes = 100_000;
 
-export function isLostSomewhere({ places, initial }: Walkable, formula: Formula): boolean | "too large" {
+export function hasRefutingPrefix({ places, initial }: Walkable, formula: Formula): boolean | "too large" {
   const temporal = temporalIn(formula);
   const literals = [...new Set(literalsIn(formula))];
   if (temporal.length > maxTemporal || literals.length > maxLiterals) return "too large";
@@ -37,7 +37,7 @@ export function isLostSomewhere({ places, initial }: Walkable, formula: Formula)
         return (guess & (1 << positions.get(part)!)) !== 0;
     }
   };
-  const onward = (guess: number, letter: Letter) => onwardFrom(temporal, guess, (part) => isTrue(part, guess, letter));
+  const onward = (guess: number, letter: Letter) => nextGuesses(temporal, guess, (part) => isTrue(part, guess, letter));
   const guesses = Array.from({ length: 2 ** temporal.length }, (_none, at) => at);
   const possible = possibleAmong(guesses, literals, onward);
   const seen = new Set<string>();
@@ -93,7 +93,7 @@ function literalsIn(formula: Formula): readonly string[] {
 function possibleAmong(
   guesses: readonly number[],
   literals: readonly string[],
-  onward: (guess: number, letter: Letter) => ReturnType<typeof onwardFrom>,
+  onward: (guess: number, letter: Letter) => ReturnType<typeof nextGuesses>,
 ): ReadonlySet<number> {
   const [from, to, kept]: [number[], number[], number[]] = [[], [], []];
   const bitOf = new Map<Formula, number>();
@@ -103,16 +103,16 @@ function possibleAmong(
   };
   for (const guess of guesses) {
     for (let bits = 0; bits < 2 ** literals.length; bits++) {
-      const way = onward(guess, (part) => isIn(bits, part));
-      for (const next of way.guesses) {
+      const successors = onward(guess, (part) => isIn(bits, part));
+      for (const next of successors.guesses) {
         from.push(guess);
         to.push(next);
-        kept.push(way.kept);
+        kept.push(successors.kept);
       }
     }
   }
   const found = new Set<number>();
-  for (const part of partsOf(guesses, edgesOf(from, to, guesses.length))) {
+  for (const part of componentsOf(guesses, edgesOf(from, to, guesses.length))) {
     const inner = [...from.keys()].filter((edge) => part.includes(from[edge]!) && part.includes(to[edge]!));
     const all = inner.reduce((bits, edge) => bits | kept[edge]!, 0);
     if (inner.length > 0 && all === guesses.length - 1) for (const guess of part) found.add(guess);

@@ -4,28 +4,28 @@
  */
 import type { Label, Machine, State } from "../../../../../src/checker/interpreter/index.ts";
 
-export interface SlowStep {
+export interface ReferenceStep {
   readonly to: number;
   readonly events: ReadonlySet<number>;
   /** The fairness conditions that this step satisfies. A stuttering step satisfies none. */
   readonly fair: number;
 }
 
-export interface Place {
+export interface Vertex {
   readonly state: State;
   /** Whether the state satisfies the constraints. */
   readonly isInside: boolean;
   /** The truth value of each atom. */
   readonly truth: readonly boolean[];
-  readonly steps: readonly SlowStep[];
+  readonly steps: readonly ReferenceStep[];
   /** The fairness conditions that have an enabled non-stuttering step. */
   readonly enabled: number;
   /** Like `enabled`, but without the steps that a bound or a constraint cuts. */
   readonly enabledInside: number;
 }
 
-export interface SlowGraph {
-  readonly places: readonly Place[];
+export interface ReferenceGraph {
+  readonly places: readonly Vertex[];
   readonly initial: readonly number[];
   /** Whether some step leads to an unexplored state. */
   readonly isCut: boolean;
@@ -35,7 +35,7 @@ export interface SlowGraph {
 const maxConditions = 31;
 
 /** Returns undefined if the model has more than `maxStates` states, too many fairness conditions, or a model error. */
-export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
+export function graphOf(machine: Machine, maxStates: number): ReferenceGraph | undefined {
   const { fairness, events, atoms } = machine.model.behaviours;
   if (fairness.length > maxConditions) return undefined;
   const states: State[] = [];
@@ -61,18 +61,18 @@ export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
   const start = machine.initialStates();
   if (start.failures.length > 0) return undefined;
   const initial = new Set(start.states.map((state) => enter(state, machine.key(state))));
-  const places: Place[] = [];
+  const vertices: Vertex[] = [];
   let isCut = false;
   for (const state of states) {
-    if (states.length > most) return undefined;
+    if (states.length > maxStates) return undefined;
     const expansion = machine.expand(state);
     // A state outside the constraints is included, but its successors are not.
     const isInside = inside(state);
     if (expansion.failures.length > 0 && isInside) return undefined;
     const own = machine.key(state);
     // Every state has a stuttering step.
-    const pause: SlowStep = { to: places.length, events: new Set(), fair: 0 };
-    const steps = new Map([[textOf(pause), pause]]);
+    const stutter: ReferenceStep = { to: vertices.length, events: new Set(), fair: 0 };
+    const steps = new Map([[textOf(stutter), stutter]]);
     let [enabled, enabledInside] = [expansion.failures.length > 0 ? -1 : 0, 0];
     isCut ||= expansion.cuts.length > 0;
     for (const label of expansion.cuts) enabled |= fairOf(label);
@@ -89,9 +89,9 @@ export function graphOf(machine: Machine, most: number): SlowGraph | undefined {
       steps.set(textOf(step), step);
     }
     const truth = atoms.map(isTrue(state));
-    places.push({ state, isInside, truth, steps: [...steps.values()], enabled, enabledInside });
+    vertices.push({ state, isInside, truth, steps: [...steps.values()], enabled, enabledInside });
   }
-  return { places, initial: [...initial], isCut };
+  return { places: vertices, initial: [...initial], isCut };
 }
 
-const textOf = ({ to, events, fair }: SlowStep): string => `${to} ${fair} ${[...events].join()}`;
+const textOf = ({ to, events, fair }: ReferenceStep): string => `${to} ${fair} ${[...events].join()}`;

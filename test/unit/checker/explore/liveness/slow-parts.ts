@@ -37,7 +37,7 @@ function rowsBy(ends: readonly number[], nodes: number): Rows {
 }
 
 /** Yields the strongly connected components of the subgraph induced by `members`. */
-export function* partsOf(members: readonly number[], edges: Edges): Generator<readonly number[]> {
+export function* componentsOf(members: readonly number[], edges: Edges): Generator<readonly number[]> {
   /** For each node, the id of the subset that is being split, or 0 if the node is excluded. */
   const together = new Int32Array(edges.nodes);
   const waiting: (readonly number[])[] = [members];
@@ -45,7 +45,7 @@ export function* partsOf(members: readonly number[], edges: Edges): Generator<re
   for (let all = waiting.pop(); all; all = waiting.pop()) {
     number += 1;
     for (const node of all) together[node] = number;
-    for (const node of loose(all, edges, together)) {
+    for (const node of trim(all, edges, together)) {
       together[node] = 0;
       yield [node];
     }
@@ -66,7 +66,7 @@ export function* partsOf(members: readonly number[], edges: Edges): Generator<re
 }
 
 /** Repeatedly removes the nodes that have no other predecessors or no other successors, and returns them. */
-function loose(members: readonly number[], edges: Edges, together: Int32Array): readonly number[] {
+function trim(members: readonly number[], edges: Edges, together: Int32Array): readonly number[] {
   const found: number[] = [];
   const isFound = new Set<number>();
   for (const [{ offsets, rows }, ends, back, starts] of [
@@ -76,8 +76,8 @@ function loose(members: readonly number[], edges: Edges, together: Int32Array): 
     const degree = new Map<number, number>();
     const neighbours = (node: number, { offsets: at, rows: list }: Rows, end: readonly number[]) => {
       const result: number[] = [];
-      for (let place = at[node]!; place < at[node + 1]!; place++) {
-        const next = end[list[place]!]!;
+      for (let offset = at[node]!; offset < at[node + 1]!; offset++) {
+        const next = end[list[offset]!]!;
         if (next !== node && together[next] === together[node] && !isFound.has(next)) result.push(next);
       }
       return result;
@@ -106,8 +106,8 @@ function loose(members: readonly number[], edges: Edges, together: Int32Array): 
 function reached(start: number, { offsets, rows }: Rows, ends: readonly number[], together: Int32Array): Set<number> {
   const found = new Set([start]);
   for (const node of found) {
-    for (let place = offsets[node]!; place < offsets[node + 1]!; place++) {
-      const next = ends[rows[place]!]!;
+    for (let offset = offsets[node]!; offset < offsets[node + 1]!; offset++) {
+      const next = ends[rows[offset]!]!;
       if (together[next] === together[start]) found.add(next);
     }
   }

@@ -5,8 +5,8 @@
  * fulfils all eventualities.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
-import type { SlowGraph, SlowStep } from "./slow-graph.ts";
-import { type Edges, edgesOf, partsOf } from "./slow-parts.ts";
+import type { ReferenceGraph, ReferenceStep } from "./slow-graph.ts";
+import { type Edges, edgesOf, componentsOf } from "./slow-parts.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
 
@@ -33,14 +33,14 @@ function occurrencesIn(formula: Formula): Formula[] {
 }
 
 /** A graph without concrete states. */
-export interface Walkable extends Pick<SlowGraph, "initial"> {
-  readonly places: readonly Omit<SlowGraph["places"][number], "state">[];
+export interface Walkable extends Pick<ReferenceGraph, "initial"> {
+  readonly places: readonly Omit<ReferenceGraph["places"][number], "state">[];
 }
 
 /** The product of states and guesses that is reachable from an initial node where the formula is false. */
-interface Guessed {
+interface Product {
   /** The graph vertex of each product node. */
-  readonly place: readonly number[];
+  readonly vertexOf: readonly number[];
   readonly edges: Edges;
   /**
    * Bit masks for each edge: the fairness conditions that it satisfies, and the eventualities that it does not
@@ -54,24 +54,24 @@ interface Guessed {
 const maxNodes = 60_000;
 const maxEdges = 600_000;
 
-export type Slowly = "holds" | "violated" | "too large";
+export type ReferenceVerdict = "holds" | "violated" | "too large";
 
 /**
  * Decides whether the formula holds on all fair behaviours. With `ignoringCuts`, steps that a bound or a constraint
  * cuts do not count as enabled.
  */
-export function decideSlowly(
+export function decideByReference(
   graph: Walkable,
   formula: Formula,
   fairness: readonly Pick<Model["behaviours"]["fairness"][number], "strength">[],
   ignoringCuts: boolean,
-): Slowly {
+): ReferenceVerdict {
   const guessed = guess(graph, formula);
   if (!guessed) return "too large";
-  const promises = 2 ** temporalIn(formula).length - 1;
-  const { edges, place, fair, kept } = guessed;
+  const eventualities = 2 ** temporalIn(formula).length - 1;
+  const { edges, vertexOf, fair, kept } = guessed;
   const { leaving, to, nodes } = edges;
-  const enabled = (node: number) => graph.places[place[node]!]![ignoringCuts ? "enabledInside" : "enabled"];
+  const enabled = (node: number) => graph.places[vertexOf[node]!]![ignoringCuts ? "enabledInside" : "enabled"];
   const part = new Int32Array(nodes);
   let parts = 0;
   const isGood = (members: readonly number[]): boolean => {
@@ -90,27 +90,27 @@ export function decideSlowly(
         met |= kept[edge]!;
       }
     }
-    if (inner === 0 || met !== promises) return false;
+    if (inner === 0 || met !== eventualities) return false;
     for (const [at, { strength }] of fairness.entries()) {
       const bit = 1 << at;
       if ((taken & bit) !== 0 || ((strength === "weak" ? everywhere : somewhere) & bit) === 0) continue;
       if (strength === "weak") return false;
       const rest = members.filter((node) => (enabled(node) & bit) === 0);
-      for (const smaller of partsOf(rest, edges)) if (isGood(smaller)) return true;
+      for (const smaller of componentsOf(rest, edges)) if (isGood(smaller)) return true;
       return false;
     }
     return true;
   };
-  for (const members of partsOf([...place.keys()], edges)) if (isGood(members)) return "violated";
+  for (const members of componentsOf([...vertexOf.keys()], edges)) if (isGood(members)) return "violated";
   return "holds";
 }
 
 /** Builds the product, or returns undefined if it is too large. */
-function guess({ places, initial }: Walkable, formula: Formula): Guessed | undefined {
+function guess({ places, initial }: Walkable, formula: Formula): Product | undefined {
   const temporal = temporalIn(formula);
   const positions = new Map(temporal.map((part, at) => [part, at]));
   const guesses = 2 ** temporal.length;
-  const value = (part: Formula, at: number, step: SlowStep, guessed: number): boolean => {
+  const value = (part: Formula, at: number, step: ReferenceStep, guessed: number): boolean => {
     switch (part.kind) {
       case "constant":
         return part.value;
@@ -128,30 +128,30 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
         return (guessed & (1 << positions.get(part)!)) !== 0;
     }
   };
-  const place: number[] = [];
+  const vertexOf: number[] = [];
   const guessOf: number[] = [];
   const numbers = new Map<number, number>();
   const enter = (at: number, guessed: number): number => {
     const key = at * guesses + guessed;
     const known = numbers.get(key);
     if (known !== undefined) return known;
-    numbers.set(key, place.length);
+    numbers.set(key, vertexOf.length);
     guessOf.push(guessed);
-    return place.push(at) - 1;
+    return vertexOf.push(at) - 1;
   };
-  const pause: SlowStep = { to: 0, events: new Set(), fair: 0 };
+  const pause: ReferenceStep = { to: 0, events: new Set(), fair: 0 };
   for (const at of initial)
     for (let guessed = 0; guessed < guesses; guessed++) if (!value(formula, at, pause, guessed)) enter(at, guessed);
   const [from, to, fair, kept]: number[][] = [[], [], [], []];
   // The possible next guesses depend on the current guess, the true atoms and the step's events.
   const truths = places.map(({ truth }) => truth.map(Number).join(""));
-  const known = new Map<string, Onward>();
-  for (let node = 0; node < place.length; node++) {
+  const known = new Map<string, NextGuesses>();
+  for (let node = 0; node < vertexOf.length; node++) {
     if (node > maxNodes || from!.length > maxEdges) return undefined;
-    const [at, now] = [place[node]!, guessOf[node]!];
+    const [at, now] = [vertexOf[node]!, guessOf[node]!];
     for (const step of places[at]!.steps) {
       const key = `${now} ${truths[at]} ${[...step.events]}`;
-      const onward = known.get(key) ?? onwardFrom(temporal, now, (part) => value(part, at, step, now));
+      const onward = known.get(key) ?? nextGuesses(temporal, now, (part) => value(part, at, step, now));
       known.set(key, onward);
       for (const next of onward.guesses) {
         from!.push(node);
@@ -161,10 +161,10 @@ function guess({ places, initial }: Walkable, formula: Formula): Guessed | undef
       }
     }
   }
-  return { place, edges: edgesOf(from!, to!, place.length), fair: fair!, kept: kept! };
+  return { vertexOf, edges: edgesOf(from!, to!, vertexOf.length), fair: fair!, kept: kept! };
 }
 
-export interface Onward {
+export interface NextGuesses {
   /** The possible guesses at the next position, as bit masks. */
   readonly guesses: readonly number[];
   /** The eventualities that are not postponed. */
@@ -172,20 +172,20 @@ export interface Onward {
 }
 
 /** Computes the possible next guesses from the current guess and the truth values that it implies. */
-export function onwardFrom(temporal: readonly Formula[], now: number, isTrue: (part: Formula) => boolean): Onward {
+export function nextGuesses(temporal: readonly Formula[], now: number, isTrue: (part: Formula) => boolean): NextGuesses {
   let kept = 0;
   let guesses: readonly number[] = [0];
   for (const [number, part] of temporal.entries()) {
     const bit = 1 << number;
     const guessed = (now & bit) !== 0;
-    const ways = [false, true].filter((later) => {
+    const nextValues = [false, true].filter((later) => {
       if (part.kind === "always") return guessed === (isTrue(part.operand) && later);
       if (part.kind === "eventually") return guessed === (isTrue(part.operand) || later);
       return part.kind === "until" && guessed === (isTrue(part.right) || (isTrue(part.left) && later));
     });
-    if (ways.length === 0) return { guesses: [], kept };
-    const withIt = ways.includes(true) ? guesses.map((next) => next | bit) : [];
-    guesses = ways.includes(false) ? guesses.concat(withIt) : withIt;
+    if (nextValues.length === 0) return { guesses: [], kept };
+    const withIt = nextValues.includes(true) ? guesses.map((next) => next | bit) : [];
+    guesses = nextValues.includes(false) ? guesses.concat(withIt) : withIt;
     if (part.kind === "always" && (guessed || !isTrue(part.operand))) kept |= bit;
     if (part.kind === "eventually" && (!guessed || isTrue(part.operand))) kept |= bit;
     if (part.kind === "until" && (!guessed || isTrue(part.right))) kept |= bit;

@@ -29,18 +29,18 @@ terminal when True
 
 /** Returns the rule of the first error and the steps that lead to it. */
 async function errorIn(text: string): Promise<string> {
-  const told: string[] = [];
+  const results: string[] = [];
   for (const engine of ["interpreter", "compiled"] as const) {
     const { verdict } = await check(text, { engine });
     const [first] = verdict.findings;
-    told.push(
+    results.push(
       first?.kind === "error"
         ? `${first.failure.rule} after ${first.trace?.steps.map(({ label }) => label.action.name).join(", ")}`
         : `${first?.kind ?? "nothing"}`,
     );
   }
-  expect(told[1]).toBe(told[0]);
-  return told[0] ?? "";
+  expect(results[1]).toBe(results[0]);
+  return results[0] ?? "";
 }
 
 describe("a timelock", () => {

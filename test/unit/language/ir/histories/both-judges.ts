@@ -69,15 +69,15 @@ interface Open {
   effect?: { readonly result?: Value };
 }
 
-export class Judges {
+export class HistoryComparison {
   readonly #machine: Machine;
   readonly #specification: Specification;
   readonly #runner: ReturnType<typeof createObjectRunner>;
 
-  constructor(subject: Subject, room?: typeof ir) {
+  constructor(subject: Subject, irModule?: typeof ir) {
     // Eight concurrently added items can be ordered in many ways.
     const settings = [subject.settings ?? [], "ways = 1000"].flat().join(", ");
-    this.#machine = createMachine(modelFrom(freeClients({ ...subject, settings }, 3), room));
+    this.#machine = createMachine(modelFrom(freeClients({ ...subject, settings }, 3), irModule));
     this.#specification = specificationOf(subject.object, [declarationOf(subject)]).value!;
     this.#runner = createObjectRunner(this.#machine.model.histories[0]!.object);
   }
@@ -86,7 +86,7 @@ export class Judges {
    * Returns whether the history for this seed is linearizable. Throws unless both checkers agree, including on the
    * first invalid response.
    */
-  judge(seed: number, withCard = false): boolean {
+  judge(seed: number, withExplanation = false): boolean {
     const machine = this.#machine;
     const runner = this.#runner;
     const { model } = machine;
@@ -133,13 +133,13 @@ export class Judges {
         holds = take(`${name}Ends`, client, answer === undefined ? [] : [answer]);
       }
     }
-    const card = withCard
+    const explanation = withExplanation
       ? explainLinearizability(model.properties[0]!, { model, initial, steps }, machine)
       : undefined;
-    const isCardRight = !withCard || (holds ? card === undefined : card?.why.includes(`–${steps.length}):`));
-    if (isCardRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
+    const isExplanationRight = !withExplanation || (holds ? explanation === undefined : explanation?.why.includes(`–${steps.length}):`));
+    if (isExplanationRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
     throw new Error(
-      `seed ${seed}: monitor result ${holds}, explanation ${card?.why}, history ${JSON.stringify(lines)}`,
+      `seed ${seed}: monitor result ${holds}, explanation ${explanation?.why}, history ${JSON.stringify(lines)}`,
     );
   }
 

@@ -77,19 +77,19 @@ export function freeClients(
 }
 
 /** Lowers a model using the given IR module: the real one, or a copy with a planted bug. */
-export function lowered(text: string, room: typeof ir = ir): { value?: ir.Model; diagnostics: readonly Diagnostic[] } {
+export function lowered(text: string, irModule: typeof ir = ir): { value?: ir.Model; diagnostics: readonly Diagnostic[] } {
   const { value: file, diagnostics } = parse({ path: "test.spec", text });
   if (diagnostics.length > 0) return { diagnostics };
   const library = createLibrary(packageFiles);
-  const program = room.link("test.spec", {
+  const program = irModule.link("test.spec", {
     ...library,
     load: (path) => (path === "test.spec" ? { file, failed: false } : library.load(path)),
   }).value!;
-  return room.lower(program, program.units[0]!, []);
+  return irModule.lower(program, program.units[0]!, []);
 }
 
-export function modelFrom(text: string, room: typeof ir = ir): ir.Model {
-  const { value, diagnostics } = lowered(text, room);
+export function modelFrom(text: string, irModule: typeof ir = ir): ir.Model {
+  const { value, diagnostics } = lowered(text, irModule);
   if (!value)
     throw new Error(diagnostics.map(({ message, span }) => `${message}: ${span && spanText(span)}`).join("\n"));
   return value;

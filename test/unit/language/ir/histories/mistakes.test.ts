@@ -29,6 +29,6 @@ it.each([
   [cell("op f() { for n in 1..20 { if v = 0 { v := 1 } } }"), "more than 256 execution paths"],
   [`define d = x ${cell("op f(): Bool { return d }")}`, "only its own fields, not the state of the model"],
 ])("%s", (text, words) => {
-  const told = lowered(`${uses} ${text}`).diagnostics.map(({ message, hint }) => `${message} ${hint}`);
-  expect(told).toEqual([expect.stringContaining(words)]);
+  const errors = lowered(`${uses} ${text}`).diagnostics.map(({ message, hint }) => `${message} ${hint}`);
+  expect(errors).toEqual([expect.stringContaining(words)]);
 });

@@ -9,13 +9,13 @@ import { plantIn } from "../../../../plant-bug.ts";
 import { isFull, isSampled } from "../../../../sample.ts";
 import { compare } from "../../../checker/engine/differential.ts";
 import { compareReduced } from "../../../checker/engine/symmetry/comparison.ts";
-import { Judges } from "./both-judges.ts";
+import { HistoryComparison } from "./both-judges.ts";
 import { freeClients, modelFrom, subjects } from "./free-clients.ts";
 
 describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject) => {
   const seeds = isFull ? (subject.file.startsWith("spec") ? 1000 : 200) : 3;
   it(`agrees with \`check history\` on ${seeds} random histories`, () => {
-    const judges = new Judges(subject);
+    const judges = new HistoryComparison(subject);
     let right = 0;
     for (let seed = 1; seed <= seeds; seed++) if (judges.judge(seed, seed % 50 === 1)) right++;
     // The comparison is meaningful only if both verdicts are common.
@@ -58,7 +58,7 @@ it.runIf(isFull)("symmetry reduction permutes the clients and values in the moni
   expect(orbits).toBeLessThan(states / 3);
 });
 
-const mistakes: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [
+const plantedBugs: readonly (readonly [what: string, file: string, replace: string, by: string])[] = [
   ["one call too few takes effect", "monitor", "length: cardinality(clients)", "length: cardinality(clients) - 1"],
   ["a call takes effect twice", "monitor", "terms.is(effectIn(one, anyClient), 0)", "literalOf(true, span)"],
   ["a call can return without taking effect", "monitor", "caseIndex > 0", "true"],
@@ -92,11 +92,11 @@ const mistakes: readonly (readonly [what: string, file: string, replace: string,
 ];
 
 describe.runIf(isFull)("random histories detect the planted bug", () => {
-  it.each(mistakes)("%s", async (_what, file, replace, by) => {
-    const room = await plantIn<typeof ir>("language/ir", { file: `histories/${file}.ts`, replace, by });
+  it.each(plantedBugs)("%s", async (_what, file, replace, by) => {
+    const irModule = await plantIn<typeof ir>("language/ir", { file: `histories/${file}.ts`, replace, by });
     const all = subjects
       .filter(({ object }) => ["Register", "Counter", "Bank"].includes(object))
-      .map((subject) => new Judges(subject, room));
+      .map((subject) => new HistoryComparison(subject, irModule));
     expect(() => {
       for (let seed = 1; seed <= 200; seed++) for (const judges of all) judges.judge(seed);
     }).toThrow(/^seed/);
