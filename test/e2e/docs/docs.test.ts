@@ -80,7 +80,13 @@ async function checkSpec(block: SpecBlock, page: Page, session: Session): Promis
   // A fragment without an expectation only has to compile.
   const compileOnly = block.frame !== undefined && !block.values && block.expect === undefined && !declares;
   const how = declares ? ["--all"] : block.config === undefined ? [] : ["--config", block.config];
-  const { output } = await session.run(["check", path, "--json", ...how, ...(compileOnly ? ["--max-states", "1"] : [])]);
+  const { output } = await session.run([
+    "check",
+    path,
+    "--json",
+    ...how,
+    ...(compileOnly ? ["--max-states", "1"] : []),
+  ]);
   const report = JSON.parse(output) as Report;
   const rejected = /^rejected:(.+)$/.exec(block.expect ?? "")?.[1];
   if (rejected !== undefined) {

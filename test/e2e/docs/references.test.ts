@@ -52,7 +52,9 @@ const exampleWorkflow = ".github/workflows/models.yml";
 
 /** A path that starts with one of these folders refers to this repository rather than to the reader's project. */
 const folders = new Set(
-  [".", "src"].flatMap((folder) => readdirSync(folder).filter((name) => statSync(path.join(folder, name)).isDirectory())),
+  [".", "src"].flatMap((folder) =>
+    readdirSync(folder).filter((name) => statSync(path.join(folder, name)).isDirectory()),
+  ),
 );
 
 function filesMatching(name: string): readonly string[] {

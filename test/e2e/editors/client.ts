@@ -61,7 +61,8 @@ export async function startEditor(
   });
   await connection.sendNotification("initialized", {});
 
-  const messagesOf = <T>(method: string) => received.filter((one) => one.method === method).map(({ params }) => params as T);
+  const messagesOf = <T>(method: string) =>
+    received.filter((one) => one.method === method).map(({ params }) => params as T);
   function open(name: string, text = readFileSync(join(folder, name), "utf8")) {
     const textDocument = { uri: uri(name), version: 1 };
     const notify = (what: string, more = {}) =>

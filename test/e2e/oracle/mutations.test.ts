@@ -191,7 +191,9 @@ const cases = mutations.map((mutation) => [mutation.file, mutation.without, muta
 test.each(cases)("%s without %s", async (file, _, { config, from, to, gives }) => {
   const { verdict, statistics, configuration } = await explore(file, edit(readSpec(file), from, to), config);
   expect(verdict === "holds" ? statistics.states : verdict).toBe(gives);
-  expect(configuration.outcomes).not.toContainEqual(expect.objectContaining({ kind: "states", count: statistics.states }));
+  expect(configuration.outcomes).not.toContainEqual(
+    expect.objectContaining({ kind: "states", count: statistics.states }),
+  );
 });
 
 test("every published module is mutated", () => {

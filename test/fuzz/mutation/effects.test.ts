@@ -6,7 +6,7 @@ import { lockstep, type Protocol } from "lockstep";
 import { describe, expect, it } from "vitest";
 import { isFull, isSampled } from "../../sample.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
-import { searchesOf } from "./catchers.ts";
+import { searchesOf } from "./detectors.ts";
 import { type EffectMutant, effectMutantsOf } from "./effects.ts";
 
 /** Runs the protocol's small searches, first with a low limit, and returns the first error message. */

@@ -10,7 +10,7 @@ import { transformSync } from "esbuild";
 import type { Processes, Protocol } from "lockstep";
 import * as lockstep from "lockstep";
 import type { Edit } from "../../unit/protocols/subject.ts";
-import { countLoops, type Meter } from "./endless.ts";
+import { countLoops, type Meter } from "./loop-counter.ts";
 import { type Mutant, mutated, protocolsFolder } from "./mutants.ts";
 
 type Loaded = (module: { exports: unknown }, require: (name: string) => unknown, meter: Meter) => void;

@@ -11,11 +11,11 @@ import { afterAll, describe, expect, it } from "vitest";
 import { isSampled } from "../../sample.ts";
 import { firstViolationOf } from "../../unit/conformance/simulation/simulators.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
-import { detectors, type Effort } from "./catchers.ts";
-import { Ledger, UsageError, partOf } from "./ledger.ts";
+import { detectors, type Effort } from "./detectors.ts";
+import { Ledger, partOf, UsageError } from "./ledger.ts";
 import { load } from "./load.ts";
 import { mutantsOf, mutated, protocolsFolder, sampleOf } from "./mutants.ts";
-import { runtimeNodes, operators } from "./operators.ts";
+import { operators, runtimeNodes } from "./operators.ts";
 import { score, table } from "./score.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");

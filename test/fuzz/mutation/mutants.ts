@@ -7,7 +7,7 @@ import path from "node:path";
 import { Project } from "ts-morph";
 import { createRandom } from "../../../src/conformance/simulation/random.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
-import { runtimeNodes, operators, enclosingNameOf, type Replacement } from "./operators.ts";
+import { enclosingNameOf, operators, type Replacement, runtimeNodes } from "./operators.ts";
 
 export interface Mutant extends Replacement {
   /** For example, `raft/election.ts onRequestVote: negate condition 2`. */

@@ -20,11 +20,11 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { scriptOptions } from "../../script-options.ts";
 import { explained, subjects } from "../../unit/protocols/subjects.ts";
-import { detectors, defaultEffort } from "./catchers.ts";
-import { keyOf, Ledger, UsageError, partOf } from "./ledger.ts";
+import { defaultEffort, detectors } from "./detectors.ts";
+import { keyOf, Ledger, partOf, UsageError } from "./ledger.ts";
 import { type Mutant, mutantsOf, sampleOf } from "./mutants.ts";
 import { examineAll } from "./pool.ts";
-import { score, formatMutant, table } from "./score.ts";
+import { formatMutant, score, table } from "./score.ts";
 
 const optionsOfRun = {
   all: { type: "boolean", default: false },
@@ -65,7 +65,8 @@ async function run(): Promise<void> {
   const values = scriptOptions("mutation", optionsOfRun);
   const number = (name: "sample" | "seed" | "seeds" | "traces" | "pairs" | "threads" | "patience") => {
     const value = Number(values[name]);
-    if (!Number.isInteger(value) || value < 0) throw new UsageError(`--${name} expects a number, but got ${values[name]}`);
+    if (!Number.isInteger(value) || value < 0)
+      throw new UsageError(`--${name} expects a number, but got ${values[name]}`);
     return value;
   };
   const { protocol, only } = values;
@@ -93,7 +94,8 @@ async function run(): Promise<void> {
     const by = values.by?.split(",");
     const names = detectors.map(({ name }) => name);
     const unknownName = by?.find((name) => !names.includes(name));
-    if (unknownName !== undefined) throw new UsageError(`--by expects names from ${names.join(", ")}, but got ${unknownName}`);
+    if (unknownName !== undefined)
+      throw new UsageError(`--by expects names from ${names.join(", ")}, but got ${unknownName}`);
     const settings = {
       root,
       by,

@@ -4,7 +4,7 @@
  */
 import { parentPort, workerData } from "node:worker_threads";
 import type { Protocol } from "lockstep";
-import { detectors, type Effort, quickPassOf } from "./catchers.ts";
+import { detectors, type Effort, quickPassOf } from "./detectors.ts";
 import { load } from "./load.ts";
 import type { Mutant } from "./mutants.ts";
 

@@ -6,7 +6,7 @@ import { action } from "./actions.ts";
 import type { Claim, Found } from "./claims.ts";
 import type { Graph } from "./explore.ts";
 import { stored, truth } from "./expressions.ts";
-import { type Expr, having, keyOf, type Notes, named, type Env, envIn, type State } from "./state.ts";
+import { type Env, type Expr, envIn, having, keyOf, type Notes, named, type State } from "./state.ts";
 import { int, type Sort } from "./types.ts";
 import {
   type GenContext,

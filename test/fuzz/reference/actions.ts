@@ -1,17 +1,17 @@
 /** Generates actions, message handlers and task steps, each with its text and its successor function. */
 
-import { aboutSender, couldHappen, separated } from "./environment-questions.ts";
+import { aboutSender, couldHappen, separated } from "./environment-predicates.ts";
 import { domain, truth } from "./expressions.ts";
 import { contentsOf, heads, isHandshake, received } from "./networks.ts";
 import {
   combined,
+  type Env,
   type Envelope,
   type Expr,
+  envIn,
   includes,
   type Notes,
   named,
-  type Env,
-  envIn,
   type Run,
   type State,
   storing,
@@ -112,8 +112,7 @@ const guardText = (parts: readonly Guarded[], word = "when"): string => {
   const texts = parts.filter(({ on }) => on).map(({ text }) => text);
   return texts.length === 0 ? "" : ` ${word} ${texts.join(" and ")}`;
 };
-const allow = (parts: readonly Guarded[], env: Env): boolean =>
-  parts.every(({ on, of }) => !on || Boolean(of(env)));
+const allow = (parts: readonly Guarded[], env: Env): boolean => parts.every(({ on, of }) => !on || Boolean(of(env)));
 
 const membersOf = (owner: Kind | undefined): readonly (string | undefined)[] => owner?.sort.members ?? [undefined];
 

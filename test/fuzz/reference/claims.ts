@@ -1,15 +1,15 @@
 /** Generates properties ("claims") and computes their expected verdicts from the definitions in docs/language.md. */
 
-import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/slow.ts";
-import { hasRefutingPrefix } from "../../unit/checker/explore/liveness/slow-beginnings.ts";
+import { decideByReference, temporalParts, type Walkable } from "../../unit/checker/explore/liveness/reference.ts";
+import { hasRefutingPrefix } from "../../unit/checker/explore/liveness/reference-prefixes.ts";
 import { isOfCode, type Label } from "./actions.ts";
-import { environment } from "./environment-questions.ts";
+import { environment } from "./environment-predicates.ts";
 import type { Graph, Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import type { Condition } from "./fairness.ts";
 import { behaviour, type Formula, formulaScope, type Subjects, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
-import { type Expr, keyOf, named, type Env, envIn, type State } from "./state.ts";
+import { type Env, type Expr, envIn, keyOf, named, type State } from "./state.ts";
 import { type GenContext, local, memberOf, piece, type Switch, scopeOf, withKnown } from "./world.ts";
 
 export type Found = "holds" | "violated" | "unreached" | "unknown";

@@ -3,10 +3,20 @@ import { number, truth, value } from "./expressions.ts";
 import type { Part } from "./model.ts";
 import { expr } from "./operations.ts";
 import { kindOf, processesInScope, read } from "./reads.ts";
-import type { Expr, Env, Value } from "./state.ts";
+import type { Env, Expr, Value } from "./state.ts";
 import { block, braced, doing, type Made, restoring, textOf } from "./statements.ts";
 import { bool, int, type Type, write } from "./types.ts";
-import { type Define, type GenContext, type Kind, local, memberOf, piece, type Scope, scopeOf, withKnown } from "./world.ts";
+import {
+  type Define,
+  type GenContext,
+  type Kind,
+  local,
+  memberOf,
+  piece,
+  type Scope,
+  scopeOf,
+  withKnown,
+} from "./world.ts";
 
 function signature(gen: GenContext, owner: Kind | undefined, count: number) {
   const { dice, world } = gen;
@@ -53,7 +63,12 @@ function argumentsFor(gen: GenContext, scope: Scope, parameters: readonly Type[]
 }
 
 /** A use of a define. Code uses only the defines of its own process; formulas use those of any process. */
-export function defined(gen: GenContext, scope: Scope, depth: number, wanted: (type: Type) => boolean): Expr | undefined {
+export function defined(
+  gen: GenContext,
+  scope: Scope,
+  depth: number,
+  wanted: (type: Type) => boolean,
+): Expr | undefined {
   const { dice, world } = gen;
   const others = scope.mode === "code" ? [] : processesInScope(gen, scope);
   const usable = world.defines

@@ -1,9 +1,9 @@
 /** Generates random expressions of every type, each with its text and an evaluation function. */
 import { defined } from "./definitions.ts";
-import { environment } from "./environment-questions.ts";
+import { environment } from "./environment-predicates.ts";
 import { asList, asNumber, calculated, chosen, expr, joined, negated, past } from "./operations.ts";
 import { read } from "./reads.ts";
-import { bagOf, combined, type Expr, includes, named, type Env, same, setOf, type Value } from "./state.ts";
+import { bagOf, combined, type Env, type Expr, includes, named, same, setOf, type Value } from "./state.ts";
 import { caseOf, contentOf, int, isAlike, range, type Sort, type Type } from "./types.ts";
 import { type GenContext, local, type Scope, withKnown } from "./world.ts";
 
@@ -187,10 +187,7 @@ function membership(gen: GenContext, scope: Scope, depth: number): Expr | undefi
   const isIn = dice.chance(60);
   return (
     item &&
-    expr(
-      `(${item.text} ${isIn ? "in" : "notin"} ${set.text})`,
-      (env) => includes(set.of(env), item.of(env)) === isIn,
-    )
+    expr(`(${item.text} ${isIn ? "in" : "notin"} ${set.text})`, (env) => includes(set.of(env), item.of(env)) === isIn)
   );
 }
 
@@ -298,10 +295,7 @@ export function stored(gen: GenContext, scope: Scope, low: number, high: number,
     return expr(`max(${low}, min(${found.text}, ${high}))`, (env) =>
       Math.max(low, Math.min(asNumber(found, env), high)),
     );
-  return expr(
-    `((${found.text}) mod ${size} + ${low})`,
-    (env) => (((asNumber(found, env) % size) + size) % size) + low,
-  );
+  return expr(`((${found.text}) mod ${size} + ${low})`, (env) => (((asNumber(found, env) % size) + size) % size) + low);
 }
 
 /** The union, intersection or difference of a readable set and another one. */
@@ -355,9 +349,7 @@ function made(gen: GenContext, scope: Scope, type: Type, depth: number): Expr | 
       );
       const text = items.map((one) => one.text).join(", ");
       const arranged = { set: setOf, bag: bagOf, seq: (list: readonly Value[]) => list }[type.kind];
-      return expr(type.kind === "seq" ? `[${text}]` : `{${text}}`, (env) =>
-        arranged(items.map((one) => one.of(env))),
-      );
+      return expr(type.kind === "seq" ? `[${text}]` : `{${text}}`, (env) => arranged(items.map((one) => one.of(env))));
     }
     case "map": {
       const name = gen.fresh("x");

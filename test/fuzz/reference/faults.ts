@@ -2,10 +2,10 @@
 import type { Act, Label, Step, StepKind } from "./actions.ts";
 import { distinctPositions, duplicated, without } from "./networks.ts";
 import {
+  envIn,
   having,
   includes,
   type Notes,
-  envIn,
   type Run,
   type State,
   setOf,

@@ -6,7 +6,7 @@
 import { isOfCode, type Label } from "./actions.ts";
 import { about, truth } from "./expressions.ts";
 import { kindOf, processesInScope } from "./reads.ts";
-import { type Expr, named, type Env, envIn, type State, type Value } from "./state.ts";
+import { type Env, type Expr, envIn, named, type State, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
 import { type GenContext, type Known, local, memberOf, type Scope, scopeOf, withKnown } from "./world.ts";
 
@@ -127,9 +127,7 @@ function abbreviated(gen: GenContext, scope: Scope): Written | undefined {
     text: owner ? `${given.text}.${name}` : `${name}(${given.text})`,
     size: body.size,
     formula: (env, subjects) =>
-      ofValue(given, env, subjects, (who) =>
-        body.formula({ ...env, self: who as string, names: { who } }, subjects),
-      ),
+      ofValue(given, env, subjects, (who) => body.formula({ ...env, self: who as string, names: { who } }, subjects)),
   };
 }
 

@@ -4,7 +4,7 @@
  */
 import { domain, truth } from "./expressions.ts";
 import { reads } from "./reads.ts";
-import { inOrder, named, type Env, type Run, setOf, storing, subsetsOf, type Value } from "./state.ts";
+import { type Env, inOrder, named, type Run, setOf, storing, subsetsOf, type Value } from "./state.ts";
 import { block, braced, doing, type Made, textOf } from "./statements.ts";
 import type { Sort } from "./types.ts";
 import { type Field, type GenContext, local, type Scope, withKnown } from "./world.ts";

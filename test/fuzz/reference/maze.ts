@@ -8,7 +8,7 @@ import { type Dice, rolled } from "../soundness/dice.ts";
 import { type Abstraction, blank } from "./abstractions.ts";
 import type { Act, Label, Step } from "./actions.ts";
 import { type Claim, decide, progressClaims, someClaims } from "./claims.ts";
-import { couldHappen } from "./environment-questions.ts";
+import { couldHappen } from "./environment-predicates.ts";
 import { declareFairness, type Fair } from "./fairness.ts";
 import { behaviour, type Formula, formulaScope, type Written } from "./formulas.ts";
 import type { Twin } from "./model.ts";
@@ -116,10 +116,7 @@ function makeMaze(dice: Dice): TwinModel {
     fair: [...(isNarrow || dice.chance(30) ? [onward] : []), ...declareFairness(gen, acts)],
     terminal: formulas(30, 30),
     constraints: formulas(8, 70),
-    abstractions: [
-      ...dice.some([1, 2], 45).map(() => coarser(gen, spots)),
-      ...(dice.chance(30) ? [lively(gen)] : []),
-    ],
+    abstractions: [...dice.some([1, 2], 45).map(() => coarser(gen, spots)), ...(dice.chance(30) ? [lively(gen)] : [])],
   };
 }
 

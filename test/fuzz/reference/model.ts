@@ -19,13 +19,13 @@ import {
 } from "./declarations.ts";
 import { define, procedure } from "./definitions.ts";
 import { truth } from "./expressions.ts";
-import { faultSteps, isHurried, type Environment, timeSteps, trying } from "./faults.ts";
+import { type Environment, faultSteps, isHurried, timeSteps, trying } from "./faults.ts";
 import { withHandshakes } from "./handshakes.ts";
 import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
 import { allStarts, declareStarts, restored, type Starts } from "./starts.ts";
-import { type Expr, having, type Notes, envIn, type Run, type State, type Value } from "./state.ts";
+import { type Expr, envIn, having, type Notes, type Run, type State, type Value } from "./state.ts";
 import { block, braced, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
 import {

@@ -1,5 +1,5 @@
 /** Reference semantics of networks: sending, delivery, loss and duplication. */
-import { bagOf, combined, type Envelope, includes, type Env, type State, subsetsOf, type Value } from "./state.ts";
+import { bagOf, combined, type Env, type Envelope, includes, type State, subsetsOf, type Value } from "./state.ts";
 import { valuesOf } from "./types.ts";
 import type { Message, Network, World } from "./world.ts";
 

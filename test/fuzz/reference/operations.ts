@@ -1,5 +1,5 @@
 /** Operators on expressions. Each builds both the text and the evaluation function. */
-import type { Expr, Env, Value } from "./state.ts";
+import type { Env, Expr, Value } from "./state.ts";
 import type { GenContext } from "./world.ts";
 
 export const expr = (text: string, of: Expr["of"]): Expr => ({ text, of });

@@ -8,17 +8,7 @@ import { truth } from "./expressions.ts";
 import { recordOrderDependence } from "./loops.ts";
 import { contentsOf, emptied } from "./networks.ts";
 import { sending } from "./sending.ts";
-import {
-  combined,
-  type Expr,
-  having,
-  inOrder,
-  type Env,
-  envIn,
-  type Run,
-  type State,
-  type Value,
-} from "./state.ts";
+import { combined, type Env, type Expr, envIn, having, inOrder, type Run, type State, type Value } from "./state.ts";
 import { block, braced, doing, type Statement, textOf } from "./statements.ts";
 import { bool, int, range, type Type } from "./types.ts";
 import {
@@ -145,7 +135,11 @@ function partOf(world: World, before: State, member: string, handlers: readonly 
       );
     return combined(read.map((message) => inboxesOf(world, message, before, member))).flatMap((inboxes) => {
       const names = Object.fromEntries(read.map(({ name }, at) => [`!inbox ${name}`, inboxes[at]!]));
-      return inOrder(doings)({ ...env, self: member, names }).map((outcome) => ({ ...outcome, self: undefined, names: {} }));
+      return inOrder(doings)({ ...env, self: member, names }).map((outcome) => ({
+        ...outcome,
+        self: undefined,
+        names: {},
+      }));
     });
   };
 }

@@ -1,7 +1,7 @@
 /** Generates `send`, `broadcast` and `reply` statements. */
 import { domain, value } from "./expressions.ts";
 import { isHandshake, send } from "./networks.ts";
-import type { Expr, Env, Value } from "./state.ts";
+import type { Env, Expr, Value } from "./state.ts";
 import type { Made } from "./statements.ts";
 import { allMembers, type GenContext, memberOf, type Scope } from "./world.ts";
 
@@ -36,8 +36,7 @@ export function sending(gen: GenContext, scope: Scope): Made | undefined {
           const name = gen.fresh("x");
           return {
             lines: () => [`pick ${name} in ${kind.sort.name} { send ${message.name}${text} to ${name} }`],
-            run: (env) =>
-              kind.sort.members.flatMap((member) => send(world, env, message, [member], content(env))),
+            run: (env) => kind.sort.members.flatMap((member) => send(world, env, message, [member], content(env))),
           };
         },
       ],

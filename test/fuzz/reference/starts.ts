@@ -4,7 +4,7 @@
  */
 import { truth, value } from "./expressions.ts";
 import { hiddenStarts } from "./faults.ts";
-import { having, named, type Env, envIn, type State, same, type Value } from "./state.ts";
+import { type Env, envIn, having, named, type State, same, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
 import { type Field, type GenContext, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
 
@@ -60,9 +60,7 @@ export function declareStarts(gen: GenContext): Starts {
 
 const started = (states: readonly State[], { name }: Field, { values }: Start, self?: string): readonly State[] =>
   states.flatMap((state) =>
-    values(envIn(state, { orderShows: false }, self)).map((one) =>
-      having(state, self ? `${self}.${name}` : name, one),
-    ),
+    values(envIn(state, { orderShows: false }, self)).map((one) => having(state, self ? `${self}.${name}` : name, one)),
   );
 
 export function allStarts(world: World, starts: Starts): readonly State[] {

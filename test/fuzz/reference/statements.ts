@@ -4,7 +4,7 @@ import { domain, number, stored, truth, value } from "./expressions.ts";
 import { loop, nthMemberLoop } from "./loops.ts";
 import { kindOf, processesInScope, read } from "./reads.ts";
 import { sending } from "./sending.ts";
-import { bagOf, type Expr, inOrder, named, type Env, type Run, same, setOf, storing, type Value } from "./state.ts";
+import { bagOf, type Env, type Expr, inOrder, named, type Run, same, setOf, storing, type Value } from "./state.ts";
 import { contentOf, int, type Type } from "./types.ts";
 import { type GenContext, type Known, local, piece, type Scope, type Switch, withKnown } from "./world.ts";
 

@@ -7,7 +7,7 @@ import { explore, type Graph, type Node } from "./explore.ts";
 import { truth } from "./expressions.ts";
 import { allFair, declareFairness, type Fair } from "./fairness.ts";
 import { makeTwin, type Twin } from "./model.ts";
-import { type Expr, ifDecided, type Notes, envIn, type State } from "./state.ts";
+import { type Expr, envIn, ifDecided, type Notes, type State } from "./state.ts";
 import { abbreviationsOf, hasFault, piece, type Switch, scopeOf } from "./world.ts";
 
 interface Formula extends Expr, Switch {}

@@ -3,7 +3,7 @@
  * shadowed.
  */
 import type { Dice } from "../soundness/dice.ts";
-import type { Expr, Env, Value } from "./state.ts";
+import type { Env, Expr, Value } from "./state.ts";
 import type { Sort, Type } from "./types.ts";
 
 export type Storage = "state" | "shared" | "durable" | "volatile" | "ghost";

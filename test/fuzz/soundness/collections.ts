@@ -71,7 +71,12 @@ export function madeSet(gen: GenContext, shape: Extract<Shape, { kind: "set" }>,
 }
 
 /** A sequence expression, such as a literal, slice or comprehension. */
-export function madeSequence(gen: GenContext, shape: Extract<Shape, { kind: "seq" }>, scope: Scope, depth: number): string {
+export function madeSequence(
+  gen: GenContext,
+  shape: Extract<Shape, { kind: "seq" }>,
+  scope: Scope,
+  depth: number,
+): string {
   const { dice, world } = gen;
   const less = Math.max(0, depth - 1);
   const literal = () => {

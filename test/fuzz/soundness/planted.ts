@@ -96,7 +96,11 @@ export const planted: readonly Planted[] = [
   {
     name: "a crash leaves a process paused",
     edits: [
-      ["src/language/ir/environment/fault-actions.ts", "set(false), ...clearPaused(paused, kind, span),", "set(false),"],
+      [
+        "src/language/ir/environment/fault-actions.ts",
+        "set(false), ...clearPaused(paused, kind, span),",
+        "set(false),",
+      ],
     ],
   },
   {

@@ -7,10 +7,10 @@ import { domain } from "./domains.ts";
 import { integer } from "./integers.ts";
 import { loop } from "./loops.ts";
 import { patterns } from "./patterns.ts";
-import { type Target, randomTarget } from "./places.ts";
 import { type GenContext, read } from "./reads.ts";
 import { sending } from "./sending.ts";
 import { write } from "./shapes.ts";
+import { randomTarget, type Target } from "./targets.ts";
 import { stored, value } from "./values.ts";
 import { ghostly, type Kind, type Known, type Scope, withKnown } from "./world.ts";
 

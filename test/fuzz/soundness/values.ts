@@ -87,9 +87,7 @@ function carried(gen: GenContext, shape: Shape, scope: Scope, otherwise: string)
   const field = fields.find((one) => fits(shape, one.shape));
   if (!field) return undefined;
   const text = `${whole.text}.${field.name}`;
-  return gen.world.risky && gen.dice.chance(20)
-    ? text
-    : `(if ${whole.text} is ${name} then ${text} else ${otherwise})`;
+  return gen.world.risky && gen.dice.chance(20) ? text : `(if ${whole.text} is ${name} then ${text} else ${otherwise})`;
 }
 
 /** A guarded read of a sequence element. */

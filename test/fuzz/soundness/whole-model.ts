@@ -12,11 +12,11 @@ import {
 } from "./code.ts";
 import { declareFields, declareKinds, declareTypes, type Profile } from "./declarations.ts";
 import { type Dice, rolled } from "./dice.ts";
+import { declareDrivers } from "./drivers.ts";
 import { declareFaults, declareMessages } from "./environment.ts";
 import { declareClaims, declareTheory, mostStates } from "./formulas.ts";
 import type { GenContext } from "./reads.ts";
 import { braced } from "./statements.ts";
-import { declareDrivers } from "./stirring.ts";
 import { emptyWorld, type Kind } from "./world.ts";
 
 /** The model for the given seed and run number. */

@@ -5,7 +5,7 @@
 import type { Label } from "../reference/actions.ts";
 import { truth } from "../reference/expressions.ts";
 import type { Twin } from "../reference/model.ts";
-import { keyOf, type Notes, envIn } from "../reference/state.ts";
+import { envIn, keyOf, type Notes } from "../reference/state.ts";
 import { scopeOf } from "../reference/world.ts";
 
 /** All scenario lines that match this step. A line may match other steps too. */

@@ -10,11 +10,11 @@ import { differenceIn } from "../../unit/checker/engine/differential.ts";
 import type { Label } from "../reference/actions.ts";
 import type { Graph } from "../reference/explore.ts";
 import { allFair } from "../reference/fairness.ts";
-import { ifDecided, keyOf, type Notes, envIn, type State } from "../reference/state.ts";
+import { envIn, ifDecided, keyOf, type Notes, type State } from "../reference/state.ts";
 import { makeModel, rulesOutDeadlock, type TwinModel, textOf } from "../reference/twin-model.ts";
 import { rolled } from "../soundness/dice.ts";
 import { jobIn } from "../soundness/examine.ts";
-import { rewritten } from "./disguises.ts";
+import { rewritten } from "./rewrites.ts";
 import { scenarios } from "./scenarios.ts";
 import { labelText, plainState, stateText } from "./texts.ts";
 

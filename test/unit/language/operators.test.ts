@@ -12,7 +12,12 @@ import { modelOf } from "../../fuzz/soundness/whole-model.ts";
 import { constructs } from "../checker/engine/constructs.ts";
 
 /** Temporal operators, which have no value in a single state. */
-const temporalOperators: ReadonlySet<OperatorName> = new Set<OperatorName>(["always", "eventually", "leadsto", "until"]);
+const temporalOperators: ReadonlySet<OperatorName> = new Set<OperatorName>([
+  "always",
+  "eventually",
+  "leadsto",
+  "until",
+]);
 
 const executed = operators.map(({ name }) => name);
 const stateOperators = executed.filter((name) => !temporalOperators.has(name));
@@ -87,7 +92,9 @@ describe("the reference", () => {
   it("has a row for every operator with a symbol", () => {
     const rows = new Set(section.split("\n").flatMap((line) => (line.startsWith("|") ? codeIn(line) : [])));
     const symbols = operators.filter(({ unicode }) => unicode.length > 0);
-    expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((symbol) => !rows.has(symbol))).toEqual([]);
+    expect(symbols.flatMap(({ ascii, unicode }) => [ascii, ...unicode]).filter((symbol) => !rows.has(symbol))).toEqual(
+      [],
+    );
   });
 
   it("gives the precedence of every infix operator", () => {

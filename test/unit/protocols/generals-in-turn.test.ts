@@ -58,7 +58,8 @@ function compare(machine: Machine, steps: readonly Step[]): void {
   const traitors = words(end, "byzantine");
   const lies = heard.filter(({ from }) => traitors.includes(from));
   const { states, told } = runGenerals(machine, traitors, words(end, "order")[0], lies);
-  const texts = (messages: readonly Message[]) => messages.map(({ call, to, order }) => `${call} ${to} ${order}`).sort();
+  const texts = (messages: readonly Message[]) =>
+    messages.map(({ call, to, order }) => `${call} ${to} ${order}`).sort();
   expect(texts(told)).toEqual(texts(heard));
   for (const [name, { decision }] of states)
     if (name !== "g1") expect(["Some", decision]).toEqual(words(end, "decision", name));

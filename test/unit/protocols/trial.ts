@@ -13,7 +13,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { disk } from "../../../src/node/host.ts";
-import { isDetected, validateTraces } from "../../fuzz/mutation/catchers.ts";
+import { isDetected, validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { load, loadEdited } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
 import { isFull } from "../../sample.ts";
@@ -109,7 +109,9 @@ export async function trial(name: string): Promise<void> {
       );
       expect([code, stdout]).toEqual([exit, expect.stringMatching(answers)]);
       const trace = readFileSync(path.join(folder, "run/trace.jsonl"), "utf8");
-      expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe("accepted");
+      expect(verdictOf(checkLog(modelPathOf(protocol), trace, { mapping: { bounds: cluster.bounds } }))).toBe(
+        "accepted",
+      );
       const history = ["history", path.join(folder, "run/clients.jsonl"), "--object", String(protocol.object)];
       if (protocol.object)
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
@@ -131,7 +133,9 @@ export async function trial(name: string): Promise<void> {
         expect(found, "a run that violates a rule").toBeDefined();
         // Producing the full report minimizes the run, which takes hundreds of additional runs.
         if (by === "simulation" && !found!.text.includes(shows))
-          expect(await firstReport([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(shows);
+          expect(await firstReport([found!], ({ tried, seed }) => simulate(tried, { seed, seeds: 1 }))).toContain(
+            shows,
+          );
       }
       if (lacks !== undefined) expect(await inLockStep({ ...wrong, contract: {} })).toContain(lacks);
     });
@@ -142,7 +146,8 @@ export async function trial(name: string): Promise<void> {
       const five = Range(5, 101)
         .map((count) => sampleOf(hundred, count, 1).filter((mutant) => !(mutant.name in explained)))
         .find(({ length }) => length === 5);
-      for (const mutant of five!) expect(await isDetected(() => load(root, name, mutant), name), mutant.name).toBe(true);
+      for (const mutant of five!)
+        expect(await isDetected(() => load(root, name, mutant), name), mutant.name).toBe(true);
     });
   });
 }

@@ -1,7 +1,7 @@
 /** Tests the explanation of a false formula: the sub-expression at fault, with its values substituted. */
 import { describe, expect, test } from "vitest";
 import { explain, lastState, stateBeforeLast } from "../../../../src/checker/counterexample/index.ts";
-import { machineOf, walk } from "./story.ts";
+import { machineOf, walk } from "./fixtures.ts";
 
 const model = (formula: string) => `model Explained
 type Vote = Working | Committed | Aborted

@@ -15,7 +15,7 @@ import {
   type TraceOrigin,
 } from "../../../../src/checker/counterexample/index.ts";
 import { is } from "../../../../src/checker/interpreter/index.ts";
-import { machineOf, scenarioOf, walk } from "./story.ts";
+import { machineOf, scenarioOf, walk } from "./fixtures.ts";
 
 const everything = `model Everything
 type Colour = Red | Mixed(who: P, parts: 0..3) | Blue(shade: 0..1)

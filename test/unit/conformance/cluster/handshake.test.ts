@@ -18,7 +18,11 @@ const sides = (key: Uint8Array, one: Uint8Array, two: Uint8Array) =>
 const sentBy = (progress: Progress) => ("says" in progress ? progress.says : Buffer.alloc(0));
 
 /** Runs the handshake to its end. `change` can modify the bytes in transit. */
-function runHandshake(caller: HandshakeParams, called: HandshakeParams, change = (words: Buffer, _from: Role) => words) {
+function runHandshake(
+  caller: HandshakeParams,
+  called: HandshakeParams,
+  change = (words: Buffer, _from: Role) => words,
+) {
   let [one, two]: [Progress, Progress] = [handshake(caller, Buffer.alloc(0)), handshake(called, Buffer.alloc(0))];
   for (let turn = 0; turn < 4 && one.kind !== "refused"; turn++) {
     two = handshake(called, change(sentBy(one), "caller"));
@@ -64,9 +68,9 @@ describe("the handshake fails", () => {
         fc.pre(!Buffer.from(one).equals(other));
         const [caller] = runHandshake(paramsOf("caller", one, a), paramsOf("called", other, b));
         expect(caller).toEqual({ kind: "refused", why: "other-key" });
-        expect(sentBy(handshake(paramsOf("caller", one, a), sentBy(handshake(paramsOf("called", other, b), a)))).length).toBe(
-          48,
-        );
+        expect(
+          sentBy(handshake(paramsOf("caller", one, a), sentBy(handshake(paramsOf("called", other, b), a)))).length,
+        ).toBe(48);
       }),
     );
   });

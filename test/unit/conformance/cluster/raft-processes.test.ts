@@ -102,7 +102,9 @@ describe("the test detects the planted bug that", () => {
       every: 0.5,
       traced: false,
     });
-    expect(historyViolations(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(/was acknowledged and is lost/);
+    expect(historyViolations(committedLog(run.folder, nodes), run.history).join("\n")).toMatch(
+      /was acknowledged and is lost/,
+    );
     mutant.remove();
     run.remove();
   });

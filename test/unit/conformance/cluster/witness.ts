@@ -47,7 +47,8 @@ export function historyViolations(log: readonly Command[], history: readonly Ope
   for (const [index, command] of log.entries()) {
     store = applyCommand(store, command);
     const result = findResult(store, command);
-    if (result && !applied.has(nameOf(command))) applied.set(nameOf(command), { index, result: JSON.stringify(result) });
+    if (result && !applied.has(nameOf(command)))
+      applied.set(nameOf(command), { index, result: JSON.stringify(result) });
   }
   const found: string[] = [];
   const floors = new Map<string, number>();

@@ -42,7 +42,9 @@ describe.each([
     const run = await runHistory(good, limit, { host: cancelling(nth, ended) });
     expect(run).toMatchObject({ exit, text: expect.stringContaining(message) });
     expect(run.output).toMatch(/^\? /);
-    const { checks } = JSON.parse((await runHistory(good, [...limit, "--json"], { host: cancelling(nth, ended) })).output);
+    const { checks } = JSON.parse(
+      (await runHistory(good, [...limit, "--json"], { host: cancelling(nth, ended) })).output,
+    );
     expect(checks).toMatchObject([{ verdict: "undecided" }]);
   });
 

@@ -18,7 +18,7 @@ import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
 import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
 import type { ProductState } from "../../../../src/conformance/lockstep/product-state.ts";
 import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
-import { reachableStates, textOf } from "./alone.ts";
+import { reachableStates, textOf } from "./reference-explorer.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 
 const processes = { Coordinator: coordinator, ResourceManager: manager };

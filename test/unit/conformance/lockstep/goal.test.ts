@@ -40,7 +40,9 @@ it("passes when the goal is reached from every product state", async () => {
 it("finds code that stops making progress", async () => {
   const trusting = changed(manager, (step) => step && { ...step, later: undefined });
   const report = await failureOf({ ResourceManager: trusting });
-  expect(report).toMatch(/^✗ the code does not reach its goal: r\d has no decision {4}from a state reached in \d steps?/);
+  expect(report).toMatch(
+    /^✗ the code does not reach its goal: r\d has no decision {4}from a state reached in \d steps?/,
+  );
   expect(report).toMatch(/ {2}end {4}after \d+ steps? without faults: no message is in flight and no timer is running/);
   expect(report.replace(/\s+/g, " ")).toContain(
     "does not reach its goal when checked against TwoPhase (recovers) for Managers=2, crash ≤ 1",

@@ -65,7 +65,9 @@ function verdict(events: readonly object[], text = unordered): string {
     if (!("fault" in event)) counts[node] = (counts[node] ?? 0) + 1;
     return { i: counts[node], ...event };
   });
-  return verdictOf(checkLog(text, [header, ...lines, { end: counts }].map((line) => `${JSON.stringify(line)}\n`).join("")));
+  return verdictOf(
+    checkLog(text, [header, ...lines, { end: counts }].map((line) => `${JSON.stringify(line)}\n`).join("")),
+  );
 }
 
 describe("implementation steps", () => {

@@ -55,7 +55,12 @@ function alter(lines: readonly TraceLine[], random: Random): Mutant | undefined 
 function valuesOf(line: TraceLine | undefined): readonly Path[] {
   if (!line || !isEvent(line)) return [];
   const { args, set, pre, msg } = line;
-  const logged = { ...(args ? { args } : {}), ...(set ? { set } : {}), ...(pre ? { pre } : {}), ...(msg ? { msg } : {}) };
+  const logged = {
+    ...(args ? { args } : {}),
+    ...(set ? { set } : {}),
+    ...(pre ? { pre } : {}),
+    ...(msg ? { msg } : {}),
+  };
   return leaves(logged as unknown as Json);
 }
 

@@ -264,7 +264,9 @@ terminal when True
   const gap = '{"gap":"p1","from":2}';
 
   it("may hide a crash of its node", () => {
-    expect(verdictOf(checkLog(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe("accepted");
+    expect(verdictOf(checkLog(model, run(up("p1", 1), gap, up("p1", 3, 1), up("p2", 1), up("p2", 2))))).toBe(
+      "accepted",
+    );
   });
 
   it("may not hide a crash of another node, because the header says that crashes are logged", () => {

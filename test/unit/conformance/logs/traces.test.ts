@@ -12,18 +12,18 @@ import { createPaint } from "../../../../src/output/report/index.ts";
 import raftProtocol from "../../../../src/protocols/raft/index.ts";
 import { isFull, isSampled } from "../../../sample.ts";
 import {
-  type CheckOptions,
   byNode,
-  faultFree,
+  type CheckOptions,
   checkLog,
+  faultFree,
   isEvent,
   isHeader,
+  type LogDetail,
   linesOf,
   simulated,
-  type LogDetail,
-  withDetail,
   textOf,
   verdictOf,
+  withDetail,
 } from "./logs.ts";
 import { randomRun } from "./random-run.ts";
 

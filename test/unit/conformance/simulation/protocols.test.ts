@@ -28,7 +28,9 @@ describe("a lock server whose clients come from the model", () => {
     const processes = {
       Server: changed(lockServer, (step, { type }) => (type === "Request" ? { ...step, store: undefined } : step)),
     };
-    expect(firstViolationOf({ ...lock, processes }, 3)).toContain("the code takes a step that the model does not allow");
+    expect(firstViolationOf({ ...lock, processes }, 3)).toContain(
+      "the code takes a step that the model does not allow",
+    );
   });
 });
 

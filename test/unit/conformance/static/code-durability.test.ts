@@ -81,7 +81,9 @@ describe("changes to a variable", () => {
   });
 
   it("an assignment in a constructor is not a change, because there was no earlier state", () => {
-    expect(durabilityFindings("class P {\n  x = 0;\n  constructor() {\n    this.x = 1;\n    send();\n  }\n}")).toEqual([]);
+    expect(durabilityFindings("class P {\n  x = 0;\n  constructor() {\n    this.x = 1;\n    send();\n  }\n}")).toEqual(
+      [],
+    );
   });
 });
 
@@ -230,14 +232,18 @@ describe("annotations and options", () => {
     const code = "class P {\n  go() {\n    this.x = 1;\n    this.log.append(1);\n    this.net.post(2);\n  }\n}";
     expect(durabilityFindings(code)).toEqual(["left-not-durable 3"]);
     expect(durabilityFindings(code, { persist: ["log.append"], send: ["post"] })).toEqual([]);
-    expect(durabilityFindings(code, { persist: ["disk.append"], send: ["net.post"] })).toEqual(["sent-before-durable 5"]);
-    expect(durabilityFindings(code.replaceAll("x", "w"), { send: ["post"], variables: new Map([["x", "w"]]) })).toEqual([
+    expect(durabilityFindings(code, { persist: ["disk.append"], send: ["net.post"] })).toEqual([
       "sent-before-durable 5",
     ]);
+    expect(durabilityFindings(code.replaceAll("x", "w"), { send: ["post"], variables: new Map([["x", "w"]]) })).toEqual(
+      ["sent-before-durable 5"],
+    );
   });
 
   it("code that does not parse is a syntax error", () => {
-    expect(durabilityFindings("class P {\n  go( {\n}")).toEqual(expect.arrayContaining([expect.stringContaining("code-syntax")]));
+    expect(durabilityFindings("class P {\n  go( {\n}")).toEqual(
+      expect.arrayContaining([expect.stringContaining("code-syntax")]),
+    );
   });
 });
 
@@ -288,7 +294,9 @@ describe("restoring durable state is not a change", () => {
 
 describe("a trace point's name", () => {
   const known = (call: string) =>
-    tracePointFindings(`export function go(node: string) { ${call}; }\ndeclare function trace(...all: unknown[]): void;`);
+    tracePointFindings(
+      `export function go(node: string) { ${call}; }\ndeclare function trace(...all: unknown[]): void;`,
+    );
   it.each([
     `trace("act")`,
     `trace(node, "act")`,

@@ -190,7 +190,10 @@ describe("a user's project", () => {
       "undecided: votedFor is persisted before sending: no code modifies a variable with this name",
     );
     expect((await check(filesIn(project), ...without, "--unchecked", "votedFor")).code).toBe(0);
-    const silent = await check(filesIn(project), ...projectArguments.map((word) => (word === "network.post" ? "emit" : word)));
+    const silent = await check(
+      filesIn(project),
+      ...projectArguments.map((word) => (word === "network.post" ? "emit" : word)),
+    );
     expect(silent.code).toBe(3);
     expect(silent.output).toContain("undecided: state is persisted before sending: no send calls were found");
   });
@@ -209,7 +212,14 @@ describe("a user's project", () => {
 
   it("writes JUnit and SARIF reports", async () => {
     const files = planted("voter.ts", `step("on Granted")`, `step("on Grant")`);
-    const { code, files: after } = await check(files, ...projectArguments, "--junit", "code.xml", "--sarif", "code.sarif");
+    const { code, files: after } = await check(
+      files,
+      ...projectArguments,
+      "--junit",
+      "code.xml",
+      "--sarif",
+      "code.sarif",
+    );
     expect(code).toBe(12);
     const xml = readXml(String(after.get("code.xml")));
     expect(xml.attributes).toMatchObject({ tests: "3", failures: "2", errors: "0" });

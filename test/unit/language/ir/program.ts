@@ -13,7 +13,10 @@ const withLine = (diagnostic: Diagnostic): LineDiagnostic => ({
   line: diagnostic.span ? positionAt(diagnostic.span.source, diagnostic.span.start).line : 0,
 });
 
-function lowerAll(text: string, settings?: readonly Setting[]): { readonly models: Model[]; readonly told: LineDiagnostic[] } {
+function lowerAll(
+  text: string,
+  settings?: readonly Setting[],
+): { readonly models: Model[]; readonly told: LineDiagnostic[] } {
   const parsed = parse({ path: "test.spec", text });
   if (!parsed.value || parsed.diagnostics.length > 0) return { models: [], told: parsed.diagnostics.map(withLine) };
   const file = parsed.value;
@@ -41,6 +44,8 @@ export function modelOf(text: string): Model {
   const { models, told: diagnostics } = lowerAll(text);
   const model = models.at(-1);
   if (!model || diagnostics.length > 0)
-    throw new Error(`invalid model: ${JSON.stringify(diagnostics, (key, value) => (key === "span" ? undefined : value), 2)}`);
+    throw new Error(
+      `invalid model: ${JSON.stringify(diagnostics, (key, value) => (key === "span" ? undefined : value), 2)}`,
+    );
   return model;
 }

@@ -306,7 +306,9 @@ process Porter {
     const { program, told: linkDiagnostics } = linked({ "a.spec": base, "b.spec": variant });
     expect(formatted(linkDiagnostics)).toEqual([]);
     const warnings = program.variants.get("Other")?.warnings ?? [];
-    expect(formatted(warnings)).toEqual(["b.spec:6 this replacement is identical to the declaration in Door, so it changes nothing"]);
+    expect(formatted(warnings)).toEqual([
+      "b.spec:6 this replacement is identical to the declaration in Door, so it changes nothing",
+    ]);
   });
 });
 
@@ -326,7 +328,10 @@ describe("an inherited declaration that becomes invalid", () => {
     ],
   };
   it.each(Object.entries(cases))("%s", (_, [variant, expected]) => {
-    const { program, told: linkDiagnostics } = linked({ "a.spec": base, "b.spec": `use "a.spec"\nmodel Other from Door\n${variant}` });
+    const { program, told: linkDiagnostics } = linked({
+      "a.spec": base,
+      "b.spec": `use "a.spec"\nmodel Other from Door\n${variant}`,
+    });
     expect(formatted([...linkDiagnostics, ...lower(program, lastUnit(program), []).diagnostics])).toEqual([expected]);
   });
 

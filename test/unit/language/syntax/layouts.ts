@@ -140,7 +140,13 @@ class LayoutWriter {
    * Writes a bracketed list. Indentation is free inside it, but what follows must be right of the enclosing bullet
    * again.
    */
-  #inside(open: string, items: readonly Expression[], close: string, around: ListContext, heads?: readonly string[]): void {
+  #inside(
+    open: string,
+    items: readonly Expression[],
+    close: string,
+    around: ListContext,
+    heads?: readonly string[],
+  ): void {
     this.#put(open);
     items.forEach((item, index) => {
       if (index > 0) this.#put(", ");

@@ -8,7 +8,7 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { type File, parse, print } from "../../../../src/language/syntax/index.ts";
 import type { Expression } from "../../../../src/language/syntax/tree.ts";
-import { syntaxErrorsOf, parseCleanly, source, withoutSpans } from "./compare.ts";
+import { parseCleanly, source, syntaxErrorsOf, withoutSpans } from "./compare.ts";
 import { formula, layOut, seeded } from "./layouts.ts";
 
 const count = process.env.LOCKSTEP_FULL ? 6_000 : 150;

@@ -9,9 +9,7 @@ const wrong = (at: string, what: string): readonly string[] => [`${at}: ${what}`
 const text = (value: unknown, at: string) =>
   typeof value === "string" && value !== "" ? [] : wrong(at, `not a non-empty string: ${JSON.stringify(value)}`);
 const integer = (min: number) => (value: unknown, at: string) =>
-  Number.isInteger(value) && (value as number) >= min
-    ? []
-    : wrong(at, `not an integer of at least ${min}: ${value}`);
+  Number.isInteger(value) && (value as number) >= min ? [] : wrong(at, `not an integer of at least ${min}: ${value}`);
 const booleanValue = (value: unknown, at: string) => (typeof value === "boolean" ? [] : wrong(at, "not a boolean"));
 const oneOf =
   (...values: readonly string[]) =>
@@ -125,7 +123,10 @@ export interface SarifDocument {
 }
 
 /** Parses a SARIF document, and returns it with all its validation errors. */
-export function readSarif(source: string): { readonly document: SarifDocument; readonly schemaErrors: readonly string[] } {
+export function readSarif(source: string): {
+  readonly document: SarifDocument;
+  readonly schemaErrors: readonly string[];
+} {
   const document = JSON.parse(source) as SarifDocument;
   const schemaErrors = [...log(document, "log")];
   for (const { tool, results } of document.runs)

@@ -120,9 +120,9 @@ describe("renaming", () => {
       }),
     );
     for (const { path } of sources) expect.soft(meaning(path, renamed)).toEqual(meaning(path, workspace));
-    expect(renamed.diagnostics.map(({ message, span }) => `${locationOf(span!.source, span!.start)} ${message}`)).toEqual(
-      [],
-    );
+    expect(
+      renamed.diagnostics.map(({ message, span }) => `${locationOf(span!.source, span!.start)} ${message}`),
+    ).toEqual([]);
   });
 
   it.runIf(isFull)("a single symbol to a fresh name is never refused", () => {

@@ -137,7 +137,9 @@ describe("diagnostics", () => {
 
   it("are found in theories, objects and other configurations", () => {
     expect(diagnosticsOf("theory T axiom A: x")).toEqual(["error unknown-name x"]);
-    expect(diagnosticsOf("theory T object O { state v: Bool = True op f() { w := v } }")).toEqual(["error unknown-name w"]);
+    expect(diagnosticsOf("theory T object O { state v: Bool = True op f() { w := v } }")).toEqual([
+      "error unknown-name w",
+    ]);
     expect(diagnosticsOf(model("", "check big { N = True } expect holds"))).toEqual(["error parameter-range True"]);
   });
 

@@ -5,7 +5,7 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
 import { check, summary } from "../../explore/liveness/check.ts";
 import { allSymmetry, compareBehaviours } from "./behaviours.ts";
-import { symmetricModel } from "./random-crowds.ts";
+import { symmetricModel } from "./random-symmetric-models.ts";
 
 const mutex = (count: number, rest: string) => `model Mutex
 process Node as n[1..${count}] {

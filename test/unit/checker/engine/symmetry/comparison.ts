@@ -117,7 +117,10 @@ function plainStates(machine: Machine, plainOf: (state: State) => PlainState): r
  * Validates a counterexample and returns its problems: an invalid start, an invalid step, or an end that shows no
  * violation.
  */
-export function validateCounterexample(machine: Machine, violation: Violation<State, Step, Label, Failure>): readonly string[] {
+export function validateCounterexample(
+  machine: Machine,
+  violation: Violation<State, Step, Label, Failure>,
+): readonly string[] {
   const path = "path" in violation ? violation.path : undefined;
   if (!path) return [];
   const { states, steps } = path;

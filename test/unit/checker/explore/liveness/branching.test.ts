@@ -7,7 +7,7 @@ import { holdsOn, reachingBySearch, type Trace } from "../../../../../src/checke
 import { isFull } from "../../../../sample.ts";
 import { type Checked, check, summary } from "./check.ts";
 import { livenessModel } from "./random.ts";
-import { graphOf } from "./slow-graph.ts";
+import { graphOf } from "./reference-graph.ts";
 
 const small = (claims: string, more = "") => `model Small
 param N = 3

@@ -5,9 +5,9 @@
  * counterexample.
  */
 import { check, summary } from "./check.ts";
-import { decideByReference, temporalParts } from "./slow.ts";
-import { hasRefutingPrefix } from "./slow-beginnings.ts";
-import { graphOf } from "./slow-graph.ts";
+import { decideByReference, temporalParts } from "./reference.ts";
+import { graphOf } from "./reference-graph.ts";
+import { hasRefutingPrefix } from "./reference-prefixes.ts";
 
 export interface Sample {
   readonly violated: boolean;

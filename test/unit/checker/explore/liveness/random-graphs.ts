@@ -6,7 +6,7 @@ import { type Formula, findBehaviour, GraphDraft } from "../../../../../src/chec
 import { range } from "../../../../fuzz/reference/types.ts";
 import { type Dice, rolled } from "../../../../fuzz/soundness/dice.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
-import { decideByReference, temporalParts } from "./slow.ts";
+import { decideByReference, temporalParts } from "./reference.ts";
 
 function formulaOf(dice: Dice, size: number, leaf: () => Formula): Formula {
   if (size <= 0) return dice.chance(40) ? not(leaf()) : leaf();

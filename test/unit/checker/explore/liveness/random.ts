@@ -144,7 +144,13 @@ function property(context: Context, hasTurn: boolean): string {
 }
 
 /** Generates a formula with temporal operators nested `depth` deep on at least one branch. */
-function formula(context: Context, depth: number, taken: Position, bound: string | undefined, hasTurn: boolean): string {
+function formula(
+  context: Context,
+  depth: number,
+  taken: Position,
+  bound: string | undefined,
+  hasTurn: boolean,
+): string {
   const { dice } = context;
   if (depth === 0) return atom(context, taken, bound, hasTurn);
   const deep = (position: Position) => formula(context, depth - 1, position, bound, hasTurn);

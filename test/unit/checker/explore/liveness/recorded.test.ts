@@ -181,7 +181,14 @@ property Back: always eventually x = 0`;
       const asked = { ...usualRequest, ...more, spreadFrom: 0, renaming: allSymmetry(machine.model) };
       const { verdict } = await checkSafety(machine, asked, environment);
       const by = async (workers: number) => {
-        const written = await writeGraph(machine, classes, verdict, { ...asked, workers }, environment, async () => false);
+        const written = await writeGraph(
+          machine,
+          classes,
+          verdict,
+          { ...asked, workers },
+          environment,
+          async () => false,
+        );
         return typeof written === "object" ? [contentOf(written.graph), written.failed] : expect.unreachable();
       };
       expect(await by(2)).toEqual(await by(1));

@@ -77,7 +77,10 @@ export function freeClients(
 }
 
 /** Lowers a model using the given IR module: the real one, or a copy with a planted bug. */
-export function lowered(text: string, irModule: typeof ir = ir): { value?: ir.Model; diagnostics: readonly Diagnostic[] } {
+export function lowered(
+  text: string,
+  irModule: typeof ir = ir,
+): { value?: ir.Model; diagnostics: readonly Diagnostic[] } {
   const { value: file, diagnostics } = parse({ path: "test.spec", text });
   if (diagnostics.length > 0) return { diagnostics };
   const library = createLibrary(packageFiles);

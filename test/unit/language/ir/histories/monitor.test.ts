@@ -9,8 +9,8 @@ import { plantIn } from "../../../../plant-bug.ts";
 import { isFull, isSampled } from "../../../../sample.ts";
 import { compare } from "../../../checker/engine/differential.ts";
 import { compareReduced } from "../../../checker/engine/symmetry/comparison.ts";
-import { HistoryComparison } from "./both-judges.ts";
 import { freeClients, modelFrom, subjects } from "./free-clients.ts";
+import { HistoryComparison } from "./history-comparison.ts";
 
 describe.each(subjects.filter((_, at) => isSampled(at, 2)))("$object", (subject) => {
   const seeds = isFull ? (subject.file.startsWith("spec") ? 1000 : 200) : 3;

@@ -10,14 +10,17 @@ import { type PlantedBug, plantIn } from "../../../plant-bug.ts";
 import { isSampled } from "../../../sample.ts";
 import { explainable } from "./history-oracle.ts";
 import { declaredIn, objectNames } from "./objects.ts";
-import { createHistory, rewrittenInitialValue, lateEnqueue, smallShape } from "./random-history.ts";
+import { createHistory, lateEnqueue, rewrittenInitialValue, smallShape } from "./random-history.ts";
 
 type Variant = typeof Histories & typeof Objects;
 const variantWith = (bug: Omit<PlantedBug, "what">) =>
   plantIn<Variant>("conformance/histories", bug, ["index.ts", "objects/index.ts"]);
 
 /** Histories that are too rare to be generated at random. They are tried first. */
-const rare: Readonly<Record<string, readonly Histories.Operation[]>> = { queue: lateEnqueue, register: rewrittenInitialValue };
+const rare: Readonly<Record<string, readonly Histories.Operation[]>> = {
+  queue: lateEnqueue,
+  register: rewrittenInitialValue,
+};
 
 /** Describes the first seed for which the variant gives a wrong result, if there is one. */
 function firstError(variant: Variant, seeds = 3000): string | undefined {

@@ -4,8 +4,8 @@
  * remains.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
-import { nextGuesses, temporalIn, type Walkable } from "./slow.ts";
-import { edgesOf, componentsOf } from "./slow-parts.ts";
+import { nextGuesses, temporalIn, type Walkable } from "./reference.ts";
+import { componentsOf, edgesOf } from "./reference-components.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
 /** The truth value of each predicate and event at one position. */

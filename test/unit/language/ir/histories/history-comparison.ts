@@ -136,8 +136,10 @@ export class HistoryComparison {
     const explanation = withExplanation
       ? explainLinearizability(model.properties[0]!, { model, initial, steps }, machine)
       : undefined;
-    const isExplanationRight = !withExplanation || (holds ? explanation === undefined : explanation?.why.includes(`–${steps.length}):`));
-    if (isExplanationRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1)))) return holds;
+    const isExplanationRight =
+      !withExplanation || (holds ? explanation === undefined : explanation?.why.includes(`–${steps.length}):`));
+    if (isExplanationRight && this.#accepts(lines) === holds && (holds || this.#accepts(lines.slice(0, -1))))
+      return holds;
     throw new Error(
       `seed ${seed}: monitor result ${holds}, explanation ${explanation?.why}, history ${JSON.stringify(lines)}`,
     );

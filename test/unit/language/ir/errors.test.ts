@@ -222,7 +222,7 @@ const cases: Readonly<Record<string, string>> = {
     state z: 0..3 = True                                    //! type-mismatch
     state w: 0..3 in 4                                      //! type-mismatch`,
 
-  "shadowing": `
+  shadowing: `
     model M
     param N = 2
     process P as p[1..2] {
@@ -289,7 +289,11 @@ describe("semantic errors", () => {
   });
 
   it.each([
-    ["a field without its process", "invariant A: term = 0", "`term` is a field of Node; write `p.term`, where p is a process of that type"],
+    [
+      "a field without its process",
+      "invariant A: term = 0",
+      "`term` is a field of Node; write `p.term`, where p is a process of that type",
+    ],
     [
       "a field of a process type",
       "invariant A: Node.term = 0",
@@ -308,7 +312,11 @@ describe("semantic errors", () => {
       "write `len(S)`, or `count(x in S where …)`",
     ],
     ["a removed function", "invariant A: pending(ops, Node)", "write `not idle(ops, c)`"],
-    ["a consistency level that is now a theory", "invariant A: causal(ops)", "this is now a theory: `use \"lockstep/causality\"`"],
+    [
+      "a consistency level that is now a theory",
+      "invariant A: causal(ops)",
+      'this is now a theory: `use "lockstep/causality"`',
+    ],
   ])("%s", (_, line, hint) => {
     const text = `model M\nprocess Node as n[1..2] { durable term: 0..1 = 0 }\nstate Term: 0..1 = 0\n${line}`;
     expect(diagnose(text)[0]?.hint).toBe(hint);

@@ -12,7 +12,7 @@ import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { isFull } from "../../../../sample.ts";
 import { createFakeHost } from "../../../apps/cli/fake-host.ts";
 import { allSymmetry } from "../../engine/symmetry/behaviours.ts";
-import { symmetricModel } from "../../engine/symmetry/random-crowds.ts";
+import { symmetricModel } from "../../engine/symmetry/random-symmetric-models.ts";
 import { bundleWorker } from "../worker-bundle.ts";
 import { usualRequest } from "./check.ts";
 

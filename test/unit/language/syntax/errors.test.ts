@@ -1,7 +1,7 @@
 /** Tests syntax errors: each gets one diagnostic with its location, and causes no follow-on errors. */
 import { describe, expect, it } from "vitest";
 import { parse } from "../../../../src/language/syntax/index.ts";
-import { syntaxErrorsOf, parseCleanly, source, withoutSpans } from "./compare.ts";
+import { parseCleanly, source, syntaxErrorsOf, withoutSpans } from "./compare.ts";
 
 describe("a file with five errors", () => {
   const text = `model Five

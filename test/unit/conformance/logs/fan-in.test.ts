@@ -7,8 +7,8 @@ import { describe, expect, it } from "vitest";
 import type { HeaderLine, TraceLine } from "../../../../src/base/log/index.ts";
 import { createRandom } from "../../../../src/conformance/simulation/random.ts";
 import { isFull, isSampled } from "../../../sample.ts";
-import { election, twoPhase } from "./crowds.ts";
-import { checkLog, isEvent, isHeader, withDetail, textOf, verdictOf } from "./logs.ts";
+import { election, twoPhase } from "./fan-in-models.ts";
+import { checkLog, isEvent, isHeader, textOf, verdictOf, withDetail } from "./logs.ts";
 import { randomRun } from "./random-run.ts";
 
 const seeds = Array.from({ length: isFull ? 4 : 1 }, (_none, at) => at + 1);
@@ -45,7 +45,9 @@ describe.each(protocols.filter((_, at) => isSampled(at, 4)))("%s with 16 members
   it.each(seeds)("run %i is accepted with names and arguments only", (seed) => {
     const lines = run(model, parameter, 16, seed);
     for (const order of orders) {
-      const outcome = checkLog(model, textOf(withDetail(lines, { namesOnly: true, order })), { limits: { places: 10_000 } });
+      const outcome = checkLog(model, textOf(withDetail(lines, { namesOnly: true, order })), {
+        limits: { places: 10_000 },
+      });
       expect(`${order.join()}: ${verdictOf(outcome)}`).toBe(`${order.join()}: accepted`);
     }
   });

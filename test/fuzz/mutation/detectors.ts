@@ -63,7 +63,8 @@ const simulationDetector = (name: string, ...watched: readonly (keyof typeof noM
  */
 const histories: Detector = {
   ...simulationDetector("histories"),
-  examine: async (protocol, ...given) => (protocol.object ? simulationDetector("").examine(protocol, ...given) : undefined),
+  examine: async (protocol, ...given) =>
+    protocol.object ? simulationDetector("").examine(protocol, ...given) : undefined,
 };
 
 /** Simulates each seed and validates its trace against the model, as `check conform` does. */

@@ -6,7 +6,7 @@
 import { value } from "./expressions.ts";
 import { expr } from "./operations.ts";
 import { kindOf, processesInScope } from "./reads.ts";
-import { type Expr, includes, type Env, same, type Value } from "./state.ts";
+import { type Env, type Expr, includes, same, type Value } from "./state.ts";
 import { bool } from "./types.ts";
 import { type GenContext, hasFault, type Kind, type Known, type Message, memberOf, type Scope } from "./world.ts";
 
@@ -29,9 +29,7 @@ export function environment(gen: GenContext, scope: Scope): Expr | undefined {
     [
       asked("crash", () => status(gen, "up", one)),
       asked("pause", () => status(gen, "paused", one)),
-      asked("byzantine", () =>
-        status(gen, hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct", one),
-      ),
+      asked("byzantine", () => status(gen, hasFault(world, "crash") || dice.chance(50) ? "byzantine" : "correct", one)),
       asked("partition", () => partitions(gen, one, dice.one(everybody))),
       [2, () => timers(gen, scope, one)],
       [2, () => tasks(gen, scope, one)],

@@ -5,8 +5,8 @@
  * fulfils all eventualities.
  */
 import type { Model } from "../../../../../src/language/ir/index.ts";
-import type { ReferenceGraph, ReferenceStep } from "./slow-graph.ts";
-import { type Edges, edgesOf, componentsOf } from "./slow-parts.ts";
+import { componentsOf, type Edges, edgesOf } from "./reference-components.ts";
+import type { ReferenceGraph, ReferenceStep } from "./reference-graph.ts";
 
 type Formula = Model["behaviours"]["properties"][number]["formula"];
 
@@ -172,7 +172,11 @@ export interface NextGuesses {
 }
 
 /** Computes the possible next guesses from the current guess and the truth values that it implies. */
-export function nextGuesses(temporal: readonly Formula[], now: number, isTrue: (part: Formula) => boolean): NextGuesses {
+export function nextGuesses(
+  temporal: readonly Formula[],
+  now: number,
+  isTrue: (part: Formula) => boolean,
+): NextGuesses {
   let kept = 0;
   let guesses: readonly number[] = [0];
   for (const [number, part] of temporal.entries()) {
