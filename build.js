@@ -109,7 +109,10 @@ async function buildForBrowser() {
   addOutput(playground);
 
   // The template of `--html`: one file, with its script and style inline.
-  const standalone = await build({ ...options, entryPoints: ["src/apps/web/alone.tsx", "src/apps/web/style.css"] });
+  const standalone = await build({
+    ...options,
+    entryPoints: ["src/apps/web/standalone.tsx", "src/apps/web/style.css"],
+  });
   const [script, style] = [".js", ".css"].map(
     (extension) => standalone.outputFiles.find(({ path }) => path.endsWith(extension)).text,
   );

@@ -125,7 +125,7 @@ const entryPoints = new Set([
   "apps/cli/child.ts",
   "node/worker.ts",
   "apps/web/start.ts",
-  "apps/web/alone.tsx",
+  "apps/web/standalone.tsx",
   "apps/web/worker.ts",
   "apps/web/thread.ts",
   "apps/web/isolation.ts",

@@ -9,7 +9,7 @@ Subcommand names take precedence over file names: write ./fmt to check a file na
 export const examplesHelp = (command: string) => `
 Examples:
   ${command} models/raft.spec                               check one model
-  ${command} models/raft.spec --set Servers=5 --fault crash.total=2
+  ${command} models/two-phase-commit.spec --set Managers=5 --fault crash.total=2
   ${command} models --all                                   check all expected verdicts
   ${command} models/raft.spec --trace-out raft.itf.json     save the counterexample
   ${command} --replay raft.itf.json                         replay a saved counterexample

@@ -133,7 +133,7 @@ export const rules = {
   usage: {
     title: "Invalid command line",
     explanation:
-      "An option, an option value or a setting was not recognized.\n\n    check models/raft.spec --set Servers=5 --fault crash.total=1\n\n`check --help` lists all options.",
+      "An option, an option value or a setting was not recognized.\n\n    check models/two-phase-commit.spec --set Managers=5 --fault crash.total=1\n\n`check --help` lists all options.",
   },
   "missing-file": {
     title: "A file or folder does not exist",

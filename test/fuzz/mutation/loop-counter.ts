@@ -16,7 +16,7 @@ export function countLoops(text: string): string {
   if (!/\b(for|while) \(/.test(text)) return text;
   const source = ts.createSourceFile("code.ts", text, ts.ScriptTarget.Latest);
   const edits: { readonly at: number; readonly insert: string }[] = [];
-  const count = ` if (++meter.turns > ${maxIterations}) throw new Error("infinite loop"); `;
+  const count = ` if (++meter.iterations > ${maxIterations}) throw new Error("infinite loop"); `;
   const visit = (node: ts.Node): void => {
     if (ts.isIterationStatement(node, false))
       edits.push(

@@ -51,5 +51,5 @@ export async function connect(folder: string) {
     return answers;
   }
 
-  return { client, ask, mend: repair };
+  return { client, ask, repair };
 }

@@ -81,7 +81,7 @@ describe.runIf(isFull)("suggested edits", () => {
     ["missing fairness", "violated", peterson, "fair weak Proc\n", ""],
   ])("fix %s in a model", async (_, verdicts, right, meant, written) => {
     write("wrong.spec", right.replace(meant, written));
-    const answers = await agent.mend("check", { path: "wrong.spec", ...patient });
+    const answers = await agent.repair("check", { path: "wrong.spec", ...patient });
     expect(answers.map(({ verdict }) => verdict).join(" ")).toBe(`${verdicts} holds`);
     // Statements may have been reordered.
     const words = (text: string) => text.split(/[\s;]+/).sort();
@@ -111,13 +111,13 @@ terminal when True`;
 
   it("fix a misspelt field in an implementation", async () => {
     write("index.mjs", implementation.replace("if (state.holder)", "if (state.holdr?.length)"));
-    await agent.mend("lockstep", { protocol: ".", ...patient });
+    await agent.repair("lockstep", { protocol: ".", ...patient });
     expect(read("index.mjs")).toContain("if (state.holder?.length)");
   });
 
   it("make an implementation recover its stored state", async () => {
     write("index.mjs", implementation.replace("disk.holder", "null"));
-    const [wrong, right] = await agent.mend("lockstep", { protocol: ".", ...patient });
+    const [wrong, right] = await agent.repair("lockstep", { protocol: ".", ...patient });
     expect(wrong?.differences).toEqual([{ field: "server.holder on disk", code: "None", model: "Some(c1)" }]);
     expect(wrong?.places?.map(({ file, text }) => `${file} ${text}`)).toEqual(
       expect.arrayContaining(["lock.spec durable holder: Option<Client> = None", "index.mjs { holder: null }"]),

@@ -84,7 +84,7 @@ export async function compare(text: string, run: number): Promise<Comparison> {
     conditions: fairness.length,
     operators,
     heldUp,
-    isRefutedByPrefix === true,
+    isRefutedByPrefix: isRefutedByPrefix === true,
     has: [...(model.messages.length > 0 ? ["messages"] : []), ...(model.faults.length > 0 ? ["faults"] : [])],
   };
   return { kind: "compared", sample, differences };
