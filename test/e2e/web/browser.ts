@@ -3,12 +3,17 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import axe from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
+import { isFull } from "../../sample.ts";
+
+const installed = (process.env.PATH ?? "")
+  .split(delimiter)
+  .flatMap((folder) => ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)));
+const executablePath = process.env.CHROMIUM ?? installed.find((path) => existsSync(path));
+
+/** Whether to run the browser smoke tests. `npm test` skips them if there is no Chromium; the full suite requires it. */
+export const runsSmokeTests = isFull || executablePath !== undefined;
 
 export function launch(): Promise<Browser> {
-  const installed = (process.env.PATH ?? "")
-    .split(delimiter)
-    .flatMap((folder) => ["chromium", "chromium-browser", "google-chrome"].map((name) => join(folder, name)));
-  const executablePath = process.env.CHROMIUM ?? installed.find((path) => existsSync(path));
   if (!executablePath) throw new Error("The web UI tests need Chromium. Install it, or set CHROMIUM to its path.");
   return chromium.launch({ executablePath, args: ["--disable-gpu", "--disable-quic"] });
 }

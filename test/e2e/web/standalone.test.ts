@@ -10,12 +10,15 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { pageAlone } from "../../../src/node/page-files.ts";
 import type { PageData } from "../../../src/output/view/run/index.ts";
+import { isFull } from "../../sample.ts";
+import { accessibilityViolations, launch, runsSmokeTests } from "./browser.ts";
 import { message, result, run, step } from "./runs.ts";
 
-describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
+const inFull = it.runIf(isFull);
+
+describe.runIf(runsSmokeTests)("the standalone report", () => {
   let browser: Browser;
   let page: Page;
-  let accessibilityViolations: () => Promise<readonly string[]>;
   let folder: string;
   let weather: string;
   let files = 0;
@@ -52,12 +55,10 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
   }
 
   beforeAll(async () => {
-    const tools = await import("./browser.ts");
     folder = mkdtempSync(join(tmpdir(), "alone-"));
     weather = checked("test/e2e/web/weather.spec", "--max-states", "100", "--workers", "1", "--profile");
-    browser = await tools.launch();
+    browser = await launch();
     page = await browser.newPage();
-    accessibilityViolations = () => tools.accessibilityViolations(page);
     page.on("pageerror", (error) => pageErrors.push(error.message));
     page.on("console", (line) => line.type() === "error" && pageErrors.push(line.text()));
     page.on("request", (request) => request.isNavigationRequest() || pageErrors.push(request.url()));
@@ -91,7 +92,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     }
   });
 
-  it("watches variables, explains why other steps are disabled, and shows a summary", async () => {
+  inFull("watches variables, explains why other steps are disabled, and shows a summary", async () => {
     await open(weather, "6");
     await page.press("summary", "Enter");
     await page.locator(".blocked").getByText("paused").first().waitFor();
@@ -101,17 +102,17 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     }
     expect(await page.textContent("#step-9 .watched mark")).toBe("True");
     expect(await page.textContent("[role=alert]")).toContain("no values for `n2.herd`");
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("Stop watching n2.heard");
     expect([await texts(".watched"), await focused()]).toEqual([[], "Steps"]);
     await press("Summary");
     expect(await page.textContent(".covered")).toMatch(/undecided.*steps cut.*Actions and coverage/);
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("✗ run storm failed");
     await page.locator("[role=listbox]:focus").waitFor();
   });
 
-  it("wraps around the loop of a lasso, and fits a phone screen", async () => {
+  inFull("wraps around the loop of a lasso, and fits a phone screen", async () => {
     await open(
       checked("--replay", "counterexamples/optimistic-transactions.starves.EveryoneCommits.itf.json"),
       "",
@@ -120,14 +121,14 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     expect(await stepsAfter("End", "j")).toEqual([21, 14]);
     expect(await box("[aria-label='Step back']")).toMatchObject({ width: 44, height: 44 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press("Model");
     expect(await page.isVisible(".result")).toBe(false);
     expect((await box(".lit")).y).toBeLessThan(800);
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  it("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
+  inFull("renders only the visible rows of 5,000 steps, and scrolls to the lane of the current step", async () => {
     const members = Array.from({ length: 60 }, (_, index) => `n${index}`);
     const steps = Array.from({ length: 5000 }, (_, index) => members[(index + 40) % 60]!);
     const messages = steps.slice(2).map((to, index) => message(steps[index]!, to, index + 1, index + 3));
@@ -140,7 +141,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     expect(await page.locator(".sheet *").count()).toBeLessThan(1500);
   });
 
-  it("escapes untrusted text, also in the exported diagram", async () => {
+  inFull("escapes untrusted text, also in the exported diagram", async () => {
     const text = '</script><img src=x onerror="throw 1"><!-- ]]>&amp;\u0001\ud800';
     const place = { path: text, first: 1, last: 1 };
     const state = { groups: [{ owner: text, values: [{ name: text, value: text }] }], inFlight: [text] };
@@ -161,7 +162,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     );
     expect(await page.textContent("h1")).toContain("</script><img");
     expect(await page.locator("img").count()).toBe(0);
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     await press("Dark theme");
     await press("Export");
@@ -173,7 +174,7 @@ describe.runIf(process.env.LOCKSTEP_FULL)("the standalone report", () => {
     expect(svg).not.toMatch(/<img|var\(|light-dark| now"/);
     await press("Mermaid");
     expect(await page.textContent("dialog pre")).toContain("sequenceDiagram");
-    expect(await accessibilityViolations()).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press("Escape");
     expect(await page.textContent(":focus")).toBe("Export");
   });

@@ -12,7 +12,6 @@ import { conform } from "../../../../src/conformance/logs/index.ts";
 import { disk } from "../../../../src/node/host.ts";
 import { comparisonData, logData, maxMovesShown, simulatedData } from "../../../../src/output/view/conform/index.ts";
 import { load, loadEdited } from "../../../fuzz/mutation/load.ts";
-import { isFull } from "../../../sample.ts";
 import { isEvent, requestOf, simulated } from "../../conformance/logs/logs.ts";
 import { modelPathOf, runs } from "../../conformance/simulation/simulators.ts";
 import { subjects } from "../../protocols/subjects.ts";
@@ -36,7 +35,7 @@ async function withPlantedBug(name: string, stalls = false): Promise<Protocol> {
   };
 }
 
-describe.runIf(isFull)("code", () => {
+describe("code", () => {
   test.each(["raft", "paxos", "byzantine-generals", "lease-lock", "pbft", "two-phase-commit"])(
     "of %s compared with its model",
     async (name) => {
