@@ -38,7 +38,7 @@ export function savedTestText({ runner, title, report, code, programs = {}, opti
   const programEntries = Object.entries(programs).map(([kind, command]) => `${kind}: program(${text(command)})`);
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   return `/**
- * Saved by \`check lockstep\`. This test fails until the code is fixed:
+ * Saved by \`check compare\`. This test fails until the code is fixed:
  *
 ${report
   .replaceAll("*/", "* /")

@@ -34,8 +34,8 @@ const maxStacks = 2 ** 26;
 type Collection = Extract<Type, { kind: "set" | "seq" | "bag" }>;
 
 /**
- * Whether generated code handles enumerating a type: either it can do so, or the type has so many values that a model
- * error is the correct result.
+ * Whether the engine supports a loop over all values of `type`. It does if it can enumerate them, or if the type is too
+ * large to enumerate, in which case the correct result is a model error.
  */
 export function canEnumerate(shapes: Shapes, type: Type): boolean {
   if (cardinality(type) > maxBits || shapes.space(type) <= maxBits) return true;

@@ -12,7 +12,7 @@ import type { LoggedValues } from "./logged-values.ts";
 import { partsIn } from "./written-values.ts";
 
 const maxDescriptionLength = 120;
-const exactRange = `this object computes with integers up to ${Number.MAX_SAFE_INTEGER}`;
+const exactRange = `this object supports only integers up to ${Number.MAX_SAFE_INTEGER}`;
 
 /**
  * Returns the object's behaviour, or an error message if the initial state is invalid. As a side effect, registers
