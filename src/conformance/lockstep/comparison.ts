@@ -15,13 +15,14 @@ import { Values } from "./code/values.ts";
 import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
 import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
 import { ModelSide } from "./model-side.ts";
+import { withinOf } from "./outcome.ts";
 import type { Stop } from "./pausable.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
-import { type Compared, type Exploration, explorePairs } from "./search.ts";
+import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
 
-export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy"> {
+export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy" | "engine"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
   /** If set, only this path is replayed. */
@@ -30,7 +31,7 @@ export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy"> 
   readonly larger: () => Model;
 }
 
-export interface ComparisonOutcome extends Compared {
+export interface ComparisonOutcome extends Omit<Compared, "explored"> {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
   /** The explanation of the divergence, if there is one. */
@@ -60,43 +61,52 @@ export async function compareWithModel(request: ComparisonInput): Promise<Compar
 }
 
 async function compare(
-  { protocol, model, larger, replay, runner, legacy }: ComparisonInput,
+  { protocol, model, larger, replay, runner, legacy, engine }: ComparisonInput,
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
   const { processes, within, pairs = defaultMaxProductStates } = protocol;
+  const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
   const prepared = runner.runBriefly(() => {
     const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
-    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes) };
+    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes, { isCaching }) };
   });
   if ("stop" in prepared) return prepared.stop;
   const { nodes, side } = prepared.value;
   let unbounded: ModelSide | undefined;
   let isNarrowed = false;
-  const explored = await explorePairs({
+  const { explored: _explored, ...searched } = await exploreProductStates({
     nodes,
     model: side,
     unbounded: () => {
-      unbounded ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, true);
+      unbounded ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, {
+        isOneEnough: true,
+        isCaching,
+      });
       return unbounded;
     },
     values,
     forgeries: protocol.forgery && new Forgeries(protocol.forgery, nodes),
     within:
       within &&
-      ((...given) => {
-        const answer = within(...given);
-        isNarrowed ||= answer !== true;
-        return answer;
-      }),
+      withinOf(
+        (...given) => {
+          const answer = within(...given);
+          isNarrowed ||= answer !== true;
+          return answer;
+        },
+        nodes,
+        side,
+      ),
     protocol,
     maxPairs: pairs,
     replay,
     runner,
     legacy,
+    engine,
   });
-  const compared = { ...explored, isNarrowed };
+  const compared = { ...searched, isNarrowed };
   const { divergence, goal } = compared;
   if (!divergence)
     return goal.givenUp

@@ -1,8 +1,10 @@
 /** Statistics of a lock-step search that release 0f38c42 reported, and that only `--json` and `--left-out` still show. */
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
+import type { ExploredStates } from "./explored-states.ts";
 import type { Successor } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
+import type { Tally } from "./tally.ts";
 
 /** The deprecated options of `check lockstep`. */
 export interface LegacyOptions {
@@ -33,13 +35,10 @@ export interface LegacyCounts {
 export class LegacyStatistics {
   readonly #machine: Machine;
   readonly #leftOut: boolean;
-  readonly #taken = new Map<Action, number>();
   readonly #possible = new Map<Action, number>();
   readonly #left = new Map<Action, number>();
   /** The steps taken from the product state that is being expanded. */
   readonly #takenHere = new Set<string>();
-  #stutters = 0;
-  #interrupted = 0;
 
   constructor(machine: Machine, { leftOut = false }: LegacyOptions = {}) {
     this.#machine = machine;
@@ -47,13 +46,8 @@ export class LegacyStatistics {
   }
 
   count(successor: Successor): void {
-    if (successor.kind !== "pair" && successor.kind !== "cut") return;
-    const { event, ways = [] } = successor;
-    for (const { label } of ways[0]?.steps ?? []) increment(this.#taken, label.action);
-    if (this.#leftOut) for (const { steps } of ways) if (steps[0]) this.#takenHere.add(this.#identity(steps[0]));
-    if (successor.kind === "cut" || event?.kind !== "code") return;
-    if (ways[0]?.steps.length === 0) this.#stutters++;
-    if (event.effects?.interrupted) this.#interrupted++;
+    if (!this.#leftOut || (successor.kind !== "pair" && successor.kind !== "cut")) return;
+    for (const { steps } of successor.ways ?? []) if (steps[0]) this.#takenHere.add(this.#identity(steps[0]));
   }
 
   /** Called when all successors of `pair` have been counted. */
@@ -66,14 +60,20 @@ export class LegacyStatistics {
     this.#takenHere.clear();
   }
 
-  /** `pairs` are in breadth-first order. */
-  counts(pairs: readonly ProductState[]): LegacyCounts {
+  counts(tally: Tally, { depth }: ExploredStates): LegacyCounts {
+    const taken = new Map<Action, number>();
+    let [stutters, interrupted] = [0, 0];
+    for (const { summary, count } of tally.counters()) {
+      for (const action of summary.actions) increment(taken, action, count);
+      if (summary.isStutter) stutters += count;
+      if (summary.isInterrupted) interrupted += count;
+    }
     const actions = this.#machine.model.actions.map((action) => ({
       name: action.process ? `${action.process.name}.${action.name}` : action.name,
-      taken: this.#taken.get(action) ?? 0,
+      taken: taken.get(action) ?? 0,
       ...(this.#leftOut ? { possible: this.#possible.get(action) ?? 0, left: this.#left.get(action) ?? 0 } : {}),
     }));
-    return { stutters: this.#stutters, interrupted: this.#interrupted, depth: (pairs.at(-1)?.depth ?? 0) + 1, actions };
+    return { stutters, interrupted, depth: depth + 1, actions };
   }
 
   /** Identifies a step without its target, because a cached step may carry the target of an earlier, similar state. */
@@ -89,6 +89,6 @@ export class LegacyStatistics {
   }
 }
 
-const increment = (counts: Map<Action, number>, action: Action): void => {
-  counts.set(action, (counts.get(action) ?? 0) + 1);
+const increment = (counts: Map<Action, number>, action: Action, by = 1): void => {
+  counts.set(action, (counts.get(action) ?? 0) + by);
 };

@@ -11,7 +11,7 @@ import { comparedFields } from "./code/compared-fields.ts";
 import type { Input, StepEffects } from "./code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
 import { StepCache } from "./memo/step-cache.ts";
-import { type Actor, Adversary, type Explained } from "./model/adversary.ts";
+import { type Actor, Adversary, type Explained, type MoveSource } from "./model/adversary.ts";
 import { Clocks } from "./model/clocks.ts";
 import { InFlightMessages, onlyIn } from "./model/in-flight-messages.ts";
 import { ObservableProjection } from "./model/observable-projection.ts";
@@ -54,6 +54,8 @@ const maxSteps = 12;
 
 export class ModelSide {
   readonly machine: Machine;
+  /** Whether results are reused for states with the same view. The reference search reuses none. */
+  readonly isCaching: boolean;
   readonly memory: SharedVariables;
   readonly inFlightMessages: InFlightMessages;
   readonly clocks: Clocks;
@@ -67,9 +69,10 @@ export class ModelSide {
    * `nodes` are the implemented nodes. `isOneEnough` stops at the shortest match, for callers that only need to know
    * whether the model can follow.
    */
-  constructor(machine: Machine, nodes: readonly Actor[], isOneEnough = false) {
+  constructor(machine: Machine, nodes: readonly Actor[], { isOneEnough = false, isCaching = true } = {}) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
+    this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
     this.clocks = new Clocks(machine);
     this.synchrony = new Synchrony(machine, this.inFlightMessages);
@@ -85,9 +88,19 @@ export class ModelSide {
 
   // ------------------------------------------------------------------------------------------------ adversary steps
 
-  /** Returns the adversary's steps from any of these states. `cut` counts the steps that only the bounds prevent. */
-  moves(states: readonly State[]): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
-    const { found, cut } = this.#adversary.moves(states);
+  get moveSources(): readonly MoveSource[] {
+    return this.#adversary.sources;
+  }
+
+  /**
+   * Returns the adversary's steps from any of these states: all of them, or those of one source. `cut` counts the steps
+   * that only the bounds prevent.
+   */
+  moves(
+    states: readonly State[],
+    source?: MoveSource,
+  ): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
+    const { found, cut } = this.#adversary.moves(states, source);
     return { groups: this.projection.grouped(found), cut };
   }
 

@@ -20,26 +20,29 @@ export interface Sides {
   readonly calls: Calls;
   readonly waits?: Protocol["waits"];
   readonly forgeries?: Forgeries | undefined;
-  readonly within?: Protocol["within"];
+  readonly within?: Within | undefined;
 }
 
-/** Evaluates the definition's `within` on the product state after one node has moved. */
-export function evaluateWithin(
-  { within, nodes, model }: Sides,
-  pair: ProductState,
-  mover: number,
-  after: NodeState,
-): boolean | "edge" {
-  if (!within) return true;
-  const memories = new Map<string, unknown>();
-  for (const [at, { up, memory }] of pair.nodes.with(mover, after).entries())
-    if (up && !model.isByzantine(pair.states[0]!, nodes[at]!)) memories.set(nodes[at]!.name, memory);
-  try {
-    return within(memories, nodes[0]!.me.parameters);
-  } catch (problem) {
-    throw wrapThrown("the definition", problem, "within(…)");
-  }
-}
+/** The answer of the definition's `within`. */
+export type WithinResult = boolean | "edge";
+
+/** Evaluates the definition's `within` on the product state in which the node `mover` has reached `after`. */
+export type Within = (pair: ProductState, mover: number, after: NodeState) => WithinResult;
+
+/** Adapts the definition's `within` to product states. */
+export const withinOf =
+  (within: NonNullable<Protocol["within"]>, nodes: readonly CodeNode[], model: ModelSide): Within =>
+  (pair, mover, after) => {
+    const memories = new Map<string, unknown>();
+    for (const [at, { up, memory }] of pair.nodes.with(mover, after).entries())
+      if (up && !model.isByzantine(pair.states[0]!, nodes[at]!)) memories.set(nodes[at]!.name, memory);
+    try {
+      const answer = within(memories, nodes[0]!.me.parameters);
+      return answer === "edge" ? answer : Boolean(answer);
+    } catch (problem) {
+      throw wrapThrown("the definition", problem, "within(…)");
+    }
+  };
 
 /** Returns the shared memory as the code sees it. */
 export const sharedIn = (

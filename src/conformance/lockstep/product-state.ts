@@ -2,8 +2,8 @@
  * The product states that the search explores: one state of the code, with every state that the model may be in at the
  * same time.
  */
-import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
-import type { Action } from "../../language/ir/index.ts";
+import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
+import type { Action, Expr } from "../../language/ir/index.ts";
 import type { ImplementationError } from "../protocol/runtime/index.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { ExtraPayloads } from "./code/extra-payloads.ts";
@@ -21,6 +21,10 @@ export interface ProductState {
   readonly from?: { readonly pair: ProductState; readonly event: ProductEvent; readonly steps: readonly Step[] };
   readonly depth: number;
 }
+
+/** Whether a condition holds in some model state of a product state. */
+export const holdsInSome = (machine: Machine, condition: Expr, { states }: ProductState): boolean =>
+  states.some((state) => machine.value(condition, state) === true);
 
 /** An event: a step of the adversary, a crash, a synchronous round, or a step of an implemented node. */
 export type ProductEvent =

@@ -4,46 +4,68 @@
  */
 
 import { cached } from "../../base/source/index.ts";
-import type { State } from "../../checker/interpreter/index.ts";
+import type { Envelope, State } from "../../checker/interpreter/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import type { CallResult } from "./code/calls.ts";
 import { ArrivingInputs } from "./code/extra-payloads.ts";
 import { inputsInAny } from "./code/inputs.ts";
 import { type CodeNode, hasSentToSelf, type Input, type NodeState, type StepEffects } from "./code/node.ts";
 import { type MatchResult, type Query, TransitionCache } from "./memo/transition-cache.ts";
-import type { Explained } from "./model/adversary.ts";
+import type { Explained, MoveSource } from "./model/adversary.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
   asImplementationError,
-  evaluateWithin,
   reachedBy,
   type Sides,
   type Successor,
   sharedIn,
   type Unfollowed,
   unfollowedSuccessor,
+  type WithinResult,
   withoutSteps,
 } from "./outcome.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 import { roundsOf } from "./rounds.ts";
 
+/** An event that happens to one node. */
+export type Trigger =
+  | { readonly kind: "crash" | "restart" | "start" }
+  | { readonly kind: "message"; readonly envelope: Envelope }
+  | { readonly kind: "input" | "timer"; readonly input: Input };
+
+/** The triggers of a node, in search order: `first`, the deliverable messages if it `isReceiving`, then `last`. */
+export interface Triggers {
+  readonly first: readonly Trigger[];
+  readonly isReceiving: boolean;
+  readonly last: readonly Trigger[];
+}
+
+const crash: Trigger = { kind: "crash" };
+const start: Trigger = { kind: "start" };
+export const restart: Trigger = { kind: "restart" };
+
 export class Successors {
+  /** Whether the model has actions that must be taken before time passes. */
+  readonly hasUrgent: boolean;
   readonly #sides: Sides;
   readonly #transitionCache: TransitionCache;
   /** The transition cache for the model with larger bounds. */
   #largerBoundsCache: TransitionCache | undefined;
-  readonly #hasUrgent: boolean;
   readonly #arrivals: ArrivingInputs;
-  readonly #timers = new Map<NodeState, readonly Input[]>();
+  readonly #timers = new Map<NodeState, readonly Trigger[]>();
   /** The indexes of the nodes whose first start has an effect. */
   #starting: readonly number[] = [];
 
   constructor(sides: Sides) {
     this.#sides = sides;
     this.#arrivals = new ArrivingInputs(sides.model.inFlightMessages);
-    this.#transitionCache = new TransitionCache(sides.model.machine, sides.nodes);
+    this.#transitionCache = this.#cacheFor(sides.model);
     const { actions } = sides.model.machine.model;
-    this.#hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
+    this.hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
+  }
+
+  #cacheFor({ machine, isCaching }: ModelSide): TransitionCache {
+    return new TransitionCache(machine, isCaching ? this.#sides.nodes : []);
   }
 
   /**
@@ -91,7 +113,7 @@ export class Successors {
   isStarting = (at: number): boolean => this.#starting.includes(at);
 
   *of(pair: ProductState): Generator<Successor> {
-    const { nodes, model, values } = this.#sides;
+    const { nodes, model } = this.#sides;
     const [state] = pair.states;
     const [first] = pair.waiting;
     // With synchronous rounds, all nodes start before the first round.
@@ -99,62 +121,109 @@ export class Successors {
       yield* this.#start(pair, first);
       return;
     }
-    this.#detectLateStarts(state!);
-    const restarting = nodes.findIndex((node, at) => !pair.nodes[at]!.up && model.isUp(state!, node));
+    this.detectLateStarts(state!);
+    const restarting = nodes.findIndex((_node, at) => this.isRestarting(pair, at));
     if (restarting >= 0) {
-      yield* this.#take(pair, restarting, restartOf(nodes[restarting]!), "restart");
+      yield* this.after(pair, restarting, restart);
       return;
     }
-    const { groups, cut } = model.moves(pair.states);
-    if (cut > 0) yield { kind: "cut", count: cut };
-    for (const found of groups) yield reachedBy(model, pair, { kind: "model" }, found, pair.nodes);
+    yield* this.ofAdversary(pair);
     yield* roundsOf(this.#sides, pair);
     const active = new Set<CodeNode>();
-    const byzantineSet = new Set(model.inFlightMessages.byzantine(state!));
     for (const [at, node] of nodes.entries()) {
-      const own = pair.nodes[at]!;
-      if (model.isByzantine(state!, node)) continue;
-      if (!own.up) {
-        if (model.canRestart(state!, node)) yield* this.#take(pair, at, restartOf(node), "restart");
-        continue;
-      }
-      const isWaiting = pair.waiting.includes(at);
-      yield* this.#crash(isWaiting ? startedIn(pair, at) : pair, at);
-      if (model.isPaused(state!, node)) continue;
-      if (isWaiting) {
-        for (const successor of this.#start(pair, at)) {
-          if (isActive(successor, at, own, true)) active.add(node);
+      const { first, isReceiving, last } = this.triggersOf(pair, at);
+      const envelopes = isReceiving ? model.deliverable(state!, node) : [];
+      const messages = envelopes.map((envelope): Trigger => ({ kind: "message", envelope }));
+      for (const trigger of [...first, ...messages, ...last])
+        for (const successor of this.after(pair, at, trigger)) {
+          if (this.preventsDelay(pair, at, trigger, successor)) active.add(node);
           yield successor;
         }
-        continue;
-      }
-      for (const envelope of model.deliverable(state!, node)) {
-        // Skip messages that the node sent to itself only in the model.
-        if (
-          node.isCalled(envelope.from) &&
-          model.leavesNetworkUnchanged(state!, envelope) &&
-          !hasSentToSelf(own, envelope)
-        )
-          continue;
-        const isForged = byzantineSet.has(envelope.from) && envelope.message.name in values.views;
-        const source = (isForged && this.#sides.forgeries) || this.#arrivals;
-        yield* this.#take(pair, at, source.at(node, envelope, pair.payload), { envelope });
-      }
-      const inputs = this.#transitionCache.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
-        node.inputs(() => inputsInAny(model, pair.states, node, values)),
-      );
-      const due = this.#timersOf(own, node);
-      for (const input of [...(inputs as readonly Input[]), ...due]) {
-        const states = due.includes(input) ? model.clocks.due(pair.states, node, input.type) : pair.states;
-        if (states.length === 0) continue;
-        const isForced = due.includes(input) && model.clocks.has(node, input.type);
-        for (const successor of this.#take(states === pair.states ? pair : { ...pair, states }, at, input, undefined)) {
-          if (isActive(successor, at, own, isForced)) active.add(node);
-          yield successor;
-        }
-      }
     }
     yield* this.#overdue(pair, active);
+  }
+
+  /** Whether a node is in the middle of a `restart` fault. Its restart then precedes every other event. */
+  isRestarting(pair: ProductState, at: number): boolean {
+    const { nodes, model } = this.#sides;
+    return !pair.nodes[at]!.up && model.isUp(pair.states[0]!, nodes[at]!);
+  }
+
+  /** Returns the successors for the adversary's steps: all of them, or those of one source. */
+  *ofAdversary(pair: ProductState, source?: MoveSource): Generator<Successor> {
+    const { model } = this.#sides;
+    const { groups, cut } = model.moves(pair.states, source);
+    if (cut > 0) yield { kind: "cut", count: cut };
+    for (const found of groups) yield reachedBy(model, pair, { kind: "model" }, found, pair.nodes);
+  }
+
+  /** Returns what can happen to a node. */
+  triggersOf(pair: ProductState, at: number): Triggers {
+    const { nodes, model, values } = this.#sides;
+    const [node, own, state] = [nodes[at]!, pair.nodes[at]!, pair.states[0]!];
+    const only = (...first: readonly Trigger[]): Triggers => ({ first, isReceiving: false, last: [] });
+    if (model.isByzantine(state, node)) return only();
+    if (!own.up) return model.canRestart(state, node) ? only(restart) : only();
+    if (model.isPaused(state, node)) return only(crash);
+    if (pair.waiting.includes(at)) return only(crash, start);
+    const inputs = this.#transitionCache.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
+      node
+        .inputs(() => inputsInAny(model, pair.states, node, values))
+        .map((input): Trigger => ({ kind: "input", input: input as Input })),
+    );
+    return { first: [crash], isReceiving: true, last: [...inputs, ...this.#timersOf(own, node)] };
+  }
+
+  /** Returns the successors for one trigger of a node. */
+  after(pair: ProductState, at: number, trigger: Trigger): readonly Successor[] {
+    const { nodes, model } = this.#sides;
+    const node = nodes[at]!;
+    switch (trigger.kind) {
+      case "crash":
+        return [...this.#crash(pair.waiting.includes(at) ? startedIn(pair, at) : pair, at)];
+      case "restart":
+        return this.#take(pair, at, restartOf(node), "restart");
+      case "start":
+        return [...this.#start(pair, at)];
+      case "input":
+        return this.#take(pair, at, trigger.input, undefined);
+      case "timer": {
+        const states = model.clocks.due(pair.states, node, trigger.input.type);
+        return states.length === 0 ? [] : this.#take({ ...pair, states }, at, trigger.input, undefined);
+      }
+      case "message": {
+        const { envelope } = trigger;
+        // Skip messages that the node sent to itself only in the model.
+        const isModelOnly =
+          node.isCalled(envelope.from) &&
+          model.leavesNetworkUnchanged(pair.states[0]!, envelope) &&
+          !hasSentToSelf(pair.nodes[at]!, envelope);
+        return isModelOnly ? [] : this.#take(pair, at, this.inputOf(pair, node, envelope), { envelope });
+      }
+    }
+  }
+
+  /** Returns the input with which a message arrives. Equal inputs are usually the same object. */
+  inputOf({ states, payload }: ProductState, node: CodeNode, envelope: Envelope): Input {
+    const { model, values, forgeries } = this.#sides;
+    const isForged =
+      envelope.message.name in values.views && model.inFlightMessages.byzantine(states[0]!).has(envelope.from);
+    return ((isForged && forgeries) || this.#arrivals).at(node, envelope, payload);
+  }
+
+  /**
+   * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
+   * equally arrive after time has passed. Merely restarting the same timer is not progress.
+   */
+  preventsDelay(pair: ProductState, at: number, trigger: Trigger, successor: Successor): boolean {
+    if (!this.hasUrgent || (successor.kind !== "pair" && successor.kind !== "cut")) return false;
+    if (trigger.kind !== "start" && trigger.kind !== "input" && trigger.kind !== "timer") return false;
+    const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
+    if (isUrgent || successor.kind === "cut") return isUrgent ?? true;
+    const { nodes, model } = this.#sides;
+    const isForced =
+      trigger.kind === "start" || (trigger.kind === "timer" && model.clocks.has(nodes[at]!, trigger.input.type));
+    return isForced && successor.pair.nodes[at] !== pair.nodes[at];
   }
 
   /** Starts a node. This may happen at any time, because what the others do first may matter. */
@@ -184,7 +253,7 @@ export class Successors {
   }
 
   /** Detects nodes whose start has an effect only after others have written to shared memory. */
-  #detectLateStarts(state: State): void {
+  detectLateStarts(state: State): void {
     const { nodes, model } = this.#sides;
     if (model.memory.locations.length === 0) return;
     for (const [at, node] of nodes.entries())
@@ -198,7 +267,7 @@ export class Successors {
    */
   *#overdue(pair: ProductState, active: ReadonlySet<CodeNode>): Generator<Successor> {
     const { nodes, model } = this.#sides;
-    if (!this.#hasUrgent) return;
+    if (!this.hasUrgent) return;
     let overdue: Divergence["overdue"];
     for (const state of pair.states) {
       const found = nodes
@@ -213,9 +282,11 @@ export class Successors {
 
   // ------------------------------------------------------------------------------------------- implementation steps
 
-  /** Returns a node's timers as inputs, cached so that each state always yields the same objects. */
-  #timersOf(state: NodeState, { name }: CodeNode): readonly Input[] {
-    return cached(this.#timers, state, () => state.timers.map((timer) => ({ ...timer, from: name }) as Input));
+  /** Returns a node's running timers, cached so that each state always yields the same inputs. */
+  #timersOf(state: NodeState, { name }: CodeNode): readonly Trigger[] {
+    return cached(this.#timers, state, () =>
+      state.timers.map((timer): Trigger => ({ kind: "timer", input: { ...timer, from: name } as Input })),
+    );
   }
 
   #take(pair: ProductState, at: number, input: Input, opening: Opening): readonly Successor[] {
@@ -244,6 +315,10 @@ export class Successors {
     return found;
   }
 
+  #within(pair: ProductState, at: number, after: NodeState): WithinResult {
+    return this.#sides.within?.(pair, at, after) ?? true;
+  }
+
   /** Returns the successors for a step that runs to completion. */
   #whole(
     pair: ProductState,
@@ -258,7 +333,7 @@ export class Successors {
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];
-    const standing = evaluateWithin(this.#sides, pair, at, whole.after);
+    const standing = this.#within(pair, at, whole.after);
     if (!standing) return [unfollowedSuccessor(pair, event, "cut")];
     const query = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
     const find = (): MatchResult<Unfollowed> => {
@@ -297,7 +372,7 @@ export class Successors {
     const failures = this.#transitionCache.once(whole, asked, pair.states, () =>
       model.failuresOf(pair.states, node, opening),
     );
-    if (failures.length === 0 || evaluateWithin(this.#sides, pair, at, whole.after) !== true) return;
+    if (failures.length === 0 || this.#within(pair, at, whole.after) !== true) return;
     for (const failure of failures)
       for (const part of parts) {
         const query = { ...asked, text: `${failure} ${text}` };
@@ -365,7 +440,7 @@ export class Successors {
   ): boolean {
     const side = this.#sides.unbounded();
     if (!side) return false;
-    this.#largerBoundsCache ??= new TransitionCache(side.machine, this.#sides.nodes);
+    this.#largerBoundsCache ??= this.#cacheFor(side);
     const { machine } = this.#sides.model;
     const states = pair.states.map((state) => side.adopted(state, machine));
     return this.#largerBoundsCache.once(about, query, states, () => follows(side, states));
@@ -384,17 +459,6 @@ export class Successors {
       reachedBy(this.#sides.model, pair, event, group, pair.nodes.with(at, event.effects.after)),
     );
   }
-}
-
-/**
- * Whether the node takes an urgent action, or makes progress because a model timer has expired. Any other input could
- * equally arrive after time has passed. Merely restarting the same timer is not progress.
- */
-function isActive(successor: Successor, at: number, before: NodeState, isForced: boolean): boolean {
-  if (successor.kind !== "pair" && successor.kind !== "cut") return false;
-  const isUrgent = successor.ways?.some(({ steps }) => steps.some(({ label }) => label.action.urgent));
-  if (isUrgent || successor.kind === "cut") return isUrgent ?? true;
-  return isForced && successor.pair.nodes[at] !== before;
 }
 
 type CodeEvent = Omit<Extract<ProductEvent, { kind: "code" }>, "effects">;

@@ -37,6 +37,7 @@ export class TransitionCache {
   readonly #answers = new Map<object, Map<string, unknown>>();
   readonly #views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
 
+  /** Only queries about `nodes` are cached. */
   constructor(machine: Machine, nodes: readonly Actor[]) {
     this.#machine = machine;
     this.#views = new Map(
@@ -91,7 +92,7 @@ export class TransitionCache {
   }
 
   #keyOf({ node, text, on }: Query, [state, ...others]: readonly State[]): string | undefined {
-    const view = state && others.length === 0 ? this.#views.get(node)![on].of(state) : undefined;
+    const view = state && others.length === 0 ? this.#views.get(node)?.[on].of(state) : undefined;
     return view === undefined ? undefined : `${text} ${on} ${view}`;
   }
 }

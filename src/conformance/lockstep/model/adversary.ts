@@ -9,6 +9,7 @@ import {
   none,
   type State,
   type Step,
+  type StepFilter,
   some,
   type Value,
 } from "../../../checker/interpreter/index.ts";
@@ -35,37 +36,47 @@ export interface Actor {
 /** A node fault. The model applies it to each of the node's processes. */
 type NodeFault = "crash" | "restart" | "pause" | "resume";
 
+/** A source of adversary steps: an action that belongs to no implemented process, or a node's pauses and resumptions. */
+export type MoveSource = Pick<StepFilter, "action" | "self" | "envelope"> | { readonly node: Actor };
+
 export class Adversary {
+  /** The sources of all steps, in search order. */
+  readonly sources: readonly MoveSource[];
   readonly #machine: Machine;
   readonly #nodes: readonly Actor[];
-  /** The actions that belong to no implemented process. */
-  readonly #actions: readonly Action[];
 
   /** `nodes` are the implemented nodes. */
   constructor(machine: Machine, nodes: readonly Actor[]) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.#machine = machine;
     this.#nodes = nodes;
-    this.#actions = machine.model.actions.filter(
-      ({ process, kind }) => kind !== "round" && (!process || !kinds.has(process.name)),
-    );
+    const { actions } = machine.model;
+    const own = actions.filter(({ process, kind }) => kind !== "round" && (!process || !kinds.has(process.name)));
+    this.sources = [
+      ...own.flatMap((action) => action.process?.members.map((self) => ({ action, self })) ?? [{ action }]),
+      ...(actions.some(({ kind }) => kind === "pause") ? nodes.map((node) => ({ node })) : []),
+    ];
   }
 
-  /** Returns all adversary steps from these states. `cut` counts the steps that the model's bounds prevented. */
-  moves(states: readonly State[]): { readonly found: readonly Explained[]; readonly cut: number } {
+  /**
+   * Returns the adversary's steps from these states: all of them, or those of one source. `cut` counts the steps that
+   * the model's bounds prevented.
+   */
+  moves(states: readonly State[], only?: MoveSource): { readonly found: readonly Explained[]; readonly cut: number } {
     const found: Explained[] = [];
     let cut = 0;
-    for (const state of states) {
-      for (const action of this.#actions) {
-        const attempt = this.#machine.take(state, { action });
+    for (const state of states)
+      for (const source of only ? [only] : this.sources) {
+        if ("node" in source) {
+          for (const fault of ["pause", "resume"] as const)
+            found.push(...this.applyFault({ state, steps: [] }, source.node, fault));
+          continue;
+        }
+        const attempt = this.#machine.take(state, source);
         cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
         const steps = attempt.steps.filter((step) => !this.#nodes.some((node) => this.#splitsNode(state, step, node)));
         found.push(...steps.map((step) => ({ state: step.target, steps: [step] })));
       }
-      for (const node of this.#nodes)
-        for (const fault of ["pause", "resume"] as const)
-          found.push(...this.applyFault({ state, steps: [] }, node, fault));
-    }
     return { found, cut };
   }
 

@@ -35,7 +35,7 @@ export class InFlightMessages {
   /** Returns the distinct messages that may be delivered to these processes now, including forged ones. */
   deliverable(state: State, receivers: readonly string[]): readonly Envelope[] {
     return [...this.sentTo(state, receivers), ...this.forged(state, receivers)].filter(
-      (envelope) => !this.isSynchronous(envelope) && this.#isConnected(state, envelope),
+      (envelope) => !this.isSynchronous(envelope) && this.isConnected(state, envelope),
     );
   }
 
@@ -206,7 +206,7 @@ export class InFlightMessages {
    * Whether no partition separates sender and recipient. This is read from the handler's conditions, ignoring its
    * guard.
    */
-  #isConnected(state: State, { message, from, to }: Envelope): boolean {
+  isConnected(state: State, { message, from, to }: Envelope): boolean {
     const { actions, variables } = this.#machine.model;
     if (!variables.some(({ role }) => role === "side")) return true;
     const handler = actions.find(

@@ -52,6 +52,9 @@ export class ObservableProjection {
     return this.#hidden.size === 0;
   }
 
+  /** Whether the model states of one product state may differ in this variable. */
+  isHidden = (variable: Variable): boolean => this.#hidden.has(variable);
+
   /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
     return groupsOf(list, ({ state }) => this.#observableKey(state)).map((group) => this.distinct(group));

@@ -1,0 +1,23 @@
+/** The interface of the two explorers: the table-driven one, and the plain one that serves as its reference. */
+import type { Expr } from "../../language/ir/index.ts";
+import type { Divergence, ProductState } from "./product-state.ts";
+
+/** The product states that a search has found, numbered from 0 in breadth-first order. */
+export interface ExploredStates {
+  readonly size: number;
+  /** The number of steps to the last product state. */
+  readonly depth: number;
+  /** Returns a product state, possibly without the path to it. */
+  at(index: number): ProductState;
+  /** Returns a product state with a shortest path to it. The path may have to be recomputed, which is slow. */
+  withPath(index: number): ProductState;
+  /** Returns a test of whether a condition holds in some model state of a product state. */
+  testOf(condition: Expr): (index: number) => boolean;
+}
+
+export interface Explorer extends ExploredStates {
+  /** Adds an initial product state, unless it is known. */
+  add(state: ProductState): void;
+  /** Adds and counts the successors of a product state, up to the first divergence, which it returns. */
+  expand(index: number): Divergence | undefined;
+}

@@ -1,0 +1,89 @@
+/**
+ * The reference explorer. It keeps every product state as an object, identifies it by a string, and computes all of its
+ * successors.
+ */
+import type { Expr } from "../../language/ir/index.ts";
+import { ImplementationError } from "../protocol/runtime/index.ts";
+import { ExtraPayloadKeys } from "./code/extra-payloads.ts";
+import type { Explorer } from "./explored-states.ts";
+import type { LegacyStatistics } from "./legacy-statistics.ts";
+import type { ModelSide } from "./model-side.ts";
+import type { Sides } from "./outcome.ts";
+import { type Divergence, holdsInSome, type ProductState } from "./product-state.ts";
+import type { Successors } from "./successors.ts";
+import type { Tally } from "./tally.ts";
+
+/** Returns a function that computes a string that is equal exactly for equal product states. */
+export function productStateKeys({ projection }: ModelSide): (state: ProductState) => string {
+  const payloadKeys = new ExtraPayloadKeys();
+  return ({ waiting, payload, nodes, states }) =>
+    [
+      waiting.join(),
+      payloadKeys.of(payload),
+      ...nodes.map(({ id }) => id),
+      ...states.map((state) => projection.key(state)).sort(),
+    ].join("\n");
+}
+
+export class PlainExplorer implements Explorer {
+  readonly #model: ModelSide;
+  readonly #successors: Successors;
+  readonly #tally: Tally;
+  readonly #legacy: LegacyStatistics;
+  readonly #keyOf: (state: ProductState) => string;
+  readonly #states: ProductState[] = [];
+  readonly #known = new Set<string>();
+
+  constructor({ model }: Sides, successors: Successors, tally: Tally, legacy: LegacyStatistics) {
+    this.#model = model;
+    this.#successors = successors;
+    this.#tally = tally;
+    this.#legacy = legacy;
+    this.#keyOf = productStateKeys(model);
+  }
+
+  get size(): number {
+    return this.#states.length;
+  }
+
+  get depth(): number {
+    return this.#states.at(-1)?.depth ?? 0;
+  }
+
+  at(index: number): ProductState {
+    return this.#states[index]!;
+  }
+
+  withPath(index: number): ProductState {
+    return this.at(index);
+  }
+
+  testOf(condition: Expr): (index: number) => boolean {
+    return (index) => holdsInSome(this.#model.machine, condition, this.at(index));
+  }
+
+  add(state: ProductState): void {
+    const key = this.#keyOf(state);
+    if (this.#known.has(key)) return;
+    this.#known.add(key);
+    this.#states.push(state);
+  }
+
+  expand(index: number): Divergence | undefined {
+    const state = this.at(index);
+    try {
+      for (const successor of this.#successors.of(state)) {
+        if (successor.kind === "divergence") return successor.divergence;
+        this.#tally.counterOf(successor).count++;
+        this.#legacy.count(successor);
+        if (successor.kind === "pair") this.add(successor.pair);
+      }
+    } catch (implementationError) {
+      // Thrown by a function of the definition that is not part of a step, such as `inputs`.
+      if (implementationError instanceof ImplementationError) return { pair: state, implementationError };
+      throw implementationError;
+    }
+    this.#legacy.expanded(state);
+    return undefined;
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * The statistics of a search. Each successor is reduced to a small summary, and equal summaries share one counter. A
+ * learned transition keeps its counter, so counting a step is a single increment.
+ */
+import { cached } from "../../base/source/index.ts";
+import type { Action } from "../../language/ir/index.ts";
+import { isActiveStep } from "./activity.ts";
+import type { CodeNode } from "./code/node.ts";
+import type { Successor } from "./outcome.ts";
+
+export type CountedSuccessor = Exclude<Successor, { readonly kind: "divergence" }>;
+
+/** What one successor contributes to the statistics. */
+interface StepSummary {
+  /** The number of steps of the code. A synchronous round has one for each node. */
+  readonly steps: number;
+  readonly cut: number;
+  readonly unsent: number;
+  /** See `isActiveStep`. */
+  readonly isActive: boolean;
+  /** Whether the code takes a step and the model none. */
+  readonly isStutter: boolean;
+  readonly isInterrupted: boolean;
+  /** The model actions of the first match. */
+  readonly actions: readonly Action[];
+  /** The names of the model actions of all matches. */
+  readonly taken: readonly string[];
+}
+
+export interface Counter {
+  readonly summary: StepSummary;
+  count: number;
+}
+
+export interface Totals extends Pick<StepSummary, "steps" | "cut" | "unsent" | "isActive"> {
+  readonly taken: ReadonlySet<string>;
+}
+
+export class Tally {
+  readonly #nodes: readonly CodeNode[];
+  readonly #counters = new Map<string, Counter>();
+
+  constructor(nodes: readonly CodeNode[]) {
+    this.#nodes = nodes;
+  }
+
+  /** Returns the counter for successors like this one. The caller increments it. */
+  counterOf(successor: CountedSuccessor): Counter {
+    const summary = this.#summaryOf(successor);
+    const { steps, cut, unsent, isActive, isStutter, isInterrupted, actions, taken } = summary;
+    const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken}`;
+    return cached(this.#counters, key, () => ({ summary, count: 0 }));
+  }
+
+  /** Returns the counters that have been incremented. */
+  counters(): readonly Counter[] {
+    return [...this.#counters.values()].filter(({ count }) => count > 0);
+  }
+
+  totals(): Totals {
+    const totals = { steps: 0, cut: 0, unsent: 0, isActive: false, taken: new Set<string>() };
+    for (const { summary, count } of this.counters()) {
+      totals.steps += summary.steps * count;
+      totals.cut += summary.cut * count;
+      totals.unsent += summary.unsent * count;
+      totals.isActive ||= summary.isActive;
+      for (const name of summary.taken) totals.taken.add(name);
+    }
+    return totals;
+  }
+
+  #summaryOf(successor: CountedSuccessor): StepSummary {
+    const { kind, event } = successor;
+    const matches = (kind === "pair" || kind === "cut" ? successor.ways : undefined) ?? [];
+    const actions = matches[0]?.steps.map(({ label }) => label.action) ?? [];
+    const isCodeStep = kind === "pair" && event.kind === "code";
+    return {
+      steps: kind === "pair" && event.kind === "round" ? event.shares.length : Number(isCodeStep),
+      cut: kind === "cut" ? successor.count : 0,
+      unsent: Number(kind === "unsent"),
+      isActive: kind === "pair" && isActiveStep(successor, this.#nodes),
+      isStutter: isCodeStep && actions.length === 0,
+      isInterrupted: isCodeStep && event.effects?.interrupted !== undefined,
+      actions,
+      taken: [...new Set(matches.flatMap(({ steps }) => steps.map(({ label }) => label.action.name)))],
+    };
+  }
+}
