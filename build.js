@@ -40,7 +40,7 @@ const markBundledProtocols = {
     onLoad({ filter: /src[\\/]protocols[\\/][\w-]+[\\/]index\.ts$/ }, ({ path }) => {
       const [before, name, after] = readFileSync(path, "utf8").split(/^export default (\w+);$/m);
       if (name === undefined) throw new Error(`${path} must end with \`export default NAME;\``);
-      const marked = `export default { ...${name}, [Symbol.for("lockstep.bundledProtocol")]: true };`;
+      const marked = `export default { ...${name}, [Symbol.for("lockstep.bundledProtocol")]: ${name} };`;
       return { contents: `${before}${marked}${after}`, loader: "ts" };
     }),
 };

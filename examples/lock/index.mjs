@@ -49,6 +49,12 @@ export default {
   // pairs: 100_000,
   // partial: false,
 
+  // Named searches, each of which adjusts the settings above. `check compare` runs them all, and `--search NAME` one.
+  // searches: {
+  //   small: {},
+  //   crowded: { set: { Clients: 3 }, within: null },
+  // },
+
   // Postconditions of every step; each returns an error message or undefined. Finds missing replies and redundant writes.
   // contract: {
   //   "every request gets a reply": ({ input, steps }) =>

@@ -1,36 +1,58 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
+import { memoryFor } from "../checker/checker/index.ts";
 import { validateReplayFormat } from "../conformance/lockstep/index.ts";
-import type {
-  Model,
-  Options,
-  ProcessesOf,
-  Protocol,
-  Report,
-  UntypedKinds,
+import {
+  type Model,
+  type Options,
+  type ProcessesOf,
+  type Protocol,
+  type Report,
+  selectSearches,
+  type UntypedKinds,
 } from "../conformance/protocol/definition/index.ts";
-import { comparisonText } from "../output/report/conform/index.ts";
+import { comparisonText, hasSeveralSearches, searchesResult, searchesText } from "../output/report/conform/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
-import { compareFile } from "./internal/comparison.ts";
+import { libraryEnvironment } from "./environment.ts";
+import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 
-const optionNames = ["config", "set", "values", "pairs", "partial", "replay", "replayFormat", "maxTime", "signal"];
+const optionNames = [
+  "config",
+  "set",
+  "values",
+  "pairs",
+  "partial",
+  "replay",
+  "replayFormat",
+  "maxTime",
+  "signal",
+  "search",
+  "engine",
+  "maxMemory",
+];
+
+/** The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. */
+export interface LockstepResult extends Report, WithChecks {
+  /** The statistics of each named search, if the `search` option selected any. */
+  readonly searches?: { readonly [name: string]: Report };
+}
 
 /**
  * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
  * implements its processes. The model supplies the network, the faults, and every process type that has no code.
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
- * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option. Both the
- * result and the error list the verdict of each check in `checks`.
+ * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
+ * with its `search` property. Both the result and the error list the verdict of each check in `checks`.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
  * @param processes The implementation of each process type. These override the protocol's own.
- * @param options These override the protocol's own.
+ * @param options These override the protocol's own. Its named `searches` run only if `search` selects them.
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
@@ -38,7 +60,7 @@ export function lockstep<Kinds = UntypedKinds>(
   of: string | URL | Model<Kinds> | Protocol<Kinds>,
   processes?: ProcessesOf<NoInfer<Kinds>>,
   options: Options = {},
-): Promise<Report & WithChecks> {
+): Promise<LockstepResult> {
   const caller = callerOf(lockstep);
   const protocol = (typeof of === "object" && "model" in of ? of : { model: of, processes: {} }) as Protocol;
   return compare(protocol, (processes ?? {}) as Protocol["processes"], options, caller);
@@ -47,31 +69,68 @@ export function lockstep<Kinds = UntypedKinds>(
 async function compare(
   given: Protocol,
   processes: Protocol["processes"],
-  { replay, replayFormat, maxTime, signal, ...options }: Options,
+  { replay, replayFormat, maxTime, signal, search, engine, maxMemory, ...options }: Options,
   caller: Caller,
-): Promise<Report & WithChecks> {
+): Promise<LockstepResult> {
   const fail = (message: string) => errorAt(caller, printableLines(message));
   signal?.throwIfAborted();
   // This comes first, because a newer format may bring options that this version does not know.
   const unreadable = validateReplayFormat(replayFormat);
   if (unreadable !== undefined) throw fail(unreadable);
   const path = resolveProtocolModel(given, options, optionNames, caller);
-  const protocol = { ...given, ...options, processes: { ...given.processes, ...processes } };
+  const invalid = validateSearchOptions({ search, engine, maxMemory });
+  if (invalid !== undefined) throw fail(invalid);
+  const selected = selectSearches(given, [search ?? []].flat());
+  if ("problem" in selected) throw fail(selected.problem);
+  const { names } = selected;
+  if (replay && names.length > 1) throw fail("`replay` is a trace of one search; name only that one in `search`");
+  const { config, set, pairs, partial, ...others } = options;
   const runner = libraryRunner(caller, signal, maxTime);
-  const morePairs = "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search";
-  const compared = await compareFile({ protocol, path, files, replay, runner, stateLimitHint: morePairs }).finally(() =>
-    runner.end(),
-  );
-  if ("limit" in compared) throw errorWhileLoading(caller, "lockstep", path, compared);
-  if ("problem" in compared) throw fail(compared.problem);
-  if ("diagnostics" in compared) throw diagnosticsError(caller, compared.diagnostics);
-  const { result, replaySteps } = compared;
-  if (result.kind === "inconclusive") signal?.throwIfAborted();
-  if (result.kind !== "holds") {
-    // `replay` is not enumerable: test runners would print it, and the message already shows the trace.
-    const error = Object.defineProperty(fail(comparisonText(result, paint, width)), "replay", { value: replaySteps });
-    throw withChecks(error, result.checks);
+  const searched = await compareSearches({
+    protocol: {
+      ...given,
+      ...(search === undefined ? options : others),
+      processes: { ...given.processes, ...processes },
+    },
+    overrides: search === undefined ? {} : { config, set, pairs, partial },
+    maxMemory: memoryFor({ memory: maxMemory }, libraryEnvironment(signal)),
+    stateLimitHint: "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search",
+    memoryOption: "maxMemory",
+    ...{ names, path, files, replay, runner, engine },
+  }).finally(() => runner.end());
+  if ("limit" in searched) throw errorWhileLoading(caller, "lockstep", path, searched);
+  if ("problem" in searched) throw fail(searched.problem);
+  if ("diagnostics" in searched) throw diagnosticsError(caller, searched.diagnostics);
+  const results = searched.compared.map(({ result }) => result);
+  const total = searchesResult(results, searched.skipped);
+  if (total.kind === "inconclusive") signal?.throwIfAborted();
+  if (total.kind !== "holds") {
+    const texts = results.filter(({ kind }) => kind !== "holds").map((result) => comparisonText(result, paint, width));
+    if (hasSeveralSearches(total)) texts.push(searchesText(total, paint, width));
+    // These are not enumerable: test runners would print them, and the message already shows the trace.
+    const error = Object.defineProperties(fail(texts.join("\n")), {
+      replay: { value: searched.compared.at(-1)!.replaySteps },
+      search: { value: total.decisive.search?.name },
+    });
+    throw withChecks(error, total.checks);
   }
-  const { pairs, steps, cut, unsent, never, warnings } = result.statistics;
-  return withChecks({ pairs, steps, cut, unsent, never, ...emittedWarnings(warnings) }, result.checks);
+  const each = results.flatMap(({ search, statistics }) => (search ? [[search.name, countsOf(statistics)]] : []));
+  const searches = each.length > 0 ? { searches: Object.fromEntries(each) } : {};
+  return withChecks(
+    { ...countsOf(total.totals), ...emittedWarnings(total.totals.warnings), ...searches },
+    total.checks,
+  );
+}
+
+const countsOf = ({ pairs, steps, cut, unsent, never }: Report): Report => ({ pairs, steps, cut, unsent, never });
+
+function validateSearchOptions({ search, engine, maxMemory }: Options): string | undefined {
+  const names: readonly unknown[] = [search].flat();
+  if (search !== undefined && (names.length === 0 || names.some((name) => typeof name !== "string")))
+    return '`search` must be the name of a search, a list of names, or "all"';
+  if (engine !== undefined && engine !== "tables" && engine !== "interpreter")
+    return `\`engine\` is ${String(engine)}; expected "tables" or "interpreter"`;
+  if (maxMemory !== undefined && !(typeof maxMemory === "number" && maxMemory >= 2 ** 20))
+    return `\`maxMemory\` is ${String(maxMemory)}; expected a number of bytes, at least 2 ** 20`;
+  return undefined;
 }

@@ -29,8 +29,22 @@ export function pathOfModel(
   return found === undefined ? undefined : displayPath(found);
 }
 
-/** `build.js` sets this on the bundled protocols. Spreading a protocol keeps it. */
+/** `build.js` sets this on the bundled protocols, to the original definition. Spreading a protocol keeps it. */
 const bundledMark = Symbol.for("lockstep.bundledProtocol");
+
+/**
+ * Whether a definition spreads a bundled protocol and has its own model or bounds, but not its own `searches`. The
+ * inherited searches were not written for those, and may name parameters that the model lacks.
+ */
+export function isAdaptedFromBundled(protocol: Protocol): boolean {
+  const original = (protocol as { readonly [bundledMark]?: Protocol })[bundledMark];
+  const settings = ["model", "config", "set", "within", "pairs", "partial"] as const;
+  return (
+    original?.searches !== undefined &&
+    original.searches === protocol.searches &&
+    settings.some((name) => original[name] !== protocol[name])
+  );
+}
 
 /** The package is searched last, and only for its own protocols: a bundled model must not stand in for a user's missing file. */
 export function pathOfProtocolModel(

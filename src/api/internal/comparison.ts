@@ -1,6 +1,7 @@
 /** Checks a protocol's code against a model file. Shared by the `lockstep` function and the `compare` command. */
 
 import type { Diagnostic } from "../../base/source/index.ts";
+import type { Job } from "../../checker/checker/index.ts";
 import {
   type ComparisonInput,
   compareWithModel,
@@ -9,15 +10,20 @@ import {
   validateComparison,
   validateMessages,
 } from "../../conformance/lockstep/index.ts";
-import type { Protocol } from "../../conformance/protocol/definition/index.ts";
+import { type Options, type Protocol, type Search, withSearch } from "../../conformance/protocol/definition/index.ts";
 import { ImplementationError } from "../../conformance/protocol/runtime/index.ts";
 import type { Files } from "../../node/files.ts";
 import { configOf } from "../../node/model-path.ts";
-import { type ComparisonResult, comparisonResult } from "../../output/report/conform/index.ts";
+import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conform/index.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy"> {
   readonly protocol: Protocol;
+  /** The named search to run, instead of one with the definition's own settings. */
+  readonly search?: NamedSearch | undefined;
+  /** Settings that override those of the definition and of the named search. */
+  readonly overrides?: Search;
+  readonly engine?: Options["engine"];
   /** The path of the model. */
   readonly path: string;
   /** Model settings that override the protocol's own. */
@@ -29,6 +35,8 @@ export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "leg
   readonly replay?: readonly string[] | undefined;
   /** The hint to show when the limit on product states is reached. */
   readonly stateLimitHint: string;
+  /** The name of the option that raises the memory limit (default: `--memory`). */
+  readonly memoryOption?: string;
 }
 
 export interface ComparedFile {
@@ -47,16 +55,29 @@ export function describeDefinitionError(error: unknown): { readonly problem: str
   return { problem: [error.message, ...error.details.map((line) => line.replace(/\s+/g, " "))].join("; ") };
 }
 
-export async function compareFile(request: ComparisonRequest): Promise<
+/** Why a search could not begin. */
+export type NotCompared =
   | { readonly diagnostics: readonly Diagnostic[] }
   /** Why this code cannot be checked against this model, in one sentence. */
   | { readonly problem: string }
-  /** A limit was reached before the search began. */
-  | Stop
-  | ComparedFile
-> {
-  const { protocol, path, choice, files, name, replay, runner, legacy, stateLimitHint } = request;
-  const { set, processes, contract = {}, goal, partial } = protocol;
+  /** A limit was reached. */
+  | Stop;
+
+/** A search whose model is loaded and suits the code. */
+export interface PreparedComparison {
+  run(): Promise<{ readonly problem: string } | Stop | ComparedFile>;
+}
+
+export async function compareFile(request: ComparisonRequest): Promise<NotCompared | ComparedFile> {
+  const prepared = prepareComparison(request);
+  return "run" in prepared ? prepared.run() : prepared;
+}
+
+export function prepareComparison(request: ComparisonRequest): NotCompared | PreparedComparison {
+  const { path, choice, files, runner, search, overrides = {} } = request;
+  const named = search && request.protocol.searches?.[search.name];
+  const protocol = withSearch(withSearch(request.protocol, named ?? {}), overrides);
+  const { set, processes, goal } = protocol;
   const selection = { config: configOf(protocol), set, ...choice };
   const selected = runner.runBriefly(() => jobsOf(path, selection, files));
   if ("stop" in selected) return selected.stop;
@@ -65,8 +86,19 @@ export async function compareFile(request: ComparisonRequest): Promise<
   const { model } = job;
   const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  const larger = () => enlarged(job, selection, files);
-  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy }).catch(
+  return { run: () => compare({ ...request, protocol }, job, () => enlarged(job, selection, files)) };
+}
+
+async function compare(
+  request: ComparisonRequest,
+  job: Job,
+  larger: ComparisonInput["larger"],
+): ReturnType<PreparedComparison["run"]> {
+  const { protocol, path, name, search, replay, runner, legacy, stateLimitHint, memoryOption = "--memory" } = request;
+  const { processes, contract = {}, goal, partial } = protocol;
+  const { model } = job;
+  const resources = { engine: request.engine };
+  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy, ...resources }).catch(
     describeDefinitionError,
   );
   if ("limit" in outcome || "problem" in outcome) return outcome;
@@ -76,6 +108,7 @@ export async function compareFile(request: ComparisonRequest): Promise<
     model,
     name: job.name,
     file: path,
+    search,
     configuration: job.configuration.name,
     statistics: outcome,
     explanation,
@@ -86,6 +119,7 @@ export async function compareFile(request: ComparisonRequest): Promise<
       isReplay: replay !== undefined,
       progress: legacy?.progress,
       stateLimitHint,
+      memoryOption,
     },
   });
   return { result, isComplete, replaySteps, divergenceContext, deprecations: model.deprecations };

@@ -4,7 +4,12 @@ import type { Diagnostic } from "../../base/source/index.ts";
 import type { Job, JobResult } from "../../checker/checker/index.ts";
 import type { Finding } from "../../checker/counterexample/index.ts";
 import type { Machine } from "../../checker/interpreter/index.ts";
-import type { ConformanceReport, HistoryReport, SimulatedRuns } from "../../output/report/conform/index.ts";
+import type {
+  ConformanceReport,
+  HistoryReport,
+  SearchesResult,
+  SimulatedRuns,
+} from "../../output/report/conform/index.ts";
 import type { Checked, Conclusion, FamilySummary, Severity } from "../../output/report/index.ts";
 import type { liveResult } from "../../output/view/index.ts";
 import type { ComparedFile, ComparisonRequest } from "./comparison.ts";
@@ -37,6 +42,8 @@ export type CommandEvent =
   | { readonly kind: "replay"; readonly job: Job; readonly machine: Machine; readonly finding: Finding }
   | { readonly kind: "scenario"; readonly job: Job; readonly name: string }
   | CodeResultEvent
+  /** Follows the events of several named searches. */
+  | { readonly kind: "searches"; readonly total: SearchesResult }
   | { readonly kind: "runs"; readonly runs: SimulatedRuns }
   | ({ readonly kind: "log" } & ConformanceReport)
   | { readonly kind: "history"; readonly explanation: HistoryReport };

@@ -1,8 +1,9 @@
-/** Runs user code under `--max-time` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
+/** Runs user code under `--max-time`, `--memory` and Ctrl-C: the `Runner` of `lockstep` and `simulate`, as commands and as functions. */
 import { type CheckerEnvironment, Supervisor } from "../../checker/checker/index.ts";
 import { Cancelled } from "../../checker/explore/index.ts";
 import { type Pausable, type Runner, type RunResult, restoreGlobals } from "../../conformance/lockstep/index.ts";
 import type { Host } from "../../node/host.ts";
+import { MemoryGuard } from "../../node/memory-guard.ts";
 import { count, createProgressLine } from "../../output/report/index.ts";
 
 /**
@@ -19,12 +20,13 @@ export interface TimeLimit {
 export class LimitedRunner implements Runner {
   readonly #watch: Supervisor;
   readonly #maxTime: number;
+  #memory: MemoryGuard | undefined;
 
   /** `seconds` is the part of the limit that is already used. The caller must call `end` afterwards. */
   constructor(world: CheckerEnvironment, { maxTime }: TimeLimit, seconds = 0) {
     this.#watch = new Supervisor(world, { maxTime }, seconds);
     this.#maxTime = maxTime ?? Number.POSITIVE_INFINITY;
-    this.#watch.enter("running");
+    this.#watch.enter("");
   }
 
   async run<T>(work: Pausable<T>, progress?: () => Readonly<Record<string, number>>): Promise<RunResult<T>> {
@@ -34,6 +36,8 @@ export class LimitedRunner implements Runner {
       if (counts.length > 0) watch.show(counts.join(", "));
       await watch.pause();
       if (watch.limit) return { stop: { limit: watch.limit, isForced: false } };
+      const exceeded = this.#memory?.exceeded();
+      if (exceeded) return { stop: { limit: "memory", isForced: false, isHeapFull: exceeded === "heap" } };
       const slice = this.runBriefly(() => this.#slice(work));
       if ("stop" in slice) return slice;
       if (slice.value.done) return { value: slice.value.value };
@@ -48,6 +52,21 @@ export class LimitedRunner implements Runner {
       restoreGlobals();
       return { stop: { limit: problem.limit, isForced: true } };
     }
+  }
+
+  /** Limits the memory that is allocated from now on. Unlike the time limit, it stops only the current `run`. */
+  limitMemory(maxBytes: number): void {
+    this.#memory = new MemoryGuard(maxBytes);
+  }
+
+  /** Restarts the progress line for a part of the work, such as one of several searches. */
+  beginPart(name: string): void {
+    this.#watch.enter(name);
+  }
+
+  /** Erases the progress line, before other output is written. */
+  clearProgress(): void {
+    this.#watch.clear();
   }
 
   end(): void {
@@ -74,7 +93,8 @@ export function commandRunner(
   request: TimeLimit & { readonly json?: boolean; readonly quiet?: boolean },
   began: number,
 ): LimitedRunner {
-  const showProgress = () => createProgressLine(host.errors, title, () => host.now());
+  const showProgress = (part: string) =>
+    createProgressLine(host.errors, part ? `${title}, ${part}` : title, () => host.now());
   const world = request.json || request.quiet ? host : { ...host, showProgress };
   return new LimitedRunner(world, request, (host.now() - began) / 1000);
 }

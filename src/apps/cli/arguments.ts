@@ -13,7 +13,7 @@ import { subcommandAliases, subcommands } from "./commands/index.ts";
 import { checkHelp, examplesHelp, exitCodesHelp } from "./help.ts";
 import { addPictureOptions, withPictures } from "./invocation/pictures.ts";
 import { addReportOptions } from "./invocation/reports.ts";
-import { atLeast, collect, type Subcommand, type Work } from "./invocation/subcommand.ts";
+import { atLeast, collect, memoryOption, type Subcommand, type Work } from "./invocation/subcommand.ts";
 
 type Parsed =
   | { readonly kind: "work"; readonly work: Work; readonly paths: readonly string[] }
@@ -28,23 +28,6 @@ function parseTraceOption(text: string): TraceRequest {
   const last = Number(range?.[2] ?? range?.[1]);
   if (!range || last < first) throw new InvalidArgumentError("expected `changes`, `full`, or steps such as `3-7`");
   return { full: false, first, last };
-}
-
-const units: Readonly<Record<string, number>> = {
-  "": 1,
-  k: 1e3,
-  ki: 2 ** 10,
-  m: 1e6,
-  mi: 2 ** 20,
-  g: 1e9,
-  gi: 2 ** 30,
-};
-
-function parseMemorySize(text: string): number {
-  const [, digits, unit] = /^(\d+(?:\.\d+)?) ?([kmg]i?|)b?$/i.exec(text) ?? [];
-  const bytes = Number(digits) * (units[unit?.toLowerCase() ?? "?"] ?? Number.NaN);
-  if (!(bytes >= 2 ** 20)) throw new InvalidArgumentError("expected at least 1MiB, such as `2GiB` or `500MB`");
-  return Math.floor(bytes);
 }
 
 function parseSeconds(text: string): number {
@@ -130,11 +113,7 @@ function parseWith(
     .option("--max-depth <n>", "maximum search depth; the initial state has depth 1", atLeast(1, true))
     .option("--max-time <seconds>", "time limit in seconds", parseSeconds)
     .option("-w, --workers <n>", "number of worker threads (default: one per CPU core)", atLeast(1, true))
-    .option(
-      "--memory <size>",
-      "memory limit for the search, e.g. 2GiB or 500MB (default: 70% of free memory)",
-      parseMemorySize,
-    )
+    .addOption(memoryOption())
     .option(
       "--exact",
       "store full states instead of 64-bit fingerprints; slower, but no hash collision can hide a state",

@@ -75,18 +75,19 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       return { results: [result], warnings: warnings.map(jsonDiagnostic), ...failureFields };
     }
     case "code": {
-      const { code, name, kind, model, statistics, limit, explanation } = event.result;
+      const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
       const bounds = boundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
       return {
         results: [
           {
             name: `${code} against ${name}`,
+            search: search?.name,
             verdict: kind,
             why: explanation?.title,
             within: bounds,
             pairs: statistics.pairs,
-            neverTaken: explanation ? [] : statistics.never,
+            neverTaken: search?.isOneOfSeveral ? undefined : explanation ? [] : statistics.never,
             limit,
           },
         ],
@@ -96,6 +97,18 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
           ? `If the model is right, ${repairs.code}. If the code is right, ${repairs.model}.`
           : explanation && (explanation.rows.length > 0 ? "Fix the code at the last step of `report`." : startupAdvice),
       };
+    }
+    case "searches": {
+      const { decisive, kind, totals, skipped, limit } = event.total;
+      const result = {
+        name: `${decisive.code} against ${decisive.model.name}, all searches`,
+        verdict: kind,
+        pairs: totals.pairs,
+        neverTaken: kind === "violated" ? [] : totals.never,
+        notRun: skipped.length > 0 ? skipped.map(({ name }) => name) : undefined,
+        limit,
+      };
+      return { results: [result] };
     }
     case "runs": {
       const {

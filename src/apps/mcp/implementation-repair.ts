@@ -142,6 +142,7 @@ function createValidator(
     if ((await compare({ ...copy, pairs: protocol.pairs }))?.result.kind !== "holds") return undefined;
     const never = statistics.never.length > 0 && `never taken: ${statistics.never.join(", ")}`;
     const extent = [
+      failure.search && `search ${failure.search.name}`,
       plural(statistics.pairs, "product state"),
       !compared.isComplete && "not exhaustive",
       boundsText(model, statistics),

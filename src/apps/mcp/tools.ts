@@ -135,15 +135,18 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
           .optional()
           .describe('external programs that implement processes: ["Server=python3 server.py"]'),
         model: word("a .spec file to use instead of the protocol's own model"),
+        search: word(
+          "one of the protocol's named `searches` (default: all, unless `config`, `set` or `model` is given)",
+        ),
         config,
         set,
-        maxPairs: count("maximum number of product states to explore"),
+        maxPairs: count("maximum number of product states to explore in each search"),
         seconds,
         suggestSeconds,
       }),
     },
-    ({ protocol, run, model, maxPairs, ...given }) =>
-      callOf(["lockstep"], { run, model, "max-pairs": maxPairs }, [protocol], given),
+    ({ protocol, run, model, search, maxPairs, ...given }) =>
+      callOf(["lockstep"], { run, model, search, "max-pairs": maxPairs }, [protocol], given),
   ),
   conform: agentTool(
     {

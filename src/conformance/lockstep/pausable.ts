@@ -8,9 +8,11 @@ export type Pausable<T> = Generator<void, T, void>;
 
 /** Why work ended early. */
 export interface Stop {
-  readonly limit: "time" | "interrupted";
+  readonly limit: "time" | "memory" | "interrupted";
   /** Whether it was ended between two yields. Its `finally` blocks did not run then. */
   readonly isForced: boolean;
+  /** Whether the memory limit that was reached is that of V8's heap. */
+  readonly isHeapFull?: boolean;
 }
 
 export type RunResult<T> = { readonly value: T } | { readonly stop: Stop };

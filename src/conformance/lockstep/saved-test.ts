@@ -13,7 +13,7 @@ export interface SavedTest {
   readonly code: { readonly definition: string; readonly model?: string } | { readonly model: string };
   /** For each process type, the command of the program that implements it. */
   readonly programs?: { readonly [kind: string]: string };
-  readonly options: Pick<Options, "config" | "set">;
+  readonly options: Pick<Options, "search" | "config" | "set">;
   readonly replaySteps: readonly string[];
 }
 

@@ -64,6 +64,9 @@ const byzantineGenerals: Protocol = {
   model: OralMessages,
   /** Three generals are too few for agreement, but enough to exercise every step. */
   set: { Generals: 3 },
+  searches: {
+    small: {},
+  },
   runs: { Generals: 4 },
   processes: { General: general },
   liars: { General: traitor },

@@ -21,6 +21,9 @@ const inputs = ({ name, parameters }: NodeContext) => [
 
 const chainReplication: Protocol = {
   model: { ...ChainReplication, config: "small" },
+  searches: {
+    small: {},
+  },
   runs: { "restart.total": 1 },
   processes: {
     Master: { ...master, inputs: () => [{ type: "announce", from: "master" }] },

@@ -32,6 +32,9 @@ const inputs = ({ name, peers }: NodeContext) => [
 const conflictResolution: Protocol = {
   model: { ...ConflictResolution, config: "small" },
   set: { Endless: true, policy: "Merge", Replicas: 2, Writes: 2, "restart.total": 1 },
+  searches: {
+    small: {},
+  },
   runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
   processes: { Replica: { ...replica, inputs, shows: { versions } } },
   messages: { State: (payload: Payload) => ({ ...payload, versions: versions(payload) }) },

@@ -27,6 +27,9 @@ const inputs = ({ name, peers, nodes }: NodeContext) => [
 
 const failureDetector: Protocol = {
   model: { ...FailureDetector, config: "small" },
+  searches: {
+    small: {},
+  },
   runs: { Nodes: 3, Timeout: 2, Longest: 20, "duplication.total": 1, "partition.total": 1 },
   processes: { Node: { ...monitor, inputs, shows } },
   contract,

@@ -40,6 +40,9 @@ const server = ({ request, caller }: Session) => (request && request.value !== n
 const keyValueStore: Protocol = {
   model: { ...KeyValueStore, config: "small" },
   set: { Guarantees: true },
+  searches: {
+    small: {},
+  },
   runs: { Replicas: 3, Sessions: 3, "restart.total": 1, "duplication.total": 1 },
   processes: {
     Replica: { ...replica, inputs: replicaInputs, shows: { log } },

@@ -41,6 +41,9 @@ function timing() {
 const leaseLock: Protocol = {
   model: LeaseLock,
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
+  searches: {
+    small: {},
+  },
   runs: {
     Clients: 3,
     Lease: 4,

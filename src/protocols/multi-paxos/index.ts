@@ -42,6 +42,9 @@ const multiPaxos: Protocol = {
   model: MultiPaxosService,
   /** A node implements two processes of the model, so one node failure counts as two. */
   set: { Acceptors: 1, Slots: 1, Commands: 2, "restart.total": 2 },
+  searches: {
+    small: {},
+  },
   runs: { Servers: 3, Acceptors: 3, Window: 8 },
   processes: { Server: { ...node, inputs } },
   values: { Command: (n) => commandOf(`c${n}`) },

@@ -27,6 +27,9 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 const multiPrimary: Protocol = {
   model: { ...MultiPrimary, config: "small" },
   set: { "partition.total": 0, "restart.total": 0 },
+  searches: {
+    small: {},
+  },
   runs: { Primaries: 3, "duplication.total": 1, "partition.total": 1, "restart.total": 1 },
   processes: { Primary: { ...primary, inputs, shows: { log: ({ log }: State) => stamps(writesOf(log)) } } },
   messages: { News: ({ writes, vector }: News) => ({ writes: stamps(writes), vector }) },

@@ -24,6 +24,9 @@ const transactions = [
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   set: { GoesOn: true, "restart.total": 1 },
+  searches: {
+    small: {},
+  },
   runs: { Stores: 3, Pages: 6 },
   processes: {
     Coordinator: {

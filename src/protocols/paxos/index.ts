@@ -58,6 +58,9 @@ const paxos: Protocol = {
    * failure counts as three.
    */
   set: { Acceptors: 2, Learners: 1, "restart.total": 3 },
+  searches: {
+    small: {},
+  },
   runs: { Proposers: 3, Acceptors: 3, Learners: 3 },
   processes: { Proposer: { ...node, inputs } },
   contract,

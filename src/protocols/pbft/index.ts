@@ -32,6 +32,9 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 const pbft: Protocol = {
   model: "models/pbft.spec",
   set: { Requests: 1, MaxView: 0 },
+  searches: {
+    small: {},
+  },
   /** `Sequences` bounds the length of a trace. The implementation does not use it. */
   runs: { Period: 3, Sequences: 128, "restart.total": 1 },
   processes: {

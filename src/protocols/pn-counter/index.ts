@@ -20,6 +20,9 @@ const inputs = ({ name, peers }: NodeContext) => [
 const pnCounter: Protocol = {
   model: { ...PnCounter, config: "small" },
   set: { MaxCount: 2, InFlight: 1 },
+  searches: {
+    small: {},
+  },
   runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
   processes: { Replica: { ...replica, inputs } },
   contract,

@@ -28,6 +28,9 @@ const inputs = ({ name, peers, parameters }: NodeContext) => [
 
 const primaryBackup: Protocol = {
   model: { ...PrimaryBackup, config: "small" },
+  searches: {
+    small: {},
+  },
   runs: { Replicas: 3, "restart.total": 1 },
   processes: {
     Manager: { ...manager, inputs: () => [{ type: "announce", from: "manager" }] },

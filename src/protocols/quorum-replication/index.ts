@@ -36,6 +36,9 @@ function missing(states: ReadonlyMap<string, Partial<State>>): string | undefine
 const quorumReplication: Protocol = {
   model: { ...QuorumReplication, config: "small" },
   set: { Coordinators: 1, Operations: 2 },
+  searches: {
+    small: {},
+  },
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
   processes: { Replica: replica, Coordinator: { ...coordinator, inputs, shows } },
   contract,

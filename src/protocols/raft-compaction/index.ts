@@ -22,6 +22,9 @@ const raftCompaction: Protocol = {
   model: "models/raft-compaction.spec",
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
+  searches: {
+    small: {},
+  },
   runs: { "restart.total": 1 },
   processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
   messages,

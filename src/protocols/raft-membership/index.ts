@@ -34,6 +34,9 @@ const raftMembership: Protocol = {
   ...raft,
   model: "models/raft-membership.spec",
   set: { Heartbeats: true, Loyal: true, Servers: 2, Founders: 2, MaxElections: 1 },
+  searches: {
+    small: {},
+  },
   runs: { Servers: 4, Founders: 3, "restart.total": 1, "duplication.total": 1 },
   processes: { Server: { ...serverOf(withMembership(baseServer)), shows, inputs } },
   messages,

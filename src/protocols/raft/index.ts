@@ -17,6 +17,9 @@ const raft: Protocol = {
   model: { ...Raft, config: "small" },
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
+  searches: {
+    small: {},
+  },
   runs: { Servers: 3, "duplication.total": 1 },
   processes: { Server: server },
   values: { Value: command },

@@ -11,6 +11,9 @@ const from = "traveller";
 
 const saga: Protocol = {
   model: { ...Saga, config: "small" },
+  searches: {
+    small: {},
+  },
   runs: { Steps: 3, Sagas: 3, Places: 2, "duplication.total": 1 },
   processes: {
     Coordinator: {

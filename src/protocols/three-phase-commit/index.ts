@@ -24,6 +24,9 @@ const inputs = ({ name, nodes }: NodeContext) =>
 
 const threePhaseCommit: Protocol = {
   model: ThreePhase,
+  searches: {
+    small: {},
+  },
   processes: { Site: { ...site, inputs } },
   contract,
   goal: { requests: [{ type: "begin", to: "s1", once: true }], missing },

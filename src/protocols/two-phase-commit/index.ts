@@ -11,6 +11,9 @@ import { timing, waits } from "./timing.ts";
 const twoPhaseCommit: Protocol = {
   model: TwoPhase,
   config: "recovers",
+  searches: {
+    small: {},
+  },
   processes: { Coordinator: coordinator, ResourceManager: manager },
   contract,
   goal: {

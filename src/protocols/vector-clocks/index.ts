@@ -23,6 +23,9 @@ const shows = { version: ({ file }: State) => file.version, rival: ({ rival }: S
 const vectorClocks: Protocol = {
   model: VectorClocks,
   set: { Sites: 2, Events: 5, InFlight: 1 },
+  searches: {
+    small: {},
+  },
   runs: { Sites: 3, "restart.total": 1, "duplication.total": 1 },
   processes: { Site: { ...site, inputs, shows } },
   messages: { Copy: ({ content: _, ...seen }: Copy) => seen },

@@ -25,6 +25,9 @@ const zab: Protocol = {
   config: "losses",
   /** Two servers, one transaction, a crash and a loss. */
   set: { MaxLog: 1, InFlight: 1, MaxGivingUp: 0, MaxHeartbeats: 0, "restart.total": 1 },
+  searches: {
+    small: {},
+  },
   runs: { Servers: 3 },
   processes: { Server: server },
   values: { Value: command },

@@ -3,18 +3,27 @@
  * protocol.
  */
 import { dirname } from "node:path";
-import { compareFile } from "../../../api/internal/comparison.ts";
 import type { Definition } from "../../../api/internal/definition.ts";
 import { commandRunner } from "../../../api/internal/runner.ts";
+import { compareSearches } from "../../../api/internal/searches.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
+import { memoryFor } from "../../../checker/checker/index.ts";
+import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
 import { saveText } from "../../../node/files.ts";
-import { type ComparisonResult, comparisonJson, comparisonText } from "../../../output/report/conform/index.ts";
-import { createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
+import {
+  type ComparisonResult,
+  comparisonText,
+  hasSeveralSearches,
+  searchesJson,
+  searchesResult,
+  searchesText,
+} from "../../../output/report/conform/index.ts";
+import { type Checked, createPaint, type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
-import { type LockstepRequest, reproduceCommand } from "./lockstep-request.ts";
+import { type LockstepRequest, reproduceCommand, wantedSearches } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 
 const testOutsideWorkingFolder: Diagnostic = {
@@ -51,11 +60,21 @@ async function compare(
 ): Promise<ExitCode> {
   const { host, print, paint, width } = context;
   const { name, protocol, model } = found;
-  const started = host.now();
+  const selected = selectSearches(protocol, wantedSearches(request, protocol));
+  if ("problem" in selected)
+    return concludeWithErrors(request, context, [{ rule: "usage", message: selected.problem }], exitCodes.usage);
+  const isNameNeeded = request.search.length > 0 || selected.names.length > 1;
+  const show = (isNotable: boolean, text: () => string) => {
+    if (!request.json && (!request.quiet || isNotable)) print(text());
+  };
+  const results: ComparisonResult[] = [];
+  let started = host.now();
   const runner = commandRunner(host, name, request, began);
-  const question = {
+  const searched = await compareSearches({
     name,
-    protocol: request.maxPairs === undefined ? protocol : { ...protocol, pairs: request.maxPairs },
+    protocol,
+    names: selected.names,
+    overrides: { pairs: request.maxPairs },
     path: model,
     choice: {
       ...(request.config === undefined ? {} : { config: request.config }),
@@ -64,35 +83,47 @@ async function compare(
     },
     files: host,
     runner,
+    engine: request.engine,
+    maxMemory: memoryFor(request, host),
     legacy: { leftOut: request.leftOut, progress: request.progress },
     stateLimitHint: "the `--max-pairs` limit on product states was reached",
-  };
-  const compared = await compareFile(question).finally(() => runner.end());
-  if ("limit" in compared) return concludeWhileLoading("lockstep", wanted, compared, request, context);
-  if ("problem" in compared)
-    return concludeWithErrors(request, context, [{ rule: "protocol", message: compared.problem }], exitCodes.usage);
-  if ("diagnostics" in compared) return concludeWithErrors(request, context, compared.diagnostics);
-  if (!request.json && !request.quiet) context.printDiagnostics(compared.deprecations, "warning");
-  const seconds = (host.now() - started) / 1000;
-  const result: ComparisonResult = { ...compared.result, seconds, again: reproduceCommand(wanted, request, context) };
-  context.listener?.({
-    ...compared,
-    kind: "code",
-    result,
-    question,
-    file: request.run.length === 0 ? found.file : undefined,
-  });
-  const isNotable = result.kind !== "holds" || Boolean(result.statistics.warnings?.length);
-  if (!request.json && (!request.quiet || isNotable)) print(comparisonText(result, paint, width));
-  const details = () => comparisonText(result, createPaint(false), 100);
+    onResult(compared, question) {
+      if (results.length === 0 && !request.json && !request.quiet)
+        context.printDiagnostics(compared.deprecations, "warning");
+      const again = reproduceCommand(wanted, isNameNeeded ? question.search?.name : undefined, request, context);
+      const result: ComparisonResult = { ...compared.result, seconds: (host.now() - started) / 1000, again };
+      results.push(result);
+      const file = request.run.length === 0 ? found.file : undefined;
+      context.listener?.({ ...compared, kind: "code", result, question, file });
+      show(result.kind !== "holds" || Boolean(result.statistics.warnings?.length), () =>
+        comparisonText(result, paint, width),
+      );
+      started = host.now();
+    },
+  }).finally(() => runner.end());
+  if ("limit" in searched) return concludeWhileLoading("lockstep", wanted, searched, request, context);
+  if ("problem" in searched)
+    return concludeWithErrors(request, context, [{ rule: "protocol", message: searched.problem }], exitCodes.usage);
+  if ("diagnostics" in searched) return concludeWithErrors(request, context, searched.diagnostics);
+  const total = searchesResult(results, searched.skipped);
+  if (hasSeveralSearches(total)) {
+    context.listener?.({ kind: "searches", total });
+    show(total.kind !== "holds", () => searchesText(total, paint, width));
+  }
+  const { decisive: result } = total;
+  const { replaySteps } = searched.compared.at(-1)!;
   return conclude(request, context, {
-    checks: result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds } : {}) })),
-    errors: result.explanation
-      ? saveTest({ wanted, definition: found, result, replaySteps: compared.replaySteps }, request, context)
-      : [],
+    checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
+    errors: result.explanation ? saveTest({ wanted, definition: found, result, replaySteps }, request, context) : [],
     errorCode: exitCodes.usage,
-    json: (conclusion) => comparisonJson(result, [], conclusion),
+    json: (conclusion) => searchesJson(total, conclusion),
   });
+}
+
+/** The checks of one search, with its report and its time for JUnit and SARIF. */
+function checksWithDetails(result: ComparisonResult): readonly Checked[] {
+  const details = () => comparisonText(result, createPaint(false), 100);
+  return result.checks.map((check, at) => ({ ...check, details, ...(at === 0 ? { seconds: result.seconds } : {}) }));
 }
 
 /** Saves the test for `--test-out`. Returns the error if it could not be saved. */

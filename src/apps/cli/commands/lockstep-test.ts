@@ -35,6 +35,7 @@ export function testText(
   // A test in another folder would not find a model that the definition resolves relative to itself.
   const isFound = isBundled || pathOfProtocolModel(definition.protocol, path, host) === definition.model;
   const other = model === undefined && isFound ? {} : { model: relativeToTest(model ?? definition.model) };
+  const settings = [...set, ...fault].map(splitSetting);
   return savedTestText({
     runner: hasVitest ? "vitest" : "node:test",
     title: result.explanation?.title ?? "the code conforms to the model",
@@ -44,8 +45,13 @@ export function testText(
       : { definition: isBundled ? `lockstep/protocols/${wanted}` : relativeToTest(definition.file), ...other },
     programs: Object.fromEntries(run.map(splitSetting)),
     options: {
-      ...(config === undefined ? {} : { config }),
-      ...(set.length + fault.length === 0 ? {} : { set: Object.fromEntries([...set, ...fault].map(splitSetting)) }),
+      search: result.search?.name,
+      config,
+      // Without `search`, the library's `set` replaces the definition's, whereas `--set` adds to it.
+      set:
+        settings.length === 0
+          ? undefined
+          : { ...(!result.search && definition.protocol.set), ...Object.fromEntries(settings) },
     },
     replaySteps,
   });

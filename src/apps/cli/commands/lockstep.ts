@@ -3,9 +3,10 @@
  * reachable product state, and reports the first step of the code that the model does not allow. The subcommand is also
  * named `lockstep`. The exit code reflects the verdict.
  */
+import { Option } from "commander";
 import { addPictureOptions, type PictureRequest, withPictures } from "../invocation/pictures.ts";
 import { addReportOptions } from "../invocation/reports.ts";
-import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
+import { atLeast, collect, memoryOption, type Subcommand } from "../invocation/subcommand.ts";
 import { addLegacyOptions } from "./legacy-lockstep.ts";
 import { compareDefinition } from "./lockstep-definition.ts";
 import type { LockstepRequest } from "./lockstep-request.ts";
@@ -24,16 +25,29 @@ export const lockstep: Subcommand = {
         collect,
         [],
       )
+      .option(
+        "--search <name>",
+        "run only this named search of the protocol (repeatable; default: all, unless --config, --set, --fault or --model asks for a single search)",
+        collect,
+        [],
+      )
       .option("--model <file>", "check against this model instead of the protocol's own")
       .option("-c, --config <name>", "use the bounds of this configuration")
       .option("-s, --set <parameter=value>", "override a parameter (repeatable)", collect, [])
       .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
       .option(
         "--max-pairs <n>",
-        "maximum number of product states (pairs of a code state and a model state)",
+        "maximum number of product states in each search (pairs of a code state and a model state)",
         atLeast(1, true),
       )
-      .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .option("--max-time <seconds>", "time limit in seconds, for all searches together", atLeast(0, false))
+      .addOption(memoryOption())
+      .addOption(
+        new Option("--engine <which>", "`tables` (default), or `interpreter` for the slow reference search").choices([
+          "tables",
+          "interpreter",
+        ]),
+      )
       .option("--test-out <file>", "save the trace to a violation as a test")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");

@@ -8,6 +8,7 @@ import {
   historyData,
   logData,
   maxMovesShown,
+  searchesData,
   simulatedData,
 } from "../../../output/view/conform/index.ts";
 import {
@@ -35,6 +36,8 @@ function resultOf(event: CommandEvent): LiveResult | ResultData | undefined {
       return executeScenario(event.job, event.name).live;
     case "code":
       return comparisonData(event.result);
+    case "searches":
+      return searchesData(event.total);
     case "runs":
       return simulatedData(event.runs);
     case "log":

@@ -2,7 +2,7 @@
  * The interface between `arguments.ts` and the subcommands. Each subcommand declares its arguments and options to
  * commander and supplies the work to run, so `arguments.ts` needs only the list of subcommands.
  */
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ExitCode } from "../../../output/report/index.ts";
 import type { CommandContext } from "./context.ts";
 
@@ -27,3 +27,27 @@ export function atLeast(min: number, whole: boolean): (text: string) => number {
     return value;
   };
 }
+
+const units: Readonly<Record<string, number>> = {
+  "": 1,
+  k: 1e3,
+  ki: 2 ** 10,
+  m: 1e6,
+  mi: 2 ** 20,
+  g: 1e9,
+  gi: 2 ** 30,
+};
+
+function parseMemorySize(text: string): number {
+  const [, digits, unit] = /^(\d+(?:\.\d+)?) ?([kmg]i?|)b?$/i.exec(text) ?? [];
+  const bytes = Number(digits) * (units[unit?.toLowerCase() ?? "?"] ?? Number.NaN);
+  if (!(bytes >= 2 ** 20)) throw new InvalidArgumentError("expected at least 1MiB, such as `2GiB` or `500MB`");
+  return Math.floor(bytes);
+}
+
+/** The `--memory` option of the exhaustive searches. Its value is in bytes. */
+export const memoryOption = (): Option =>
+  new Option(
+    "--memory <size>",
+    "memory limit for the search, e.g. 2GiB or 500MB (default: 70% of free memory)",
+  ).argParser(parseMemorySize);

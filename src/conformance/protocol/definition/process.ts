@@ -113,13 +113,27 @@ export interface Options {
   /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
+   * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
+   * search, with the definition's own settings.
+   */
+  readonly search?: string | readonly string[];
+  /** `tables` (default), or `interpreter` for the slow reference search. Both give the same verdict. */
+  readonly engine?: "tables" | "interpreter";
+  /**
+   * Memory limit of each search in bytes (default: 70% of free memory). If it is reached, the result is inconclusive and
+   * the promise rejects.
+   */
+  readonly maxMemory?: number;
+  /**
    * Replay this one trace instead of searching, with one string per event, as written by `check compare --test-out`.
    */
   readonly replay?: readonly string[];
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**
-   * Time limit in seconds (default: no limit). If it is reached, the result is inconclusive and the promise rejects.
+   * Time limit in seconds, for all searches together (default: no limit). If it is reached, the result is inconclusive
+   * and the promise rejects.
    */
   readonly maxTime?: number;
   /** Cancels the search. The promise then rejects with the signal's reason. */

@@ -1,6 +1,7 @@
 /** The `Protocol` type and the types of its properties. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
 import type { NodeContext, Options, Step } from "./process.ts";
+import type { Search } from "./searches.ts";
 import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 
 /**
@@ -12,7 +13,7 @@ import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
 export interface Protocol<Kinds = UntypedKinds>
-  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
+  extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.
@@ -40,6 +41,11 @@ export interface Protocol<Kinds = UntypedKinds>
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
+  /**
+   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `pairs` and
+   * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
+   */
+  readonly searches?: { readonly [name: string]: Search };
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**

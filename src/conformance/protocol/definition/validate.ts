@@ -3,6 +3,7 @@
 import { closest } from "../../../base/source/index.ts";
 import { isRecord } from "../runtime/index.ts";
 import type { Protocol } from "./protocol.ts";
+import { allSearches, type Search } from "./searches.ts";
 
 const isText = (value: unknown) => typeof value === "string";
 const isUrl = (value: unknown) => value instanceof URL;
@@ -39,6 +40,10 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   messages: { isValid: functions, what: "an object with one function per message type" },
   forgery: { isValid: isFunction, what: "a function" },
   within: { isValid: isFunction, what: "a function" },
+  searches: {
+    isValid: (value) => isRecord(value) && Object.keys(value).length > 0,
+    what: "an object with at least one named search, such as `{ small: {}, large: { set: { Clients: 3 } } }`",
+  },
   pairs: { isValid: isCount, what: "a positive integer" },
   partial: { isValid: (value) => typeof value === "boolean", what: "true or false" },
   contract: { isValid: functions, what: "an object with one function per rule" },
@@ -64,19 +69,46 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   },
 };
 
+const searchProperties: { readonly [name in keyof Required<Search>]: PropertyRule } = {
+  config: protocolProperties.config,
+  set: protocolProperties.set,
+  within: { isValid: (value) => value === null || isFunction(value), what: "a function, or null for no bound" },
+  pairs: protocolProperties.pairs,
+  partial: protocolProperties.partial,
+};
+
 /** Returns why `value` is not a valid definition, or `undefined` if it is. */
 export function validateDefinition(value: unknown): string | undefined {
   if (!isRecord(value)) return "expected an object with `model` and `processes`";
-  for (const [name, part] of Object.entries(value)) {
-    const known = Object.hasOwn(protocolProperties, name) ? protocolProperties[name as keyof Protocol] : undefined;
-    if (!known) {
-      if (["recover", "step", ...optionalProcessProperties].includes(name))
-        return `\`${name}\` belongs to a process: \`processes: { Server: { …, ${name} } }\``;
-      const suggestion = closest(name, Object.keys(protocolProperties));
-      return `unknown property \`${name}\`; ${suggestion ? `did you mean \`${suggestion}\`?` : `the properties are ${Object.keys(protocolProperties).join(", ")}`}`;
-    }
-    if (part !== undefined && !known.isValid(part)) return `\`${name}\` must be ${known.what}`;
+  const misplaced = ["recover", "step", ...optionalProcessProperties].find((name) => Object.hasOwn(value, name));
+  if (misplaced) return `\`${misplaced}\` belongs to a process: \`processes: { Server: { …, ${misplaced} } }\``;
+  const problem = validateProperties(value, protocolProperties);
+  if (problem !== undefined) return problem;
+  for (const [name, search] of Object.entries(value.searches ?? {})) {
+    const problem = validateSearch(name, search);
+    if (problem !== undefined) return `in the search \`${name}\`: ${problem}`;
   }
   const missing = (["model", "processes"] as const).find((name) => value[name] === undefined);
   return missing && `\`${missing}\` is missing; it must be ${protocolProperties[missing].what}`;
+}
+
+function validateSearch(name: string, search: unknown): string | undefined {
+  if (name === allSearches) return "this name is reserved for selecting every search; choose another";
+  // Names appear in command lines, and JavaScript would reorder names that are numbers.
+  if (!/^\p{L}[\p{L}\p{N}_-]*$/u.test(name))
+    return "a name must start with a letter, and have only letters, digits, `-` and `_`";
+  if (!isRecord(search)) return "expected an object, such as `{ set: { Clients: 3 } }`";
+  return validateProperties(search, searchProperties);
+}
+
+function validateProperties(value: object, rules: { readonly [name: string]: PropertyRule }): string | undefined {
+  for (const [name, part] of Object.entries(value)) {
+    const known = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    if (!known) {
+      const suggestion = closest(name, Object.keys(rules));
+      return `unknown property \`${name}\`; ${suggestion ? `did you mean \`${suggestion}\`?` : `the properties are ${Object.keys(rules).join(", ")}`}`;
+    }
+    if (part !== undefined && !known.isValid(part)) return `\`${name}\` must be ${known.what}`;
+  }
+  return undefined;
 }

@@ -5,6 +5,13 @@ import { count, plural } from "../text/numbers.ts";
 import { legacyGoalOmission } from "./legacy-comparison.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
+/** One of the definition's `searches`. */
+export interface NamedSearch {
+  readonly name: string;
+  /** Whether the command runs other searches too. A total then follows their results. */
+  readonly isOneOfSeveral: boolean;
+}
+
 /** What a lock-step run was asked to decide, and what the search found. */
 export interface ComparisonReportInput {
   /** The name of the code: `my-lock`, or the implemented processes, such as `Server`. */
@@ -12,6 +19,7 @@ export interface ComparisonReportInput {
   /** The name of the model and configuration: `Lock`, `Lock (crashes)`. */
   readonly name: string;
   readonly file: string;
+  readonly search?: NamedSearch | undefined;
   readonly statistics: ComparisonOutcome;
   readonly explanation?: DivergenceExplanation | undefined;
   readonly asked: {
@@ -24,6 +32,8 @@ export interface ComparisonReportInput {
     readonly progress?: number | undefined;
     /** The message for a search that reached its limit on product states. It names the option that raises the limit. */
     readonly stateLimitHint: string;
+    /** The name of the option that raises the memory limit. */
+    readonly memoryOption: string;
   };
 }
 
@@ -34,10 +44,13 @@ const ruleByKind = {
   goal: "standstill",
 } as const;
 
+export const suiteOf = (code: string, search: NamedSearch | undefined): string =>
+  `lockstep ${code}${search?.isOneOfSeveral ? `, search ${search.name}` : ""}`;
+
 export function comparisonChecks(facts: ComparisonReportInput): readonly Checked[] {
   const { code, name, file, statistics, explanation, asked: requested } = facts;
   const item = (claim: string, outcome: CheckOutcome): Checked => ({
-    suite: `lockstep ${code}`,
+    suite: suiteOf(code, facts.search),
     name: claim,
     file,
     ...outcome,

@@ -3,15 +3,14 @@
  * compared, the bounds, and what was not compared.
  */
 
-import type { Diagnostic } from "../../../base/source/index.ts";
-import type { DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
+import type { DivergenceExplanation, Stop } from "../../../conformance/lockstep/index.ts";
+import type { Report } from "../../../conformance/protocol/definition/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked } from "../checks/checked.ts";
-import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
+import { conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
-import { jsonDocument } from "../verdict/json.ts";
 import { boundsText } from "../verdict/verdict-line.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
@@ -46,30 +45,38 @@ export function comparisonResult(
  * The wording of the result without layout, shared by the terminal and the web UI. The first note holds the statistics.
  */
 export function comparisonContent(result: ComparisonResult) {
-  const { model, statistics } = result;
+  const { model, statistics, search } = result;
   const bounds = boundsText(model, { cut: statistics.cut });
   const verdict = verdictOf(result, bounds === "" ? "" : ` for ${bounds}`);
-  return { verdict, notes: notesOf(result) };
+  return { verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict, notes: notesOf(result) };
 }
 
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
   const { explanation, checks, again, statistics } = result;
   const { undecidedGoalExplanation } = statistics;
-  const mark = verdictMark(checks, paint);
-  const { verdict, notes } = comparisonContent(result);
   return [
     ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
     ...(undecidedGoalExplanation
       ? formatDivergence(undecidedGoalExplanation, { again, isUndecided: true }, paint, width)
       : []),
-    ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? mark : " "} ${line}`),
-    ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+    ...verdictLines(comparisonContent(result), checks, paint, width),
     ...undecidedCheckLines(checks, paint, width),
     ...codeWarningLines(statistics.warnings ?? [], paint, width),
   ].join("\n");
 }
 
-const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
+/** Lays out a verdict with its mark, and the notes below it. */
+export const verdictLines = (
+  { verdict, notes }: ReturnType<typeof comparisonContent>,
+  checks: readonly Checked[],
+  paint: Paint,
+  width: number,
+): readonly string[] => [
+  ...wrap(verdict, width - 2).map((line, at) => `${at === 0 ? verdictMark(checks, paint) : " "} ${line}`),
+  ...notes.flatMap((note) => wrap(note, width - 4, "  ").map((line) => `  ${paint.faint(line)}`)),
+];
+
+export const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], string>> = {
   model: "does not conform to",
   contract: "violates its contract when checked against",
   goal: "does not reach its goal when checked against",
@@ -87,10 +94,25 @@ function verdictOf({ code, name, kind, explanation, limit }: ComparisonResult, s
   return `${subject} conforms to ${name}${scope}${limit === undefined ? "" : ` (partial check: ${limit})`}`;
 }
 
-function notesOf({ kind, statistics, seconds, model }: ComparisonResult): readonly string[] {
-  const { pairs, steps, unsent, never } = statistics;
-  const time = seconds === undefined ? [] : [duration(seconds)];
-  const compared = [plural(pairs, "product state"), `${plural(steps, "step")} of the code`, ...time].join(" · ");
+export const sizeText = ({ pairs, steps }: Report, seconds: number | undefined): string =>
+  [
+    plural(pairs, "product state"),
+    `${plural(steps, "step")} of the code`,
+    ...(seconds === undefined ? [] : [duration(seconds)]),
+  ].join(" · ");
+
+export const neverTakenNotes = (never: readonly string[]): readonly string[] =>
+  never.length === 0 ? [] : [`never taken by the code: ${never.join(", ")}`];
+
+const memoryAdvice = ({ isHeapFull }: Stop, option: string): string =>
+  isHeapFull
+    ? "the JavaScript heap is full; enlarge it with `NODE_OPTIONS=--max-old-space-size=MEGABYTES`"
+    : `use \`${option}\` to raise the memory limit of the search`;
+
+/** With several searches, what the code never does is judged across all of them, and reported with the total. */
+function notesOf({ kind, statistics, seconds, model, search, asked }: ComparisonResult): readonly string[] {
+  const { unsent, never, stop } = statistics;
+  const compared = sizeText(statistics, seconds);
   if (kind === "violated") return [compared];
   const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
   const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
@@ -99,24 +121,16 @@ function notesOf({ kind, statistics, seconds, model }: ComparisonResult): readon
     compared,
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
-    ...(never.length === 0 || !statistics.isSearched ? [] : [`never taken by the code: ${never.join(", ")}`]),
+    ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
+    ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.memoryOption)] : []),
     ...legacyNotes(statistics),
   ];
 }
 
-/**
- * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking
- * command.
- */
-export function comparisonJson(
-  result: ComparisonResult | undefined,
-  diagnostics: readonly Diagnostic[],
-  conclusion: Conclusion,
-): string {
-  return jsonDocument([], diagnostics, conclusion, result ? { lockstep: comparisonFields(result) } : {});
-}
+export const roundedSeconds = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
-function comparisonFields(result: ComparisonResult): Readonly<Record<string, unknown>> {
+/** The fields of one search in the JSON document. */
+export function comparisonFields(result: ComparisonResult): Readonly<Record<string, unknown>> {
   const { code, file, model, configuration, kind, limit, statistics, seconds = 0, explanation } = result;
   const { pairs, steps, cut, unsent, never } = statistics;
   return {
@@ -128,7 +142,7 @@ function comparisonFields(result: ComparisonResult): Readonly<Record<string, unk
     ...(limit === undefined ? {} : { limit }),
     ...{ pairs, steps, cut, unsent, never },
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
-    seconds: Math.round(seconds * 1000) / 1000,
+    seconds: roundedSeconds(seconds),
     within: boundsText(model, { cut }),
     warnings: statistics.warnings ?? [],
     ...legacyFields(statistics, model, result.asked.contractRules),

@@ -4,16 +4,25 @@
 export {
   type ComparisonResult,
   comparisonContent,
-  comparisonJson,
   comparisonResult,
   comparisonText,
 } from "./comparison.ts";
+export type { NamedSearch } from "./comparison-checks.ts";
 export { divergenceExtent, repairSuggestions } from "./divergence.ts";
 export { anomalyContent, historyContent, historyText, objectTitle } from "./history.ts";
 export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
 export type { HistoryReport } from "./history-outcome.ts";
 export { historyTimeline, maxSections, sectionOf } from "./history-timeline.ts";
+export {
+  hasSeveralSearches,
+  type SearchesResult,
+  type SkippedSearch,
+  searchesContent,
+  searchesJson,
+  searchesResult,
+  searchesText,
+} from "./searches.ts";
 export { simulatedChecks } from "./simulated-checks.ts";
 export { failedRunContent, failureTitle } from "./simulated-failure.ts";
 export {

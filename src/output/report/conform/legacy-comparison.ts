@@ -24,8 +24,29 @@ export function legacyNotes({ legacy }: ComparisonOutcome): readonly string[] {
   return [`model steps that the code never takes: ${partly.join(", ") || "none"}`];
 }
 
+interface LegacyStatistics extends Pick<ComparisonOutcome, "legacy"> {
+  readonly goal: Pick<ComparisonOutcome["goal"], "reached" | "longest">;
+}
+
+/** The statistics of several searches together: sums of the counts, and maxima of the lengths. */
+export function combinedLegacyStatistics(all: readonly LegacyStatistics[]): LegacyStatistics {
+  const sum = (numberOf: (one: LegacyStatistics) => number) => all.reduce((total, one) => total + numberOf(one), 0);
+  const taken = new Map<string, number>();
+  for (const action of all.flatMap(({ legacy }) => legacy.actions))
+    taken.set(action.name, (taken.get(action.name) ?? 0) + action.taken);
+  return {
+    legacy: {
+      stutters: sum(({ legacy }) => legacy.stutters),
+      interrupted: sum(({ legacy }) => legacy.interrupted),
+      depth: Math.max(...all.map(({ legacy }) => legacy.depth)),
+      actions: Array.from(taken, ([name, times]) => ({ name, taken: times })),
+    },
+    goal: { reached: sum(({ goal }) => goal.reached), longest: Math.max(...all.map(({ goal }) => goal.longest)) },
+  };
+}
+
 /** Legacy fields of `lockstep` in the JSON document. */
-export function legacyFields({ legacy, goal }: ComparisonOutcome, model: Model, contractRules: number): object {
+export function legacyFields({ legacy, goal }: LegacyStatistics, model: Model, contractRules: number): object {
   const ghosts = model.variables.filter(({ storage }) => storage === "ghost").map(({ name }) => name);
   const because = "ghost variables exist only in the model, and no action reads them";
   return {

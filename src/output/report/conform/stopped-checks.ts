@@ -2,8 +2,13 @@
 import type { Stop } from "../../../conformance/lockstep/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 
-export const stopText = ({ limit }: Pick<Stop, "limit">): string =>
-  limit === "time" ? "the time limit was reached" : "interrupted";
+const stopTexts: Readonly<Record<Stop["limit"], string>> = {
+  time: "the time limit was reached",
+  memory: "the memory limit was reached",
+  interrupted: "interrupted",
+};
+
+export const stopText = ({ limit }: Pick<Stop, "limit">): string => stopTexts[limit];
 
 /** The outcome of a check that was stopped. `when` names the phase, such as `during the goal check`. */
 export const undecidedByStop = (stop: Pick<Stop, "limit">, when = ""): CheckOutcome & { readonly reason: string } => ({

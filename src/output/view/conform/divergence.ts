@@ -19,6 +19,8 @@ import {
   comparisonContent,
   divergenceExtent,
   repairSuggestions,
+  type SearchesResult,
+  searchesContent,
 } from "../../report/conform/index.ts";
 import { type Checked, verdictTone } from "../../report/index.ts";
 import { emptyResult, emptyRun, emptyStep, startStep, withLanes } from "../run/blank.ts";
@@ -31,10 +33,18 @@ import { laneMark, lanesOf } from "../run/trace-run.ts";
 import { affordableAlternatives, stepsWithAlternatives } from "./work-budget.ts";
 
 export function comparisonData(result: ComparisonResult): ResultData {
-  const { code, model, checks, again, statistics } = result;
+  const { code, model, checks, again, statistics, search } = result;
   const explanation = result.explanation ?? statistics.undecidedGoalExplanation;
   const runs = explanation ? [divergenceRun(explanation, again)] : [];
-  return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name: code, path: model.path, runs };
+  const name = search?.isOneOfSeveral ? `${code}, search ${search.name}` : code;
+  return { ...codeVerdict(comparisonContent(result), checks, statistics.warnings), name, path: model.path, runs };
+}
+
+/** The total of several named searches, each of which has a result of its own. */
+export function searchesData(total: SearchesResult): ResultData {
+  const { code, model } = total.decisive;
+  const verdict = codeVerdict(searchesContent(total), total.ownChecks);
+  return { ...verdict, tone: verdictTone(total.checks), name: `${code}, all searches`, path: model.path, runs: [] };
 }
 
 export const codeVerdict = (

@@ -3,7 +3,7 @@
  * in-browser checker does not need it.
  */
 
-export { comparisonData } from "./divergence.ts";
+export { comparisonData, searchesData } from "./divergence.ts";
 export { historyData } from "./history.ts";
 export { logData, maxMovesShown } from "./log.ts";
 export { simulatedData } from "./simulated.ts";

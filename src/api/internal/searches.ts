@@ -1,0 +1,86 @@
+/** Runs lock-step searches one after another. Shared by the `lockstep` function and the `compare` command. */
+
+import type { Stop } from "../../conformance/lockstep/index.ts";
+import { collectGarbage } from "../../node/memory-guard.ts";
+import type { SkippedSearch } from "../../output/report/conform/index.ts";
+import {
+  type ComparedFile,
+  type ComparisonRequest,
+  type NotCompared,
+  type PreparedComparison,
+  prepareComparison,
+} from "./comparison.ts";
+import type { LimitedRunner } from "./runner.ts";
+
+export interface SearchesRequest extends Omit<ComparisonRequest, "search" | "runner"> {
+  /** The names of the definition's searches to run. If empty, there is one search, with the definition's own settings. */
+  readonly names: readonly string[];
+  /** One runner serves all searches, so that its time limit covers them together. */
+  readonly runner: LimitedRunner;
+  /** The memory limit of each search, in bytes. */
+  readonly maxMemory: number;
+  /** Called when a search has ended, before the next one starts. */
+  readonly onResult?: (compared: ComparedFile, question: ComparisonRequest) => void;
+}
+
+export interface ComparedSearches {
+  /** The searches that ran. Only the last one can have a violation. */
+  readonly compared: readonly [ComparedFile, ...ComparedFile[]];
+  readonly skipped: readonly SkippedSearch[];
+}
+
+/**
+ * Stops at the first violation, at the time limit and at an interrupt. A search that reaches its own limit on product
+ * states or memory does not stop the others. Only the statistics of a finished search are kept, not its states.
+ */
+export async function compareSearches(request: SearchesRequest): Promise<NotCompared | ComparedSearches> {
+  const { names, maxMemory, onResult, ...shared } = request;
+  const { runner } = shared;
+  const isOneOfSeveral = names.length > 1;
+  const questions: readonly ComparisonRequest[] =
+    names.length === 0 ? [shared] : names.map((name) => ({ ...shared, search: { name, isOneOfSeveral } }));
+  // All models are loaded first, so that an error in the last search does not wait for the others.
+  const prepared: PreparedComparison[] = [];
+  for (const [at, question] of questions.entries()) {
+    const one = prepareComparison(question);
+    if (!("run" in one)) return isOneOfSeveral ? inSearch(one, names[at]!, at === 0) : one;
+    prepared.push(one);
+  }
+  const compared: ComparedFile[] = [];
+  let cause: SkippedSearch["cause"] | undefined;
+  runner.limitMemory(maxMemory);
+  for (const [at, { run }] of prepared.entries()) {
+    if (at > 0) collectGarbage();
+    if (isOneOfSeveral) runner.beginPart(`search ${names[at]} (${at + 1} of ${names.length})`);
+    else if (names.length === 1) runner.beginPart(`search ${names[0]}`);
+    const one = await run();
+    runner.clearProgress();
+    if ("problem" in one) return isOneOfSeveral ? inSearch(one, names[at]!, at === 0) : one;
+    if ("limit" in one) {
+      if (at === 0) return one;
+      cause = one.limit;
+      break;
+    }
+    compared.push(one);
+    onResult?.(one, questions[at]!);
+    cause = one.result.explanation ? "violation" : commandLimit(one.result.statistics.stop);
+    if (cause) break;
+  }
+  const skipped = cause ? names.slice(compared.length).map((name) => ({ name, cause })) : [];
+  return { compared: compared as [ComparedFile, ...ComparedFile[]], skipped };
+}
+
+const commandLimit = (stop: Stop | undefined): Stop["limit"] | undefined =>
+  stop?.limit === "memory" ? undefined : stop?.limit;
+
+/** Names the search in an error. An error in the model's text that the first search meets is not specific to it. */
+function inSearch(failure: NotCompared, name: string, isFirst: boolean): NotCompared {
+  const prefixed = (message: string) => `in the search \`${name}\`: ${message}`;
+  if ("problem" in failure) return { problem: prefixed(failure.problem) };
+  if (!("diagnostics" in failure)) return failure;
+  return {
+    diagnostics: failure.diagnostics.map((one) =>
+      one.span && isFirst ? one : { ...one, message: prefixed(one.message) },
+    ),
+  };
+}

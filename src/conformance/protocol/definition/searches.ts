@@ -1,0 +1,38 @@
+/** The named lock-step searches of a definition: their type, their selection, and how one combines with the definition. */
+import { closest } from "../../../base/source/index.ts";
+import type { Options } from "./process.ts";
+import type { Protocol } from "./protocol.ts";
+
+/**
+ * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
+ * other property replaces the definition's, and an absent one is inherited.
+ */
+export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
+  /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
+  readonly within?: Protocol["within"] | null;
+}
+
+/** The name that selects every search. No search may have it. */
+export const allSearches = "all";
+
+/** Returns the definition with the settings of `search` in place of its own. */
+export function withSearch(protocol: Protocol, search: Search): Protocol {
+  const { config = protocol.config, pairs = protocol.pairs, partial = protocol.partial } = search;
+  const { within = protocol.within } = search;
+  return { ...protocol, config, pairs, partial, set: { ...protocol.set, ...search.set }, within: within ?? undefined };
+}
+
+/** Resolves the names that a user asked for, in the definition's order. Returns an error message if one is unknown. */
+export function selectSearches(
+  { searches = {} }: Pick<Protocol, "searches">,
+  wanted: readonly string[],
+): { readonly names: readonly string[] } | { readonly problem: string } {
+  const names = Object.keys(searches);
+  const unknown = wanted.find((name) => name !== allSearches && !names.includes(name));
+  if (unknown === undefined)
+    return { names: wanted.includes(allSearches) ? names : names.filter((name) => wanted.includes(name)) };
+  const problem = `the protocol has no search \`${unknown}\``;
+  if (names.length === 0) return { problem: `${problem}; its definition has no \`searches\`` };
+  const suggestion = closest(unknown, names);
+  return { problem: `${problem}; ${suggestion ? `did you mean \`${suggestion}\`? It` : "it"} has ${names.join(", ")}` };
+}

@@ -1,0 +1,58 @@
+/** Watches the memory of a search that runs in JavaScript, so that it can stop before the process is killed. */
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+
+/** V8's heap limit includes the young generation, of up to this size, which cannot hold long-lived objects. */
+const youngGenerationBytes = 192 * 2 ** 20;
+
+/** A search stops if this fraction of a limit is still in use after a collection, or it would do little but collect. */
+const fullFraction = 0.9;
+
+let collect: (() => void) | undefined;
+
+/** Runs a full garbage collection. */
+export function collectGarbage(): void {
+  if (!collect) {
+    setFlagsFromString("--expose-gc");
+    collect = runInNewContext("gc") as () => void;
+  }
+  collect();
+  // Typed arrays are freed in the background, and the next collection waits for that.
+  collect();
+}
+
+function usedBytes(): { readonly heap: number; readonly total: number } {
+  const { used_heap_size: heap, external_memory: external } = getHeapStatistics();
+  return { heap, total: heap + external };
+}
+
+/** Below this limit, the garbage that exists at the start would distort the measurement. */
+const smallLimitBytes = 256 * 2 ** 20;
+
+export class MemoryGuard {
+  readonly #maxBytes: number;
+  readonly #maxHeapBytes: number;
+  readonly #initialBytes: number;
+
+  /** `maxBytes` limits what the process allocates from now on, on the heap and in typed arrays. */
+  constructor(maxBytes: number) {
+    if (maxBytes < smallLimitBytes) collectGarbage();
+    const { heap_size_limit: heapLimit } = getHeapStatistics();
+    this.#maxBytes = maxBytes;
+    this.#maxHeapBytes = 0.8 * Math.max(heapLimit - youngGenerationBytes, heapLimit / 4);
+    this.#initialBytes = usedBytes().total;
+  }
+
+  /** Returns the limit that is reached, if any: the given one, or that of V8's heap. Garbage does not count. */
+  exceeded(): "given" | "heap" | undefined {
+    if (!this.#exceeded(1)) return undefined;
+    collectGarbage();
+    return this.#exceeded(fullFraction);
+  }
+
+  #exceeded(fraction: number): "given" | "heap" | undefined {
+    const { heap, total } = usedBytes();
+    if (total - this.#initialBytes > fraction * this.#maxBytes) return "given";
+    return heap > fraction * this.#maxHeapBytes ? "heap" : undefined;
+  }
+}
