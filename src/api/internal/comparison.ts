@@ -97,10 +97,15 @@ async function compare(
   const { protocol, path, name, search, replay, runner, legacy, stateLimitHint, memoryOption = "--memory" } = request;
   const { processes, contract = {}, goal, partial } = protocol;
   const { model } = job;
-  const resources = { engine: request.engine };
-  const outcome = await compareWithModel({ protocol, model, larger, replay, runner, legacy, ...resources }).catch(
-    describeDefinitionError,
-  );
+  const outcome = await compareWithModel({
+    protocol,
+    model,
+    larger,
+    replay,
+    runner,
+    legacy,
+    engine: request.engine,
+  }).catch(describeDefinitionError);
   if ("limit" in outcome || "problem" in outcome) return outcome;
   const { explanation, isComplete, replaySteps, divergenceContext } = outcome;
   const result = comparisonResult({
