@@ -33,6 +33,9 @@ export default {
   // Parameters for simulation and clusters, which can be larger than those of the exhaustive search.
   // runs: { Clients: 5 },
 
+  // Other cluster sizes that simulation also tries. The default is a few larger ones, and [] means none.
+  // sizes: [{ Clients: 4 }, { Clients: 6 }],
+
   // Maps the n-th value of a symmetric type in the model to a value in the code.
   // values: { Value: (n) => ({ key: "x", value: n }) },
 

@@ -1,104 +1,170 @@
-/** Runs one simulation per seed until a run violates a rule or a limit is reached, and aggregates the results. */
+/**
+ * Runs one simulation per seed until a run violates a rule or a limit is reached, and aggregates the results. Each
+ * batch of seeds at the definition's own size pays for some runs at other cluster sizes, and for the validation of a
+ * sample of all runs. The budgets count steps rather than time, so the same arguments give the same campaign.
+ */
 
 import type { Pausable, Runner, Stop } from "../lockstep/index.ts";
-import type { CodeWarning } from "../protocol/definition/index.ts";
-import type { Attempt, SimulatedFailure, SimulationScope, Simulator } from "./simulator.ts";
+import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
+import { evidenceOfFixedSize } from "./fixed-size.ts";
+import type { Attempt, SimulatedFailure, SimulationScope, Simulator, TraceWriter } from "./simulator.ts";
+import { emptyTotals, type RunTotals, SizeRuns, type ValidationMode } from "./size-runs.ts";
+
+/** A cluster size other than the definition's own. */
+export interface ClusterSize {
+  /** The parameters and fault budgets that it overrides. */
+  readonly set: NonNullable<Protocol["runs"]>;
+  /** Whether it was derived from the model, rather than listed in `sizes`. */
+  readonly isDerived: boolean;
+}
+
+export interface RunnableSize extends ClusterSize {
+  /** Creates a simulator, optionally for a modified definition, or returns why that is not possible. */
+  simulator(change?: (protocol: Protocol) => Protocol): Simulator | string;
+}
 
 export interface Campaign {
   readonly from: number;
-  /** The number of seeds. If undefined, as many as fit in the runner's time limit. */
+  /** The number of seeds at the definition's own size. If undefined, as many as fit in the runner's time limit. */
   readonly seeds: number | undefined;
   readonly runner: Runner;
-  /** Receives the traces of the runs, line by line. */
-  readonly write?: ((line: string) => void) | undefined;
+  readonly sizes?: readonly RunnableSize[];
+  /** The default is `none`. */
+  readonly validate?: ValidationMode;
+  /** Receives the traces of the runs at the definition's own size, line by line. */
+  readonly write?: TraceWriter | undefined;
 }
 
-interface Totals {
-  /** The number of completed runs. */
-  runs: number;
-  /** The number of calls into the implementation. */
-  steps: number;
-  /** The number of client operations. */
-  operations: number;
-  /** Seeds for which the linearizability check reached its limit. */
-  undecidedSeeds: number[];
-  /** Seeds whose runs were abandoned at `maxRunSteps`. */
-  cutShortSeeds: number[];
-  /** This flag and the next two are true if they are true for any run. */
-  isActive: boolean;
-  expectsAnswer: boolean;
-  isAnswered: boolean;
+export interface SizeResult extends ClusterSize, Readonly<RunTotals> {
+  /** Why the size was dropped from the campaign. Its totals are then zero. */
+  readonly skipped?: string | undefined;
 }
 
-export interface CampaignResult extends Readonly<Totals> {
+/** The totals are those of the definition's own size. */
+export interface CampaignResult extends Readonly<RunTotals> {
   readonly scope: SimulationScope;
+  readonly sizes: readonly SizeResult[];
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
   /** Why the campaign ended before all seeds had run, or before the failure was shrunk. */
   readonly stop?: Stop;
-  readonly failure?: SimulatedFailure;
+  /** The run that was in progress at `stop`. */
+  readonly stoppedIn?: NonNullable<SizeRuns["current"]> & { readonly size: ClusterSize | undefined };
+  readonly failure?: SimulatedFailure & {
+    /** Undefined at the definition's own size. */
+    readonly size?: ClusterSize | undefined;
+  };
 }
 
-/** A run that is cut short takes seconds, and after the first one the campaign can no longer pass. */
-const maxRunsCutShort = 3;
-/** Faults can keep correct code from making progress in one run, but are very unlikely to do so in this many. */
-const minRunsForActivity = 20;
+/** The number of seeds in a batch. Under a time limit alone, batches start small and double, so that all work gets a turn. */
+const [firstBatchSeeds, maxBatchSeeds] = [10, 100];
+/** For the budgets, a run counts as at least this many steps, because short runs leave time to spare. */
+const minStepsPerRun = 300;
+/** For each step at the definition's own size: the steps at all other sizes, and the work of all validations. */
+const stepsAtOtherSizes = 0.7;
+const validationWork = 0.07;
+
+interface OtherSize {
+  readonly size: RunnableSize;
+  /** Undefined until the size's first turn, and after it was skipped. */
+  runs?: SizeRuns | undefined;
+  skipped?: string;
+}
+
+interface Found {
+  readonly failure: NonNullable<Attempt["failure"]>;
+  readonly size?: ClusterSize;
+}
 
 export async function runSeeds(simulator: Simulator, campaign: Campaign): Promise<CampaignResult> {
-  const { seeds, runner } = campaign;
-  const totals: Totals = {
-    ...{ runs: 0, steps: 0, operations: 0, undecidedSeeds: [], cutShortSeeds: [] },
-    ...{ isActive: false, expectsAnswer: false, isAnswered: false },
+  const { from, seeds, runner, sizes = [], validate = "none" } = campaign;
+  const own = new SizeRuns(simulator, from, validate);
+  const others = sizes.map((size): OtherSize => ({ size }));
+  const started = () => [own, ...others.flatMap(({ runs }) => runs ?? [])];
+  const progress = () => ({ runs: started().reduce((sum, { totals }) => sum + totals.runs, 0) });
+  const ran = await runner.run(runBatches(own, others, campaign), progress);
+  const simulators = started().map((runs) => runs.simulator);
+  const warnings = simulators.flatMap((one) => one.warnings());
+  const result: CampaignResult = {
+    ...own.totals,
+    scope: simulator.scope,
+    sizes: others.map(({ size, runs, skipped }) => ({ ...describe(size), ...(runs?.totals ?? emptyTotals()), skipped })),
+    warnings: warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at),
+    hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
-  const ran = await runner.run(runUntilFailure(simulator, campaign, totals), () => ({ runs: totals.runs }));
-  const hasFailedLate = await simulator.hasFailedLate();
-  const result = { ...totals, scope: simulator.scope, warnings: simulator.warnings(), hasFailedLate };
   if ("stop" in ran) {
     const { stop } = ran;
     // Without a seed count, reaching the time limit is the normal end, unless a step had to be terminated: it might
     // never have returned.
-    const isEnough = seeds === undefined && stop.limit === "time" && !stop.isForced && totals.runs > 0;
-    return isEnough ? result : { ...result, stop };
+    if (seeds === undefined && stop.limit === "time" && !stop.isForced && own.totals.runs > 0) return result;
+    const other = others.find(({ runs }) => runs?.current);
+    const { current } = other?.runs ?? own;
+    return { ...result, stop, ...(current && { stoppedIn: { ...current, size: other && describe(other.size) } }) };
   }
   if (!ran.value) return result;
-  const original = ran.value.original();
-  const shrunk = await runner.run(ran.value.shrink());
-  return "stop" in shrunk ? { ...result, failure: original, stop: shrunk.stop } : { ...result, failure: shrunk.value };
+  const { failure, size } = ran.value;
+  const original = failure.original();
+  if (!failure.shrink) return { ...result, failure: { ...original, size } };
+  const shrunk = await runner.run(failure.shrink());
+  return "stop" in shrunk
+    ? { ...result, failure: { ...original, size }, stop: shrunk.stop }
+    : { ...result, failure: { ...shrunk.value, size } };
 }
 
-function* runUntilFailure(
-  simulator: Simulator,
-  { from, seeds = Number.POSITIVE_INFINITY, write }: Campaign,
-  totals: Totals,
-): Pausable<Attempt["failure"]> {
-  while (totals.runs < seeds && totals.cutShortSeeds.length < maxRunsCutShort) {
-    yield;
-    const seed = from + totals.runs;
-    const attempt = yield* simulator.start(seed, write);
-    totals.runs++;
-    totals.steps += attempt.steps;
-    totals.operations += attempt.operations;
-    if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
-    if (attempt.isCutShort) totals.cutShortSeeds.push(seed);
-    addActivity(totals, attempt);
-    if (attempt.failure) return attempt.failure;
+const describe = ({ set, isDerived }: ClusterSize): ClusterSize => ({ set, isDerived });
+
+function* runBatches(own: SizeRuns, others: readonly OtherSize[], campaign: Campaign): Pausable<Found | undefined> {
+  const { seeds = Number.POSITIVE_INFINITY, write } = campaign;
+  let batchSeeds = campaign.seeds === undefined ? firstBatchSeeds : maxBatchSeeds;
+  for (; own.totals.runs < seeds; batchSeeds = Math.min(maxBatchSeeds, 2 * batchSeeds)) {
+    const runs = Math.min(batchSeeds, seeds - own.totals.runs);
+    const stepsBefore = own.totals.steps;
+    const failure = yield* own.run(runs, Number.POSITIVE_INFINITY, write);
+    if (failure) return { failure };
+    if (own.isAbandoned) break;
+
+    const steps = Math.max(own.totals.steps - stepsBefore, minStepsPerRun * runs);
+    const usable = others.filter(({ skipped }) => skipped === undefined);
+    // Simulating is cheaper than validating, and its failures can be shrunk, so it goes first.
+    for (const other of usable) {
+      const found = yield* atOtherSize(other, campaign, (one) =>
+        one.run(runs, (steps * stepsAtOtherSizes) / usable.length),
+      );
+      if (found) return found;
+    }
+    const work = (steps * validationWork) / (usable.length + 1);
+    const rejected = yield* own.validate(work);
+    if (rejected) return { failure: rejected };
+    for (const other of usable) {
+      const found = yield* atOtherSize(other, campaign, (one) => one.validate(work));
+      if (found) return found;
+    }
   }
-  // Run extra seeds to distinguish a small, unlucky campaign from code that does nothing. They count for nothing else.
-  for (let runs = totals.runs; runs < minRunsForActivity && isInDoubt(totals, simulator.scope); runs++) {
-    const attempt = yield* simulator.start(from + runs);
-    addActivity(totals, attempt);
-    if (attempt.isCutShort) break;
-  }
+  yield* own.confirmInactivity();
   return undefined;
 }
 
-function addActivity(totals: Totals, { isActive, expectsAnswer = false, isAnswered = false }: Attempt): void {
-  totals.isActive ||= isActive;
-  totals.expectsAnswer ||= expectsAnswer;
-  totals.isAnswered ||= isAnswered;
+/** Does some work at another size. Skips the size from then on if it cannot be simulated, or if the code does not support it. */
+function* atOtherSize(
+  other: OtherSize,
+  { from, validate = "none" }: Campaign,
+  work: (runs: SizeRuns) => Pausable<Attempt["failure"]>,
+): Pausable<Found | undefined> {
+  const { size } = other;
+  const skip = (reason: string) => void Object.assign(other, { runs: undefined, skipped: reason });
+  if (other.skipped !== undefined) return undefined;
+  yield;
+  const simulator = other.runs?.simulator ?? size.simulator();
+  if (typeof simulator === "string") return skip(simulator);
+  other.runs ??= new SizeRuns(simulator, from, validate);
+  const failure = yield* work(other.runs);
+  if (!failure) return undefined;
+  if (size.isDerived) {
+    const { seed, violation } = failure.original();
+    const parameters = Object.keys(size.set);
+    const evidence = yield* evidenceOfFixedSize({ seed, violation, parameters, simulator, simulatorWith: size.simulator });
+    if (evidence !== undefined) return skip(`the code seems to be written for one size: ${evidence}`);
+  }
+  return { failure, size: describe(size) };
 }
-
-const isInDoubt = (totals: Totals, { hasWorkload }: SimulationScope): boolean =>
-  totals.cutShortSeeds.length === 0 &&
-  (!totals.isActive || (hasWorkload && !totals.isAnswered && (totals.expectsAnswer || totals.operations === 0)));

@@ -27,6 +27,7 @@ import { enabledFaultsOf } from "./enabled-faults.ts";
 import { createRandom } from "./random.ts";
 import { runOnce, type SimulationConfig } from "./run.ts";
 import { drawPlan, paceOf, type RunPlan } from "./run-plan.ts";
+import type { ValidationSetup } from "./trace-validator.ts";
 import { createWalkSetup, type WalkSetup } from "./walk.ts";
 
 /**
@@ -50,6 +51,8 @@ export interface Models {
   readonly bounding: ReadonlySet<string>;
   /** Whether traces of the runs were requested, so that they can be checked against the model afterwards. */
   readonly isTraced?: boolean;
+  /** Set if runs are to be validated against the model. */
+  readonly validation?: ValidationSetup | undefined;
 }
 
 /** Bounds that usually suffice for a walk, and bounds that always do. */

@@ -62,6 +62,12 @@ const maxDisruptionTime =
 export const paceOf = (scale: number, longestDelay = Infinity): number =>
   Math.min(scale, longestDelay / maxDisruptionTime);
 
+/** Returns the same plan on a reliable network, with nodes that never fail. */
+export const withoutFaults = (plan: RunPlan): RunPlan => ({
+  ...plan,
+  ...{ faults: [], drift: undefined, loss: 0, duplication: 0, reordering: false, lateness: 0 },
+});
+
 /** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */
 export function drawPlan(
   random: Random,

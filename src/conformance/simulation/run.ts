@@ -58,8 +58,10 @@ export interface SimulationConfig {
 export interface RunSettings {
   readonly seed: number;
   readonly plan: RunPlan;
-  /** Receives the trace, line by line. */
-  readonly write?: ((line: string) => void) | undefined;
+  /** Receives each line of the trace, with the number of the latest event in the event log. */
+  readonly write?: ((line: string, event: number) => void) | undefined;
+  /** Ends the run after about this many events, without checking its goal or its history. */
+  readonly maxEvents?: number;
 }
 
 export interface SimulatedRun {
@@ -109,6 +111,7 @@ class Simulation implements NodeEnvironment {
   #clientTracer: ClientTracer | undefined;
   readonly #config: SimulationConfig;
   readonly #plan: RunPlan;
+  readonly #maxEvents: number | undefined;
   readonly #eventQueue = new EventQueue();
   readonly #random: Random;
   readonly #nodes: readonly SimulatedNode[];
@@ -130,10 +133,11 @@ class Simulation implements NodeEnvironment {
   #longestWait = 0;
   #isActive = false;
 
-  constructor(config: SimulationConfig, { seed, plan, write }: RunSettings) {
+  constructor(config: SimulationConfig, { seed, plan, write, maxEvents }: RunSettings) {
     const { protocol, enabledFaults, scale, queues } = config;
     this.#config = config;
     this.#plan = plan;
+    this.#maxEvents = maxEvents;
     const random = createRandom(seed + plan.variant * 2 ** 40);
     const [networkRandom, clientRandom, otherRandom] = [random.fork(), random.fork(), random.fork()];
     this.#random = otherRandom;
@@ -142,7 +146,8 @@ class Simulation implements NodeEnvironment {
     const nodePlans = config.nodes.map((node) =>
       this.#isByzantine(node.me.name) ? withByzantineImplementation(node, protocol, liars![node.me.name]!) : node,
     );
-    this.log = write && createTraceLog(liars ? { ...config.header, byzantine } : config.header, write);
+    const header = liars ? { ...config.header, byzantine } : config.header;
+    this.log = write && createTraceLog(header, (line) => write(line, this.#eventLog.last));
     this.#checker = new InvariantChecker(protocol, config.parameters, () => this.#eventQueue.now);
     const [first] = config.nodes;
     if (this.log && first && config.tracesClients)
@@ -191,6 +196,7 @@ class Simulation implements NodeEnvironment {
     const eventQueue = this.#eventQueue;
     const config = this.#config;
     const checker = this.#checker;
+    const isPrefix = this.#maxEvents !== undefined;
     let isCutShort = false;
     try {
       for (const node of this.#nodes) this.#begin(node, "start");
@@ -212,14 +218,14 @@ class Simulation implements NodeEnvironment {
         isCutShort = this.#steps > maxRunSteps;
         yield;
       }
-      const missing = checker.violation || isCutShort ? undefined : this.#goal.missing(checker.states);
+      const missing = checker.violation || isCutShort || isPrefix ? undefined : this.#goal.missing(checker.states);
       if (missing !== undefined) checker.recordViolation("goal", "goal", missing, []);
     } catch (problem) {
       if (!(problem instanceof ImplementationError)) throw problem;
       checker.recordViolation("code", problem.message, problem.details.join("\n"), [this.#eventLog.last]);
     }
     this.#endTrace();
-    const history = this.#checkHistory();
+    const history = isPrefix ? {} : this.#checkHistory();
     const { violation } = checker;
     // These violations involve all nodes.
     const isOfAll = violation?.kind === "goal" || violation?.kind === "property";
@@ -245,8 +251,9 @@ class Simulation implements NodeEnvironment {
     this.#clientTracer = undefined;
   }
 
-  /** Whether the run can stop because no later event could reveal anything. */
+  /** Whether the run can stop because it is long enough, or because no later event could reveal anything. */
   get #isDone(): boolean {
+    if (this.#maxEvents !== undefined && this.#eventLog.last >= this.#maxEvents) return true;
     return !this.#isFaultPhase && this.#clients.areDone && this.#goal.isReached(this.#checker.states);
   }
 

@@ -8,15 +8,21 @@ import {
   hasSilentProgram,
   type Pausable,
   parametersOf,
+  processesOf,
   runToEnd,
 } from "../lockstep/index.ts";
+import type { Conformance } from "../logs/index.ts";
 import type { CodeWarning, Protocol } from "../protocol/definition/index.ts";
 import { mapClientsToProcesses } from "./client-names.ts";
 import { codeOf, createSimulationConfig, isModelDriven, type Models, planForSeed, setUpModelWalk } from "./config.ts";
 import { explainRun, type RunExplanation } from "./explanation.ts";
 import { evaluateRule, type RuleViolation } from "./invariant-checker.ts";
 import { type SimulatedRun, type SimulationConfig, startRun } from "./run.ts";
+import { withoutFaults } from "./run-plan.ts";
 import { type FailingRun, shrinkPath, shrinkRun } from "./shrink.ts";
+import { stepKindsOf } from "./step-kinds.ts";
+import { TraceValidator, type TraceVerdict } from "./trace-validator.ts";
+import type { Candidate } from "./validation-sample.ts";
 import { ModelWalk, type WalkOutcome, type WalkSetup } from "./walk.ts";
 
 /** A seed whose run violates a rule. */
@@ -27,18 +33,22 @@ export interface SimulatedFailure {
   readonly explanation:
     | { readonly kind: "run"; readonly run: RunExplanation }
     | { readonly kind: "walk"; readonly walk: DivergenceExplanation };
+  /** Set if the run passed its rules, and the validation of its trace found the violation. */
+  readonly conformance?: Conformance;
 }
 
 /** The result of one seed. */
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
     Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "expectsAnswer" | "isAnswered">> {
+  /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
+  readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
   readonly failure?: {
     /** The run as it happened. This is cheap. */
     original(): SimulatedFailure;
-    /** Finds a minimal run with the same violation, which takes many more runs. */
-    shrink(): Pausable<SimulatedFailure>;
+    /** Finds a minimal run with the same violation, which takes many more runs. Absent if that is not affordable. */
+    shrink?(): Pausable<SimulatedFailure>;
   };
 }
 
@@ -50,7 +60,14 @@ export interface SimulationScope {
   readonly object?: { readonly name: string; readonly isPromised: boolean } | undefined;
 }
 
-type TraceWriter = (line: string) => void;
+export type TraceWriter = (line: string) => void;
+
+/** The result of validating one run against the model. */
+interface Validation extends Pick<Attempt, "failure"> {
+  readonly verdict: TraceVerdict;
+  /** The work that it took, as counted by `TraceValidator`. */
+  readonly work: number;
+}
 
 export interface Simulator {
   /** Whether the model drives the run, simulating some processes and checking the others. */
@@ -63,6 +80,13 @@ export interface Simulator {
   /** Whether a promise from the code has used a turn after its rule returned. */
   hasFailedLate(): Promise<boolean>;
   start(seed: number, write?: TraceWriter): Pausable<Attempt>;
+  /** Like `start`, without crashes and message faults. A model-driven run keeps them, because the model chooses them. */
+  startWithoutFaults(seed: number): Pausable<Attempt>;
+  /**
+   * Repeats a passing run and validates its first `maxEvents` events, which may be infinite. Absent if no validation was
+   * set up, and for model-driven runs, which the model checks as they go.
+   */
+  readonly validate?: ((seed: number, maxEvents: number) => Pausable<Validation>) | undefined;
   /** `start`, run to its end. */
   run(seed: number, write?: TraceWriter): Attempt;
 }
@@ -94,6 +118,8 @@ type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
 
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);
+  const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
+  const validator = models.validation && new TraceValidator(models.validation, implemented);
   return {
     isModelDriven: false,
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],
@@ -106,12 +132,54 @@ function standaloneRuns(protocol: Protocol, models: Models): Runs {
       for (const line of trace) write?.(line);
       return attemptOfRun(config, seed, run);
     },
+    *startWithoutFaults(seed) {
+      if (config.silentPilot) return attemptOfRun(config, config.silentPilot.seed, config.silentPilot.run);
+      const plan = withoutFaults(planForSeed(config, seed));
+      return attemptOfRun(config, seed, yield* startRun(config, { seed, plan }));
+    },
+    validate: validator && ((seed, maxEvents) => validateRun(config, models, validator, seed, maxEvents)),
   };
+}
+
+function* validateRun(
+  config: SimulationConfig,
+  models: Models,
+  validator: TraceValidator,
+  seed: number,
+  maxEvents: number,
+): Pausable<Validation> {
+  const plan = planForSeed(config, seed);
+  const lines: string[] = [];
+  const eventOfLine: number[] = [];
+  const write = (line: string, event: number) => {
+    lines.push(line);
+    eventOfLine.push(event);
+  };
+  const traced = yield* startRun(config, { seed, plan, write, maxEvents });
+  // The same run has passed without a trace, so converting its states and messages is what failed.
+  if (traced.violation)
+    return { verdict: { kind: "inapplicable", reason: `its trace cannot be written: ${traced.violation.rule}` }, work: 0 };
+  const trace = config.tracesClients ? mapClientsToProcesses(lines, models, config.protocol) : lines;
+  const workBefore = validator.work;
+  const verdict = validator.validate(trace, Number.isFinite(maxEvents));
+  const work = validator.work - workBefore;
+  if (verdict.kind !== "violated") return { verdict, work };
+
+  // Run again up to the failing event, because an event log keeps only the latest events.
+  const event = Math.max(1, eventOfLine[verdict.line - 1] ?? 1);
+  const run = yield* startRun(config, { seed, plan, maxEvents: event });
+  const at = run.eventLog.eventAt(event)?.at ?? run.time;
+  const violation: RuleViolation = { kind: "model", rule: verdict.why, why: "", at, about: [event] };
+  // The run is not shrunk, since each attempt would need a validation. So nothing is known about the faults it needs.
+  const explained = { ...explainRun({ ...run, violation }, plan, config), needed: [] };
+  const { conformance } = verdict;
+  const failure: SimulatedFailure = { seed, violation, explanation: { kind: "run", run: explained }, conformance };
+  return { verdict, work, failure: { original: () => failure } };
 }
 
 function attemptOfRun(config: SimulationConfig, seed: number, run: SimulatedRun): Attempt {
   const { eventLog: _chronicle, history: _history, time: _time, longestWait: _wait, ...attempt } = run;
-  if (!run.violation) return attempt;
+  if (!run.violation) return { ...attempt, summary: () => summaryOf(config, seed, run) };
   const first = { plan: planForSeed(config, seed), run };
   const failureOf = (found: FailingRun): SimulatedFailure => {
     const account = explainRun(found.run, found.plan, config);
@@ -124,14 +192,19 @@ function attemptOfRun(config: SimulationConfig, seed: number, run: SimulatedRun)
   return { ...attempt, failure: { original: () => failureOf(first), shrink } };
 }
 
-const modelDrivenRuns = (play: WalkSetup): Runs => ({
-  isModelDriven: true,
-  // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
-  missing: play.protocol.goal ? ["goal"] : [],
-  *start(seed) {
+function summaryOf(config: SimulationConfig, seed: number, { eventLog }: SimulatedRun): Omit<Candidate, "seed"> {
+  // A trace that includes the clients ends with the fault phase.
+  const end = config.tracesClients ? planForSeed(config, seed).calm : Number.POSITIVE_INFINITY;
+  return { events: eventLog.last, kinds: stepKindsOf(eventLog, end) };
+}
+
+function modelDrivenRuns(play: WalkSetup): Runs {
+  function* start(seed: number): Pausable<Attempt> {
     return attemptOfWalk(play, seed, yield* new ModelWalk(play).walkRandomly(seed));
-  },
-});
+  }
+  // The goal is not checked, because there is no way to tell when the processes that the model simulates have finished.
+  return { isModelDriven: true, missing: play.protocol.goal ? ["goal"] : [], start, startWithoutFaults: start };
+}
 
 function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
   const { steps, isActive, violation } = first;

@@ -68,6 +68,7 @@ const byzantineGenerals: Protocol = {
     small: {},
   },
   runs: { Generals: 4 },
+  sizes: [{ Generals: 5 }, { Generals: 6 }, { Generals: 7, M: 2 }],
   processes: { General: general },
   liars: { General: traitor },
   contract,

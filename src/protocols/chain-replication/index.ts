@@ -25,6 +25,7 @@ const chainReplication: Protocol = {
     small: {},
   },
   runs: { "restart.total": 1 },
+  sizes: [{ Servers: 2 }, { Servers: 4 }, { Servers: 5, Founders: 2 }],
   processes: {
     Master: { ...master, inputs: () => [{ type: "announce", from: "master" }] },
     Server: { ...server, inputs },

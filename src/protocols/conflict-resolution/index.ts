@@ -36,6 +36,12 @@ const conflictResolution: Protocol = {
     small: {},
   },
   runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
+  sizes: [
+    { Replicas: 4 },
+    { Replicas: 5, policy: "LastWrite" },
+    { Replicas: 4, policy: "FirstWrite" },
+    { Replicas: 2, policy: "Custom" },
+  ],
   processes: { Replica: { ...replica, inputs, shows: { versions } } },
   messages: { State: (payload: Payload) => ({ ...payload, versions: versions(payload) }) },
   contract,

@@ -31,6 +31,7 @@ const failureDetector: Protocol = {
     small: {},
   },
   runs: { Nodes: 3, Timeout: 2, Longest: 20, "duplication.total": 1, "partition.total": 1 },
+  sizes: [{ Nodes: 2 }, { Nodes: 4, Recovers: false, Crashes: 2 }, { Nodes: 5 }],
   processes: { Node: { ...monitor, inputs, shows } },
   contract,
   goal: { missing },

@@ -44,6 +44,7 @@ const keyValueStore: Protocol = {
     small: {},
   },
   runs: { Replicas: 3, Sessions: 3, "restart.total": 1, "duplication.total": 1 },
+  sizes: [{ Replicas: 4 }, { Replicas: 5, level: "Causal" }, { Replicas: 2, level: "Eventual" }],
   processes: {
     Replica: { ...replica, inputs: replicaInputs, shows: { log } },
     Session: { ...session, inputs: sessionInputs, shows: { server } },

@@ -55,6 +55,7 @@ const leaseLock: Protocol = {
     "duplication.total": 1,
     "partition.total": 1,
   },
+  sizes: [{ Clients: 2, Pauses: 1 }, { Clients: 4, Pauses: 1 }, { Clients: 5 }],
   processes: { Service: service, Client: { ...client, inputs, shows }, Storage: storage },
   messages: { Access: ({ token }) => ({ token }) },
   contract,

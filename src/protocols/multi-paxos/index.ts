@@ -46,6 +46,10 @@ const multiPaxos: Protocol = {
     small: {},
   },
   runs: { Servers: 3, Acceptors: 3, Window: 8 },
+  sizes: [
+    { Servers: 4, Acceptors: 4 },
+    { Servers: 5, Acceptors: 5, Window: 2, Batch: 2 },
+  ],
   processes: { Server: { ...node, inputs } },
   values: { Command: (n) => commandOf(`c${n}`) },
   contract,

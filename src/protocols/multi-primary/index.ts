@@ -31,6 +31,7 @@ const multiPrimary: Protocol = {
     small: {},
   },
   runs: { Primaries: 3, "duplication.total": 1, "partition.total": 1, "restart.total": 1 },
+  sizes: [{ Primaries: 2, Waits: true }, { Primaries: 4, Waits: true }, { Primaries: 5 }],
   processes: { Primary: { ...primary, inputs, shows: { log: ({ log }: State) => stamps(writesOf(log)) } } },
   messages: { News: ({ writes, vector }: News) => ({ writes: stamps(writes), vector }) },
   contract,

@@ -28,6 +28,11 @@ const optimisticTransactions: Protocol = {
     small: {},
   },
   runs: { Stores: 3, Pages: 6 },
+  sizes: [
+    { Coordinators: 3, Stores: 2 },
+    { Coordinators: 4, Stores: 4 },
+    { Coordinators: 3, Stores: 5 },
+  ],
   processes: {
     Coordinator: {
       ...coordinator,

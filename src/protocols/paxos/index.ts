@@ -62,6 +62,7 @@ const paxos: Protocol = {
     small: {},
   },
   runs: { Proposers: 3, Acceptors: 3, Learners: 3 },
+  sizes: [{ Acceptors: 4 }, { Proposers: 5, Acceptors: 5, Learners: 5 }, { Proposers: 4, Acceptors: 6 }],
   processes: { Proposer: { ...node, inputs } },
   contract,
   goal: {

@@ -37,6 +37,7 @@ const pbft: Protocol = {
   },
   /** `Sequences` bounds the length of a trace. The implementation does not use it. */
   runs: { Period: 3, Sequences: 128, "restart.total": 1 },
+  sizes: [{ F: 2 }],
   processes: {
     Replica: {
       ...replica,

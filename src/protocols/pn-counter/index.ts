@@ -24,6 +24,7 @@ const pnCounter: Protocol = {
     small: {},
   },
   runs: { Replicas: 3, "duplication.total": 1, "partition.total": 1 },
+  sizes: [{ Replicas: 2 }, { Replicas: 4, Guarded: true }, { Replicas: 5 }],
   processes: { Replica: { ...replica, inputs } },
   contract,
   goal: { missing },

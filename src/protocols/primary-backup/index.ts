@@ -32,6 +32,7 @@ const primaryBackup: Protocol = {
     small: {},
   },
   runs: { Replicas: 3, "restart.total": 1 },
+  sizes: [{ Replicas: 2 }, { Replicas: 4, Founders: 2 }, { Replicas: 5 }],
   processes: {
     Manager: { ...manager, inputs: () => [{ type: "announce", from: "manager" }] },
     Replica: { ...replica, inputs },

@@ -40,6 +40,12 @@ const quorumReplication: Protocol = {
     small: {},
   },
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
+  sizes: [
+    { Replicas: 4 },
+    { Replicas: 5 },
+    { Replicas: 4, reads: "One", writes: "All" },
+    { Replicas: 2, reads: "All", writes: "One" },
+  ],
   processes: { Replica: replica, Coordinator: { ...coordinator, inputs, shows } },
   contract,
   goal: { missing },

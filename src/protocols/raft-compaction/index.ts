@@ -26,6 +26,7 @@ const raftCompaction: Protocol = {
     small: {},
   },
   runs: { "restart.total": 1 },
+  sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
   messages,
   within,

@@ -38,6 +38,10 @@ const raftMembership: Protocol = {
     small: {},
   },
   runs: { Servers: 4, Founders: 3, "restart.total": 1, "duplication.total": 1 },
+  sizes: [
+    { Servers: 5, Founders: 4 },
+    { Servers: 5, method: "JointConsensus" },
+  ],
   processes: { Server: { ...serverOf(withMembership(baseServer)), shows, inputs } },
   messages,
   within,

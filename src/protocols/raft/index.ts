@@ -21,6 +21,7 @@ const raft: Protocol = {
     small: {},
   },
   runs: { Servers: 3, "duplication.total": 1 },
+  sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: server },
   values: { Value: command },
   contract: contractOf(obligations),

@@ -15,6 +15,7 @@ const saga: Protocol = {
     small: {},
   },
   runs: { Steps: 3, Sagas: 3, Places: 2, "duplication.total": 1 },
+  sizes: [{ Steps: 2 }, { Steps: 4 }, { Steps: 5, Sagas: 4 }],
   processes: {
     Coordinator: {
       ...coordinator,

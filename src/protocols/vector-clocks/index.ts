@@ -27,6 +27,7 @@ const vectorClocks: Protocol = {
     small: {},
   },
   runs: { Sites: 3, "restart.total": 1, "duplication.total": 1 },
+  sizes: [{ Sites: 2 }, { Sites: 4 }, { Sites: 5 }],
   processes: { Site: { ...site, inputs, shows } },
   messages: { Copy: ({ content: _, ...seen }: Copy) => seen },
   contract,

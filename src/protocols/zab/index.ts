@@ -29,6 +29,7 @@ const zab: Protocol = {
     small: {},
   },
   runs: { Servers: 3 },
+  sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: server },
   values: { Value: command },
   contract,

@@ -49,6 +49,11 @@ export interface Protocol<Kinds = UntypedKinds>
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
   /**
+   * The other cluster sizes that simulation tries, each as overrides of `runs`: `[{ Servers: 4 }, { Servers: 5 }]`. By
+   * default, a few larger sizes are derived from the model. With `[]`, no other size is tried.
+   */
+  readonly sizes?: readonly NonNullable<Options["set"]>[];
+  /**
    * Named postconditions, checked after every step. Each returns an error message, or `undefined` if it holds. They
    * catch bugs that a model permits, such as a missing response, a timer that is never set, or a needless write.
    */

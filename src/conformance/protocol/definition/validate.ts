@@ -36,6 +36,10 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   config: { isValid: isText, what: "the name of one of the model's checks" },
   set: { isValid: isRecord, what: "an object of parameters, such as `{ Clients: 3 }`" },
   runs: { isValid: isRecord, what: "an object of parameters, such as `{ Clients: 3 }`" },
+  sizes: {
+    isValid: (value) => Array.isArray(value) && value.every(isRecord),
+    what: "a list of objects of parameters, such as `[{ Servers: 4 }, { Servers: 5 }]`",
+  },
   values: { isValid: functions, what: "an object of functions, such as `{ Value: (n) => … }`" },
   messages: { isValid: functions, what: "an object with one function per message type" },
   forgery: { isValid: isFunction, what: "a function" },
