@@ -89,7 +89,11 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const result: CampaignResult = {
     ...own.totals,
     scope: simulator.scope,
-    sizes: others.map(({ size, runs, skipped }) => ({ ...describe(size), ...(runs?.totals ?? emptyTotals()), skipped })),
+    sizes: others.map(({ size, runs, skipped }) => ({
+      ...describe(size),
+      ...(runs?.totals ?? emptyTotals()),
+      skipped,
+    })),
     warnings: warnings.filter((one, at) => warnings.findIndex(({ message }) => message === one.message) === at),
     hasFailedLate: (await Promise.all(simulators.map((one) => one.hasFailedLate()))).includes(true),
   };
@@ -163,7 +167,13 @@ function* atOtherSize(
   if (size.isDerived) {
     const { seed, violation } = failure.original();
     const parameters = Object.keys(size.set);
-    const evidence = yield* evidenceOfFixedSize({ seed, violation, parameters, simulator, simulatorWith: size.simulator });
+    const evidence = yield* evidenceOfFixedSize({
+      seed,
+      violation,
+      parameters,
+      simulator,
+      simulatorWith: size.simulator,
+    });
     if (evidence !== undefined) return skip(`the code seems to be written for one size: ${evidence}`);
   }
   return { failure, size: describe(size) };

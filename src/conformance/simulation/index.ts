@@ -3,7 +3,14 @@
  * injection.
  */
 
-export { type Campaign, type CampaignResult, type ClusterSize, type RunnableSize, runSeeds, type SizeResult } from "./campaign.ts";
+export {
+  type Campaign,
+  type CampaignResult,
+  type ClusterSize,
+  type RunnableSize,
+  runSeeds,
+  type SizeResult,
+} from "./campaign.ts";
 export { hasRules, type Models } from "./config.ts";
 export type { EventLog, RunEvent } from "./event-log.ts";
 export { memoryValues, operationText, type RunExplanation, type RunRow, runRow, typedText } from "./explanation.ts";

@@ -158,7 +158,10 @@ function* validateRun(
   const traced = yield* startRun(config, { seed, plan, write, maxEvents });
   // The same run has passed without a trace, so converting its states and messages is what failed.
   if (traced.violation)
-    return { verdict: { kind: "inapplicable", reason: `its trace cannot be written: ${traced.violation.rule}` }, work: 0 };
+    return {
+      verdict: { kind: "inapplicable", reason: `its trace cannot be written: ${traced.violation.rule}` },
+      work: 0,
+    };
   const trace = config.tracesClients ? mapClientsToProcesses(lines, models, config.protocol) : lines;
   const workBefore = validator.work;
   const verdict = validator.validate(trace, Number.isFinite(maxEvents));

@@ -24,13 +24,10 @@ const inputs = ({ name, nodes }: NodeContext) =>
 
 const threePhaseCommit: Protocol = {
   model: ThreePhase,
-<<<<<<< Updated upstream
   searches: {
     small: {},
   },
-=======
   sizes: [{ Sites: 2 }, { Sites: 4, "crash.restart": false }, { Sites: 5 }],
->>>>>>> Stashed changes
   processes: { Site: { ...site, inputs } },
   contract,
   goal: { requests: [{ type: "begin", to: "s1", once: true }], missing },

@@ -11,13 +11,10 @@ import { timing, waits } from "./timing.ts";
 const twoPhaseCommit: Protocol = {
   model: TwoPhase,
   config: "recovers",
-<<<<<<< Updated upstream
   searches: {
     small: {},
   },
-=======
   sizes: [{ Managers: 2 }, { Managers: 4 }, { Managers: 5 }],
->>>>>>> Stashed changes
   processes: { Coordinator: coordinator, ResourceManager: manager },
   contract,
   goal: {

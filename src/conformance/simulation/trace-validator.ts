@@ -1,0 +1,93 @@
+/** Validates the trace of a simulated run against the model, as `check conform` does. */
+import {
+  type Conformance,
+  type ConformanceOutcome,
+  type ConformanceRequest,
+  conform,
+  defaultLimits,
+  verdictOf,
+} from "../logs/index.ts";
+
+/** The model's source, with the settings that a trace's header does not record. */
+export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "settings" | "checkpoint">;
+
+export type TraceVerdict =
+  | { readonly kind: "accepted"; readonly events: number }
+  /** The model does not allow the event in `line`, or it violates one of the model's invariants or assertions. */
+  | { readonly kind: "violated"; readonly conformance: Conformance; readonly line: number; readonly why: string }
+  /** A limit of the search was reached. */
+  | { readonly kind: "undecided"; readonly reason: string }
+  /** The trace is not comparable with the model, which says nothing about the code. */
+  | { readonly kind: "inapplicable"; readonly reason: string }
+  /** The setup's `checkpoint` threw. */
+  | { readonly kind: "stopped" };
+
+/** In a sample, the search gives up after this many search nodes per line, plus `minSearchNodes`. It usually needs one. */
+const searchNodesPerLine = 10;
+const minSearchNodes = 10_000;
+
+export class TraceValidator {
+  /** The work done so far, in checkpoints of the search. An event takes one or more. */
+  work = 0;
+  readonly #setup: ValidationSetup;
+  /** The model's processes that have code. */
+  readonly #implemented: ReadonlySet<string>;
+  /** The bounds that earlier traces needed. Starting with them saves a restart of the search for each doubling. */
+  readonly #bounds: Record<string, number> = {};
+
+  constructor(setup: ValidationSetup, implemented: ReadonlySet<string>) {
+    this.#setup = setup;
+    this.#implemented = implemented;
+  }
+
+  validate(lines: readonly string[], isSample: boolean): TraceVerdict {
+    const bytes = new TextEncoder().encode(`${lines.join("\n")}\n`);
+    const places = isSample ? minSearchNodes + searchNodesPerLine * lines.length : defaultLimits.places;
+    const outcome = conform({
+      ...this.#setup,
+      path: "the trace",
+      open: () => [bytes],
+      mapping: { bounds: { ...this.#bounds } },
+      limits: { ...defaultLimits, places },
+      advise: false,
+      seekRemedies: false,
+      checkpoint: () => {
+        this.work++;
+        this.#setup.checkpoint?.();
+      },
+    });
+    if (outcome.kind === "held") for (const { name, to } of outcome.conformance.fitted.lifted) this.#bounds[name] = to;
+    return this.#verdictOf(outcome, lines.length);
+  }
+
+  #verdictOf(outcome: ConformanceOutcome, lastLine: number): TraceVerdict {
+    if (outcome.kind === "stopped") return { kind: "stopped" };
+    if (outcome.kind === "refused") return { kind: "inapplicable", reason: outcome.diagnostics[0]?.message ?? "" };
+    const { conformance } = outcome;
+    const { path, rejection, result, survey, damage, stop } = conformance;
+    const { name } = conformance.fitted.whole;
+    const violated = (why: string, line = lastLine) => ({ kind: "violated" as const, conformance, line, why });
+    if (path.broken) {
+      const { property, place } = path.broken;
+      return violated(`${property.kind} ${property.name} of ${name} does not hold`, place?.via?.item?.line ?? 1);
+    }
+    if (path.failed)
+      return violated(
+        `an assertion of ${name} fails: ${path.failed.failure.message}`,
+        path.failed.place.via?.item?.line,
+      );
+    if (stop) return { kind: "stopped" };
+    if (damage[0]) return { kind: "inapplicable", reason: damage[0].message };
+    if (verdictOf(conformance) === "rejected") {
+      const blocked = rejection?.prefixes[0]?.blocked[0];
+      if (blocked && !this.#implemented.has(blocked.node))
+        return { kind: "inapplicable", reason: `the \`workload\` does something that ${name}'s clients cannot do` };
+      return violated(`the code takes a step that ${name} does not allow`, blocked?.item.line);
+    }
+    if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
+    const costly = path.invariants.find(({ ending }) => ending?.kind === "given up")?.property;
+    if (costly) return { kind: "undecided", reason: `${costly.kind} ${costly.name} is too expensive to evaluate` };
+    if (!path.isComplete) return { kind: "undecided", reason: "no initial state of the model matches the trace" };
+    return { kind: "accepted", events: survey.events };
+  }
+}
