@@ -33,6 +33,7 @@ export { propertyUsesHistory } from "./histories/usage.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
 export { endsFault } from "./model/declarations.ts";
+export { declaredSizeOf } from "./model/declared-sizes.ts";
 export { canFail } from "./model/failing.ts";
 export { type HandshakeReceivers, handshakeReceiversOf, isHandshake } from "./model/handshakes.ts";
 export {

@@ -2,11 +2,11 @@
  * Computes the steps that match a partial description: an action, and optionally the process, parameters and envelope.
  * Only matching instances are run, so following a known trace is much cheaper than expanding each of its states.
  */
-import type { Action } from "../../../language/ir/index.ts";
+import { type Action, conjunctsOf } from "../../../language/ir/index.ts";
 import { contributingValues } from "../expressions/contributing-values.ts";
-import { type Evaluator, type Memo, Scope } from "../expressions/scope.ts";
+import { type Evaluator, holds, type Memo, Scope } from "../expressions/scope.ts";
 import type { StoredState } from "../states/state.ts";
-import type { Attempt, Refusal, Step, StepFilter } from "../states/steps.ts";
+import type { Attempt, Obstacle, Refusal, Step, StepFilter } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { labelOf, stepOf } from "./expand.ts";
 import { actors, eachInstance } from "./instances.ts";
@@ -21,7 +21,7 @@ export function take(
 ): Attempt {
   const steps: Step[] = [];
   const refusals: Refusal[] = [];
-  let cut = 0;
+  const cuts: Obstacle[] = [];
   for (const self of actorsOf(wanted.action, wanted.self)) {
     const scope = new Scope(evaluator, state, { self, locals, memo });
     const refuse = (refusal: Omit<Refusal, "label">, instance: Parameters<typeof labelOf>[0]) =>
@@ -31,7 +31,7 @@ export function take(
       self,
       scope,
       (instance, status) => {
-        if (status.kind === "cut") cut += 1;
+        if (status.kind === "cut") cuts.push({ formula: falseConjunct(wanted.action, scope) });
         else if (status.kind === "failed")
           refuse(
             {
@@ -45,22 +45,27 @@ export function take(
         else if (status.kind === "refused") {
           const { reason, span, formula } = status;
           const values = formula && wanted.explained ? contributingValues(formula, scope) : [];
-          refuse({ reason, span, values }, instance);
+          refuse({ reason, span, values, formula }, instance);
         } else
           endings(instance, scope, (ending) => {
             if (ending.kind === "completed") steps.push(stepOf(evaluator.universe, instance, ending.branch));
-            else if (ending.kind === "cut") cut += 1;
+            else if (ending.kind === "cut") cuts.push({ network: ending.branch.full });
             else if (ending.kind === "failed") {
               const { message: reason, span, values } = ending.failure;
               refuse({ reason, span, values, failure: ending.failure }, instance);
-            } else if (ending.branch.blocked) refuse({ ...ending.branch.blocked, values: [] }, instance);
+            } else if (ending.branch.blocked)
+              refuse({ ...ending.branch.blocked, values: [], network: ending.branch.full }, instance);
           });
       },
       wanted,
     );
   }
-  return { steps, refusals, cut };
+  return { steps, refusals, cut: cuts.length, cuts };
 }
+
+/** The first false conjunct of a `bound` that is known to be false. The last one need not be evaluated. */
+const falseConjunct = ({ bound }: Action, scope: Scope) =>
+  conjunctsOf(bound).find((conjunct, at, all) => at === all.length - 1 || !holds(conjunct, scope));
 
 const actorsOf = (action: Action, self: string | undefined): readonly (string | undefined)[] =>
   self === undefined ? actors(action) : actors(action).filter((actor) => actor === self);

@@ -1,6 +1,6 @@
 /** Checks that a stored value fits its type. If it does not, the model error names the target of the assignment. */
 import type { Expr } from "../../../language/ir/index.ts";
-import { fail } from "../states/failure.ts";
+import { ModelFailure } from "../states/failure.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
 import { contributingValues } from "./contributing-values.ts";
@@ -19,5 +19,12 @@ export function requireFit(value: Value, expr: Expr, target: string, scope: Scop
   if (!found) return;
   const message = `${target}${found.path} becomes ${order.text(found.value)}, ${found.words}`;
   const operand = expr.kind === "checked" ? expr.operand : expr;
-  fail(found.rule, message, operand.span, contributingValues(operand, scope));
+  throw new ModelFailure({
+    kind: "error",
+    rule: found.rule,
+    message: message.replace(/\s*\n\s*/g, " "),
+    span: operand.span,
+    values: contributingValues(operand, scope),
+    exceeded: found.type,
+  });
 }

@@ -58,6 +58,7 @@ export function send(
     const lost = dropped.has(item);
     if (!lost) {
       if (!hasCapacity(network, branch, item)) {
+        branch.full = network;
         if (network.overflow === "block") {
           branch.blocked = { reason: `no room in the network for ${message.name} to ${item.envelope.to}`, span };
           return "blocked";

@@ -5,7 +5,7 @@
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
-import type { Message, Variable } from "../../../language/ir/index.ts";
+import type { Message, Network, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
 import type { Envelope, Named, State, Step } from "./steps.ts";
@@ -79,6 +79,8 @@ export class Branch implements View {
   handshake?: Step["label"]["handshake"];
   /** Set when the branch is blocked. */
   blocked?: { readonly reason: string; readonly span: Span };
+  /** The network that had no room for a message, if that blocked or cut the branch. */
+  full?: Network;
 
   constructor(from: Pick<View, "slots" | "networks">, choices: Choices) {
     this.slots = from.slots.slice();

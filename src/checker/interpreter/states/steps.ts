@@ -80,6 +80,8 @@ export interface Failure {
   readonly span: Span;
   /** The source text and value of the subexpressions involved. */
   readonly values: readonly { readonly text: string; readonly value: Value; readonly type?: Type }[];
+  /** Present if a value does not fit its type: the innermost type whose range or capacity it exceeds. */
+  readonly exceeded?: Type;
   /** Present if a message was sent to a full network. `held` lists the envelopes that use up its capacity. */
   readonly overflow?: {
     readonly network: Network;
@@ -124,9 +126,17 @@ export interface Attempt {
   readonly refusals: readonly Refusal[];
   /** The number of branches that a bound cut. */
   readonly cut: number;
+  /** What cut each of those branches. */
+  readonly cuts: readonly Obstacle[];
 }
 
-export interface Refusal {
+/** What stops a branch: a false condition (or conjunct of a guard or `bound`), or a full network. */
+export interface Obstacle {
+  readonly formula?: Expr;
+  readonly network?: Network;
+}
+
+export interface Refusal extends Obstacle {
   readonly label: Label;
   readonly reason: string;
   readonly span: Span;

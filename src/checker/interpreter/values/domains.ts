@@ -148,6 +148,8 @@ interface TypeMismatch {
   readonly rule: "range" | "capacity";
   readonly path: string;
   readonly value: Value;
+  /** The type of the offending part. */
+  readonly type: Type;
   readonly words: string;
 }
 
@@ -194,14 +196,14 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
   };
   const over = (size: number, maxSize: number): TypeMismatch | undefined =>
     size > maxSize
-      ? { rule: "capacity", path: "", value, words: `which exceeds its capacity of ${maxSize}` }
+      ? { rule: "capacity", path: "", value, type, words: `which exceeds its capacity of ${maxSize}` }
       : undefined;
   switch (type.kind) {
     case "bool":
       return undefined;
     case "int":
       if (type.low <= (value as number) && (value as number) <= type.high) return undefined;
-      return { rule: "range", path: "", value, words: `outside ${type.low}..${type.high}` };
+      return { rule: "range", path: "", value, type, words: `outside ${type.low}..${type.high}` };
     case "variant": {
       const { index, arguments: items } = value as CaseValue;
       const fields = type.cases[index]?.fields ?? [];
@@ -242,9 +244,9 @@ function computeTypeMismatch(type: Type, value: Value, order: Order): TypeMismat
     case "symmetric":
     case "process":
       if (isMember(type, value, order)) return undefined;
-      return { rule: "range", path: "", value, words: "which is not a member of its type" };
+      return { rule: "range", path: "", value, type, words: "which is not a member of its type" };
     case "never":
-      return { rule: "range", path: "", value, words: "but no value was expected" };
+      return { rule: "range", path: "", value, type, words: "but no value was expected" };
     default:
       return unreachable(type);
   }

@@ -22,7 +22,7 @@ const widened = (type: Type, value: Value): Value =>
     ? mapValue(defaultEntries(type).concat((value as MapValue).entries))
     : value;
 
-export function widenedEnvelope<Sent extends Envelope>({ messages }: Model, envelope: Sent): Sent {
+export function widenedEnvelope<Sent extends Envelope>({ messages }: Pick<Model, "messages">, envelope: Sent): Sent {
   const message = messages.find(({ name }) => name === envelope.message.name)!;
   return { ...envelope, message, fields: envelope.fields.map((value, at) => widened(message.fields[at]!.type, value)) };
 }

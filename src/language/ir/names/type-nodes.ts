@@ -1,6 +1,7 @@
 /** Resolves type expressions to types: looks up names, evaluates sizes and reports invalid types. */
 import { closest, didYouMean, foreignWordGuidance, type Span } from "../../../base/source/index.ts";
 import type { CaseNode, Expression, TypeArgument, TypedName, TypeNode } from "../../syntax/tree.ts";
+import { recordSize } from "../model/declared-sizes.ts";
 import { cardinality } from "../model/type-facts.ts";
 import { bool, type Case, type Field, integer, never, type Type } from "../model/types.ts";
 import { evaluateConstant } from "../program/constants.ts";
@@ -62,7 +63,16 @@ export function constantRange(
 export function resolveType(context: Context, names: Names, node: TypeNode, hint: string): Type {
   const type = describedType(context, names, node, hint);
   context.listener?.typed(node.span, type);
+  const size = type === never ? undefined : sizeSpanOf(node);
+  if (size) recordSize(type, { declaration: node.span, size });
   return type;
+}
+
+/** The part of a type expression that gives the type's range, members or maximum size, if it has one. */
+function sizeSpanOf(node: TypeNode): Span | undefined {
+  if (node.kind === "rangeType" || node.kind === "memberType") return node.span;
+  const isSized = node.kind === "namedType" && ["Set", "Seq", "Bag"].includes(node.name.text);
+  return isSized && node.arguments[1] ? argumentSize(node.arguments[1]).span : undefined;
 }
 
 function describedType(context: Context, names: Names, node: TypeNode, hint: string): Type {

@@ -1,0 +1,33 @@
+/** Decides whether a model reaches at least one of some `reachable` claims, without checking anything else. */
+import { bool, type Expr, type Model, type Property } from "../../language/ir/index.ts";
+import { limitsOf } from "../engine/index.ts";
+import { createMachine } from "../interpreter/index.ts";
+import type { CheckerEnvironment } from "./environment.ts";
+import { checkSafety } from "./safety.ts";
+
+/** The limits of the search, in states. The interpreter is used for models that the compiled engine does not support. */
+const maxStates = { compiled: 1_000_000, interpreter: 20_000 } as const;
+
+/** Returns undefined if the search reaches its limit or is interrupted before it finds such a state. */
+export async function reachesAny(
+  model: Model,
+  claims: readonly [Property, ...Property[]],
+  environment: CheckerEnvironment,
+): Promise<boolean | undefined> {
+  // As an invariant that no claim holds, the search ends at the first state in which one does.
+  const [{ span, formula: first }] = claims;
+  const operands = claims.map(({ formula }) => formula);
+  const operand: Expr = claims.length === 1 ? first : { kind: "logic", operator: "or", operands, type: bool, span };
+  const formula: Expr = { kind: "not", operand, type: bool, span };
+  const searched: Model = { ...model, properties: [{ ...claims[0], kind: "invariant", formula }] };
+  const engine = limitsOf(searched).length > 0 ? "interpreter" : "compiled";
+  const request = { engine, maxStates: maxStates[engine], deadlock: false, exact: false, workers: 1 } as const;
+  // A model error also ends the search. It is then repeated, and continues past all errors.
+  for (const continues of [false, true]) {
+    const { verdict } = await checkSafety(createMachine(searched), { ...request, continue: continues }, environment);
+    if (verdict.findings.some(({ kind }) => kind === "violated")) return true;
+    if (verdict.limit !== undefined) return undefined;
+    if (verdict.findings.length === 0) break;
+  }
+  return false;
+}

@@ -1,0 +1,125 @@
+/**
+ * Names the bounds of a model for the verdict: by the parameters that set them, as in `MaxTerm = 2`, or else by their
+ * source text and line.
+ */
+import { cached, positionAt, type Span, spanText, wordsOfText } from "../../../base/source/index.ts";
+import type { Failure, Obstacle } from "../../../checker/interpreter/index.ts";
+import {
+  type Action,
+  declaredSizeOf,
+  type Expr,
+  type Model,
+  type Network,
+  partsOf,
+  type Type,
+} from "../../../language/ir/index.ts";
+
+/** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
+export interface Bound {
+  readonly text: string;
+  /** The parameters or fault budgets that set it, with their values: `MaxTerm`, `loss.total`. */
+  readonly settings: readonly { readonly name: string; readonly value: string }[];
+}
+
+export const withinBound: Bound = { text: "the definition's `within`", settings: [] };
+
+/** For a step that only the model with larger bounds can take, although no single bound is seen to stop it. */
+export const unknownBound: Bound = { text: "the sizes of the model's types", settings: [] };
+
+export class BoundNames {
+  readonly #model: Model;
+  readonly #byCause = new Map<object, Bound>();
+  readonly #byText = new Map<string, Bound>();
+
+  constructor(model: Model) {
+    this.#model = model;
+  }
+
+  /** `action` is the action that the obstacle stops. */
+  ofObstacle({ formula, network }: Obstacle, action: Action): Bound {
+    if (network) return this.#ofNetwork(network);
+    if (!formula) return unknownBound;
+    const isImplicit = action.conditions.some(({ condition }) => condition === formula);
+    return (isImplicit ? this.#ofBudget(formula, action) : undefined) ?? this.ofExpression(formula);
+  }
+
+  /** Names a false condition, or a domain that lacks a value. */
+  ofExpression(expression: Expr): Bound {
+    return cached(this.#byCause, expression, () => this.#named(sizeSpansIn(expression), expression.span));
+  }
+
+  ofFailure({ overflow, exceeded, rule, span }: Failure): Bound {
+    if (overflow) return this.#ofNetwork(overflow.network);
+    return cached(this.#byCause, exceeded ?? span, () => {
+      const type = exceeded ?? (rule === "missing" ? this.#keyTypeAt(span) : undefined);
+      const declared = type && declaredSizeOf(type);
+      return declared ? this.#named([declared.size], declared.declaration) : this.#named([], span);
+    });
+  }
+
+  #ofNetwork(network: Network): Bound {
+    return cached(this.#byCause, network, () =>
+      // A model that declares no network has a default one, whose span is that of its first message.
+      spanText(network.span).startsWith("network")
+        ? this.#named([network.span], network.span)
+        : this.#interned(`the default network's capacity of ${network.capacity}`, []),
+    );
+  }
+
+  /** The only comparisons with a number among the conditions of a fault are its `total` and its `atOnce`. */
+  #ofBudget(condition: Expr, { kind }: Action): Bound | undefined {
+    if (condition.kind !== "compare" || condition.operator !== "<" || condition.right.kind !== "literal")
+      return undefined;
+    const name = `${kind}.${condition.left.kind === "read" ? "total" : "atOnce"}`;
+    const value = String(condition.right.value);
+    return this.#interned(`${name} = ${value}`, [{ name, value }]);
+  }
+
+  /** The key type of the map variable in an access such as `votes[round]`. */
+  #keyTypeAt(span: Span): Type | undefined {
+    const words = wordsOfText(spanText(span));
+    const { type } = this.#model.variables.find(({ name, type }) => type.kind === "map" && words.includes(name)) ?? {};
+    return type?.kind === "map" ? type.key : undefined;
+  }
+
+  /** Names a bound by the parameters that occur in `spans`. Numbers take precedence over switches. */
+  #named(spans: readonly Span[], fallback: Span): Bound {
+    const words = new Set(spans.flatMap((span) => wordsOfText(spanText(span).replace(/\/\/.*/g, ""))));
+    const all = this.#model.parameters.filter(({ name }) => words.has(name));
+    const numbers = all.filter(({ shown }) => Number.isSafeInteger(Number(shown)));
+    const settings = (numbers.length > 0 ? numbers : all).map(({ name, shown }) => ({ name, value: shown }));
+    const text = settings.map(({ name, value }) => `${name} = ${value}`).join(" and ");
+    return this.#interned(text || this.#quoted(fallback), settings);
+  }
+
+  #quoted(span: Span): string {
+    const { line } = positionAt(span.source, span.start);
+    const file = span.source.path === this.#model.path ? "" : ` of ${span.source.path.replace(/^.*[\\/]/, "")}`;
+    const text = spanText(span).replace(/\/\/.*/g, "");
+    return `\`${text.replace(/\s+/g, " ").trim()}\` (line ${line}${file})`;
+  }
+
+  #interned = (text: string, settings: Bound["settings"]): Bound =>
+    cached(this.#byText, text, () => ({ text, settings }));
+}
+
+/**
+ * The source text in which the limit of an expression may be written: the expression and the definitions that it
+ * applies. For the values of a type, it is the size of that type.
+ */
+function sizeSpansIn(expression: Expr): readonly Span[] {
+  const size = expression.kind === "domain" ? declaredSizeOf(expression.of)?.size : undefined;
+  if (size) return [size];
+  const spans = new Set([expression.span]);
+  const visit = (part: Expr): void => {
+    // A constant may have been folded from another declaration.
+    if (part.kind === "literal") spans.add(part.span);
+    if (part.kind === "apply" && !spans.has(part.define.body.span)) {
+      spans.add(part.define.body.span);
+      visit(part.define.body);
+    }
+    for (const inner of partsOf(part)) visit(inner);
+  };
+  visit(expression);
+  return [...spans];
+}

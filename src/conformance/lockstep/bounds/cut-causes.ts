@@ -1,0 +1,129 @@
+/**
+ * Finds the bound that cuts a step. A step of the code is cut if only the model with larger bounds can follow it, so the
+ * cause is whatever stops the same model steps within the real bounds. That depends only on the node's view of the
+ * state, and can be cached with the transition.
+ */
+import {
+  type Attempt,
+  equal,
+  type Label,
+  type Machine,
+  type State,
+  type Step,
+} from "../../../checker/interpreter/index.ts";
+import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
+import { eachStatement } from "../../logs/index.ts";
+import { hasSamePicks, retake } from "../model/retake.ts";
+import { type Bound, BoundNames, unknownBound } from "./bound-names.ts";
+
+/** A step that was cut: the model steps that it stands for, and the state that they start from. */
+export interface CutStep {
+  readonly state: State;
+  readonly labels: readonly Label[];
+}
+
+export class CutCauses {
+  readonly #machine: Machine;
+  readonly #names: BoundNames;
+  readonly #first = new Map<Bound, CutStep>();
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+    this.#names = new BoundNames(machine.model);
+  }
+
+  /** The first step that each bound cut, in the order in which they were found. Only the code's steps and constraints. */
+  get firstCuts(): ReadonlyMap<Bound, CutStep> {
+    return this.#first;
+  }
+
+  /** Returns the bound that keeps the model from taking `steps`, which the larger model takes from one of `states`. */
+  ofLargerSteps(states: readonly State[], steps: readonly Step[]): Bound {
+    const labels = steps.map(({ label }) => label);
+    // The steps may not apply to some of the states at all, so prefer an obstacle that is a bound by nature.
+    const stops = states.flatMap((state) => {
+      const end = this.#follow({ state, labels });
+      return "bound" in end ? [{ ...end, state }] : [];
+    });
+    const stop = stops.find(({ isDeclared }) => isDeclared) ?? stops[0];
+    return stop ? this.#recorded(stop.bound, { state: stop.state, labels }) : unknownBound;
+  }
+
+  /** Returns the cause of each branch that a bound cut, or that left the range of a type, in an attempt at `action`. */
+  ofAttempt({ cuts, refusals }: Attempt, action: Action): readonly Bound[] {
+    const bounds = cuts.map((obstacle) => this.#names.ofObstacle(obstacle, action));
+    for (const { failure } of refusals) if (failure) bounds.push(this.#names.ofFailure(failure));
+    return bounds;
+  }
+
+  /** Returns the first constraint that the state violates, if any. */
+  ofConstraints(state: State): Bound | undefined {
+    for (const conjunct of this.#machine.model.constraints.flatMap(conjunctsOf)) {
+      const result = this.#machine.evaluate(conjunct, state);
+      if (!("value" in result && result.value))
+        return this.#recorded(this.#names.ofExpression(conjunct), { state, labels: [] });
+    }
+    return undefined;
+  }
+
+  /** Returns the bound that cuts this step or excludes its target, or undefined if none does. */
+  ofStep(step: CutStep): Bound | undefined {
+    const end = this.#follow(step);
+    return "bound" in end ? end.bound : this.ofConstraints(end.state);
+  }
+
+  #recorded(bound: Bound, step: CutStep): Bound {
+    if (!this.#first.has(bound)) this.#first.set(bound, step);
+    return bound;
+  }
+
+  #follow({ state: start, labels }: CutStep): { readonly state: State } | Stop {
+    let state = start;
+    for (const label of labels) {
+      const attempt = retake(this.#machine, state, label);
+      const step = attempt.steps.find((one) => hasSamePicks(one, label));
+      if (!step) return this.#stopOf(attempt, state, label);
+      state = step.target;
+    }
+    return { state };
+  }
+
+  #stopOf(attempt: Attempt, state: State, label: Label): Stop {
+    const action = this.#machine.model.actions.find(({ id }) => id === label.action.id)!;
+    const full = attempt.refusals.find(({ network }) => network);
+    const [declared] = full ? [this.#names.ofObstacle(full, action)] : this.ofAttempt(attempt, action);
+    if (declared) return { bound: declared, isDeclared: true };
+    const refusal = attempt.refusals.find(({ formula }) => formula);
+    if (refusal) return { bound: this.#names.ofObstacle(refusal, action), isDeclared: false };
+    const domain = this.#lackingParameter(action, state, label) ?? lackingPick(action, attempt, label);
+    return { bound: domain ? this.#names.ofExpression(domain) : unknownBound, isDeclared: false };
+  }
+
+  /** The domain of the first parameter whose value exists only with larger bounds. */
+  #lackingParameter({ parameters }: Action, state: State, label: Label): Expr | undefined {
+    const bindings = new Map(parameters.map(({ local }, at) => [local.id, label.parameters[at]!.value]));
+    return parameters.find(({ domain, local }) => {
+      const items = this.#machine.items(domain, state, undefined, bindings, label.self);
+      return !items?.some((item) => equal(item, bindings.get(local.id)!));
+    })?.domain;
+  }
+}
+
+/** Why model steps cannot be taken. `isDeclared` is false for a guard or a domain, which may have other reasons. */
+interface Stop {
+  readonly bound: Bound;
+  readonly isDeclared: boolean;
+}
+
+/** The domain of the first `pick` whose value no step of the attempt has. */
+function lackingPick({ body }: Action, { steps }: Attempt, { picks }: Label): Expr | undefined {
+  const lacking = picks.find(
+    ({ value }, at) => !steps.some(({ label }) => label.picks[at] && equal(label.picks[at].value, value)),
+  );
+  let domain: Expr | undefined;
+  eachStatement(body, (statement) => {
+    if (statement.kind === "pick")
+      domain ??= statement.binders.find(({ local }) => local.name === lacking?.name)?.domain;
+  });
+  return domain;
+}

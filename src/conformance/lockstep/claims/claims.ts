@@ -1,0 +1,152 @@
+/**
+ * Finds out which of the model's `reachable` claims the code reaches. A search that bounds have cut short of every
+ * claim says little about the code, however many states it has.
+ */
+import { createMachine, type Machine, type State } from "../../../checker/interpreter/index.ts";
+import type { Action, Model, Property, Variable } from "../../../language/ir/index.ts";
+import { eachRead, eachStatement, variablesOf } from "../../logs/index.ts";
+import { isDeclared } from "../activity.ts";
+import type { ExploredStates } from "../explored-states.ts";
+import type { Actor } from "../model/adversary.ts";
+import type { ModelSide } from "../model-side.ts";
+import type { Pausable } from "../pausable.ts";
+import { GhostReplay } from "./ghost-replay.ts";
+import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";
+
+export interface ClaimsInput {
+  /** The model with its ghosts and properties. */
+  readonly model: Model;
+  /** The model that the search used. */
+  readonly side: ModelSide;
+  readonly nodes: readonly Actor[];
+  readonly explored: ExploredStates;
+  readonly graph: ProductGraph;
+  /** Whether the search explored all product states. */
+  readonly isComplete: boolean;
+  readonly isCut: boolean;
+}
+
+export interface ClaimResults {
+  readonly reached: readonly string[];
+  readonly unreached: readonly string[];
+  /** Claims that read ghosts and were not seen to hold, although they might on a path that was not replayed. */
+  readonly undecided: readonly string[];
+  /**
+   * Empty unless a complete search had steps cut, and reached no claim that needs a step of the code. Then these are the
+   * claims that it missed. If the model reaches one of them, the search is inconclusive.
+   */
+  readonly missed: readonly Property[];
+}
+
+/** The number of steps to replay with ghosts: just to report a claim, and if the verdict depends on it. */
+const reportEffort = { shortest: 1_000, all: 2_000 };
+const verdictEffort = { shortest: 10_000, all: 30_000 };
+/** A product state has about this many successors. It is used to skip a replay of all paths that could not finish. */
+const typicalSuccessors = 4;
+/** The number of states in which to look for claims that hold without any step of the code. */
+const maxStatesWithoutCode = 200;
+
+export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
+  const { model, side, nodes, explored, graph, isComplete, isCut } = input;
+  const claims = model.properties.filter(({ kind }) => kind === "reachable");
+  if (claims.length === 0) return { reached: [], unreached: [], undecided: [], missed: [] };
+  const lean = side.machine.model;
+  const ghostly = claims.filter((claim) => readsGhosts(claim, lean));
+  const reached = new Set<Property>();
+  for (const claim of claims) {
+    yield;
+    if (!ghostly.includes(claim) && explored.find(claim.formula) !== undefined) reached.add(claim);
+  }
+
+  const machine = createMachine(model);
+  const unobservable = unobservableGhosts(model, lean, nodes);
+  const observable = claims.filter(({ formula }) => ![...variablesOf(formula)].some((one) => unobservable.has(one)));
+  const trivial = isCut && isComplete ? yield* reachedWithoutCode(machine, nodes, claims) : undefined;
+  const telling = trivial ? observable.filter((claim) => !trivial.has(claim)) : [];
+  const isEmpty = () => telling.length > 0 && !telling.some((claim) => reached.has(claim));
+
+  // A replay also sees the states between the model steps of one step of the code, in which any claim may hold.
+  const isDone = () => !isEmpty() && ghostly.every((claim) => reached.has(claim));
+  let isExhaustive = false;
+  if (!isDone()) {
+    const replay = new GhostReplay(machine, side, (state) => {
+      for (const claim of claims) if (!reached.has(claim) && holds(machine, claim, state)) reached.add(claim);
+    });
+    const effort = (kind: keyof typeof reportEffort) => ({
+      get maxSteps() {
+        return (isEmpty() ? verdictEffort : reportEffort)[kind];
+      },
+      isDone,
+    });
+    yield* replayShortestPaths(explored, replay, effort("shortest"));
+    if (isComplete && (isEmpty() || explored.size * typicalSuccessors <= reportEffort.all))
+      isExhaustive = yield* replayAllPaths(graph, replay, effort("all"));
+  }
+
+  const isDecided = (claim: Property) => !ghostly.includes(claim) || (isExhaustive && observable.includes(claim));
+  const names = (isListed: (claim: Property) => boolean) => claims.filter(isListed).map(({ name }) => name);
+  return {
+    reached: names((claim) => reached.has(claim)),
+    unreached: names((claim) => !reached.has(claim) && isDecided(claim)),
+    undecided: names((claim) => !reached.has(claim) && !isDecided(claim)),
+    missed: isEmpty() ? telling : [],
+  };
+}
+
+function holds(machine: Machine, { formula }: Property, state: State): boolean {
+  const result = machine.evaluate(formula, state);
+  return "value" in result && result.value;
+}
+
+/** Whether a claim needs more than the states of the search. `enabled` runs actions, which may write ghosts. */
+function readsGhosts({ formula }: Property, lean: Model): boolean {
+  let found = false;
+  eachRead(formula, {
+    read: (variable) => {
+      found ||= variable.storage === "ghost" || !lean.variables.includes(variable);
+    },
+    peek: (kind) => {
+      found ||= kind !== "sent";
+    },
+  });
+  return found;
+}
+
+const isOfCode = ({ process }: Action, nodes: readonly Actor[]): boolean =>
+  nodes.some(({ parts }) => parts.some(({ kind }) => kind.name === process?.name));
+
+/**
+ * The ghosts that an action of the code writes without any other effect, such as a query. Lock-step cannot tell whether
+ * the code takes such an action.
+ */
+function unobservableGhosts(model: Model, lean: Model, nodes: readonly Actor[]): ReadonlySet<Variable> {
+  const written = new Set<Variable>();
+  for (const [at, action] of model.actions.entries())
+    if (action.kind === "action" && isOfCode(action, nodes) && lean.actions[at]!.body.length === 0)
+      eachStatement(action.body, (statement) => {
+        if (statement.kind === "assign") written.add(statement.place.root.variable);
+      });
+  return written;
+}
+
+/** Returns the claims that hold initially, or that faults and the processes without code bring about by themselves. */
+function* reachedWithoutCode(
+  machine: Machine,
+  nodes: readonly Actor[],
+  claims: readonly Property[],
+): Pausable<ReadonlySet<Property>> {
+  const actions = machine.model.actions.filter(
+    (action) => action.kind !== "round" && !(isDeclared(action) && isOfCode(action, nodes)),
+  );
+  const found = new Set<Property>();
+  const states = new Map<string, State>();
+  const add = (state: State) => states.size < maxStatesWithoutCode && states.set(machine.key(state), state);
+  for (const state of machine.initialStates().states) add(state);
+  for (const state of states.values()) {
+    yield;
+    for (const claim of claims) if (!found.has(claim) && holds(machine, claim, state)) found.add(claim);
+    if (found.size === claims.length) break;
+    if (states.size < maxStatesWithoutCode) for (const { target } of machine.expand(state, actions).steps) add(target);
+  }
+  return found;
+}
