@@ -31,7 +31,7 @@ export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy" |
   readonly larger: () => Model;
 }
 
-export interface ComparisonOutcome extends Omit<Compared, "explored"> {
+export interface ComparisonOutcome extends Compared {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
   /** The explanation of the divergence, if there is one. */
@@ -76,9 +76,10 @@ async function compare(
   const { nodes, side } = prepared.value;
   let unbounded: ModelSide | undefined;
   let isNarrowed = false;
-  const { explored: _explored, ...searched } = await exploreProductStates({
+  const searched = await exploreProductStates({
     nodes,
     model: side,
+    wholeModel: model,
     unbounded: () => {
       unbounded ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, {
         isOneEnough: true,

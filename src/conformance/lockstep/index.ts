@@ -1,6 +1,8 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
 export { isActiveStep } from "./activity.ts";
+export type { Bound } from "./bounds/bound-names.ts";
+export { type RaisedSettings, settingsThatAllow } from "./bounds/raised-settings.ts";
 export {
   byzantineSetsOf,
   processesOf,

@@ -7,6 +7,8 @@
 import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
 import { matchesRequest, mismatchedParameters } from "../logs/index.ts";
+import type { Bound } from "./bounds/bound-names.ts";
+import { CutCauses } from "./bounds/cut-causes.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { Input, StepEffects } from "./code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
@@ -59,6 +61,7 @@ export class ModelSide {
   readonly memory: SharedVariables;
   readonly inFlightMessages: InFlightMessages;
   readonly clocks: Clocks;
+  readonly cutCauses: CutCauses;
   readonly synchrony: Synchrony;
   readonly #adversary: Adversary;
   readonly projection: ObservableProjection;
@@ -75,8 +78,9 @@ export class ModelSide {
     this.isCaching = isCaching;
     this.inFlightMessages = new InFlightMessages(machine);
     this.clocks = new Clocks(machine);
-    this.synchrony = new Synchrony(machine, this.inFlightMessages);
-    this.#adversary = new Adversary(machine, nodes);
+    this.cutCauses = new CutCauses(machine);
+    this.synchrony = new Synchrony(machine, this.inFlightMessages, this.cutCauses);
+    this.#adversary = new Adversary(machine, nodes, this.cutCauses);
     this.#stepCache = new StepCache(machine);
     this.memory = new SharedVariables(
       machine.model,
@@ -93,15 +97,15 @@ export class ModelSide {
   }
 
   /**
-   * Returns the adversary's steps from any of these states: all of them, or those of one source. `cut` counts the steps
-   * that only the bounds prevent.
+   * Returns the adversary's steps from any of these states: all of them, or those of one source. `cuts` has the bound
+   * of each step that only a bound prevents.
    */
   moves(
     states: readonly State[],
     source?: MoveSource,
-  ): { readonly groups: readonly (readonly Explained[])[]; readonly cut: number } {
-    const { found, cut } = this.#adversary.moves(states, source);
-    return { groups: this.projection.grouped(found), cut };
+  ): { readonly groups: readonly (readonly Explained[])[]; readonly cuts: readonly Bound[] } {
+    const { found, cuts } = this.#adversary.moves(states, source);
+    return { groups: this.projection.grouped(found), cuts };
   }
 
   /** Returns the distinct messages that may be delivered now. */

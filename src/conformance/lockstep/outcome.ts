@@ -2,6 +2,7 @@
 import type { State } from "../../checker/interpreter/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../protocol/runtime/index.ts";
+import type { Bound } from "./bounds/bound-names.ts";
 import type { Calls } from "./code/calls.ts";
 import { extraPayloadsAfter } from "./code/extra-payloads.ts";
 import type { Forgeries } from "./code/forgeries.ts";
@@ -60,10 +61,11 @@ export type Successor =
     }
   /** An input without any effect. */
   | { readonly kind: "nothing"; readonly event: ProductEvent }
-  /** `count` steps exceed the model's bounds. */
+  /** `count` steps exceed `bound`. */
   | {
       readonly kind: "cut";
       readonly count: number;
+      readonly bound: Bound;
       readonly event?: ProductEvent;
       readonly ways?: readonly Explained[];
     }
@@ -71,13 +73,17 @@ export type Successor =
   | { readonly kind: "unsent"; readonly event: ProductEvent }
   | { readonly kind: "divergence"; readonly divergence: Divergence };
 
-/** The classification of a step that the model does not follow. */
-export type Unfollowed = "nothing" | "unsent" | "cut" | "divergence";
+/** The classification of a step that the model does not follow. For a cut step, it is the bound. */
+export type Unfollowed = "nothing" | "unsent" | "divergence" | Bound;
 
 export function unfollowedSuccessor(pair: ProductState, event: ProductEvent, why: Unfollowed): Successor {
   if (why === "divergence") return { kind: why, divergence: { pair, event } };
-  return why === "cut" ? { kind: why, count: 1, event } : { kind: why, event };
+  return typeof why === "string" ? { kind: why, event } : { kind: "cut", count: 1, bound: why, event };
 }
+
+/** Counts the model's own cut steps by their bound. `cuts` has one entry for each step. */
+export const cutSuccessors = (cuts: readonly Bound[]): readonly Successor[] =>
+  [...new Set(cuts)].map((bound) => ({ kind: "cut", count: cuts.filter((one) => one === bound).length, bound }));
 
 /** Builds the successor product state. Model states that violate a constraint are not explored further. */
 export function reachedBy(
@@ -89,7 +95,8 @@ export function reachedBy(
 ): Successor {
   const inside = found.filter(({ state }) => model.satisfiesConstraints(state));
   const [first] = inside;
-  if (!first) return { kind: "cut", count: 1, event, ways: found };
+  if (!first)
+    return { kind: "cut", count: 1, bound: model.cutCauses.ofConstraints(found[0]!.state)!, event, ways: found };
   const states = model.projection.distinct(inside).map(({ state }) => state);
   const from = { pair, event, steps: first.steps };
   const sent = event.kind === "code" ? (event.effects?.intendedSends ?? event.effects?.sent) : undefined;

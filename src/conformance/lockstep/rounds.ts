@@ -8,10 +8,12 @@ import type { Explained } from "./model/adversary.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import {
   asImplementationError,
+  cutSuccessors,
   reachedBy,
   type Sides,
   type Successor,
   sharedIn,
+  type Unfollowed,
   unfollowedSuccessor,
 } from "./outcome.ts";
 import type { ProductEvent, ProductState, RoundPart } from "./product-state.ts";
@@ -19,8 +21,8 @@ import type { ProductEvent, ProductState, RoundPart } from "./product-state.ts";
 export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor> {
   const { model, nodes } = sides;
   const [state] = pair.states;
-  const { outcomes, cut } = model.synchrony.outcomes(pair.states);
-  if (cut > 0) yield { kind: "cut", count: cut };
+  const { outcomes, cuts } = model.synchrony.outcomes(pair.states);
+  yield* cutSuccessors(cuts);
   if (outcomes.length === 0) return;
   const active = nodes.filter(
     (node, at) => pair.nodes[at]!.up && !model.isPaused(state!, node) && !model.isByzantine(state!, node),
@@ -74,13 +76,14 @@ function* matchRound(
     for (const group of model.projection.grouped(found)) yield reachedBy(model, pair, event, group, after);
     return;
   }
-  const isBeyond = (side: ModelSide): boolean => {
+  const withLargerBounds = (side: ModelSide | undefined): Unfollowed => {
+    if (!side) return "divergence";
     const states = pair.states.map((state) => side.adopted(state, model.machine));
     const further = follow(side, states[0]!, side.synchrony.outcomes(states).outcomes, shares);
-    return further.found.length > 0 || further.unsent;
+    if (further.found.length === 0 && !further.unsent) return "divergence";
+    return model.cutCauses.ofLargerSteps(pair.states, further.found[0]?.steps ?? []);
   };
-  const side = unsent ? undefined : unbounded();
-  yield unfollowedSuccessor(pair, event, unsent ? "unsent" : side && isBeyond(side) ? "cut" : "divergence");
+  yield unfollowedSuccessor(pair, event, unsent ? "unsent" : withLargerBounds(unbounded()));
 }
 
 /**

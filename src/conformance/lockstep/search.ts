@@ -3,16 +3,19 @@
  * that violates the contract, so the path to that step is a shortest one.
  */
 
+import type { Model } from "../../language/ir/index.ts";
 import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
+import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
+import { type ClaimResults, checkClaims } from "./claims/claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
-import type { ExploredStates, Explorer } from "./explored-states.ts";
+import type { Explorer } from "./explored-states.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { Sides } from "./outcome.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
-import { PlainExplorer } from "./plain-explorer.ts";
+import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 import { runPurityPrecheck } from "./purity-precheck.ts";
 import { replayPath } from "./replay.ts";
@@ -21,6 +24,8 @@ import { Tally } from "./tally.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
+  /** The model with its ghosts and properties. */
+  readonly wholeModel: Model;
   readonly maxPairs: number;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
@@ -41,7 +46,7 @@ export interface GoalProgress {
   readonly givenUp?: Divergence | undefined;
 }
 
-export interface Compared extends Report {
+export interface Compared extends Report, CutSummary {
   /** Whether all product states were explored. */
   readonly isComplete: boolean;
   /**
@@ -51,9 +56,9 @@ export interface Compared extends Report {
   readonly isSearched: boolean;
   /** Whether the code has done anything but start, restart and set timers. */
   readonly isActive: boolean;
+  /** Which `reachable` claims the code reaches. Absent for a replay, or if the search or this check was stopped. */
+  readonly claims?: ClaimResults;
   readonly goal: GoalProgress;
-  /** The product states that were found. They take much memory, so the caller should not keep them. */
-  readonly explored: ExploredStates;
   readonly legacy: LegacyCounts;
   readonly divergence?: Divergence;
   readonly stop?: Stop;
@@ -63,6 +68,7 @@ export interface Compared extends Report {
 interface Found {
   isComplete: boolean;
   isSearched: boolean;
+  claims?: ClaimResults;
   goal: { -readonly [Field in keyof GoalProgress]: GoalProgress[Field] };
   divergence?: Divergence | undefined;
 }
@@ -160,7 +166,20 @@ class ProductSearch {
       found.divergence = this.#firstErrorOf((node) => node.repeat()) ?? found.divergence;
     if (found.divergence) return;
     found.isSearched = true;
+    if (!replay && !("pair" in first) && this.#isPassValid()) found.claims = yield* this.#checkClaims(first);
     yield* this.#checkGoal();
+  }
+
+  #checkClaims(initial: readonly ProductState[]): Pausable<ClaimResults> {
+    const { wholeModel: model, model: side, nodes } = this.#search;
+    const { found, explorer: explored, successors, tally } = this.#pass;
+    const graph = {
+      initial,
+      successorsOf: (state: ProductState) => successors.of(state),
+      keyOf: productStateKeys(side),
+    };
+    const isCut = tally.totals().cut > 0;
+    return checkClaims({ model, side, nodes, explored, graph, isComplete: found.isComplete, isCut });
   }
 
   *#breadthFirst(first: readonly ProductState[]): Pausable<void> {
@@ -223,14 +242,14 @@ class ProductSearch {
     // Skip actions that only write ghosts or a history, such as queries: they have no body here and no observable
     // effect.
     const visible = actions.filter(({ kind, body }) => kind !== "action" || body.length > 0);
-    const { steps, cut, unsent, isActive, taken } = tally.totals();
+    const { steps, cut, unsent, isActive, taken, cutBy } = tally.totals();
     const never = [...new Set(visible.map(({ name }) => name))].filter((name) => !taken.has(name));
     const statistics = { pairs: explorer.size, steps, cut, unsent, never, legacy: legacy.counts(tally, explorer) };
     return {
       ...statistics,
       ...found,
       isActive: isActive && !isVoid,
-      explored: explorer,
+      ...summarizeCuts(cutBy, model.cutCauses),
       ...(divergence ? { divergence } : {}),
       ...(stop ? { stop } : {}),
     };

@@ -6,6 +6,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { Envelope, State } from "../../checker/interpreter/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
+import { withinBound } from "./bounds/bound-names.ts";
 import type { CallResult } from "./code/calls.ts";
 import { ArrivingInputs } from "./code/extra-payloads.ts";
 import { inputsInAny } from "./code/inputs.ts";
@@ -15,6 +16,7 @@ import type { Explained, MoveSource } from "./model/adversary.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
   asImplementationError,
+  cutSuccessors,
   reachedBy,
   type Sides,
   type Successor,
@@ -152,8 +154,8 @@ export class Successors {
   /** Returns the successors for the adversary's steps: all of them, or those of one source. */
   *ofAdversary(pair: ProductState, source?: MoveSource): Generator<Successor> {
     const { model } = this.#sides;
-    const { groups, cut } = model.moves(pair.states, source);
-    if (cut > 0) yield { kind: "cut", count: cut };
+    const { groups, cuts } = model.moves(pair.states, source);
+    yield* cutSuccessors(cuts);
     for (const found of groups) yield reachedBy(model, pair, { kind: "model" }, found, pair.nodes);
   }
 
@@ -334,7 +336,7 @@ export class Successors {
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];
     const standing = this.#within(pair, at, whole.after);
-    if (!standing) return [unfollowedSuccessor(pair, event, "cut")];
+    if (!standing) return [unfollowedSuccessor(pair, event, withinBound)];
     const query = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
     const find = (): MatchResult<Unfollowed> => {
       const followed = model.follow(pair.states, node, opening, whole);
@@ -348,17 +350,14 @@ export class Successors {
         const lost = pair.states.flatMap((state) => model.lose(withoutSteps(state), [text]));
         return lost.length > 0 ? { found: lost } : { found: [], why: "divergence" };
       }
-      const isCut = this.#isBeyond(
-        whole,
-        query,
-        pair,
-        (side, states) =>
-          side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole)).length > 0,
-      );
-      return { found: [], why: isCut ? "cut" : "divergence" };
+      const why = this.#withLargerBounds(whole, query, pair, (side, states) => {
+        return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
+      });
+      return { found: [], why };
     };
     const result = this.#transitionCache.lookUp(whole, query, pair.states, find);
-    if (standing === "edge" && !result.why) return [{ kind: "cut", count: 1, event, ways: result.found }];
+    if (standing === "edge" && !result.why)
+      return [{ kind: "cut", count: 1, bound: withinBound, event, ways: result.found }];
     return this.#successorsFor(pair, at, event, result);
   }
 
@@ -380,18 +379,15 @@ export class Successors {
           const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
           if (found.length > 0) return { found };
           if (unsent) return { found: [], why: "unsent" };
-          const isCut = this.#isBeyond(part, query, pair, (side, states) => {
-            const effects = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)] as const;
-            const largerBoundsCache = side.followFailure(
-              failure,
-              states,
-              node,
-              side.adoptedOpening(opening),
-              ...effects,
-            );
-            return largerBoundsCache.found.length > 0 || largerBoundsCache.unsent;
+          const why = this.#withLargerBounds(part, query, pair, (side, states) => {
+            const [partly, wholly] = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)];
+            const adopted = side.adoptedOpening(opening);
+            const larger = side.followFailure(failure, states, node, adopted, partly, wholly);
+            return larger.unsent && larger.found.length === 0
+              ? (side.follow(states, node, adopted, wholly)[0]?.steps ?? [])
+              : larger.found[0]?.steps;
           });
-          return { found: [], why: isCut ? "cut" : "divergence" };
+          return { found: [], why };
         };
         const result = this.#transitionCache.lookUp(part, query, pair.states, find);
         yield* this.#successorsFor(pair, at, { effects: part, ...plain }, result);
@@ -431,19 +427,20 @@ export class Successors {
 
   // ---------------------------------------------------------------------------------------------------- model steps
 
-  /** Whether the model can follow with larger bounds. */
-  #isBeyond(
+  /** Classifies a step that the model cannot follow. `follow` returns the model's steps, if larger bounds allow any. */
+  #withLargerBounds(
     about: StepEffects,
     query: Query,
     pair: ProductState,
-    follows: (side: ModelSide, states: readonly State[]) => boolean,
-  ): boolean {
+    follow: (side: ModelSide, states: readonly State[]) => Explained["steps"] | undefined,
+  ): Unfollowed {
     const side = this.#sides.unbounded();
-    if (!side) return false;
+    if (!side) return "divergence";
     this.#largerBoundsCache ??= this.#cacheFor(side);
-    const { machine } = this.#sides.model;
+    const { machine, cutCauses } = this.#sides.model;
     const states = pair.states.map((state) => side.adopted(state, machine));
-    return this.#largerBoundsCache.once(about, query, states, () => follows(side, states));
+    const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
+    return steps ? cutCauses.ofLargerSteps(pair.states, steps) : "divergence";
   }
 
   /** Converts a match result to successors. There are several if a full network can drop different messages. */

@@ -5,6 +5,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { isActiveStep } from "./activity.ts";
+import type { Bound } from "./bounds/bound-names.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Successor } from "./outcome.ts";
 
@@ -15,6 +16,8 @@ interface StepSummary {
   /** The number of steps of the code. A synchronous round has one for each node. */
   readonly steps: number;
   readonly cut: number;
+  /** The bound that cuts the steps, if any are cut. */
+  readonly bound: Bound | undefined;
   readonly unsent: number;
   /** See `isActiveStep`. */
   readonly isActive: boolean;
@@ -34,6 +37,8 @@ export interface Counter {
 
 export interface Totals extends Pick<StepSummary, "steps" | "cut" | "unsent" | "isActive"> {
   readonly taken: ReadonlySet<string>;
+  /** The number of steps that each bound cut, in the order in which the bounds were first met. */
+  readonly cutBy: ReadonlyMap<Bound, number>;
 }
 
 export class Tally {
@@ -47,8 +52,8 @@ export class Tally {
   /** Returns the counter for successors like this one. The caller increments it. */
   counterOf(successor: CountedSuccessor): Counter {
     const summary = this.#summaryOf(successor);
-    const { steps, cut, unsent, isActive, isStutter, isInterrupted, actions, taken } = summary;
-    const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken}`;
+    const { steps, cut, bound, unsent, isActive, isStutter, isInterrupted, actions, taken } = summary;
+    const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken} ${bound?.text}`;
     return cached(this.#counters, key, () => ({ summary, count: 0 }));
   }
 
@@ -59,14 +64,16 @@ export class Tally {
 
   totals(): Totals {
     const totals = { steps: 0, cut: 0, unsent: 0, isActive: false, taken: new Set<string>() };
+    const cutBy = new Map<Bound, number>();
     for (const { summary, count } of this.counters()) {
+      if (summary.bound) cutBy.set(summary.bound, (cutBy.get(summary.bound) ?? 0) + summary.cut * count);
       totals.steps += summary.steps * count;
       totals.cut += summary.cut * count;
       totals.unsent += summary.unsent * count;
       totals.isActive ||= summary.isActive;
       for (const name of summary.taken) totals.taken.add(name);
     }
-    return totals;
+    return { ...totals, cutBy };
   }
 
   #summaryOf(successor: CountedSuccessor): StepSummary {
@@ -77,6 +84,7 @@ export class Tally {
     return {
       steps: kind === "pair" && event.kind === "round" ? event.shares.length : Number(isCodeStep),
       cut: kind === "cut" ? successor.count : 0,
+      bound: kind === "cut" ? successor.bound : undefined,
       unsent: Number(kind === "unsent"),
       isActive: kind === "pair" && isActiveStep(successor, this.#nodes),
       isStutter: isCodeStep && actions.length === 0,

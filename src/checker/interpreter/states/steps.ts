@@ -126,8 +126,8 @@ export interface Attempt {
   readonly refusals: readonly Refusal[];
   /** The number of branches that a bound cut. */
   readonly cut: number;
-  /** What cut each of those branches. */
-  readonly cuts: readonly Obstacle[];
+  /** What cut each of those branches. It may be absent if there are none. */
+  readonly cuts?: readonly Obstacle[];
 }
 
 /** What stops a branch: a false condition (or conjunct of a guard or `bound`), or a full network. */

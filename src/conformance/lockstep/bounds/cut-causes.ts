@@ -50,7 +50,7 @@ export class CutCauses {
   }
 
   /** Returns the cause of each branch that a bound cut, or that left the range of a type, in an attempt at `action`. */
-  ofAttempt({ cuts, refusals }: Attempt, action: Action): readonly Bound[] {
+  ofAttempt({ cuts = [], refusals }: Attempt, action: Action): readonly Bound[] {
     const bounds = cuts.map((obstacle) => this.#names.ofObstacle(obstacle, action));
     for (const { failure } of refusals) if (failure) bounds.push(this.#names.ofFailure(failure));
     return bounds;

@@ -24,6 +24,7 @@ export function settingsThatAllow(
   modelWith: (settings: RaisedSettings) => Model | undefined,
 ): RaisedSettings | undefined {
   const settings: Record<string, number> = {};
+  const lean = withoutGhosts(model);
   let obstacle: Bound | undefined = bound;
   for (let attempt = 0; obstacle && attempt < maxAttempts; attempt++) {
     const [setting] = obstacle.settings;
@@ -31,9 +32,9 @@ export function settingsThatAllow(
     settings[setting.name] = Number(setting.value) + 2 ** Math.max(0, attempt - singleIncrements + 1);
     const loaded = modelWith(settings);
     const raised = loaded && withoutGhosts(loaded);
-    if (!raised || layoutOf(raised) !== layoutOf(model)) return undefined;
+    if (!raised || layoutOf(raised) !== layoutOf(lean)) return undefined;
     const machine = createMachine(raised);
-    obstacle = new CutCauses(machine).ofStep({ ...step, state: widenedState(machine, step.state, model) });
+    obstacle = new CutCauses(machine).ofStep({ ...step, state: widenedState(machine, step.state, lean) });
   }
   return obstacle ? undefined : settings;
 }

@@ -45,6 +45,7 @@ const verdictEffort = { shortest: 10_000, all: 30_000 };
 const typicalSuccessors = 4;
 /** The number of states in which to look for claims that hold without any step of the code. */
 const maxStatesWithoutCode = 200;
+const statesPerPause = 256;
 
 export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const { model, side, nodes, explored, graph, isComplete, isCut } = input;
@@ -53,10 +54,8 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
   const lean = side.machine.model;
   const ghostly = claims.filter((claim) => readsGhosts(claim, lean));
   const reached = new Set<Property>();
-  for (const claim of claims) {
-    yield;
-    if (!ghostly.includes(claim) && explored.find(claim.formula) !== undefined) reached.add(claim);
-  }
+  for (const claim of claims)
+    if (!ghostly.includes(claim) && (yield* holdsSomewhere(explored, claim))) reached.add(claim);
 
   const machine = createMachine(model);
   const unobservable = unobservableGhosts(model, lean, nodes);
@@ -91,6 +90,16 @@ export function* checkClaims(input: ClaimsInput): Pausable<ClaimResults> {
     undecided: names((claim) => !reached.has(claim) && !isDecided(claim)),
     missed: isEmpty() ? telling : [],
   };
+}
+
+function* holdsSomewhere(explored: ExploredStates, { formula }: Property): Pausable<boolean> {
+  const holdsAt = explored.testOf(formula);
+  // Claims tend to describe progress, so start with the deepest states.
+  for (let index = explored.size - 1; index >= 0; index--) {
+    if (index % statesPerPause === 0) yield;
+    if (holdsAt(index)) return true;
+  }
+  return false;
 }
 
 function holds(machine: Machine, { formula }: Property, state: State): boolean {

@@ -9,7 +9,7 @@ import type { Actor, Explained } from "../model/adversary.ts";
 import { isCodeAction, NodeView } from "./node-view.ts";
 
 /** The ways in which the model can follow a step, or `why` it cannot. */
-export interface MatchResult<Why extends string> {
+export interface MatchResult<Why> {
   readonly found: readonly Explained[];
   readonly why?: Why;
 }
@@ -27,7 +27,7 @@ export interface Query {
 }
 
 interface CachedTransition {
-  readonly result: MatchResult<string>;
+  readonly result: MatchResult<unknown>;
   readonly changes: readonly Changes[];
 }
 
@@ -57,12 +57,7 @@ export class TransitionCache {
   }
 
   /** Memoizes `find`. `about` is a node state, or the effects of a step, which imply the state before it. */
-  lookUp<Why extends string>(
-    about: object,
-    query: Query,
-    states: readonly State[],
-    find: () => MatchResult<Why>,
-  ): MatchResult<Why> {
+  lookUp<Why>(about: object, query: Query, states: readonly State[], find: () => MatchResult<Why>): MatchResult<Why> {
     const key = this.#keyOf(query, states);
     if (key === undefined) return find();
     const [state] = states;

@@ -14,6 +14,8 @@ import {
   type Value,
 } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
+import type { Bound } from "../bounds/bound-names.ts";
+import type { CutCauses } from "../bounds/cut-causes.ts";
 
 /** A model state, with the steps that led to it since the implementation's last step. */
 export interface Explained {
@@ -44,12 +46,14 @@ export class Adversary {
   readonly sources: readonly MoveSource[];
   readonly #machine: Machine;
   readonly #nodes: readonly Actor[];
+  readonly #causes: CutCauses;
 
   /** `nodes` are the implemented nodes. */
-  constructor(machine: Machine, nodes: readonly Actor[]) {
+  constructor(machine: Machine, nodes: readonly Actor[], causes: CutCauses) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.#machine = machine;
     this.#nodes = nodes;
+    this.#causes = causes;
     const { actions } = machine.model;
     const own = actions.filter(({ process, kind }) => kind !== "round" && (!process || !kinds.has(process.name)));
     this.sources = [
@@ -59,12 +63,15 @@ export class Adversary {
   }
 
   /**
-   * Returns the adversary's steps from these states: all of them, or those of one source. `cut` counts the steps that
-   * the model's bounds prevented.
+   * Returns the adversary's steps from these states: all of them, or those of one source. `cuts` has the bound of each
+   * step that one prevented.
    */
-  moves(states: readonly State[], only?: MoveSource): { readonly found: readonly Explained[]; readonly cut: number } {
+  moves(
+    states: readonly State[],
+    only?: MoveSource,
+  ): { readonly found: readonly Explained[]; readonly cuts: readonly Bound[] } {
     const found: Explained[] = [];
-    let cut = 0;
+    const cuts: Bound[] = [];
     for (const state of states)
       for (const source of only ? [only] : this.sources) {
         if ("node" in source) {
@@ -73,11 +80,11 @@ export class Adversary {
           continue;
         }
         const attempt = this.#machine.take(state, source);
-        cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
+        cuts.push(...this.#causes.ofAttempt(attempt, source.action));
         const steps = attempt.steps.filter((step) => !this.#nodes.some((node) => this.#splitsNode(state, step, node)));
         found.push(...steps.map((step) => ({ state: step.target, steps: [step] })));
       }
-    return { found, cut };
+    return { found, cuts };
   }
 
   /** Applies a fault to all processes of a node in turn, as one step. */

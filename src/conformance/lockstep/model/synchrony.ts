@@ -11,29 +11,33 @@ import {
   type State,
   some,
 } from "../../../checker/interpreter/index.ts";
+import type { Bound } from "../bounds/bound-names.ts";
+import type { CutCauses } from "../bounds/cut-causes.ts";
 import type { Explained } from "./adversary.ts";
 import type { InFlightMessages } from "./in-flight-messages.ts";
 
 export class Synchrony {
   readonly #machine: Machine;
   readonly #messages: InFlightMessages;
+  readonly #causes: CutCauses;
 
-  constructor(machine: Machine, messages: InFlightMessages) {
+  constructor(machine: Machine, messages: InFlightMessages, causes: CutCauses) {
     this.#machine = machine;
     this.#messages = messages;
+    this.#causes = causes;
   }
 
   /** Returns every possible outcome of the next round, or none after the last round. */
-  outcomes(states: readonly State[]): { readonly outcomes: readonly Explained[]; readonly cut: number } {
+  outcomes(states: readonly State[]): { readonly outcomes: readonly Explained[]; readonly cuts: readonly Bound[] } {
     const outcomes: Explained[] = [];
-    let cut = 0;
+    const cuts: Bound[] = [];
     for (const action of this.#machine.model.actions.filter(({ kind }) => kind === "round"))
       for (const state of states) {
         const attempt = this.#machine.take(state, { action });
-        cut += attempt.cut + attempt.refusals.filter(({ failure }) => failure).length;
+        cuts.push(...this.#causes.ofAttempt(attempt, action));
         outcomes.push(...attempt.steps.map((step) => ({ state: step.target, steps: [step] })));
       }
-    return { outcomes, cut };
+    return { outcomes, cuts };
   }
 
   /** The number of the next round. */
