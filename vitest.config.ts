@@ -10,9 +10,9 @@ export default defineConfig(({ mode }) => ({
   },
   test: {
     // `--mode full` lets an npm script set the variable on any system: cmd.exe rejects `NAME=1 command`.
-    env: mode === "full" ? { LOCKSTEP_FULL: "1" } : {},
+    env: { full: { LOCKSTEP_FULL: "1" }, slow: { LOCKSTEP_FULL: "1", LOCKSTEP_SLOW: "1" } }[mode] ?? {},
     // Timeouts only catch hangs, so they leave room for a busy machine.
-    testTimeout: mode === "full" || process.env.LOCKSTEP_FULL !== undefined ? 1_200_000 : 300_000,
+    testTimeout: mode === "full" || mode === "slow" || process.env.LOCKSTEP_FULL !== undefined ? 1_200_000 : 300_000,
     hookTimeout: 300_000,
     maxWorkers: "100%",
     // Templates for users, and fixtures made with earlier releases.

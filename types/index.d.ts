@@ -148,22 +148,29 @@ export interface LoadOptions extends ModelOptions {
  * for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
  */
 export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
+/** The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. */
+export interface LockstepResult extends Report, WithChecks {
+  /** The statistics of each named search, if the `search` option selected any. */
+  readonly searches?: {
+    readonly [name: string]: Report;
+  };
+}
 /**
  * Checks that an implementation conforms to a model, by exploring every state that the two can reach together. The code
  * implements its processes. The model supplies the network, the faults, and every process type that has no code.
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
- * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option. Both the
- * result and the error list the verdict of each check in `checks`.
+ * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
+ * with its `search` property. Both the result and the error list the verdict of each check in `checks`.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
  * @param processes The implementation of each process type. These override the protocol's own.
- * @param options These override the protocol's own.
+ * @param options These override the protocol's own. Its named `searches` run only if `search` selects them.
  * @example
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
-export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<Report & WithChecks>;
+export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
 /** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
   readonly file: string;
@@ -429,13 +436,27 @@ export interface Options {
   /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
+   * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
+   * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
+   * search, with the definition's own settings.
+   */
+  readonly search?: string | readonly string[];
+  /** `tables` (default), or `interpreter` for the slow reference search. Both give the same verdict. */
+  readonly engine?: "tables" | "interpreter";
+  /**
+   * Memory limit of each search in bytes (default: 70% of free memory). If it is reached, the result is inconclusive and
+   * the promise rejects.
+   */
+  readonly maxMemory?: number;
+  /**
    * Replay this one trace instead of searching, with one string per event, as written by `check compare --test-out`.
    */
   readonly replay?: readonly string[];
   /** The format version of `replay`, as written by `--test-out`. */
   readonly replayFormat?: string;
   /**
-   * Time limit in seconds (default: no limit). If it is reached, the result is inconclusive and the promise rejects.
+   * Time limit in seconds, for all searches together (default: no limit). If it is reached, the result is inconclusive
+   * and the promise rejects.
    */
   readonly maxTime?: number;
   /** Cancels the search. The promise then rejects with the signal's reason. */
@@ -498,7 +519,7 @@ export interface Processes {
  * @example
  * export default { model: "lock.spec", processes: { Server: server } } satisfies Protocol;
  */
-export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal"> {
+export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" | "replayFormat" | "maxTime" | "signal" | "search" | "engine" | "maxMemory"> {
   /**
    * The model file, resolved against the definition's folder and the folders above it, or the typed model that
    * `check types` generates.
@@ -528,8 +549,20 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
    * to cut the step, or `"edge"` to check the step but not its successors.
    */
   readonly within?: (states: ReadonlyMap<string, any>, parameters: NodeContext["parameters"]) => boolean | "edge";
+  /**
+   * Named lock-step searches, each of which adjusts the definition's own `config`, `set`, `within`, `pairs` and
+   * `partial`. `check compare` runs them all, in this order; `lockstep` runs those that its `search` option names.
+   */
+  readonly searches?: {
+    readonly [name: string]: Search;
+  };
   /** The model's parameters for simulations and clusters, which can be larger than in a search: `{ Servers: 3 }`. */
   readonly runs?: Options["set"];
+  /**
+   * The other cluster sizes that simulation tries, each as overrides of `runs`: `[{ Servers: 4 }, { Servers: 5 }]`. By
+   * default, a few larger sizes are derived from the model. With `[]`, no other size is tried.
+   */
+  readonly sizes?: readonly NonNullable<Options["set"]>[];
   /**
    * Named postconditions, checked after every step. Each returns an error message, or `undefined` if it holds. They
    * catch bugs that a model permits, such as a missing response, a timer that is never set, or a needless write.
@@ -617,6 +650,14 @@ export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
  * });
  */
 export declare function rules<K extends Kind = Untyped, O extends Extensions = object>(table: Rules<K, O>): StepOf<K, O>;
+/**
+ * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
+ * other property replaces the definition's, and an absent one is inherited.
+ */
+export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
+  /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
+  readonly within?: Protocol["within"] | null;
+}
 /** @deprecated Use {@link OneOrMany}. */
 export type Some<T> = OneOrMany<T>;
 /**

@@ -213,7 +213,7 @@ $ check lockstep two-phase-commit --config partitioned
 |   ≤ 1
 |   2,754 product states · 11,148 steps of the code · 0.0 s
 exit 0
-$ check lockstep two-phase-commit --max-pairs 100 --quiet
+$ check lockstep two-phase-commit --search small --max-pairs 100 --quiet
 | ? the check of two-phase-commit against TwoPhase (recovers) is inconclusive for
 |   Managers=3, crash ≤ 2: the `--max-pairs` limit on product states was reached;
 |   no violation found so far

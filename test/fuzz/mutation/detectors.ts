@@ -7,7 +7,8 @@ import { lockstep, type Protocol } from "lockstep";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { type CheckOptions, checkLog, verdictOf } from "../../unit/conformance/logs/logs.ts";
 import { modelPathOf, simulatorOf } from "../../unit/conformance/simulation/simulators.ts";
-import type { Settings, Subject } from "../../unit/protocols/subject.ts";
+import { testSearchesOf } from "../../unit/protocols/searches.ts";
+import type { Subject } from "../../unit/protocols/subject.ts";
 import { subjects } from "../../unit/protocols/subjects.ts";
 
 export interface Effort {
@@ -99,13 +100,11 @@ const traces: Detector = {
  * truncated large search.
  */
 export function searchesOf(protocol: Protocol, name: string): readonly Protocol[] {
-  const { searches, further = [] } = subjects[name]!;
-  const bounded = (set: Settings, within = protocol.within) => ({
-    ...protocol,
-    set: { ...protocol.set, ...set },
-    within,
-  });
-  return [...searches.map(([set, , within]) => bounded(set, within)), ...further.map((set) => bounded(set))];
+  const subject = subjects[name]!;
+  return [
+    ...testSearchesOf(subject).flatMap(({ isSlow, applyTo }) => (isSlow ? [] : applyTo(protocol))),
+    ...(subject.further ?? []).map((set) => ({ ...protocol, set: { ...protocol.set, ...set } })),
+  ];
 }
 
 /** Compares code and model in lock-step, including the contract and the goal. */

@@ -11,10 +11,16 @@ export interface Subject {
   /** The files to mutate: those with code that the nodes run, but not contracts, properties or workloads. */
   readonly code: readonly string[];
   /**
-   * Complete lock-step searches, each with its number of product states and an optional `within`. Together they take every
-   * action and handler and find every planted bug. `npm test` runs only the first.
+   * The number of product states of each of the definition's named `searches`. `npm run test:full` runs them, except
+   * those marked as `{ pairs, isSlow: true }`, which are too slow for CI. `npm run test:searches` runs them all.
    */
-  readonly searches: readonly (readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
+  readonly named: { readonly [search: string]: number | { readonly pairs: number; readonly isSlow: true } };
+  /**
+   * Small, complete lock-step searches for the planted bugs: either the name of a named search, or settings with their
+   * number of product states and an optional `within`. `npm test` runs only the first. Together with the named searches
+   * that are not slow, they take every action and handler.
+   */
+  readonly searches: readonly (string | readonly [set: Settings, pairs: number, within?: Protocol["within"]])[];
   /** Additional searches, used only for mutants. They are cut off at a limit. */
   readonly further?: readonly Settings[];
   /** The number of simulated runs, at least 100. */
@@ -66,8 +72,11 @@ export interface PlantedBug {
   readonly by?: "simulation" | "both";
   /** Whether the code retries forever without repeating a state, so that lock-step fails with an undecided goal. */
   readonly isUndecided?: boolean;
-  /** The index in `searches` of a search that finds the bug, which avoids trying the earlier ones. */
-  readonly search?: number;
+  /**
+   * A search that finds the bug, which avoids trying the earlier ones: an index in `searches`, or the name of a named
+   * search. If that one is slow, only `npm run test:searches` looks for the bug in lock-step.
+   */
+  readonly search?: number | string;
   /** A seed that finds the bug, which is tried first. */
   readonly seed?: number;
   /** Text that the lock-step report must contain when the contract is disabled. */

@@ -7,6 +7,7 @@ import path from "node:path";
 import type { Protocol } from "lockstep";
 import { expect, it } from "vitest";
 import { modelPathOf } from "../conformance/simulation/simulators.ts";
+import { testSearchesOf } from "./searches.ts";
 import { subjects } from "./subjects.ts";
 
 const page = "src/protocols/README.md";
@@ -28,8 +29,8 @@ it("the table of protocols is up to date", async () => {
     const model = path.basename(modelPathOf(protocol));
     missing.delete(model);
     missing.delete(`${name}.spec`);
-    const { searches, seeds, bugs } = subjects[name]!;
-    const pairs = searches.reduce((sum, [, count]) => sum + count, 0);
+    const { seeds, bugs } = subjects[name]!;
+    const pairs = testSearchesOf(subjects[name]!).reduce((sum, one) => sum + one.pairs, 0);
     const all = Object.values(bugs);
     const found = `${all.length} (${all.filter(({ by }) => by !== "simulation").length})`;
     rows.push(row(`[${name}](${name}/README.md)`, linked(model), pairs, seeds, found, `\`check cluster ${name}\``));
@@ -39,11 +40,11 @@ it("the table of protocols is up to date", async () => {
 
 Each folder implements one protocol with the same [public API](../../docs/your-code.md) that your own code uses, so you can copy a folder and its model as a starting point. \`raft-compaction\` and \`raft-membership\` also need the \`raft\` folder next to them.
 
-* \`check compare NAME\` checks the implementation against its model.
+* \`check compare NAME\` checks the implementation against its model, in all its named searches. \`--search small\` runs only the first.
 * \`check simulate NAME\` runs it in a simulation with faults.
 * \`check cluster NAME\` starts its nodes as real processes.
 
-The table shows what \`npm run test:full\` checks: the number of product states (pairs of a code state and a model state) in complete lock-step searches, the number of simulated runs, and the number of planted bugs, all of which must be found. Rows marked **missing** are models without an implementation.
+The table shows what the tests check: the number of product states (pairs of a code state and a model state) in complete lock-step searches, the number of simulated runs, and the number of planted bugs, all of which must be found. \`npm run test:full\` leaves out the searches that are too slow for CI; \`npm run test:searches\` runs every search. Rows marked **missing** are models without an implementation.
 
 | protocol | model | product states | simulated runs | planted bugs (found by lock-step) | command |
 |---|---|---|---|---|---|

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
 import { Range } from "immutable";
-import { lockstep, type Protocol, simulate } from "lockstep";
+import { lockstep, type Protocol, type Report, simulate } from "lockstep";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
@@ -16,20 +16,19 @@ import { disk } from "../../../src/node/host.ts";
 import { isDetected, validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { load, loadEdited } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
-import { isFull } from "../../sample.ts";
+import { includesSlow, isFull } from "../../sample.ts";
 import { createFakeHost } from "../apps/cli/fake-host.ts";
 import { bundleProgram } from "../conformance/cluster/program.ts";
 import { checkLog, verdictOf } from "../conformance/logs/logs.ts";
 import { modelPathOf, simulatorOf } from "../conformance/simulation/simulators.ts";
-import type { Settings, Subject } from "./subject.ts";
+import { type TestSearch, testSearchesOf } from "./searches.ts";
+import type { PlantedBug, Settings } from "./subject.ts";
 import { explained, subjects } from "./subjects.ts";
 
 const root = path.resolve(import.meta.dirname, "../../..");
 /** The nodes use no certificates, and Node would load them at every start. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
-const search = (protocol: Protocol, [set, , within = protocol.within]: Subject["searches"][number]) =>
-  lockstep({ ...protocol, within, set: { ...protocol.set, ...set } });
 
 /** Returns the error message of the first attempt that fails, as one line, or "" if none fails. */
 async function firstReport<Item>(items: readonly Item[], attempt: (item: Item) => Promise<unknown>): Promise<string> {
@@ -66,9 +65,22 @@ function undecidedInvariants(outcome: ConformanceOutcome): readonly string[] {
 }
 
 export async function trial(name: string): Promise<void> {
-  const { searches, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, bugs } = subjects[name]!;
+  const { named, seeds, runs = [], traced = [1, 2, 3], bounds, cluster, bugs } = subjects[name]!;
   const { default: protocol }: { default: Protocol } = await import(`../../../src/protocols/${name}/index.ts`);
   const clusters = [{}, ...runs].map((set) => ({ ...protocol.runs, ...set }));
+  const allSearches = testSearchesOf(subjects[name]!);
+  const isRun = ({ isSlow }: TestSearch) => includesSlow || !isSlow;
+  const searches = allSearches.filter(isRun);
+  const reports = new Map<TestSearch, Report>();
+  const reportOf = async (search: TestSearch) =>
+    reports.get(search) ?? reports.set(search, await lockstep(search.applyTo(protocol))).get(search)!;
+
+  /** The searches in which to look for a planted bug. */
+  function searchesFor({ search = 0 }: PlantedBug): readonly TestSearch[] {
+    if (typeof search === "number") return allSearches.slice(search).filter(isRun);
+    expect(Object.keys(named)).toContain(search);
+    return searches.filter(({ title }) => title === search);
+  }
 
   describe(name, () => {
     // This test runs first. Lock-step passes the code objects with a different field order, after which V8 runs it more
@@ -82,12 +94,20 @@ export async function trial(name: string): Promise<void> {
       }
     });
 
-    it("conforms to its model in lock-step, and covers every action", async () => {
-      const reports = [];
-      for (const one of sample(searches)) reports.push(await search(protocol, one));
-      expect(reports.map(({ pairs }) => pairs)).toEqual(sample(searches).map(([, pairs]) => pairs));
-      const never = reports.map(({ never }) => never).reduce((all, some) => all.filter((one) => some.includes(one)));
-      if (isFull) expect(never).toEqual([]);
+    it("has a count for each named search, of which `small` is the first", () => {
+      expect(Object.keys(named)).toEqual(Object.keys(protocol.searches ?? {}));
+      expect(Object.keys(named)[0]).toBe("small");
+    });
+
+    for (const search of sample(searches))
+      it(`conforms to its model in lock-step: ${search.title}`, async () => {
+        expect((await reportOf(search)).pairs).toBe(search.pairs);
+      });
+
+    it.runIf(isFull)("takes every action in lock-step", async () => {
+      const lists = [];
+      for (const search of searches) lists.push((await reportOf(search)).never);
+      expect(lists.reduce((all, some) => all.filter((one) => some.includes(one)))).toEqual([]);
     });
 
     it.runIf(isFull)("leaves traces that the model accepts, with its invariants decided in every state", () => {
@@ -117,11 +137,13 @@ export async function trial(name: string): Promise<void> {
         expect(await main(history, Object.assign(createFakeHost(new Map()), disk, { packageFolder: root }))).toBe(0);
     });
 
-    it.each(sample(Object.entries(bugs)))("has its planted bug detected: %s", async (_what, bug) => {
+    it.for(sample(Object.entries(bugs)))("has its planted bug detected: %s", async ([_what, bug], { skip }) => {
+      const candidates = searchesFor(bug);
+      skip(candidates.length === 0, "its search is too slow for CI");
       const { edits, processes, shows, by, lacks } = bug;
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
-      const inLockStep = (tried: Protocol) => firstReport(searches.slice(bug.search), (one) => search(tried, one));
+      const inLockStep = (tried: Protocol) => firstReport(candidates, (one) => lockstep(one.applyTo(tried)));
       if (by !== "simulation") {
         const report = await inLockStep(wrong);
         expect(report).toContain(bug.isUndecided ? "undecided: reaches its goal" : "✗");

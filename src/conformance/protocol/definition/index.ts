@@ -5,6 +5,6 @@ export { clientObjectOf } from "./object.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
 export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";
-export { allSearches, type Search, selectSearches, withSearch } from "./searches.ts";
+export { allSearches, selectSearches, withSearch } from "./searches.ts";
 export type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 export { optionalProcessProperties, validateDefinition } from "./validate.ts";

@@ -1,7 +1,6 @@
 /** The `Protocol` type and the types of its properties. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
 import type { NodeContext, Options, Step } from "./process.ts";
-import type { Search } from "./searches.ts";
 import type { Model, ProcessesOf, UntypedKinds } from "./typed-model.ts";
 
 /**
@@ -98,6 +97,15 @@ export interface Protocol<Kinds = UntypedKinds>
   };
   /** The serialization of messages and disk records in a cluster (default: JSON). */
   readonly encoding?: { encode(value: unknown): Uint8Array; decode(bytes: Uint8Array): unknown };
+}
+
+/**
+ * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
+ * other property replaces the definition's, and an absent one is inherited.
+ */
+export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
+  /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
+  readonly within?: Protocol["within"] | null;
 }
 
 /**

@@ -1,16 +1,6 @@
-/** The named lock-step searches of a definition: their type, their selection, and how one combines with the definition. */
+/** The named lock-step searches of a definition: their selection, and how one combines with the definition. */
 import { closest } from "../../../base/source/index.ts";
-import type { Options } from "./process.ts";
-import type { Protocol } from "./protocol.ts";
-
-/**
- * A named lock-step search, as an entry of a definition's `searches`. Its `set` is merged into the definition's. Every
- * other property replaces the definition's, and an absent one is inherited.
- */
-export interface Search extends Pick<Options, "config" | "set" | "pairs" | "partial"> {
-  /** Bounds this search like the definition's `within`. `null` removes the definition's bound. */
-  readonly within?: Protocol["within"] | null;
-}
+import type { Protocol, Search } from "./protocol.ts";
 
 /** The name that selects every search. No search may have it. */
 export const allSearches = "all";

@@ -2,8 +2,8 @@
 
 import { closest } from "../../../base/source/index.ts";
 import { isRecord } from "../runtime/index.ts";
-import type { Protocol } from "./protocol.ts";
-import { allSearches, type Search } from "./searches.ts";
+import type { Protocol, Search } from "./protocol.ts";
+import { allSearches } from "./searches.ts";
 
 const isText = (value: unknown) => typeof value === "string";
 const isUrl = (value: unknown) => value instanceof URL;

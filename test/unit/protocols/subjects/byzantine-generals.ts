@@ -6,9 +6,10 @@ const four = { Generals: 4, "restart.total": 0 };
 
 export const byzantineGenerals: Subject = {
   code: ["calls.ts", "general.ts"],
+  named: { small: 704 },
   searches: [
     [{ "byzantine.who": "{g3}" }, 78],
-    [{}, 704],
+    "small",
     [{ ...four, M: 2, "byzantine.who": "{g1, g3, g4}", "byzantine.forges": "{Oral}" }, 502],
     [{ ...four, "byzantine.who": "{g4}" }, 554],
   ],

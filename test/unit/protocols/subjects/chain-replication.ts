@@ -6,11 +6,12 @@ export const chainReplication: Subject = {
   code: ["master.ts", "objects.ts", "server.ts"],
   // In order: a new server and a master restart; head or tail failure; two updates; middle failure; failure during a
   // copy; two new servers.
+  named: { small: 1762 },
   searches: [
     [{ Servers: 2, Founders: 1, "crash.total": 0, "restart.total": 1 }, 72],
     [{ Servers: 2 }, 212],
     [{ Servers: 2, Updates: 2, "crash.restart": false }, 161],
-    [{}, 1762],
+    "small",
     [{ Servers: 2, Founders: 1 }, 820],
     [{ Founders: 1, "crash.total": 0 }, 268],
   ],

@@ -4,9 +4,10 @@ import type { Subject } from "../subject.ts";
 
 export const conflictResolution: Subject = {
   code: ["replica.ts", "policies.ts", "version-vector.ts"],
+  named: { small: 1636 },
   searches: [
     [{ Writes: 1 }, 148],
-    [{}, 1636],
+    "small",
     [{ policy: "LastWrite", "restart.total": 0 }, 377],
     [{ policy: "FirstWrite", "restart.total": 0 }, 308],
     [{ policy: "Custom", "restart.total": 0 }, 360],

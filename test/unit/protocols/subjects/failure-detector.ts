@@ -4,11 +4,8 @@ import type { Subject } from "../subject.ts";
 
 export const failureDetector: Subject = {
   code: ["monitor.ts"],
-  searches: [
-    [{ Crashes: 0 }, 244],
-    [{}, 1534],
-    [{ Longest: 1, InFlight: 2 }, 954],
-  ],
+  named: { small: 1534 },
+  searches: [[{ Crashes: 0 }, 244], "small", [{ Longest: 1, InFlight: 2 }, 954]],
   seeds: 300,
   runs: [{ Recovers: false, Crashes: 2, Nodes: 4 }],
   cluster: { script: "kill n3; run; start n3; run", answers: /suspects.*n3/ },

@@ -8,6 +8,7 @@ export const keyValueStore: Subject = {
   code: ["database.ts", "replica.ts", "session.ts"],
   // In order: one operation; a session that changes replica; crashes and writes that follow reads; a concurrent reader
   // and writer; causal dependencies that arrive late.
+  named: { small: 942 },
   searches: [
     [{ Replicas: 1, Operations: 1 }, 27],
     [{ level: "Eventual" }, 805],

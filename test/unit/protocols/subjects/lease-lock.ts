@@ -6,11 +6,12 @@ const once = { Clients: 1, MaxAsks: 1 };
 
 export const leaseLock: Subject = {
   code: ["service.ts", "client.ts", "storage.ts", "terms.ts"],
+  named: { small: 1282 },
   searches: [
     [once, 53],
     [{ ...once, Lease: 3, Pauses: 1, "drift.total": 1 }, 573],
     [{ Clients: 1, "crash.total": 1 }, 1453],
-    [{}, 1282],
+    "small",
     [{ Clients: 1, InFlight: 2 }, 936],
   ],
   seeds: 100,

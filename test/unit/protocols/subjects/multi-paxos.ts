@@ -7,6 +7,7 @@ const noFaults = { "restart.total": 0 };
 export const multiPaxos: Subject = {
   code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
   // In order: majorities; crashes; competing proposers and catching up; gaps in the log.
+  named: { small: 2796 },
   searches: [
     [{ ...noFaults, Servers: 1, Acceptors: 3 }, 171],
     [{ Servers: 1, Rounds: 2 }, 125],

@@ -4,11 +4,8 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const multiPrimary: Subject = {
   code: ["database.ts", "primary.ts", "write-log.ts"],
-  searches: [
-    [{ Writes: 1 }, 81],
-    [{ Writes: 1, Waits: true, "restart.total": 1 }, 924],
-    [{}, 2033],
-  ],
+  named: { small: 2033 },
+  searches: [[{ Writes: 1 }, 81], [{ Writes: 1, Waits: true, "restart.total": 1 }, 924], "small"],
   seeds: 100,
   runs: [{ Waits: true }],
   cluster: {

@@ -6,6 +6,7 @@ const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${
 
 export const optimisticTransactions: Subject = {
   code: ["coordinator.ts", "store.ts", "transaction.ts", "pages.ts"],
+  named: { small: 4829 },
   searches: [
     [{ Coordinators: 1, Stores: 1, Pages: 1 }, 200],
     [{ "restart.total": 0 }, 652],

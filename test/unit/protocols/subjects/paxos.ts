@@ -6,11 +6,12 @@ const noFaults = { "restart.total": 0 };
 
 export const paxos: Subject = {
   code: ["node.ts"],
+  named: { small: 3491 },
   searches: [
     [noFaults, 298],
     [{ ...noFaults, Proposers: 1, Rounds: 2 }, 213],
     [{ ...noFaults, Proposers: 1, Acceptors: 3 }, 165],
-    [{}, 3491],
+    "small",
   ],
   further: [
     { ...noFaults, Acceptors: 3 },

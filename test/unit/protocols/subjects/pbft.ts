@@ -11,6 +11,7 @@ const waitedAtFirst = equivalent(
 
 export const pbft: Subject = {
   code: ["checkpoints.ts", "client.ts", "log.ts", "ordering.ts", "replica.ts", "service.ts", "view-change.ts"],
+  named: { small: 519 },
   searches: [
     [byzantine("r3", "PrePrepare, Prepare, Reply"), 52],
     [{ ...byzantine("r3", "Reply"), "restart.total": 1 }, 213],

@@ -4,10 +4,8 @@ import type { Subject } from "../subject.ts";
 
 export const pnCounter: Subject = {
   code: ["replica.ts", "counter.ts"],
-  searches: [
-    [{ MaxCount: 1 }, 228],
-    [{}, 1732],
-  ],
+  named: { small: 1732 },
+  searches: [[{ MaxCount: 1 }, 228], "small"],
   further: [
     { Guarded: true, InFlight: 2, "restart.total": 0 },
     { Replicas: 3, MaxCount: 1, "restart.total": 0 },

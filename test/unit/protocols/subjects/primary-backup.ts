@@ -9,9 +9,10 @@ export const primaryBackup: Subject = {
   code: ["manager.ts", "replica.ts", "service.ts"],
   // In order: two requests; failover and rejoining; a candidate and restarts; diverging prepared lists; a backup with a
   // new primary.
+  named: { small: 667 },
   searches: [
     [{ Versions: 0, Requests: 2 }, 40],
-    [{}, 667],
+    "small",
     [{ Versions: 1, Founders: 1, "restart.total": 1 }, 302],
     [{ Versions: 1, Requests: 2 }, 1523],
     [{ Versions: 1, Replicas: 3 }, 468, onlyR2Suspects],

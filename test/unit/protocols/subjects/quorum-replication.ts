@@ -6,9 +6,10 @@ export const quorumReplication: Subject = {
   code: ["coordinator.ts", "replica.ts"],
   // In order: one operation; majorities and read repair; late messages; competing coordinators with R + W ≤ N; two
   // kinds of background repair; crashes.
+  named: { small: 680 },
   searches: [
     [{ Replicas: 2, Operations: 1 }, 89],
-    [{}, 680],
+    "small",
     [{ Replicas: 1, InFlight: 2 }, 190],
     [{ Replicas: 2, Coordinators: 2, reads: "One", writes: "One" }, 2541],
     [{ Replicas: 2, reads: "One", writes: "All", AwaitsRepair: false }, 117],

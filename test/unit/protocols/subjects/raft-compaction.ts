@@ -11,6 +11,7 @@ const acknowledges = (s2: ServerState) =>
 
 export const raftCompaction: Subject = {
   code: ["snapshots.ts", "../raft/log.ts"],
+  named: { small: 873 },
   searches: [
     [{ Servers: 2, "restart.total": 1 }, 234],
     // In the next three searches s3 lags behind: with a crash, with an entry after the snapshot, and as a candidate in

@@ -14,6 +14,7 @@ const boundsOf = (MaxTerm: number, MaxLog: number) => ({
 
 export const raftMembership: Subject = {
   code: ["changes.ts", "server.ts"],
+  named: { small: 724 },
   searches: [
     [{ MaxLog: 1 }, 104],
     [{ Founders: 1, "loss.total": 0 }, 192],

@@ -8,9 +8,10 @@ const noFaults = { "restart.total": 0, "loss.total": 0 };
 export const raft: Subject = {
   // `log.ts` is mutated under raft-compaction, because most of it deals with snapshots.
   code: ["commitment.ts", "election.ts", "replication.ts", "server.ts", "state.ts", "store.ts"],
+  named: { small: 2008 },
   searches: [
     [{ MaxElections: 1 }, 298],
-    [{}, 2008],
+    "small",
     [{ MaxLog: 2, InFlight: 2, MaxElections: 1, ...noFaults }, 2015],
     [{ Servers: 3, MaxTerm: 3, MaxElections: 3, ...noFaults }, 481, overwritten(0)],
     // Vote requests are reordered.

@@ -4,11 +4,8 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const saga: Subject = {
   code: ["coordinator.ts", "log.ts", "service.ts"],
-  searches: [
-    [{ Sagas: 1 }, 265],
-    [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595],
-    [{}, 15168],
-  ],
+  named: { small: 15168 },
+  searches: [[{ Sagas: 1 }, 265], [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595], "small"],
   seeds: 2000,
   cluster: {
     options: ["--set", "Sagas=2", "--set", "Steps=2", "--set", "Places=1", "--wait", "deadline=600000"],

@@ -4,10 +4,8 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const threePhaseCommit: Subject = {
   code: ["coordinator.ts", "site.ts", "state.ts"],
-  searches: [
-    [{ Sites: 2 }, 502],
-    [{}, 5272],
-  ],
+  named: { small: 5272 },
+  searches: [[{ Sites: 2 }, 502], "small"],
   seeds: 2500,
   runs: [{ "crash.restart": false }, { Sites: 5 }],
   cluster: {

@@ -9,10 +9,8 @@ const ofInputs: Explained = {
 
 export const twoPhaseCommit: Subject = {
   code: ["coordinator.ts", "resource-manager.ts"],
-  searches: [
-    [{ Managers: 2 }, 704],
-    [{}, 5215],
-  ],
+  named: { small: 5215 },
+  searches: [[{ Managers: 2 }, 704], "small"],
   seeds: 500,
   cluster: {
     options: ["--wait", "patience=600000"],

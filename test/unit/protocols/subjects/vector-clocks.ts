@@ -5,11 +5,8 @@ import { equivalent, type Subject } from "../subject.ts";
 export const vectorClocks: Subject = {
   code: ["site.ts", "vector.ts"],
   // In order: crashes; a conflict and its resolution; updates that arrive through a third site.
-  searches: [
-    [{ Events: 2, "restart.total": 1 }, 120],
-    [{}, 919],
-    [{ Sites: 3, Events: 3 }, 421],
-  ],
+  named: { small: 919 },
+  searches: [[{ Events: 2, "restart.total": 1 }, 120], "small", [{ Sites: 3, Events: 3 }, 421]],
   seeds: 100,
   cluster: {
     options: ["--nodes", "2"],

@@ -30,9 +30,10 @@ export const zab: Subject = {
     "broadcast.ts",
     "store.ts",
   ],
+  named: { small: 586 },
   searches: [
     [{ ...noFaults, MaxHeartbeats: 1 }, 81],
-    [{}, 586],
+    "small",
     [{ "restart.total": 0, MaxLog: 2, InFlight: 2 }, 138],
     [{ ...noFaults, MaxElections: 2, MaxGivingUp: 2 }, 738, s1LeadsSecond],
     [{ ...noFaults, Servers: 3 }, 278, onlyS2Leads],

@@ -1,0 +1,32 @@
+/** Lists the lock-step searches that the tests run for a protocol. */
+import type { Protocol } from "lockstep";
+import { withSearch } from "../../../src/conformance/protocol/definition/index.ts";
+import type { Subject } from "./subject.ts";
+
+export interface TestSearch {
+  /** The name of a named search, or the settings of another. */
+  readonly title: string;
+  /** The expected number of product states. */
+  readonly pairs: number;
+  readonly isSlow: boolean;
+  /** Returns the protocol, or an edited copy of it, with the settings of this search. */
+  applyTo(protocol: Protocol): Protocol;
+}
+
+/** The entries of `searches` in their order, followed by the other named searches. */
+export function testSearchesOf({ searches, named }: Subject): readonly TestSearch[] {
+  return [...new Set([...searches, ...Object.keys(named)])].map((entry) => {
+    if (typeof entry !== "string") {
+      const [set, pairs, within] = entry;
+      const title = `${JSON.stringify(set)}${within ? " with its own bound" : ""}`;
+      return { title, pairs, isSlow: false, applyTo: (protocol) => withSearch(protocol, { set, within }) };
+    }
+    const expected = named[entry];
+    if (expected === undefined) throw new Error(`the search \`${entry}\` is not listed in \`named\``);
+    return {
+      title: entry,
+      ...(typeof expected === "number" ? { pairs: expected, isSlow: false } : expected),
+      applyTo: (protocol) => withSearch(protocol, protocol.searches![entry]!),
+    };
+  });
+}
