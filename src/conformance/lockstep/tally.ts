@@ -6,7 +6,8 @@ import { cached } from "../../base/source/index.ts";
 import type { Action } from "../../language/ir/index.ts";
 import { isActiveStep } from "./activity.ts";
 import type { Bound } from "./bounds/bound-names.ts";
-import type { CodeNode } from "./code/node.ts";
+import type { CodeNode, NodeCall } from "./code/node.ts";
+import { callsOf, type StepCalls } from "./explored-calls.ts";
 import type { Successor } from "./outcome.ts";
 
 export type CountedSuccessor = Exclude<Successor, { readonly kind: "divergence" }>;
@@ -32,6 +33,8 @@ interface StepSummary {
 
 export interface Counter {
   readonly summary: StepSummary;
+  /** Set only if the tally records calls. */
+  readonly calls?: StepCalls | undefined;
   count: number;
 }
 
@@ -44,9 +47,12 @@ export interface Totals extends Pick<StepSummary, "steps" | "cut" | "unsent" | "
 export class Tally {
   readonly #nodes: readonly CodeNode[];
   readonly #counters = new Map<string, Counter>();
+  readonly #callIds: Map<NodeCall, number> | undefined;
 
-  constructor(nodes: readonly CodeNode[]) {
+  /** With `recordsCalls`, successors share a counter only if they come from the same calls of the code. */
+  constructor(nodes: readonly CodeNode[], recordsCalls = false) {
     this.#nodes = nodes;
+    this.#callIds = recordsCalls ? new Map() : undefined;
   }
 
   /** Returns the counter for successors like this one. The caller increments it. */
@@ -54,7 +60,10 @@ export class Tally {
     const summary = this.#summaryOf(successor);
     const { steps, cut, bound, unsent, isActive, isStutter, isInterrupted, actions, taken } = summary;
     const key = `${steps} ${cut} ${unsent} ${isActive} ${isStutter} ${isInterrupted} ${actions.map(({ id }) => id)} ${taken} ${bound?.text}`;
-    return cached(this.#counters, key, () => ({ summary, count: 0 }));
+    const ids = this.#callIds;
+    const calls = ids && callsOf(successor);
+    const suffix = calls ? ` ${calls.isCompared} ${calls.calls.map((call) => cached(ids, call, () => ids.size))}` : "";
+    return cached(this.#counters, key + suffix, () => ({ summary, calls, count: 0 }));
   }
 
   /** Returns the counters that have been incremented. */

@@ -60,6 +60,13 @@ export interface Input {
   readonly [field: string]: unknown;
 }
 
+/** One call of a node's `step`. */
+export interface NodeCall {
+  readonly node: CodeNode;
+  readonly before: NodeState;
+  readonly input: Input;
+}
+
 /** The effects of a step, or of the part of it before a crash. */
 export interface StepEffects {
   readonly after: NodeState;
@@ -78,6 +85,8 @@ export interface StepEffects {
   /** The timers started, by name, with their durations. */
   readonly started: ReadonlyMap<string, unknown>;
   readonly asked?: RequestedAction | undefined;
+  /** For a complete step: the call that produced it. */
+  readonly call?: NodeCall;
   /** For a crash: how many of the step's writes and sends were performed, and their total. */
   readonly interrupted?: { readonly performed: number; readonly of: number };
 }
@@ -287,7 +296,26 @@ export class CodeNode {
     );
     const asked = requestedActionOf(input, this.#actions, this.#values);
     const after = effects.length === 0 ? before : this.#state(memory, disk, timers, selfSent);
-    return { whole: { after, steps, sent, answers, writes, started, asked }, parts };
+    const call = { node: this, before, input };
+    return { whole: { after, steps, sent, answers, writes, started, asked, call }, parts };
+  }
+
+  /** Runs the code of a step again, without caches or checks: `recover` for a restart, then `step` and `shows`. */
+  repeatCall({ before, input }: NodeCall): void {
+    if (input.type === "restart" && input.from === this.name) this.repeatRecovery(before.disk);
+    const steps = this.uncachedSteps(before.memory, input);
+    for (const { state } of steps) if (state !== undefined) this.#show(state);
+  }
+
+  /** Runs `recover` and `shows` again, without caches or checks. */
+  repeatRecovery(disk: NodeState["disk"]): void {
+    this.#show(this.#implementation.process.recover(disk, this.me));
+  }
+
+  #show(memory: unknown): void {
+    const { shows } = this.#implementation.process;
+    if (shows)
+      for (const { variable } of this.#compared) modelValueOf(shows, variable.name, memory, variable.process?.name);
   }
 
   /** Returns the steps and effects for an input without checking them against the model's bounds. */
