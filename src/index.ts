@@ -5,7 +5,7 @@ export type { WithChecks } from "./api/code-checks.ts";
 export type { Diagnostic, Mistake } from "./api/diagnostic.ts";
 export type { ModelOptions } from "./api/internal/jobs.ts";
 export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
-export { type LockstepResult, lockstep } from "./api/lockstep.ts";
+export { type LockstepResult, lockstep, type SearchExtent } from "./api/lockstep.ts";
 export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
 export { type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";

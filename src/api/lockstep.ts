@@ -11,7 +11,15 @@ import {
   selectSearches,
   type UntypedKinds,
 } from "../conformance/protocol/definition/index.ts";
-import { comparisonText, hasSeveralSearches, searchesResult, searchesText } from "../output/report/conform/index.ts";
+import {
+  comparisonText,
+  extentOf,
+  hasSeveralSearches,
+  raiseFieldOf,
+  type SearchExtent,
+  searchesResult,
+  searchesText,
+} from "../output/report/conform/index.ts";
 import { printableLines } from "../output/report/index.ts";
 import { type Caller, callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
@@ -19,6 +27,8 @@ import { libraryEnvironment } from "./environment.ts";
 import { compareSearches } from "./internal/searches.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
+
+export type { SearchExtent };
 
 const optionNames = [
   "config",
@@ -35,10 +45,13 @@ const optionNames = [
   "maxMemory",
 ];
 
-/** The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. */
-export interface LockstepResult extends Report, WithChecks {
+/**
+ * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
+ * `checks`, `cutBy` and `reachable` are not enumerable.
+ */
+export interface LockstepResult extends Report, SearchExtent, WithChecks {
   /** The statistics of each named search, if the `search` option selected any. */
-  readonly searches?: { readonly [name: string]: Report };
+  readonly searches?: { readonly [name: string]: Report & SearchExtent };
 }
 
 /**
@@ -47,7 +60,8 @@ export interface LockstepResult extends Report, WithChecks {
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
  * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
- * with its `search` property. Both the result and the error list the verdict of each check in `checks`.
+ * with its `search` property. Both the result and the error list the verdict of each check in `checks`. If bounds
+ * stop the code before it reaches any `reachable` claim, the error's `raise` property names the bound to raise.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
@@ -96,6 +110,7 @@ async function compare(
     maxMemory: memoryFor({ memory: maxMemory }, libraryEnvironment(signal)),
     stateLimitHint: "more product states remain; raise `pairs`, or set `partial` to accept an incomplete search",
     memoryOption: "maxMemory",
+    syntax: "options",
     ...{ names, path, files, replay, runner, engine },
   }).finally(() => runner.end());
   if ("limit" in searched) throw errorWhileLoading(caller, "lockstep", path, searched);
@@ -111,18 +126,25 @@ async function compare(
     const error = Object.defineProperties(fail(texts.join("\n")), {
       replay: { value: searched.compared.at(-1)!.replaySteps },
       search: { value: total.decisive.search?.name },
+      raise: { value: raiseFieldOf(total.decisive.empty) },
     });
-    throw withChecks(error, total.checks);
+    throw withChecks(withExtent(error, total.extent), total.checks);
   }
-  const each = results.flatMap(({ search, statistics }) => (search ? [[search.name, countsOf(statistics)]] : []));
+  const each = results.flatMap(({ search, statistics }) =>
+    search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
+  );
   const searches = each.length > 0 ? { searches: Object.fromEntries(each) } : {};
   return withChecks(
-    { ...countsOf(total.totals), ...emittedWarnings(total.totals.warnings), ...searches },
+    withExtent({ ...countsOf(total.totals), ...emittedWarnings(total.totals.warnings), ...searches }, total.extent),
     total.checks,
   );
 }
 
 const countsOf = ({ pairs, steps, cut, unsent, never }: Report): Report => ({ pairs, steps, cut, unsent, never });
+
+/** Adds properties that are not enumerable, because tests compare whole results with `toEqual`. */
+const withExtent = <T extends object>(result: T, { cutBy, reachable }: SearchExtent): T & SearchExtent =>
+  Object.defineProperties(result, { cutBy: { value: cutBy }, reachable: { value: reachable } }) as T & SearchExtent;
 
 function validateSearchOptions({ search, engine, maxMemory }: Options): string | undefined {
   const names: readonly unknown[] = [search].flat();

@@ -6,6 +6,7 @@ import {
   type ComparisonInput,
   compareWithModel,
   type DivergenceContext,
+  type RaisedSettings,
   type Stop,
   validateComparison,
   validateMessages,
@@ -15,7 +16,9 @@ import { ImplementationError } from "../../conformance/protocol/runtime/index.ts
 import type { Files } from "../../node/files.ts";
 import { configOf } from "../../node/model-path.ts";
 import { type ComparisonResult, comparisonResult, type NamedSearch } from "../../output/report/conform/index.ts";
+import { emptySearchOf } from "./empty-search.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
+import { settingTexts } from "./settings.ts";
 
 export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy"> {
   readonly protocol: Protocol;
@@ -37,6 +40,8 @@ export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "leg
   readonly stateLimitHint: string;
   /** The name of the option that raises the memory limit (default: `--memory`). */
   readonly memoryOption?: string;
+  /** How the user gives settings, for advice (default: `flags`). */
+  readonly syntax?: "flags" | "options";
 }
 
 export interface ComparedFile {
@@ -86,17 +91,18 @@ export function prepareComparison(request: ComparisonRequest): NotCompared | Pre
   const { model } = job;
   const problem = validateComparison(model, processes, goal) ?? validateMessages(model, protocol);
   if (problem !== undefined) return { problem };
-  return { run: () => compare({ ...request, protocol }, job, () => enlarged(job, selection, files)) };
+  return { run: () => compare({ ...request, protocol }, job, selection) };
 }
 
 async function compare(
   request: ComparisonRequest,
   job: Job,
-  larger: ComparisonInput["larger"],
+  selection: ModelChoice,
 ): ReturnType<PreparedComparison["run"]> {
   const { protocol, path, name, search, replay, runner, legacy, stateLimitHint, memoryOption = "--memory" } = request;
   const { processes, contract = {}, goal, partial } = protocol;
   const { model } = job;
+  const larger = () => enlarged(job, selection, request.files);
   const outcome = await compareWithModel({
     protocol,
     model,
@@ -108,6 +114,14 @@ async function compare(
   }).catch(describeDefinitionError);
   if ("limit" in outcome || "problem" in outcome) return outcome;
   const { explanation, isComplete, replaySteps, divergenceContext } = outcome;
+  const modelWith = (raised: RaisedSettings) => {
+    const { set, fault } = settingTexts(raised);
+    const { settings = [], faults = [] } = selection;
+    const choice = { ...selection, settings: [...settings, ...set], faults: [...faults, ...fault] };
+    const loaded = jobsOf(path, choice, request.files);
+    return "jobs" in loaded ? loaded.jobs[0].model : undefined;
+  };
+  const empty = replay ? undefined : await emptySearchOf(outcome, model, modelWith, runner);
   const result = comparisonResult({
     code: name ?? Object.keys(processes).join(", "),
     model,
@@ -117,6 +131,7 @@ async function compare(
     configuration: job.configuration.name,
     statistics: outcome,
     explanation,
+    empty,
     asked: {
       contractRules: Object.keys(contract).length,
       hasGoal: goal !== undefined,
@@ -125,6 +140,7 @@ async function compare(
       progress: legacy?.progress,
       stateLimitHint,
       memoryOption,
+      syntax: request.syntax ?? "flags",
     },
   });
   return { result, isComplete, replaySteps, divergenceContext, deprecations: model.deprecations };

@@ -5,7 +5,13 @@ import { type Finding, fullNetworkHint, fullNetworkOf, verdictKind } from "../..
 import type { DivergenceExplanation } from "../../conformance/lockstep/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { historyVerdict } from "../../output/report/conform/history-outcome.ts";
-import { failureTitle, firstUndecidedReason, logVerdict, simulatedChecks } from "../../output/report/conform/index.ts";
+import {
+  extentOf,
+  failureTitle,
+  firstUndecidedReason,
+  logVerdict,
+  simulatedChecks,
+} from "../../output/report/conform/index.ts";
 import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
 import { suspectsOf } from "./repair/index.ts";
@@ -78,6 +84,7 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       const { code, name, kind, model, statistics, limit, explanation, search } = event.result;
       const bounds = boundsText(model, statistics) || "the sizes in the model";
       const { repairs } = explanation ?? {};
+      const { cutBy, reachable } = extentOf([statistics]);
       return {
         results: [
           {
@@ -88,6 +95,8 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             within: bounds,
             pairs: statistics.pairs,
             neverTaken: search?.isOneOfSeveral ? undefined : explanation ? [] : statistics.never,
+            cutBy: explanation ? undefined : cutBy.map(({ bound, steps }) => ({ bound, steps })),
+            neverReached: search?.isOneOfSeveral || explanation ? undefined : reachable?.unreached,
             limit,
           },
         ],
@@ -99,12 +108,13 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       };
     }
     case "searches": {
-      const { decisive, kind, totals, skipped, limit } = event.total;
+      const { decisive, kind, totals, extent, skipped, limit } = event.total;
       const result = {
         name: `${decisive.code} against ${decisive.model.name}, all searches`,
         verdict: kind,
         pairs: totals.pairs,
         neverTaken: kind === "violated" ? [] : totals.never,
+        neverReached: kind === "violated" ? undefined : extent.reachable?.unreached,
         notRun: skipped.length > 0 ? skipped.map(({ name }) => name) : undefined,
         limit,
       };

@@ -7,6 +7,7 @@ export type { CancellableResult, CheckerEnvironment, ProgressDisplay, ProgressSt
 export type { Expectation } from "./expectation.ts";
 export { fromPlain, toPlain } from "./plain-states.ts";
 export { profile } from "./profile.ts";
+export { reachesAny } from "./reachability.ts";
 export { defaultRequest, type JobRequest, memoryFor, symmetries } from "./request.ts";
 export {
   checksProperty,

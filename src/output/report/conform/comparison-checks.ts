@@ -3,6 +3,7 @@ import type { ComparisonOutcome, DivergenceExplanation } from "../../../conforma
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { count, plural } from "../text/numbers.ts";
 import { legacyGoalOmission } from "./legacy-comparison.ts";
+import { type EmptySearch, emptySearchReason } from "./search-extent.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
 /** One of the definition's `searches`. */
@@ -22,6 +23,8 @@ export interface ComparisonReportInput {
   readonly search?: NamedSearch | undefined;
   readonly statistics: ComparisonOutcome;
   readonly explanation?: DivergenceExplanation | undefined;
+  /** Set if the bounds stopped the code so early that the search is inconclusive. */
+  readonly empty?: EmptySearch | undefined;
   readonly asked: {
     readonly contractRules: number;
     readonly hasGoal: boolean;
@@ -34,6 +37,8 @@ export interface ComparisonReportInput {
     readonly stateLimitHint: string;
     /** The name of the option that raises the memory limit. */
     readonly memoryOption: string;
+    /** How the user gives settings: as `--set` flags, or in the `set` option. */
+    readonly syntax: "flags" | "options";
   };
 }
 
@@ -77,12 +82,15 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
 }
 
 /** The outcome of a claim about every step, given that the search did not find it violated. */
-function searchOutcome({ statistics, explanation, asked: requested }: ComparisonReportInput): CheckOutcome {
-  const { isSearched, isComplete, isActive, cut, stop } = statistics;
+function searchOutcome({ statistics, explanation, empty, asked: requested }: ComparisonReportInput): CheckOutcome {
+  const { isSearched, isComplete, isActive, cut, claims, stop } = statistics;
   if (explanation && (!isSearched || explanation.kind === "call")) return afterViolation;
   if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
   if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: requested.stateLimitHint };
-  if (isActive || requested.isReplay) return { verdict: "holds" };
+  if (requested.isReplay) return { verdict: "holds" };
+  if (empty) return { verdict: "undecided", reason: emptySearchReason(empty, statistics, requested.syntax) };
+  if (stop && !claims && isComplete && cut > 0) return undecidedByStop(stop, "while checking the `reachable` claims");
+  if (isActive) return { verdict: "holds" };
   const reason = !isComplete
     ? `the code takes no step in the first ${plural(statistics.pairs, "product state")}`
     : cut > 0

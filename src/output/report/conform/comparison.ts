@@ -16,6 +16,7 @@ import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
 import { formatDivergence } from "./divergence.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
+import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
 import { firstUndecidedReason } from "./stopped-checks.ts";
 
 export interface ComparisonResult extends ComparisonReportInput {
@@ -117,11 +118,14 @@ function notesOf({ kind, statistics, seconds, model, search, asked }: Comparison
   const isLossy = model.faults.some((fault) => fault.kind === "loss" && fault.total !== 0);
   const why = isLossy ? "the model's budget for lost messages is used up" : "the model has no `fault loss`";
   const crashes = `${plural(unsent, "crash", "crashes")} between a write and a send, because ${why}`;
+  const extent = extentOf([statistics]);
   return [
     compared,
+    ...cutNotes(extent),
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
+    ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
     ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.memoryOption)] : []),
     ...legacyNotes(statistics),
   ];
@@ -141,6 +145,8 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     verdict: kind,
     ...(limit === undefined ? {} : { limit }),
     ...{ pairs, steps, cut, unsent, never },
+    ...extentOf([statistics]),
+    raise: raiseFieldOf(result.empty),
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
     seconds: roundedSeconds(seconds),
     within: boundsText(model, { cut }),

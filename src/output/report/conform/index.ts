@@ -14,6 +14,7 @@ export { historyChecks } from "./history-checks.ts";
 export { historyJson } from "./history-json.ts";
 export type { HistoryReport } from "./history-outcome.ts";
 export { historyTimeline, maxSections, sectionOf } from "./history-timeline.ts";
+export { type EmptySearch, extentOf, raiseFieldOf, type SearchExtent } from "./search-extent.ts";
 export {
   hasSeveralSearches,
   type SearchesResult,

@@ -19,6 +19,7 @@ import {
 } from "./comparison.ts";
 import { suiteOf } from "./comparison-checks.ts";
 import { combinedLegacyStatistics, legacyFields } from "./legacy-comparison.ts";
+import { claimNotes, extentOf, type SearchExtent } from "./search-extent.ts";
 import { afterViolation, firstUndecidedReason, stopText, undecidedByStop } from "./stopped-checks.ts";
 
 /** A search that was not started, because of an earlier violation or a limit on the whole command. */
@@ -41,6 +42,8 @@ export interface SearchesResult {
   readonly limit?: string | undefined;
   /** The counts are sums. `never` lists the actions that no search took. */
   readonly totals: Report;
+  /** The cut steps of all searches, and the claims that any of them reached. */
+  readonly extent: SearchExtent;
   readonly seconds?: number | undefined;
 }
 
@@ -57,7 +60,9 @@ export function searchesResult(
   const limit =
     kind === "violated" ? undefined : (firstUndecidedReason(checks) ?? results.find((one) => one.limit)?.limit);
   const seconds = decisive.seconds === undefined ? undefined : sum(results, (result) => result.seconds ?? 0);
-  return { results, skipped, decisive, ownChecks, checks, kind, limit, totals: totalsOf(results), seconds };
+  const { cutBy, reachable } = extentOf(results.map(({ statistics }) => statistics));
+  const extent = { cutBy, ...(reachable && skipped.length === 0 ? { reachable } : {}) };
+  return { results, skipped, decisive, ownChecks, checks, kind, limit, totals: totalsOf(results), extent, seconds };
 }
 
 /** Whether more than one search was asked for. Otherwise the only result says everything. */
@@ -97,7 +102,8 @@ const hasTaken = ({ model, statistics }: ComparisonResult, action: string): bool
 
 /** The wording of the total without layout, shared by the terminal and the web UI. The first note holds the statistics. */
 export function searchesContent(total: SearchesResult) {
-  const { results, skipped, kind, totals, seconds } = total;
+  const { results, skipped, kind, totals, extent, seconds } = total;
+  const isComplete = results.every(({ statistics }) => statistics.isComplete);
   const isSearched = skipped.length === 0 && results.every(({ statistics }) => statistics.isSearched);
   const why =
     skipped[0]?.cause === "violation" ? "a violation was found" : skipped[0] && stopText({ limit: skipped[0].cause });
@@ -106,7 +112,9 @@ export function searchesContent(total: SearchesResult) {
     notes: [
       sizeText(totals, seconds),
       ...(why ? [`not run (${why}): ${skipped.map(({ name }) => name).join(", ")}`] : []),
-      ...(kind !== "violated" && isSearched ? neverTakenNotes(totals.never) : []),
+      ...(kind !== "violated" && isSearched
+        ? [...neverTakenNotes(totals.never), ...claimNotes(extent, isComplete)]
+        : []),
     ],
   };
 }
@@ -143,12 +151,14 @@ export function searchesJson(total: SearchesResult, conclusion: Conclusion): str
 }
 
 /** The fields that cover all searches. The others, such as `config` and `within`, describe the decisive one. */
-function totalFields({ results, decisive, kind, limit, totals, seconds = 0 }: SearchesResult): object {
+function totalFields({ results, decisive, kind, limit, totals, extent, seconds = 0 }: SearchesResult): object {
   const all = results.map(({ statistics }) => statistics);
   return {
     verdict: kind,
     limit,
     ...totals,
+    cutBy: extent.cutBy,
+    reachable: extent.reachable,
     ...(all.some(({ isNarrowed }) => isNarrowed) ? { narrowed: true } : {}),
     seconds: roundedSeconds(seconds),
     ...legacyFields(combinedLegacyStatistics(all), decisive.model, decisive.asked.contractRules),

@@ -1,0 +1,49 @@
+/** Decides whether the bounds of a lock-step search stopped the code so early that a pass would mean nothing. */
+import { type CheckerEnvironment, reachesAny } from "../../checker/checker/index.ts";
+import {
+  type ComparisonOutcome,
+  type RaisedSettings,
+  type Runner,
+  settingsThatAllow,
+} from "../../conformance/lockstep/index.ts";
+import type { Model } from "../../language/ir/index.ts";
+import type { EmptySearch } from "../../output/report/conform/index.ts";
+
+/** `modelWith` loads the model with other values of its parameters and fault budgets. */
+export async function emptySearchOf(
+  { isComplete, isSearched, isActive, divergence, firstCut, claims }: ComparisonOutcome,
+  model: Model,
+  modelWith: (settings: RaisedSettings) => Model | undefined,
+  runner: Runner,
+): Promise<EmptySearch | undefined> {
+  if (!isComplete || !isSearched || divergence || !firstCut) return undefined;
+  if (isActive) {
+    const [first, ...others] = claims?.missed ?? [];
+    // A model declares its claims to be reachable, so only a finished search of the model counts against that.
+    if (!first || (await reachesAny(model, [first, ...others], environmentOf(runner))) === false) return undefined;
+  }
+  const { bound, step } = firstCut;
+  const found = runner.runBriefly(() => step && settingsThatAllow(step, bound, model, modelWith));
+  return { bound, settings: "value" in found ? found.value : undefined, lacks: isActive ? "claims" : "steps" };
+}
+
+/** Runs the checker on the current thread, under the runner's limits. */
+function environmentOf(runner: Runner): CheckerEnvironment {
+  const handlers = new Set<() => void>();
+  return {
+    now: () => performance.now(),
+    onInterrupt(handler) {
+      handlers.add(handler);
+      return () => handlers.delete(handler);
+    },
+    async yieldToEventLoop() {
+      if ("stop" in (await runner.run(nothing()))) for (const handler of handlers) handler();
+    },
+    cancellable(work) {
+      const result = runner.runBriefly(work);
+      return "value" in result ? result : { ended: result.stop.limit === "time" ? "time" : "interrupted" };
+    },
+  };
+}
+
+function* nothing(): Generator<void> {}
