@@ -154,7 +154,10 @@ describe("`reachable` claims", () => {
   });
 
   it("count as reached between the model's actions in one step of the code", async () => {
-    const twice: Process = { ...counter, step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 2 } } : undefined) };
+    const twice: Process = {
+      ...counter,
+      step: ({ n }, { type }) => (type === "add" ? { state: { n: n + 2 } } : undefined),
+    };
     expect((await run(bounded("reachable One: node.n = 1"), twice)).reachable?.reached).toEqual(["One"]);
   });
 

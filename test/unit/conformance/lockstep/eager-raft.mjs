@@ -14,7 +14,9 @@ const Server = {
       send,
     });
     const isStale = term > before.currentTerm;
-    const state = isStale ? { ...before, currentTerm: term, votedFor: null, role: "Follower", votesGranted: [] } : before;
+    const state = isStale
+      ? { ...before, currentTerm: term, votedFor: null, role: "Follower", votesGranted: [] }
+      : before;
     if (type === "timeout" && state.role !== "Leader") {
       const currentTerm = state.currentTerm + 1;
       const to = nodes.Server.filter((peer) => peer !== name);
