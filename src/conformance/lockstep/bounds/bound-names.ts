@@ -13,13 +13,9 @@ import {
   partsOf,
   type Type,
 } from "../../../language/ir/index.ts";
+import type { Bound } from "../model/bound.ts";
 
-/** Something that cuts steps from the search. Within one search, bounds with the same text are the same object. */
-export interface Bound {
-  readonly text: string;
-  /** The parameters or fault budgets that set it, with their values: `MaxTerm`, `loss.total`. */
-  readonly settings: readonly { readonly name: string; readonly value: string }[];
-}
+export type { Bound };
 
 export const withinBound: Bound = { text: "the definition's `within`", settings: [] };
 

@@ -13,6 +13,7 @@ import {
 } from "../../../checker/interpreter/index.ts";
 import { type Action, conjunctsOf, type Expr } from "../../../language/ir/index.ts";
 import { eachStatement } from "../../logs/index.ts";
+import type { AttemptCauses } from "../model/bound.ts";
 import { hasSamePicks, retake } from "../model/retake.ts";
 import { type Bound, BoundNames, unknownBound } from "./bound-names.ts";
 
@@ -22,7 +23,7 @@ export interface CutStep {
   readonly labels: readonly Label[];
 }
 
-export class CutCauses {
+export class CutCauses implements AttemptCauses {
   readonly #machine: Machine;
   readonly #names: BoundNames;
   readonly #first = new Map<Bound, CutStep>();
@@ -49,7 +50,6 @@ export class CutCauses {
     return stop ? this.#recorded(stop.bound, { state: stop.state, labels }) : unknownBound;
   }
 
-  /** Returns the cause of each branch that a bound cut, or that left the range of a type, in an attempt at `action`. */
   ofAttempt({ cuts = [], refusals }: Attempt, action: Action): readonly Bound[] {
     const bounds = cuts.map((obstacle) => this.#names.ofObstacle(obstacle, action));
     for (const { failure } of refusals) if (failure) bounds.push(this.#names.ofFailure(failure));

@@ -1,31 +1,13 @@
-/**
- * Converts states, messages and effects to the same model with larger bounds. A map to options may gain keys, whose
- * values are `None`.
- */
+/** Converts states, messages and effects to the same model with larger bounds. */
 
-import {
-  type Envelope,
-  type Machine,
-  type MapValue,
-  mapValue,
-  type State,
-  type Value,
-} from "../../../checker/interpreter/index.ts";
-import type { Model, Type } from "../../../language/ir/index.ts";
-import { defaultEntries } from "../../logs/index.ts";
+import type { Machine, State } from "../../../checker/interpreter/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import type { Actor } from "../model/adversary.ts";
+import { widened, widenedEnvelope } from "../model/widened-values.ts";
 import { comparedFields } from "./compared-fields.ts";
 import type { StepEffects } from "./node.ts";
 
-const widened = (type: Type, value: Value): Value =>
-  type.kind === "map" && type.value.kind === "option"
-    ? mapValue(defaultEntries(type).concat((value as MapValue).entries))
-    : value;
-
-export function widenedEnvelope<Sent extends Envelope>({ messages }: Pick<Model, "messages">, envelope: Sent): Sent {
-  const message = messages.find(({ name }) => name === envelope.message.name)!;
-  return { ...envelope, message, fields: envelope.fields.map((value, at) => widened(message.fields[at]!.type, value)) };
-}
+export { widenedEnvelope };
 
 /** `model` is the smaller model, to which the state belongs. */
 export function widenedState(larger: Machine, state: State, model: Model): State {

@@ -14,8 +14,7 @@ import {
   type Value,
 } from "../../../checker/interpreter/index.ts";
 import type { Action } from "../../../language/ir/index.ts";
-import type { Bound } from "../bounds/bound-names.ts";
-import type { CutCauses } from "../bounds/cut-causes.ts";
+import type { AttemptCauses, Bound } from "./bound.ts";
 
 /** A model state, with the steps that led to it since the implementation's last step. */
 export interface Explained {
@@ -46,10 +45,10 @@ export class Adversary {
   readonly sources: readonly MoveSource[];
   readonly #machine: Machine;
   readonly #nodes: readonly Actor[];
-  readonly #causes: CutCauses;
+  readonly #causes: AttemptCauses;
 
   /** `nodes` are the implemented nodes. */
-  constructor(machine: Machine, nodes: readonly Actor[], causes: CutCauses) {
+  constructor(machine: Machine, nodes: readonly Actor[], causes: AttemptCauses) {
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.#machine = machine;
     this.#nodes = nodes;

@@ -11,17 +11,16 @@ import {
   type State,
   some,
 } from "../../../checker/interpreter/index.ts";
-import type { Bound } from "../bounds/bound-names.ts";
-import type { CutCauses } from "../bounds/cut-causes.ts";
 import type { Explained } from "./adversary.ts";
+import type { AttemptCauses, Bound } from "./bound.ts";
 import type { InFlightMessages } from "./in-flight-messages.ts";
 
 export class Synchrony {
   readonly #machine: Machine;
   readonly #messages: InFlightMessages;
-  readonly #causes: CutCauses;
+  readonly #causes: AttemptCauses;
 
-  constructor(machine: Machine, messages: InFlightMessages, causes: CutCauses) {
+  constructor(machine: Machine, messages: InFlightMessages, causes: AttemptCauses) {
     this.#machine = machine;
     this.#messages = messages;
     this.#causes = causes;
