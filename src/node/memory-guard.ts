@@ -2,9 +2,6 @@
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-/** V8's heap limit includes the young generation, of up to this size, which cannot hold long-lived objects. */
-const youngGenerationBytes = 192 * 2 ** 20;
-
 /** A search stops if this fraction of a limit is still in use after a collection, or it would do little but collect. */
 const fullFraction = 0.9;
 
@@ -26,6 +23,14 @@ function usedBytes(): { readonly heap: number; readonly total: number } {
   return { heap, total: heap + external };
 }
 
+/** The heap's capacity for long-lived objects. V8 reports it only together with the young generation. */
+function oldGenerationLimit(): number {
+  const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");
+  const megabytes = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1] ?? 0);
+  const { heap_size_limit: limit } = getHeapStatistics();
+  return megabytes > 0 ? Math.min(megabytes * 2 ** 20, limit) : 0.9 * limit;
+}
+
 /** Below this limit, the garbage that exists at the start would distort the measurement. */
 const smallLimitBytes = 256 * 2 ** 20;
 
@@ -37,9 +42,8 @@ export class MemoryGuard {
   /** `maxBytes` limits what the process allocates from now on, on the heap and in typed arrays. */
   constructor(maxBytes: number) {
     if (maxBytes < smallLimitBytes) collectGarbage();
-    const { heap_size_limit: heapLimit } = getHeapStatistics();
     this.#maxBytes = maxBytes;
-    this.#maxHeapBytes = 0.8 * Math.max(heapLimit - youngGenerationBytes, heapLimit / 4);
+    this.#maxHeapBytes = 0.85 * oldGenerationLimit();
     this.#initialBytes = usedBytes().total;
   }
 
