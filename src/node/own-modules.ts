@@ -15,6 +15,11 @@ const pathOf = (name: string): string => join(home, `${name}${extname(here)}`);
 
 export const isOwn = (file: string): boolean => file.startsWith(home);
 
+/** Like `isOwn`, but also true of the files in `src` to which the source maps in `dist` refer. */
+export const isOwnSource = (file: string): boolean => isOwn(file) || file.startsWith(join(home, "../src/"));
+
+export const isOwnProtocolSource = (file: string): boolean => file.startsWith(join(home, "../src/protocols/"));
+
 export const importOwn = (file: string): Promise<Exports> => import(pathToFileURL(file).href);
 
 export const ownLibrary = (): Promise<Exports> => importOwn(pathOf("index"));

@@ -11,12 +11,13 @@ import { readSource } from "./files.ts";
 import type { Host } from "./host.ts";
 import { isOwn, ownLibrary } from "./own-modules.ts";
 
-export async function createLoader(filename: string) {
+export async function createLoader(filename: string, { sourceMaps = false } = {}) {
   const { createJiti } = await import("jiti");
   // No disk cache: folders may be read-only, and a shared one could be written by other users.
   return createJiti(filename, {
     fsCache: false,
     interopDefault: false,
+    sourceMaps,
     virtualModules: { lockstep: await ownLibrary() },
   });
 }
@@ -34,7 +35,8 @@ export async function loadModule(
   const read = readSource(host, path);
   if ("diagnostic" in read) return read;
   const filename = resolve(path);
-  const loader = await createLoader(filename);
+  // Coverage needs the source maps.
+  const loader = await createLoader(filename, { sourceMaps: true });
   try {
     const exports = await loadingWithHooks(async () =>
       cancellable(() => loader.evalModule(read.source.text, { id: filename, filename, async: true })),

@@ -18,6 +18,7 @@ export {
   abandonPrograms,
   endProgram,
   hasSilentProgram,
+  isProgram,
   type ProgramConnection,
   programProcess,
   type Reply,
@@ -27,6 +28,7 @@ export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";
 export type { DivergenceContext } from "./divergence-context.ts";
 export { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
+export type { ExploredCalls } from "./explored-calls.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
@@ -36,6 +38,7 @@ export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
 export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product-state.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
+export { Inspector } from "./purity/inspector.ts";
 export { loadingWithHooks } from "./purity/interception.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
 export { Successors } from "./successors.ts";

@@ -1,58 +1,88 @@
-/**
- * Formats coverage as an lcov tracefile (see geninfo(1)), with one record per file. Actions and defines are reported as
- * functions, and each condition as two branches, true and false. A line counts the points that start on it.
- */
+/** Formats coverage as an lcov tracefile (see geninfo(1)), with one record per file. */
 import { positionAt } from "../../base/source/index.ts";
 import type { Coverage, CoveredPoint } from "../../checker/counterexample/index.ts";
 import { lineCoverage } from "./coverage.ts";
 import { printable } from "./text/escape.ts";
 
-/** Returns the tracefile. `name` is the name of the configuration, and becomes the test name. */
+/** How often a branch was taken, or `-` if its decision was never reached. */
+export type LcovBranch = number | "-";
+
+interface LcovFunction {
+  readonly name: string;
+  /** lcov identifies functions by name, so duplicate names get this suffix. */
+  readonly suffix: string | number;
+  readonly line: number;
+  readonly count: number;
+}
+
+interface LcovFile {
+  readonly functions: readonly LcovFunction[];
+  readonly decisions: readonly { readonly line: number; readonly branches: readonly LcovBranch[] }[];
+  /** The count of each line. */
+  readonly lines: ReadonlyMap<number, number>;
+}
+
+/**
+ * Returns the tracefile for a model. `name` is the name of the configuration, and becomes the test name. Actions and
+ * defines are reported as functions, and each condition as two branches, true and false. A line counts the points that
+ * start on it.
+ */
 export function lcovText(name: string, coverage: Coverage): string {
-  const test = name.replace(/\W+/g, "_").replace(/_$/, "");
   return lineCoverage(coverage.points)
     .map(({ source, lines }) => {
-      const filePoints = coverage.points.filter(({ span }) => span.source === source);
-      const records = [
-        `TN:${test}`,
-        `SF:${printable(source.path)}`,
-        ...functionRecords(filePoints),
-        ...branchRecords(filePoints),
-      ];
-      for (const [line, count] of lines) records.push(`DA:${line},${count}`);
-      records.push(`LF:${lines.size}`, `LH:${[...lines.values()].filter((count) => count > 0).length}`);
-      return `${[...records, "end_of_record"].join("\n")}\n`;
+      const points = coverage.points.filter(({ span }) => span.source === source);
+      const functions = points
+        .filter(({ kind }) => kind === "action" || kind === "define")
+        .map((point) => ({ name: point.name ?? "", suffix: lineOf(point), line: lineOf(point), count: point.count }));
+      const decisions = points
+        .filter(({ truths }) => truths !== undefined)
+        .map((point) => {
+          const { count, truths = 0 } = point;
+          return { line: lineOf(point), branches: count === 0 ? (["-", "-"] as const) : [truths, count - truths] };
+        });
+      return lcovRecord(name, source.path, { functions, decisions, lines });
     })
     .join("");
 }
 
 const lineOf = ({ span }: CoveredPoint): number => positionAt(span.source, span.start).line;
 
-/** lcov identifies functions by name, so duplicate names get their line number as a suffix. */
-function functionRecords(points: readonly CoveredPoint[]): readonly string[] {
-  const functions = points.filter(({ kind }) => kind === "action" || kind === "define");
-  const named = functions.map((point) => {
-    const isUnique = functions.every((other) => other === point || other.name !== point.name);
-    return { point, name: (isUnique ? (point.name ?? "") : `${point.name}:${lineOf(point)}`).replaceAll(",", ";") };
+export function lcovRecord(test: string, path: string, { functions, decisions, lines }: LcovFile): string {
+  const records = [
+    `TN:${test.replace(/\W+/g, "_").replace(/_$/, "")}`,
+    `SF:${printable(path)}`,
+    ...functionRecords(functions),
+    ...decisions.flatMap(({ line, branches }, block) =>
+      branches.map((count, branch) => `BRDA:${line},${block},${branch},${count}`),
+    ),
+    ...totalRecords(
+      "BR",
+      decisions.flatMap(({ branches }) => branches),
+    ),
+    ...[...lines].map(([line, count]) => `DA:${line},${count}`),
+    ...totalRecords("L", [...lines.values()]),
+    "end_of_record",
+  ];
+  return `${records.join("\n")}\n`;
+}
+
+function functionRecords(functions: readonly LcovFunction[]): readonly string[] {
+  const named = functions.map((one) => {
+    const isUnique = functions.every((other) => other === one || other.name !== one.name);
+    return { ...one, name: (isUnique ? one.name : `${one.name}:${one.suffix}`).replaceAll(",", ";") };
   });
   return [
-    ...named.map(({ point, name }) => `FN:${lineOf(point)},${name}`),
-    ...named.map(({ point, name }) => `FNDA:${point.count},${name}`),
-    `FNF:${functions.length}`,
-    `FNH:${functions.filter(({ count }) => count > 0).length}`,
+    ...named.map(({ line, name }) => `FN:${line},${name}`),
+    ...named.map(({ count, name }) => `FNDA:${count},${name}`),
+    ...totalRecords(
+      "FN",
+      named.map(({ count }) => count),
+    ),
   ];
 }
 
-function branchRecords(points: readonly CoveredPoint[]): readonly string[] {
-  const records: string[] = [];
-  let hit = 0;
-  const conditions = points.filter(({ truths }) => truths !== undefined);
-  for (const [block, point] of conditions.entries()) {
-    const { count, truths = 0 } = point;
-    for (const [branch, times] of [truths, count - truths].entries()) {
-      records.push(`BRDA:${lineOf(point)},${block},${branch},${count === 0 ? "-" : times}`);
-      if (times > 0) hit += 1;
-    }
-  }
-  return [...records, `BRF:${2 * conditions.length}`, `BRH:${hit}`];
-}
+/** The numbers of items found and hit. */
+const totalRecords = (prefix: string, counts: readonly LcovBranch[]): readonly string[] => [
+  `${prefix}F:${counts.length}`,
+  `${prefix}H:${counts.filter((count) => count !== "-" && count > 0).length}`,
+];

@@ -88,6 +88,12 @@ export class Inspector {
     };
   }
 
+  /** Where a function's parameters begin. Undefined for native and bound functions, and for proxies. */
+  locationOf(fn: AnyFunction): Debugger.Location | undefined {
+    const { internalProperties = [] } = this.#propertiesOf(fn);
+    return internalProperties.find(({ name }) => name === "[[FunctionLocation]]")?.value?.value;
+  }
+
   privateFieldsOf(instance: object): readonly (readonly [name: string, value: unknown])[] {
     const { privateProperties = [] } = this.#propertiesOf(instance);
     return privateProperties.flatMap(({ name, value }) => (value ? [[name, this.#valueOf(value)] as const] : []));

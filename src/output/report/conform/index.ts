@@ -1,6 +1,17 @@
 /**
  * Reports about code, logs and histories. This is a separate entry point so that checking a model does not load them.
  */
+
+export {
+  type BranchKind,
+  type CodeCoverage,
+  type CoveredBranch,
+  type CoveredFile,
+  type CoveredFunction,
+  codeCoverageLcov,
+  codeCoverageText,
+  type Hits,
+} from "./code-coverage.ts";
 export {
   type ComparisonResult,
   comparisonContent,

@@ -7,6 +7,7 @@ import { type Conclusion, conclusionOf } from "../checks/conclusion.ts";
 import { plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { jsonDocument } from "../verdict/json.ts";
+import { type CodeCoverage, codeCoverageJson } from "./code-coverage.ts";
 import {
   type ComparisonResult,
   codeSubject,
@@ -139,7 +140,7 @@ export const searchesText = (total: SearchesResult, paint: Paint, width: number)
  * Builds the JSON document, `{schema, exit, results, diagnostics}`, which has the same shape for every checking
  * command. `lockstep` describes the whole command, and `lockstep.searches` each named search.
  */
-export function searchesJson(total: SearchesResult, conclusion: Conclusion): string {
+export function searchesJson(total: SearchesResult, conclusion: Conclusion, coverage?: CodeCoverage): string {
   const { results, skipped, decisive } = total;
   const searches = [
     ...results.map((result) => ({ name: result.search?.name, ...comparisonFields(result) })),
@@ -147,7 +148,8 @@ export function searchesJson(total: SearchesResult, conclusion: Conclusion): str
   ];
   const fields = { ...comparisonFields(decisive), ...(hasSeveralSearches(total) ? totalFields(total) : {}) };
   const named = decisive.search ? { search: decisive.search.name, searches } : {};
-  return jsonDocument([], [], conclusion, { lockstep: { ...fields, ...named } });
+  const measured = coverage ? { coverage: codeCoverageJson(coverage) } : {};
+  return jsonDocument([], [], conclusion, { lockstep: { ...fields, ...named, ...measured } });
 }
 
 /** The fields that cover all searches. The others, such as `config` and `within`, describe the decisive one. */
