@@ -148,11 +148,14 @@ export interface LoadOptions extends ModelOptions {
  * for (const { node, action, next } of lock.steps(start)) console.log(node, action, next.messages);
  */
 export declare function load(model: string | URL | ModelText, options?: LoadOptions): Promise<LoadedModel>;
-/** The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. */
-export interface LockstepResult extends Report, WithChecks {
+/**
+ * The result of {@link lockstep}. With several searches, the counts are sums, and `never` holds for all of them. Like
+ * `checks`, `cutBy` and `reachable` are not enumerable.
+ */
+export interface LockstepResult extends Report, SearchExtent, WithChecks {
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: {
-    readonly [name: string]: Report;
+    readonly [name: string]: Report & SearchExtent;
   };
 }
 /**
@@ -161,7 +164,8 @@ export interface LockstepResult extends Report, WithChecks {
  *
  * The promise rejects if the code takes a step that the model does not allow, or if anything remains undecided. The
  * error's message shows a shortest counterexample, and its `replay` property can be passed back as an option, together
- * with its `search` property. Both the result and the error list the verdict of each check in `checks`.
+ * with its `search` property. Both the result and the error list the verdict of each check in `checks`. If bounds
+ * stop the code before it reaches any `reachable` claim, the error's `raise` property names the bound to raise.
  *
  * @param of A model file or a whole protocol. A relative path is resolved against the calling file's folder, then the
  * folders above it, then the working directory.
@@ -171,6 +175,26 @@ export interface LockstepResult extends Report, WithChecks {
  * test("the server conforms to its model", () => lockstep("lock.spec", { Server: server }));
  */
 export declare function lockstep<Kinds = UntypedKinds>(of: string | URL | Model<Kinds> | Protocol<Kinds>, processes?: ProcessesOf<NoInfer<Kinds>>, options?: Options): Promise<LockstepResult>;
+/** How far a lock-step search got within its bounds. */
+export interface SearchExtent {
+  /** The bounds that cut steps, starting with the one that cut the most. Their `steps` add up to `cut`. */
+  readonly cutBy: readonly {
+    /** A parameter with its value, such as `MaxTerm = 2`, or else the source text and line of the bound. */
+    readonly bound: string;
+    /** The names of the parameters or fault budgets that set the bound. */
+    readonly parameters: readonly string[];
+    readonly steps: number;
+  }[];
+  /**
+   * The model's `reachable` claims, by whether the code reached them. A claim that reads ghost variables may remain
+   * undecided. Absent for a replay, and if a violation or a limit stopped the search.
+   */
+  readonly reachable?: {
+    readonly reached: readonly string[];
+    readonly unreached: readonly string[];
+    readonly undecided: readonly string[];
+  };
+}
 /** A model given as text. `file` names it in messages, and `use` paths are relative to it. */
 export interface ModelText {
   readonly file: string;
