@@ -84,6 +84,8 @@ export function createMachine(model: Model, observer?: Observer): Machine {
         values.flat(),
         model.networks.map((network) => parcelsFromEnvelopes(universe, network, envelopes[network.id] ?? [])),
       ),
+    assemble: (values, parcels) => new StoredState(universe, values, parcels),
+    compare: universe.order.compare,
     evaluate: evaluateIn,
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);

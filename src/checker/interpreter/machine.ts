@@ -13,6 +13,7 @@ import type {
   Expansion,
   Failure,
   Label,
+  Parcel,
   State,
   Step,
   StepFilter,
@@ -64,6 +65,13 @@ export interface Machine {
    * duplicates, and lists each FIFO channel in send order.
    */
   stateWith(values: readonly (readonly Value[])[], envelopes: readonly (readonly Envelope[])[]): State;
+  /**
+   * Builds a state from parts of other states, which is faster than `stateWith`. `values` is its argument, flattened.
+   * Each list in `parcels` must be in the order of `State.envelopes`.
+   */
+  assemble(values: readonly Value[], parcels: readonly (readonly Parcel[])[]): State;
+  /** Orders two values of one type. */
+  compare(left: Value, right: Value): number;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;
   /** Evaluates any expression, for explanations. Undefined if the evaluation fails. */

@@ -43,8 +43,6 @@ export interface ComparisonOutcome extends Compared {
   readonly replaySteps?: readonly string[] | undefined;
 }
 
-const defaultMaxProductStates = 100_000;
-
 /** Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin. */
 export async function compareWithModel(request: ComparisonInput): Promise<ComparisonOutcome | Stop> {
   const guard = guardProtocol(request.protocol, { inspects: true });
@@ -64,7 +62,7 @@ async function compare(
   { protocol, model, larger, replay, runner, legacy, engine }: ComparisonInput,
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
-  const { processes, within, pairs = defaultMaxProductStates } = protocol;
+  const { processes, within, pairs } = protocol;
   const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);

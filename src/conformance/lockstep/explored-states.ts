@@ -1,5 +1,7 @@
 /** The interface of the two explorers: the table-driven one, and the plain one that serves as its reference. */
 import type { Expr } from "../../language/ir/index.ts";
+import type { FaultFreeStart } from "./goal/fault-free-run.ts";
+import type { FaultFreeStarts } from "./goal/fault-free-starts.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 
 /** The product states that a search has found, numbered from 0 in breadth-first order. */
@@ -20,4 +22,6 @@ export interface Explorer extends ExploredStates {
   add(state: ProductState): void;
   /** Adds and counts the successors of a product state, up to the first divergence, which it returns. */
   expand(index: number): Divergence | undefined;
+  /** Returns a function from a product state to the start of its fault-free run. Call it once, after the search. */
+  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart;
 }

@@ -4,7 +4,8 @@
  */
 import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import { answerText } from "./code/node.ts";
-import type { FaultFreeStep, Livelock } from "./goal/fault-free-run.ts";
+import type { Livelock } from "./goal/fault-free-run.ts";
+import type { FaultFreeStep } from "./goal/timed-nodes.ts";
 import { inputText, type StepRow } from "./trace-rows.ts";
 
 export interface FaultFreeTrace {

@@ -5,141 +5,125 @@
  * inconclusive.
  */
 
-import { cached } from "../../base/source/index.ts";
-import type { Envelope } from "../../checker/interpreter/index.ts";
-import type { Goal, Protocol } from "../protocol/definition/index.ts";
+import type { Goal } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
-import { ArrivingInputs } from "./code/extra-payloads.ts";
-import type { Input } from "./code/node.ts";
-import { timersOf } from "./code/timers.ts";
-import { FaultFreeCalls, type InFlightMessage } from "./goal/fault-free-calls.ts";
-import { FaultFreeRun, type FaultFreeStart, type FaultFreeStep, type Livelock } from "./goal/fault-free-run.ts";
-import { type Sides, sharedIn } from "./outcome.ts";
-import type { ProductState } from "./product-state.ts";
-import { RunningTimers } from "./running-timers.ts";
-import { restartOf, type Successors, startOf } from "./successors.ts";
+import { FaultFreeCalls } from "./goal/fault-free-calls.ts";
+import { FaultFreeRun, type FaultFreeStart, type Livelock } from "./goal/fault-free-run.ts";
+import { FaultFreeStarts } from "./goal/fault-free-starts.ts";
+import type { TimerEffects } from "./goal/running-timers.ts";
+import { TimedNodes } from "./goal/timed-nodes.ts";
+import { IntList, TupleSet } from "./memo/int-tables.ts";
+import type { Sides } from "./outcome.ts";
+import type { Successors } from "./successors.ts";
 
 const defaultMaxSteps = 3000;
 /** On a lossy network, the number of times that time advances before messages are delivered again. */
 const lossyTurns = 2;
 
+/** How a run failed, and after how many steps. */
+interface Failure extends Pick<Livelock, "ending" | "breach" | "implementationError"> {
+  readonly steps: number;
+}
+
 export class GoalChecker {
-  readonly #sides: Sides;
-  readonly #goal: Goal;
-  readonly #calls: FaultFreeCalls;
-  readonly #running: RunningTimers;
-  readonly #silences: readonly number[];
-  readonly #arrivals: ArrivingInputs;
-  readonly #messages = new Map<Input, InFlightMessage>();
-  /** For each state known to reach the goal, the number of steps that this takes. */
-  readonly #stepsToGoal = new Map<string, number>();
+  readonly starts: FaultFreeStarts;
   /** The most steps that any run has needed to reach the goal. */
   longest = 0;
+  readonly #run: FaultFreeRun;
+  readonly #maxSteps: number;
+  readonly #silences: readonly number[];
+  /**
+   * The states that runs have passed: the first one without in-flight messages, and each one in which time advances.
+   * Caching the states in between would cost more than repeating them.
+   */
+  readonly #checkpoints: TupleSet;
+  /** For each checkpoint: 1 plus the number of steps to the goal, 0 if that is unknown, or -1 during a run. */
+  readonly #stepsToGoal = new IntList();
 
-  constructor(sides: Sides, successors: Successors, goal: Goal, waits: Protocol["waits"]) {
-    const { nodes, model, calls } = sides;
-    this.#sides = sides;
-    this.#goal = goal;
-    this.#arrivals = new ArrivingInputs(model.inFlightMessages);
-    this.#calls = new FaultFreeCalls(nodes, calls, waits);
-    const begun = nodes.map((node, at) =>
-      successors.isStarting(at) ? [] : timersOf(node, calls.take(node, node.first(), startOf(node)).whole.steps),
-    );
-    this.#running = new RunningTimers(nodes, begun);
-    // Messages in a `set` network were either delivered or lost. A lossless network delivers everything.
-    const { networks, faults } = model.machine.model;
-    const isSet = networks.some(({ discipline }) => discipline === "set");
-    const isLossy = faults.some(({ kind, total }) => kind === "loss" && total === undefined);
-    this.#silences = isSet ? [lossyTurns] : isLossy ? [0, lossyTurns] : [0];
+  constructor(sides: Sides, successors: Successors, timerEffects: TimerEffects, goal: Goal) {
+    const { nodes, model, waits } = sides;
+    const calls = new FaultFreeCalls(nodes, sides.calls, waits);
+    const timed = new TimedNodes(calls);
+    this.starts = new FaultFreeStarts(sides, successors, timerEffects, calls, timed);
+    this.#run = new FaultFreeRun(nodes, calls, timed, goal);
+    this.#maxSteps = goal.maxSteps ?? defaultMaxSteps;
+    this.#checkpoints = new TupleSet(this.#run.keyLength);
+    // A lossless network delivers everything.
+    const isLossy = model.machine.model.faults.some(({ kind, total }) => kind === "loss" && total === undefined);
+    this.#silences = !this.starts.deliversMessages ? [lossyTurns] : isLossy ? [0, lossyTurns] : [0];
   }
 
-  /** Returns the run that fails to reach the goal from this product state, if there is one. */
-  from(pair: ProductState): Livelock | undefined {
+  /** Returns the run that fails to reach the goal from this start, if there is one. */
+  from(start: FaultFreeStart): Livelock | undefined {
     for (const silence of this.#silences) {
-      const stuck = this.#follow(this.#start(pair, silence));
-      if (stuck) return stuck;
+      const failure = this.#follow(start, silence);
+      if (failure) return this.#livelockOf(start, silence, failure);
     }
     return undefined;
   }
 
-  #start(pair: ProductState, silence: number): FaultFreeStart {
-    const { nodes, model } = this.#sides;
-    const [state] = pair.states;
-    // If the run starts with a period of message loss, all in-flight messages are lost.
-    const envelopes = (silence > 0 ? [] : model.machine.model.networks).flatMap(({ id }) =>
-      state!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
-    );
-    return {
-      nodes: nodes.map((node, at) => this.#calls.nodeOf(node, pair.nodes[at]!)),
-      timers: this.#running.in(pair),
-      first: [
-        ...pair.waiting.map((at) => [at, startOf(nodes[at]!)] as const),
-        ...nodes.flatMap((node, at) => (pair.nodes[at]!.up ? [] : [[at, restartOf(node)] as const])),
-      ],
-      messages: envelopes.map((envelope) => this.#messageOf(envelope, pair)),
-      silent: [...nodes.keys()].filter((at) => model.isByzantine(state!, nodes[at]!)),
-      shared: sharedIn(this.#sides, pair),
-      silence,
-    };
-  }
-
-  #messageOf(envelope: Envelope, { payload }: ProductState): InFlightMessage {
-    const { nodes } = this.#sides;
-    const at = nodes.findIndex((node) => node.isCalled(envelope.to));
-    const input = this.#arrivals.at(nodes[at]!, envelope, payload);
-    return cached(this.#messages, input, () => this.#calls.internMessage(at, input));
-  }
-
-  #follow(start: FaultFreeStart): Livelock | undefined {
-    const faultFreeRun = new FaultFreeRun(this.#calls, this.#goal, start);
-    /** The number of steps before each state of this run. */
-    const seen = new Map<string, number>();
+  #follow(start: FaultFreeStart, silence: number): Failure | undefined {
+    const run = this.#run;
+    const known = this.#stepsToGoal;
+    /** Pairs of a checkpoint of this run and the number of steps before it. */
+    const passed: number[] = [];
     let steps = 0;
-    const stuck = (ending: Livelock["ending"], more: Partial<Livelock> = {}): Livelock => ({
-      steps: this.#stepsOf(new FaultFreeRun(this.#calls, this.#goal, start), steps),
-      silence: start.silence,
-      missing: ending === "complaint" ? "" : (faultFreeRun.missing() ?? ""),
-      ending,
-      ...more,
-    });
-    const { maxSteps = defaultMaxSteps } = this.#goal;
-    let remaining: number | undefined;
+    let failure: Failure | undefined;
+    run.reset(start, silence);
     try {
-      for (;;) {
-        const key = faultFreeRun.key;
-        remaining = this.#stepsToGoal.get(key);
-        if (remaining !== undefined) break;
-        if (seen.has(key)) return stuck("round");
-        seen.set(key, steps);
-        const step = faultFreeRun.advance();
+      for (let isCheckpoint = true; ; ) {
+        if (isCheckpoint && run.isAtRest) {
+          const checkpoint = this.#checkpoints.intern(run.keyAtRest());
+          const remaining = known.get(checkpoint);
+          if (remaining < 0) failure = { ending: "round", steps };
+          if (remaining > 0) steps += remaining - 1;
+          if (remaining !== 0) break;
+          known.set(checkpoint, -1);
+          passed.push(checkpoint, steps);
+          isCheckpoint = false;
+        }
+        const step = run.advance();
         if (step) {
           steps++;
-          if (step.call.breach) return stuck("breach", { breach: step.call.breach });
-          if (steps > maxSteps) return stuck("endless");
-          continue;
-        }
-        if (faultFreeRun.missing() === undefined) break;
-        if (!faultFreeRun.isWaiting) return stuck("rest");
-        faultFreeRun.wait();
+          if (step.call.breach) failure = { ending: "breach", steps, breach: step.call.breach };
+          else if (steps > this.#maxSteps) failure = { ending: "endless", steps };
+        } else if (run.isFinished()) break;
+        else if (run.isWaiting) {
+          run.wait();
+          isCheckpoint = true;
+        } else failure = { ending: "rest", steps };
+        if (failure) break;
       }
     } catch (implementationError) {
-      if (implementationError instanceof ImplementationError) return stuck("complaint", { implementationError });
-      throw implementationError;
+      if (!(implementationError instanceof ImplementationError)) throw implementationError;
+      failure = { ending: "complaint", steps, implementationError };
     }
-    const total = steps + (remaining ?? 0);
-    for (const [key, before] of seen) this.#stepsToGoal.set(key, total - before);
-    this.longest = Math.max(this.longest, total);
-    return undefined;
+    for (let at = 0; at < passed.length; at += 2) known.set(passed[at]!, failure ? 0 : steps - passed[at + 1]! + 1);
+    if (!failure) this.longest = Math.max(this.longest, steps);
+    return failure;
   }
 
-  /** Replays a run to collect its steps for the report. */
-  #stepsOf(faultFreeRun: FaultFreeRun, count: number): readonly FaultFreeStep[] {
-    const steps: FaultFreeStep[] = [];
-    while (steps.length < count) {
-      const step = faultFreeRun.advance();
-      if (step) steps.push(step);
-      else faultFreeRun.wait();
+  /** Replays a failed run to collect its steps. It ends at the first repeated state, which may be no checkpoint. */
+  #livelockOf(start: FaultFreeStart, silence: number, { steps: count, ...failure }: Failure): Livelock {
+    const run = this.#run;
+    const steps: Livelock["steps"][number][] = [];
+    const seen = new Set<string>();
+    run.reset(start, silence);
+    for (;;) {
+      const key = run.key();
+      if (seen.has(key)) failure = { ending: "round" };
+      if (seen.has(key) || steps.length === count) break;
+      seen.add(key);
+      const { losesMessages } = run;
+      const step = run.advance();
+      if (step) steps.push({ ...step, losesMessages });
+      else run.wait();
     }
-    return steps;
+    try {
+      return { ...failure, steps, silence, missing: failure.ending === "complaint" ? "" : (run.missing() ?? "") };
+    } catch (implementationError) {
+      if (!(implementationError instanceof ImplementationError)) throw implementationError;
+      return { ending: "complaint", implementationError, steps, silence, missing: "" };
+    }
   }
 }

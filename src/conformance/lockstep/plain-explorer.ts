@@ -6,6 +6,8 @@ import type { Expr } from "../../language/ir/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { ExtraPayloadKeys } from "./code/extra-payloads.ts";
 import type { Explorer } from "./explored-states.ts";
+import type { FaultFreeStart } from "./goal/fault-free-run.ts";
+import type { FaultFreeStarts } from "./goal/fault-free-starts.ts";
 import type { LegacyStatistics } from "./legacy-statistics.ts";
 import type { ModelSide } from "./model-side.ts";
 import type { Sides } from "./outcome.ts";
@@ -60,6 +62,10 @@ export class PlainExplorer implements Explorer {
 
   testOf(condition: Expr): (index: number) => boolean {
     return (index) => holdsInSome(this.#model.machine, condition, this.at(index));
+  }
+
+  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart {
+    return (index) => starts.of(this.at(index));
   }
 
   add(state: ProductState): void {

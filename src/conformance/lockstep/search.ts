@@ -11,6 +11,7 @@ import { type ClaimResults, checkClaims } from "./claims/claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import type { Explorer } from "./explored-states.ts";
+import { TimerEffects } from "./goal/running-timers.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { Sides } from "./outcome.ts";
@@ -20,13 +21,15 @@ import type { Divergence, ProductState } from "./product-state.ts";
 import { runPurityPrecheck } from "./purity-precheck.ts";
 import { replayPath } from "./replay.ts";
 import { Successors } from "./successors.ts";
+import { TableExplorer } from "./tables/table-explorer.ts";
 import { Tally } from "./tally.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
   /** The model with its ghosts and properties. */
   readonly wholeModel: Model;
-  readonly maxPairs: number;
+  /** The limit on product states. By default, `defaultLimits` apply. */
+  readonly maxPairs: number | undefined;
   /** If set, only this path is replayed. */
   readonly replay?: readonly string[] | undefined;
   /** `interpreter` selects the plain reference search. The default is `tables`. */
@@ -85,6 +88,12 @@ const nothingFound = (): Found => ({
  */
 const maxRunsGivenUp = 10;
 
+/**
+ * Without an explicit limit, a search ends when it has this many product states, or when its nodes have this many
+ * states of their own. Each of those needs calls of the code, so code with unbounded state is stopped early.
+ */
+const defaultLimits = { rows: 100_000_000, plainStates: 100_000, nodeStates: 100_000 };
+
 export async function exploreProductStates(exploration: Exploration): Promise<Compared> {
   const search = new ProductSearch(exploration);
   const result = await exploration.runner.run(search.run(), search.progress);
@@ -97,6 +106,7 @@ interface Pass {
   readonly successors: Successors;
   readonly tally: Tally;
   readonly legacy: LegacyStatistics;
+  readonly timerEffects: TimerEffects;
   readonly explorer: Explorer;
   readonly found: Found;
   /** The value of `restartCauses` at the start of this pass. */
@@ -140,8 +150,32 @@ class ProductSearch {
     const successors = new Successors(sides);
     const tally = new Tally(search.nodes);
     const legacy = new LegacyStatistics(model.machine, search.legacy);
-    const explorer = new PlainExplorer(sides, successors, tally, legacy);
-    return { sides, successors, tally, legacy, explorer, found: nothingFound(), restartCauses: this.#restartCauses() };
+    const timerEffects = new TimerEffects(search.nodes);
+    const explorer = this.#usesTables()
+      ? new TableExplorer(sides, successors, tally, protocol.goal && timerEffects)
+      : new PlainExplorer(sides, successors, tally, legacy);
+    const restartCauses = this.#restartCauses();
+    return { sides, successors, tally, legacy, timerEffects, explorer, found: nothingFound(), restartCauses };
+  }
+
+  /**
+   * A replay and `leftOut` need every product state as an object. Ghosts remain only if a constraint reads them; they
+   * are then part of a product state, but not of its identity, which a row cannot express.
+   */
+  #usesTables(): boolean {
+    const { engine, replay, legacy, model } = this.#search;
+    const hasGhosts = model.machine.model.variables.some(({ storage }) => storage === "ghost");
+    return engine !== "interpreter" && !replay && !legacy?.leftOut && !hasGhosts;
+  }
+
+  #isAtLimit(): boolean {
+    const { maxPairs, nodes } = this.#search;
+    const { explorer } = this.#pass;
+    if (maxPairs !== undefined) return explorer.size >= maxPairs;
+    let nodeStates = 0;
+    for (const { stateCount } of nodes) nodeStates += stateCount;
+    const limit = explorer instanceof TableExplorer ? defaultLimits.rows : defaultLimits.plainStates;
+    return explorer.size >= limit || nodeStates >= defaultLimits.nodeStates;
   }
 
   #restartCauses(): number {
@@ -188,7 +222,7 @@ class ProductSearch {
     if (found.divergence) return;
     for (const pair of first) explorer.add(pair);
     let at = 0;
-    for (; at < explorer.size && explorer.size < this.#search.maxPairs && this.#isPassValid(); at++) {
+    for (; at < explorer.size && !this.#isAtLimit() && this.#isPassValid(); at++) {
       yield;
       found.divergence = explorer.expand(at);
       if (found.divergence) return;
@@ -208,21 +242,21 @@ class ProductSearch {
   /** Finds the first product state from which the code does not reach its goal. */
   *#checkGoal(): Pausable<void> {
     const { protocol, legacy } = this.#search;
-    const { found, explorer, sides, successors } = this.#pass;
+    const { found, explorer, sides, successors, timerEffects } = this.#pass;
     const stride = legacy?.progress ?? 1;
     if (!protocol.goal || stride === 0) return;
-    const livelocks = new GoalChecker(sides, successors, protocol.goal, protocol.waits);
+    const livelocks = new GoalChecker(sides, successors, timerEffects, protocol.goal);
+    const startOf = explorer.faultFreeStarts(livelocks.starts);
     let givenUp = 0;
     for (let at = 0; at < explorer.size; at += stride) {
       yield;
-      const pair = explorer.withPath(at);
-      const livelock = livelocks.from(pair);
+      const livelock = livelocks.from(startOf(at));
       if (!livelock) found.goal.reached++;
       else if (livelock.ending === "endless") {
-        found.goal.givenUp ??= { pair, livelock };
+        found.goal.givenUp ??= { pair: explorer.withPath(at), livelock };
         if (++givenUp === maxRunsGivenUp) return;
       } else {
-        found.divergence = { pair, livelock };
+        found.divergence = { pair: explorer.withPath(at), livelock };
         return;
       }
       found.goal.longest = livelocks.longest;

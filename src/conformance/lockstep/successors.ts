@@ -42,6 +42,11 @@ export interface Triggers {
   readonly last: readonly Trigger[];
 }
 
+interface WithinCall {
+  readonly after: NodeState;
+  readonly result: WithinResult;
+}
+
 const crash: Trigger = { kind: "crash" };
 const start: Trigger = { kind: "start" };
 export const restart: Trigger = { kind: "restart" };
@@ -57,6 +62,7 @@ export class Successors {
   readonly #timers = new Map<NodeState, readonly Trigger[]>();
   /** The indexes of the nodes whose first start has an effect. */
   #starting: readonly number[] = [];
+  #withinCall: WithinCall | undefined;
 
   constructor(sides: Sides) {
     this.#sides = sides;
@@ -142,7 +148,8 @@ export class Successors {
           yield successor;
         }
     }
-    yield* this.#overdue(pair, active);
+    const divergence = this.overdue(pair, active);
+    if (divergence) yield { kind: "divergence", divergence };
   }
 
   /** Whether a node is in the middle of a `restart` fault. Its restart then precedes every other event. */
@@ -267,19 +274,19 @@ export class Successors {
    * does unless something triggers it now. It would then act later than the search assumes, and those states would
    * never be explored.
    */
-  *#overdue(pair: ProductState, active: ReadonlySet<CodeNode>): Generator<Successor> {
+  overdue(pair: ProductState, active: ReadonlySet<CodeNode>): Divergence | undefined {
     const { nodes, model } = this.#sides;
-    if (!this.hasUrgent) return;
+    if (!this.hasUrgent) return undefined;
     let overdue: Divergence["overdue"];
     for (const state of pair.states) {
       const found = nodes
         .filter((node, at) => pair.nodes[at]!.up && !active.has(node) && !model.isByzantine(state, node))
         .map((node) => ({ node, action: model.clocks.urgent(state, node) }))
         .find(({ action }) => action);
-      if (!found?.action) return;
+      if (!found?.action) return undefined;
       overdue = { node: found.node, action: found.action };
     }
-    if (overdue) yield { kind: "divergence", divergence: { pair, overdue } };
+    return overdue && { pair, overdue };
   }
 
   // ------------------------------------------------------------------------------------------- implementation steps
@@ -318,7 +325,18 @@ export class Successors {
   }
 
   #within(pair: ProductState, at: number, after: NodeState): WithinResult {
-    return this.#sides.within?.(pair, at, after) ?? true;
+    const { within } = this.#sides;
+    if (!within) return true;
+    const result = within(pair, at, after);
+    this.#withinCall = { after, result };
+    return result;
+  }
+
+  /** Returns the last call of the definition's `within`, and forgets it. It is the only way a step reads other nodes. */
+  takeWithinCall(): WithinCall | undefined {
+    const call = this.#withinCall;
+    this.#withinCall = undefined;
+    return call;
   }
 
   /** Returns the successors for a step that runs to completion. */

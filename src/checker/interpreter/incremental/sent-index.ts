@@ -2,8 +2,7 @@
  * Indexes the envelopes of one message type in a `set` network for `sent(…)`. Each query walks down a trie, one field
  * per level. A failed query depends only on the trie node at which it stopped, and does not read its remaining fields.
  */
-import type { Parcel } from "../states/state.ts";
-import type { Envelope } from "../states/steps.ts";
+import type { Envelope, Parcel } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { type Graph, Source } from "./graph.ts";
 

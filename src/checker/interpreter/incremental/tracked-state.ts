@@ -3,7 +3,8 @@
  * directly. The interpreter uses it like any other view, and its reads are recorded by variable and by message.
  */
 import type { Message } from "../../../language/ir/index.ts";
-import type { Parcel, View } from "../states/state.ts";
+import type { View } from "../states/state.ts";
+import type { Parcel } from "../states/steps.ts";
 import type { Value } from "../values/values.ts";
 import { Cell } from "./cells.ts";
 import { type Graph, Source } from "./graph.ts";

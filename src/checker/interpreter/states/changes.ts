@@ -6,8 +6,8 @@
 import { assert } from "../../../base/source/index.ts";
 import type { Value } from "../values/values.ts";
 import { insert, networkOf, takeOut } from "./network.ts";
-import { type Branch, type Parcel, parcel, StoredState } from "./state.ts";
-import type { Step } from "./steps.ts";
+import { type Branch, parcel, StoredState } from "./state.ts";
+import type { Parcel, Step } from "./steps.ts";
 import type { Universe } from "./universe.ts";
 
 export interface Changes {

@@ -15,8 +15,8 @@ import type { Message, Model, Network } from "../../../language/ir/index.ts";
 import { findTypeMismatch } from "../values/domains.ts";
 import { equal, type Value } from "../values/values.ts";
 import { fail, ModelFailure } from "./failure.ts";
-import { type Branch, type Parcel, parcel, partitionPoint, type View } from "./state.ts";
-import type { Envelope } from "./steps.ts";
+import { type Branch, parcel, partitionPoint, type View } from "./state.ts";
+import type { Envelope, Parcel } from "./steps.ts";
 import { membersOf, type Universe } from "./universe.ts";
 
 export function networkOf(model: Model, message: Message): Network {

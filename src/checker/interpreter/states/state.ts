@@ -8,15 +8,8 @@ import type { Span } from "../../../base/source/index.ts";
 import type { Message, Network, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
-import type { Envelope, Named, State, Step } from "./steps.ts";
+import type { Named, Parcel, State, Step } from "./steps.ts";
 import type { Universe } from "./universe.ts";
-
-/** An in-flight envelope with its number of copies. `text` is equal exactly for equal envelopes. */
-export interface Parcel {
-  readonly envelope: Envelope;
-  readonly text: string;
-  readonly count: number;
-}
 
 export interface View {
   readonly slots: readonly Value[];

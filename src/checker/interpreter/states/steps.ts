@@ -15,6 +15,13 @@ export interface Envelope {
   readonly fields: List<Value>;
 }
 
+/** An in-flight envelope with its number of copies. `text` is equal exactly for equal envelopes. */
+export interface Parcel {
+  readonly envelope: Envelope;
+  readonly text: string;
+  readonly count: number;
+}
+
 /** One state of the model: variables and networks. Immutable. */
 export interface State {
   /** Returns the value of `variable`. For a process variable, `owner` selects the member. */
@@ -23,7 +30,7 @@ export interface State {
    * Returns the in-flight messages of a network in a deterministic order, which for a FIFO network is send order within
    * each channel.
    */
-  envelopes(network: number): readonly { readonly envelope: Envelope; readonly count: number }[];
+  envelopes(network: number): readonly Parcel[];
 }
 
 /**

@@ -24,6 +24,8 @@ interface CachedForgery {
 type InFlight = ReadonlyMap<string, Content> | undefined;
 
 export class Forgeries {
+  /** The message types that the function has asked for so far. */
+  readonly overheardTypes = new Set<string>();
   readonly #forgery: NonNullable<Protocol["forgery"]>;
   readonly #nodes: readonly CodeNode[];
   readonly #cache = new WeakMap<Envelope, CachedForgery[]>();
@@ -49,6 +51,7 @@ export class Forgeries {
     const overhear = (type: string) => asked.set(type, this.#overheard(type, payload)).get(type)!.messages;
     try {
       const fields = this.#forgery(message, overhear, this.#nodes.find((one) => one.isCalled(sender))!.me);
+      for (const type of asked.keys()) this.overheardTypes.add(type);
       return { input: node.inputOf(envelope, fields), from: [...asked] };
     } catch (problem) {
       throw wrapThrown("the definition", problem, `forgery(${canonicalText(message, message.type)})`);

@@ -157,6 +157,11 @@ export class CodeNode {
     return this.#implementation.process.uses ?? [];
   }
 
+  /** The number of distinct states that the node has been in. */
+  get stateCount(): number {
+    return this.#known.size;
+  }
+
   get isProgram(): boolean {
     return isProgram(this.#implementation.process);
   }

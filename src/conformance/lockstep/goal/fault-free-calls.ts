@@ -13,9 +13,11 @@ export interface FaultFreeNode {
   readonly id: number;
   readonly node: CodeNode;
   readonly memory: unknown;
+  /** Memoized calls, by the key of their input. */
+  readonly calls: Map<number, FaultFreeCall>;
 }
 
-/** An in-flight message. */
+/** An input for one node: a message, a timer or a request. */
 export interface InFlightMessage {
   readonly id: number;
   /** The index of the receiving node. */
@@ -42,8 +44,7 @@ export class FaultFreeCalls {
   readonly #states = new Map<CodeNode, Map<string, FaultFreeNode>>();
   readonly #bySearchState = new WeakMap<NodeState, FaultFreeNode>();
   readonly #messages = new Map<string, InFlightMessage>();
-  readonly #timers = new Map<string, number>();
-  readonly #known = new Map<string, FaultFreeCall>();
+  readonly #timers = new WeakMap<RunningTimer, InFlightMessage>();
 
   constructor(nodes: readonly CodeNode[], contract: Calls, waits: { readonly [name: string]: Wait } = {}) {
     this.#nodes = nodes;
@@ -68,9 +69,9 @@ export class FaultFreeCalls {
     }));
   }
 
-  /** Returns the id for a timer's text. */
-  numberOf(text: string): number {
-    return cached(this.#timers, text, () => this.#timers.size);
+  /** Returns the input with which a timer of this node expires. */
+  timerMessage(at: number, node: CodeNode, timer: RunningTimer): InFlightMessage {
+    return cached(this.#timers, timer, () => this.internMessage(at, { ...timer.input, from: node.name }));
   }
 
   /** Picks a timer's duration. Later nodes wait longer, so that the nodes do not all act at once. */
@@ -79,10 +80,9 @@ export class FaultFreeCalls {
     return Math.round(from + ((to - from) * at) / Math.max(1, this.#nodes.length - 1));
   }
 
-  /** Applies an input. `name` must be equal for equal inputs. */
-  take({ id, node, memory }: FaultFreeNode, input: Input, name: string): FaultFreeCall {
-    const key = `${node.name} ${id} ${name}`;
-    return cached(this.#known, key, () => this.#call(node, memory, input));
+  /** Applies an input. `key` must be equal for equal inputs. */
+  take({ node, memory, calls }: FaultFreeNode, input: Input, key: number): FaultFreeCall {
+    return cached(calls, key, () => this.#call(node, memory, input));
   }
 
   #call(node: CodeNode, before: unknown, input: Input): FaultFreeCall {
@@ -123,6 +123,6 @@ export class FaultFreeCalls {
   #node(node: CodeNode, memory: unknown): FaultFreeNode {
     const text = node.textOf(memory);
     const states = cached(this.#states, node, () => new Map<string, FaultFreeNode>());
-    return cached(states, text, () => ({ id: states.size, node, memory }));
+    return cached(states, text, () => ({ id: states.size, node, memory, calls: new Map() }));
   }
 }

@@ -1,208 +1,217 @@
 /**
  * Runs the implementation deterministically in the fault-free phase. In priority order: crashed nodes restart, messages
- * arrive, expired timers fire, clients send requests, and time passes. Each state thus has exactly one continuation,
- * and equal states have equal keys.
+ * arrive, expired timers fire, clients send requests, and time passes. Each state thus has exactly one continuation.
  */
 
 import type { Goal } from "../../protocol/definition/index.ts";
-import { canonicalText, type ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
+import { type ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { ContractViolation } from "../code/calls.ts";
-import type { Input } from "../code/node.ts";
-import type { RunningTimer } from "../code/timers.ts";
-import type { FaultFreeCall, FaultFreeCalls, FaultFreeNode, InFlightMessage } from "./fault-free-calls.ts";
+import type { CodeNode } from "../code/node.ts";
+import type { FaultFreeCall, FaultFreeCalls, InFlightMessage } from "./fault-free-calls.ts";
+import type { FaultFreeStep, SharedMemory, TimedNode, TimedNodes } from "./timed-nodes.ts";
+
+/** What surrounds the nodes at the start of a run. */
+export interface Environment {
+  /** For each node, whether it is Byzantine, and so silent from now on. */
+  readonly isSilent: readonly boolean[];
+  /** Identifies `isSilent`. */
+  readonly silentId: number;
+  readonly shared: SharedMemory;
+}
 
 /** The state at the start of the fault-free phase. */
 export interface FaultFreeStart {
-  readonly nodes: readonly FaultFreeNode[];
-  /** The running timers of each node. */
-  readonly timers: readonly (readonly RunningTimer[])[];
+  readonly nodes: readonly TimedNode[];
   /** The inputs for nodes that must start or restart. */
-  readonly first: readonly (readonly [node: number, input: Input])[];
+  readonly first: readonly InFlightMessage[];
   readonly messages: readonly InFlightMessage[];
-  /** The indexes of the Byzantine nodes, which are silent from now on. */
-  readonly silent: readonly number[];
-  /** The shared memory. */
-  readonly shared: object | undefined;
-  /** The number of times that time advances before sent messages are delivered again. */
-  readonly silence: number;
-}
-
-interface Countdown extends Pick<RunningTimer, "input" | "text"> {
-  /** An id that is equal for equal texts. */
-  readonly id: number;
-  left: number;
-}
-
-/** One step: a node has handled an input. */
-export interface FaultFreeStep {
-  readonly before: FaultFreeNode;
-  readonly input: Input;
-  readonly call: FaultFreeCall;
-  /** The messages that it sends are still lost. */
-  readonly losesMessages: boolean;
+  readonly environment: Environment;
 }
 
 /** A fault-free run that fails to reach the goal. */
 export interface Livelock {
-  readonly steps: readonly FaultFreeStep[];
+  /** `losesMessages` is true if the messages that the step sends are still lost. */
+  readonly steps: readonly (FaultFreeStep & { readonly losesMessages: boolean })[];
   /** The number of times that time advances while all messages are still lost. */
   readonly silence: number;
   /** The part of the goal that is not reached. */
   readonly missing: string;
   /**
    * How the run ends: it becomes quiescent (`rest`), cycles (`round`), exceeds `Goal.maxSteps` (`endless`), or its last
-   * step violates the contract (`breach`) or throws (`implementationError`).
+   * step violates the contract (`breach`) or throws (`complaint`).
    */
   readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
   readonly breach?: ContractViolation;
   readonly implementationError?: ImplementationError;
 }
 
+/** One run at a time. `reset` starts the next one. */
 export class FaultFreeRun {
-  readonly #calls: FaultFreeCalls;
+  /** The length of the keys that `keyAtRest` returns. */
+  readonly keyLength: number;
+  readonly #timed: TimedNodes;
   readonly #goal: Goal;
-  readonly #nodes: FaultFreeNode[];
-  #first: FaultFreeStart["first"];
-  /** In-flight messages, in the order sent. */
-  #messages: readonly InFlightMessage[];
-  readonly #timers: Countdown[][];
-  readonly #silent: readonly number[];
-  #shared: object | undefined;
-  #sharedText: string;
-  #silence: number;
+  /** By request and by node: the input, or undefined if the request is not addressed to the node. */
+  readonly #requests: readonly (readonly (InFlightMessage | undefined)[])[];
+  /** For each request, whether a call has answered it. */
+  readonly #answered: readonly Map<FaultFreeCall, boolean>[];
+  readonly #key: Int32Array;
+  readonly #nodes: TimedNode[] = [];
+  /** The inputs to deliver are those from `#head` up to `#tail`, in the order sent. */
+  readonly #queue: InFlightMessage[] = [];
+  #head = 0;
+  #tail = 0;
+  #environment!: Environment;
+  #shared!: SharedMemory;
+  #silence = 0;
   /** The index of the current request, and the number of nodes it was offered to since time last advanced. */
   #request = 0;
   #asked = 0;
 
-  constructor(calls: FaultFreeCalls, goal: Goal, start: FaultFreeStart) {
-    const { nodes, timers, first, messages, silent, shared, silence } = start;
-    this.#calls = calls;
+  constructor(nodes: readonly CodeNode[], calls: FaultFreeCalls, timed: TimedNodes, goal: Goal) {
+    this.#timed = timed;
     this.#goal = goal;
-    this.#nodes = [...nodes];
-    this.#first = first.filter(([at]) => !silent.includes(at));
-    this.#messages = messages;
-    this.#timers = timers.map((list, at) =>
-      silent.includes(at) ? [] : list.map((timer) => this.#countdown(at, timer)).sort(byText),
+    this.#requests = (goal.requests ?? []).map(({ to, once: _once, ...input }) =>
+      nodes.map((node, at) =>
+        to === undefined || isCalled(node, to) ? calls.internMessage(at, { from: "client", ...input }) : undefined,
+      ),
     );
+    this.#answered = this.#requests.map(() => new Map());
+    this.keyLength = nodes.length + 3;
+    this.#key = new Int32Array(this.keyLength);
+  }
+
+  /** Starts a run. Until time has advanced `silence` times, all messages are lost, including those in flight. */
+  reset({ nodes, first, messages, environment }: FaultFreeStart, silence: number): void {
+    for (let at = 0; at < nodes.length; at++) this.#nodes[at] = nodes[at]!;
+    this.#environment = environment;
+    this.#shared = environment.shared;
     this.#silence = silence;
-    this.#silent = silent;
-    this.#shared = shared;
-    this.#sharedText = textOfShared(shared);
+    this.#head = this.#tail = this.#request = this.#asked = 0;
+    this.#enqueue(first);
+    if (silence === 0) this.#enqueue(messages);
   }
 
-  get key(): string {
-    let key = "";
-    for (const { id } of this.#nodes) key += `${id},`;
-    for (const [at, { type }] of this.#first) key += `!${at}${type}`;
-    for (const { id } of this.#messages) key += `;${id}`;
-    for (const list of this.#timers) {
-      key += "|";
-      for (const { id, left } of list) key += `${id} ${left},`;
-    }
-    return `${key}|${this.#silence} ${this.#request} ${this.#asked} ${this.#silent.join()}${this.#sharedText}`;
-  }
-
-  /** Performs the next step. Returns undefined if time must advance first. */
-  advance(): FaultFreeStep | undefined {
-    return this.#begin() ?? this.#arrive() ?? this.#fire() ?? this.#ask();
-  }
-
-  /** Describes the part of the goal that is not reached. Call it only when no step is possible before time advances. */
-  missing(): string | undefined {
-    const honest = this.#nodes.filter((_node, at) => !this.#silent.includes(at));
-    const states = new Map(honest.map(({ node, memory }) => [node.name, memory]));
-    const lack = guarded("missing", () => this.#goal.missing(states, this.#shared));
-    const request = this.#goal.requests?.[this.#request];
-    return lack ?? (request && `no node answered ${request.type}`);
+  get losesMessages(): boolean {
+    return this.#silence > 0;
   }
 
   /** Whether any timer is running. */
   get isWaiting(): boolean {
-    return this.#timers.some((list) => list.length > 0);
+    return this.#nodes.some(({ timers }) => timers.length > 0);
+  }
+
+  /** Whether no message is in flight. */
+  get isAtRest(): boolean {
+    return this.#head === this.#tail;
+  }
+
+  /** Identifies a state in which no message is in flight. The next call overwrites the result. */
+  keyAtRest(): Int32Array {
+    const key = this.#key;
+    const { length } = this.#nodes;
+    for (let at = 0; at < length; at++) key[at] = this.#nodes[at]!.id;
+    key[length] = this.#shared.id;
+    key[length + 1] = this.#environment.silentId * 16 + this.#silence;
+    key[length + 2] = this.#request * (length + 1) + this.#asked;
+    return key;
+  }
+
+  /** Identifies any state. */
+  key(): string {
+    return `${this.keyAtRest().join()} ${this.#queue.slice(this.#head, this.#tail).map(({ id }) => id)}`;
+  }
+
+  /** Performs the next step. Returns undefined if time must advance first. */
+  advance(): FaultFreeStep | undefined {
+    if (this.#head === this.#tail) return this.#fire() ?? this.#ask();
+    const message = this.#queue[this.#head++]!;
+    return this.#deliver(this.#nodes[message.to]!, message);
+  }
+
+  /** Whether the goal is reached. Call it only when no step is possible before time advances. */
+  isFinished(): boolean {
+    return this.#request === this.#requests.length && this.missing() === undefined;
+  }
+
+  /** Describes the part of the goal that is not reached. */
+  missing(): string | undefined {
+    const states = new Map<string, unknown>();
+    for (const { at, state } of this.#nodes)
+      if (!this.#environment.isSilent[at]) states.set(state.node.name, state.memory);
+    const lack = guarded("missing", () => this.#goal.missing(states, this.#shared.data));
+    const request = this.#goal.requests?.[this.#request];
+    return lack ?? (request && `no node answered ${request.type}`);
   }
 
   /** Advances time until the next timer expires. */
   wait(): void {
-    const passed = Math.min(...this.#timers.flat().map(({ left }) => left));
-    for (const timer of this.#timers.flat()) timer.left -= passed;
+    const nodes = this.#nodes;
+    let duration = Number.POSITIVE_INFINITY;
+    for (const { left } of nodes) duration = Math.min(duration, left);
+    for (let at = 0; at < nodes.length; at++) nodes[at] = this.#timed.waited(nodes[at]!, duration);
     if (this.#silence > 0) this.#silence--;
     this.#asked = 0;
   }
 
-  #begin(): FaultFreeStep | undefined {
-    const [next, ...rest] = this.#first;
-    if (!next) return undefined;
-    this.#first = rest;
-    const [at, input] = next;
-    return this.#applyInput(at, input, input.type);
-  }
-
-  #arrive(): FaultFreeStep | undefined {
-    const next = this.#messages.findIndex(({ to }) => !this.#silent.includes(to));
-    const message = this.#messages[next];
-    if (!message) return undefined;
-    this.#messages = this.#messages.slice(next + 1);
-    return this.#applyInput(message.to, message.input, `${message.id}`);
+  #enqueue(messages: readonly InFlightMessage[]): void {
+    for (const message of messages) if (!this.#environment.isSilent[message.to]) this.#queue[this.#tail++] = message;
   }
 
   #fire(): FaultFreeStep | undefined {
-    const at = this.#timers.findIndex((list) => list.some(({ left }) => left <= 0));
-    const due = this.#timers[at]?.find(({ left }) => left <= 0);
-    if (!due) return undefined;
-    this.#timers[at] = this.#timers[at]!.filter((timer) => timer !== due);
-    return this.#applyInput(at, { ...due.input, from: this.#nodes[at]!.node.name }, `timer ${due.id}`);
+    for (const node of this.#nodes) {
+      if (node.left > 0) continue;
+      const { message, rest } = this.#timed.expired(node);
+      return this.#deliver(rest, message);
+    }
+    return undefined;
   }
 
   #ask(): FaultFreeStep | undefined {
-    const request = this.#goal.requests?.[this.#request];
-    if (!request) return undefined;
-    const { to, once, ...input } = request;
-    while (this.#asked < this.#nodes.length) {
+    const inputs = this.#requests[this.#request];
+    if (!inputs) return undefined;
+    const { once } = this.#goal.requests![this.#request]!;
+    while (this.#asked < inputs.length) {
       const at = this.#asked++;
-      const isLast = this.#asked === this.#nodes.length;
-      const isTarget = !this.#silent.includes(at) && (to === undefined || isCalled(this.#nodes[at]!, to));
-      const step = isTarget
-        ? this.#applyInput(at, { from: "client", ...input }, `request ${this.#request}`)
-        : undefined;
-      if (once && isLast) this.#nextRequest();
+      const isLast = this.#asked === inputs.length;
+      const input = this.#environment.isSilent[at] ? undefined : inputs[at];
+      const step = input && this.#deliver(this.#nodes[at]!, input);
+      if (once && isLast) {
+        this.#nextRequest();
+        return step ?? this.#ask();
+      }
       if (step) return step;
     }
     return undefined;
   }
 
-  /** Applies an input to a node. `name` must be equal for equal inputs. */
-  #applyInput(at: number, input: Input, name: string): FaultFreeStep {
-    const before = this.#nodes[at]!;
-    const call = this.#shared
-      ? this.#calls.take(before, { ...input, shared: this.#shared }, `${name} ${this.#sharedText}`)
-      : this.#calls.take(before, input, name);
-    this.#nodes[at] = call.after;
-    for (const writes of call.shared) {
-      this.#shared = { ...this.#shared, ...writes };
-      this.#sharedText = textOfShared(this.#shared);
-    }
-    if (this.#silence === 0 && call.sent.length > 0) this.#messages = [...this.#messages, ...call.sent];
-    for (const timer of call.timers) {
-      const others = this.#timers[at]!.filter(({ text }) => text !== timer.text);
-      this.#timers[at] = timer.after === null ? others : [...others, this.#countdown(at, timer)].sort(byText);
-    }
+  #deliver(node: TimedNode, message: InFlightMessage): FaultFreeStep {
+    const step = this.#timed.step(node, message, this.#shared);
+    const { call } = step;
+    this.#nodes[node.at] = step.after;
+    this.#shared = step.shared;
+    if (this.#silence === 0) this.#enqueue(call.sent);
+    if (call.answers.length > 0 && this.#isAnswer(call)) this.#nextRequest();
+    return step;
+  }
+
+  #isAnswer(call: FaultFreeCall): boolean {
     const request = this.#goal.requests?.[this.#request];
-    if (
-      request &&
-      !request.once &&
-      call.answers.some((answer) => guarded("isAnswer", () => this.#goal.isAnswer?.(answer, request) ?? true))
-    )
-      this.#nextRequest();
-    return { before, input, call, losesMessages: this.#silence > 0 };
+    if (!request || request.once) return false;
+    const known = this.#answered[this.#request]!;
+    let isAnswer = known.get(call);
+    if (isAnswer === undefined) {
+      isAnswer = call.answers.some((answer) =>
+        guarded("isAnswer", () => this.#goal.isAnswer?.(answer, request) ?? true),
+      );
+      known.set(call, isAnswer);
+    }
+    return isAnswer;
   }
 
   #nextRequest(): void {
     this.#request++;
     this.#asked = 0;
-  }
-
-  #countdown(at: number, { input, text, after }: RunningTimer): Countdown {
-    return { input, text, id: this.#calls.numberOf(text), left: this.#calls.milliseconds(after, at) };
   }
 }
 
@@ -215,10 +224,6 @@ function guarded<Answer>(name: keyof Goal, call: () => Answer): Answer {
   }
 }
 
-const textOfShared = (shared: object | undefined): string => (shared ? canonicalText(shared, "shared memory") : "");
-
 /** Whether a node has this name or this process type. */
-const isCalled = ({ node }: FaultFreeNode, name: string): boolean =>
+const isCalled = (node: CodeNode, name: string): boolean =>
   node.isCalled(name) || node.parts.some(({ kind }) => kind.name === name);
-
-const byText = (one: Countdown, other: Countdown): number => (one.text < other.text ? -1 : 1);

@@ -1,0 +1,133 @@
+/**
+ * Computes the running timers of a product state: those started on the path that first reached it, and not since fired
+ * or cleared by a crash. The search does not track timers that are model actions, since those are always available, but
+ * the fault-free run needs them.
+ */
+
+import { cached } from "../../../base/source/index.ts";
+import { canonicalText } from "../../protocol/runtime/index.ts";
+import type { CodeNode, Input, StepEffects } from "../code/node.ts";
+import { type RunningTimer, timersOf } from "../code/timers.ts";
+import { Interner, PairMemo } from "../memo/int-tables.ts";
+import type { ProductEvent, ProductState } from "../product-state.ts";
+
+/** What an event does to the timers of one node. */
+interface TimerEffect {
+  readonly node: number;
+  /** Whether all of its timers are cleared first. */
+  readonly clears: boolean;
+  /** The text of the input. A timer with this text has fired. */
+  readonly fired: string;
+  /** The timers that it starts or stops. */
+  readonly changed: readonly RunningTimer[];
+}
+
+/** Numbers the effects of events on timers. An event without any has the id 0. */
+export class TimerEffects {
+  readonly #nodes: readonly CodeNode[];
+  readonly #effects = new Interner<readonly TimerEffect[]>();
+  readonly #bySteps = new WeakMap<StepEffects, number>();
+
+  constructor(nodes: readonly CodeNode[]) {
+    this.#nodes = nodes;
+    this.#intern([]);
+  }
+
+  idOf(event: ProductEvent): number {
+    switch (event.kind) {
+      case "model":
+        return 0;
+      case "crash":
+        return this.#intern([{ node: this.#nodes.indexOf(event.node), clears: true, fired: "", changed: [] }]);
+      case "round":
+        return this.#intern(event.shares.map(({ node, input, effects }) => this.#effectOf(node, input, effects)));
+      case "code":
+        return cached(this.#bySteps, event.effects!, () =>
+          this.#intern([this.#effectOf(event.node, event.input, event.effects!)]),
+        );
+    }
+  }
+
+  get(id: number): readonly TimerEffect[] {
+    return this.#effects.values[id]!;
+  }
+
+  #effectOf(code: CodeNode, { from: _sender, ...input }: Input, { interrupted, steps }: StepEffects): TimerEffect {
+    const node = this.#nodes.indexOf(code);
+    if (interrupted) return { node, clears: true, fired: "", changed: [] };
+    const fired = canonicalText(input, "a timer");
+    return { node, clears: input.type === "restart", fired, changed: timersOf(code, steps) };
+  }
+
+  #intern(effects: readonly TimerEffect[]): number {
+    const texts = effects.map(({ node, clears, fired, changed }) => `${node} ${clears} ${fired} ${keyOf(changed)}`);
+    return this.#effects.idOf(texts.join("\n"), () => effects);
+  }
+}
+
+/** The running timers of one node. */
+export interface TimerList {
+  readonly id: number;
+  readonly timers: readonly RunningTimer[];
+}
+
+/** Numbers the sets of running timers of all nodes. The initial one has the id 0. */
+export class RunningTimers {
+  readonly #effects: TimerEffects;
+  readonly #lists = new Interner<TimerList>();
+  readonly #all = new Interner<readonly TimerList[]>();
+  readonly #after = new PairMemo((running, effect) => this.#apply(running, effect));
+  readonly #known = new WeakMap<ProductState, number>();
+
+  /** `first` holds the timers that run after starting all nodes whose start only sets timers. */
+  constructor(effects: TimerEffects, first: readonly (readonly RunningTimer[])[]) {
+    this.#effects = effects;
+    this.#intern(first.map((timers) => this.#listOf(timers)));
+  }
+
+  /** Returns the timers of each node. */
+  get(running: number): readonly TimerList[] {
+    return this.#all.values[running]!;
+  }
+
+  /** `effect` is an id from `TimerEffects`. */
+  after(running: number, effect: number): number {
+    return effect === 0 ? running : this.#after.get(running, effect);
+  }
+
+  /** Returns the running timers at the end of a product state's path. */
+  along(state: ProductState): number {
+    // Walk back to the nearest product state with a cached result.
+    const path: ProductState[] = [];
+    let at = state;
+    for (; at.from && !this.#known.has(at); at = at.from.pair) path.push(at);
+    let running = this.#known.get(at) ?? 0;
+    for (const one of path.toReversed()) {
+      running = this.after(running, this.#effects.idOf(one.from!.event));
+      this.#known.set(one, running);
+    }
+    return running;
+  }
+
+  #apply(running: number, effect: number): number {
+    const lists = [...this.get(running)];
+    for (const { node, clears, fired, changed } of this.#effects.get(effect)) {
+      const kept = clears ? [] : lists[node]!.timers.filter(({ text }) => text !== fired);
+      const timers = new Map([...kept, ...changed].map((timer) => [timer.text, timer]));
+      lists[node] = this.#listOf([...timers.values()].filter(({ after }) => after !== null));
+    }
+    return this.#intern(lists);
+  }
+
+  #listOf(timers: readonly RunningTimer[]): TimerList {
+    const sorted = timers.toSorted((one, other) => (one.text < other.text ? -1 : 1));
+    return this.#lists.intern(keyOf(sorted), (id) => ({ id, timers: sorted }));
+  }
+
+  #intern(lists: readonly TimerList[]): number {
+    return this.#all.idOf(lists.map(({ id }) => id).join(), () => lists);
+  }
+}
+
+const keyOf = (timers: readonly RunningTimer[]): string =>
+  timers.map(({ text, after }) => `${text}@${JSON.stringify(after)}`).join();

@@ -1,0 +1,155 @@
+/**
+ * A column that holds the in-flight messages to one node, or to one process that the model plays. The network is split
+ * by recipient because a recipient has far fewer distinct inboxes than the network has states.
+ */
+import type { Envelope, Machine, Parcel } from "../../../checker/interpreter/index.ts";
+import type { Network } from "../../../language/ir/index.ts";
+import type { Content } from "../code/sender.ts";
+import { Interner, PairMemo } from "../memo/int-tables.ts";
+import type { ReadSet } from "../memo/read-set.ts";
+import type { Column } from "./column.ts";
+
+/** One distinct message, with the payload that the code adds to it. */
+export interface Message {
+  /** Identifies the message within its column. */
+  readonly id: number;
+  readonly envelope: Envelope;
+  /** A single copy, as the interpreter stores it. */
+  readonly parcel: Parcel;
+  readonly content: Content | undefined;
+  readonly discipline: Network["discipline"];
+  /**
+   * The interpreter lists messages by ascending rank. Messages of equal rank have the same sender and recipient, and
+   * are ordered by their fields or, in a queue, as they were sent.
+   */
+  readonly rank: number;
+}
+
+export interface Inbox {
+  /** The messages in the interpreter's order, with one element for each copy. */
+  readonly messages: readonly Message[];
+  /** The distinct messages that are not behind another one in a queue. */
+  readonly deliverable: readonly Message[];
+}
+
+interface Edit {
+  readonly removed: readonly Message[];
+  readonly added: readonly Message[];
+}
+
+export class InboxColumn implements Column {
+  /** The names of the recipients. */
+  readonly recipients: readonly string[];
+  readonly values: readonly Inbox[];
+  readonly edited = new PairMemo((edit, value) => this.#apply(this.#edits.values[edit]!, value));
+  readonly #machine: Machine;
+  readonly #processes: readonly string[];
+  readonly #messages = new Interner<Message>();
+  readonly #byEnvelope = new Map<Envelope, Message>();
+  readonly #values = new Interner<Inbox>();
+  readonly #edits = new Interner<Edit>();
+
+  constructor(recipients: readonly string[], machine: Machine) {
+    this.recipients = recipients;
+    this.values = this.#values.values;
+    this.#machine = machine;
+    this.#processes = machine.model.processes.flatMap(({ members }) => members);
+  }
+
+  messageOf(parcel: Parcel, content: Content | undefined): Message {
+    const known = this.#byEnvelope.get(parcel.envelope);
+    if (known && known.content === content) return known;
+    return this.#messages.intern(`${parcel.text}\n${content?.key}`, (id) => {
+      const { envelope } = parcel;
+      const { discipline } = this.#machine.model.networks[envelope.message.network]!;
+      const message = {
+        id,
+        envelope,
+        parcel: { ...parcel, count: 1 },
+        content,
+        discipline,
+        rank: this.rankOf(envelope),
+      };
+      this.#byEnvelope.set(envelope, message);
+      return message;
+    });
+  }
+
+  /** See `Message.rank`. */
+  rankOf({ message, from, to }: Envelope): number {
+    const { networks, messages } = this.#machine.model;
+    const names = this.#processes;
+    const type =
+      message.network * messages.length + (networks[message.network]!.discipline === "fifo" ? 0 : message.id);
+    return (type * names.length + names.indexOf(from)) * names.length + names.indexOf(to);
+  }
+
+  /** Returns the value for messages in the interpreter's order. `likely` is a value that is tried first. */
+  encode(messages: readonly Message[], likely?: number): number {
+    if (likely !== undefined && isSameList(messages, this.values[likely]!.messages)) return likely;
+    return this.#values.idOf(keyOf(messages), () => {
+      const deliverable = messages.filter((message, at) =>
+        message.discipline === "fifo" ? messages[at - 1]?.rank !== message.rank : messages[at - 1] !== message,
+      );
+      return { messages, deliverable: deliverable.length === messages.length ? messages : deliverable };
+    });
+  }
+
+  projection(reads: ReadSet): ((value: number) => string) | undefined {
+    if (!reads.hasMessages) return undefined;
+    return (value) => keyOf(this.values[value]!.messages.filter(({ envelope }) => reads.hasMessage(envelope)));
+  }
+
+  editOf(before: number, after: number): number {
+    const [from, to] = [this.values[before]!.messages, this.values[after]!.messages];
+    const [removed, added]: [Message[], Message[]] = [[], []];
+    for (const rank of new Set([...from, ...to].map((message) => message.rank))) {
+      const [old, now] = [from, to].map((all) => all.filter((message) => message.rank === rank)) as [
+        Message[],
+        Message[],
+      ];
+      if (isSameList(old, now)) continue;
+      // A step that does not read a queue can only remove its head. Any other step may replace all of it.
+      const isQueue = (old[0] ?? now[0])!.discipline === "fifo";
+      const edit = !isQueue ? difference(old, now) : isSameList(old.slice(1), now) ? [[old[0]!], []] : [old, now];
+      removed.push(...edit[0]!);
+      added.push(...edit[1]!);
+    }
+    return this.#edits.idOf(`${keyOf(removed)} ${keyOf(added)}`, () => ({ removed, added }));
+  }
+
+  #apply({ removed, added }: Edit, value: number): number {
+    const messages = without(this.values[value]!.messages, removed);
+    for (const message of added) {
+      let at = messages.length;
+      while (at > 0 && this.#compare(messages[at - 1]!, message) > 0) at--;
+      messages.splice(at, 0, message);
+    }
+    return this.encode(messages);
+  }
+
+  #compare(one: Message, other: Message): number {
+    if (one.rank !== other.rank || one.discipline === "fifo") return one.rank - other.rank;
+    return this.#machine.compare(one.envelope.fields, other.envelope.fields);
+  }
+}
+
+function keyOf(messages: readonly Message[]): string {
+  return messages.map(({ id }) => id).join();
+}
+
+const isSameList = (one: readonly Message[], other: readonly Message[]): boolean =>
+  one.length === other.length && one.every((message, at) => message === other[at]);
+
+/** Returns what only the first bag has, and what only the second has. */
+const difference = (one: readonly Message[], other: readonly Message[]) => [without(one, other), without(other, one)];
+
+/** Removes the first occurrence of each of `removed`. */
+function without(messages: readonly Message[], removed: readonly Message[]): Message[] {
+  const left = [...messages];
+  for (const message of removed) {
+    const at = left.indexOf(message);
+    if (at >= 0) left.splice(at, 1);
+  }
+  return left;
+}

@@ -1,0 +1,207 @@
+/**
+ * The table-driven explorer. It stores each product state as a row of integers, and finds its successors in transition
+ * tables that are keyed by the few columns that a step reads. `Successors` fills a missing entry, and so remains the
+ * only place that knows the semantics. This is the partitioned next-state interface of LTSmin, with transitions that
+ * are learned on demand.
+ *
+ * It finds the same product states as `PlainExplorer`, in the same order unless the model is nondeterministic.
+ */
+import { assert } from "../../../base/source/index.ts";
+import type { Expr } from "../../../language/ir/index.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { Explorer } from "../explored-states.ts";
+import type { FaultFreeStart } from "../goal/fault-free-run.ts";
+import type { FaultFreeStarts } from "../goal/fault-free-starts.ts";
+import type { TimerEffects } from "../goal/running-timers.ts";
+import { IntList, TupleSet } from "../memo/int-tables.ts";
+import { readSetOf } from "../memo/read-set.ts";
+import type { Sides } from "../outcome.ts";
+import { type Divergence, holdsInSome, type ProductState } from "../product-state.ts";
+import type { Successors } from "../successors.ts";
+import type { Tally } from "../tally.ts";
+import { AdversaryTables } from "./adversary-tables.ts";
+import { NodeTable, type View } from "./node-table.ts";
+import { type Row, RowLayout } from "./row-layout.ts";
+import { rowStarts } from "./row-starts.ts";
+import { RowTable } from "./row-table.ts";
+import { Cursor, type Transition } from "./transition.ts";
+import { WithinTable } from "./within-table.ts";
+
+export class TableExplorer implements Explorer {
+  readonly #sides: Sides;
+  readonly #successors: Successors;
+  readonly #layout: RowLayout;
+  readonly #cursor: Cursor;
+  readonly #adversary: AdversaryTables;
+  readonly #nodes: readonly NodeTable[];
+  /** A synchronous round reads the whole row, so no table would be hit twice. */
+  readonly #isSynchronous: boolean;
+  readonly #rows: TupleSet;
+  /** For each row, the row from which it was first reached. The initial rows have none. */
+  readonly #parents = new IntList();
+  /** For each row, the effect on timers of the step that first reached it. Only the goal needs it. */
+  readonly #timerEffects: IntList | undefined;
+  readonly #initial: ProductState[] = [];
+  readonly #target: Row;
+  readonly #views: View[] = [];
+  /** The index of the cursor's row. */
+  #index = -1;
+  #divergence: Divergence | undefined;
+
+  /** `timerEffects` must be given if `faultFreeStarts` will be called. */
+  constructor(sides: Sides, successors: Successors, tally: Tally, timerEffects: TimerEffects | undefined) {
+    const { model, nodes } = sides;
+    this.#sides = sides;
+    this.#layout = new RowLayout(model, nodes);
+    const cursor = new Cursor(this.#layout, tally, timerEffects);
+    const within = sides.within && new WithinTable(cursor, sides, sides.within);
+    this.#cursor = cursor;
+    this.#successors = successors;
+    this.#adversary = new AdversaryTables(cursor, model, successors);
+    this.#nodes = nodes.map((_node, at) => new NodeTable(cursor, sides, successors, within, at, this.#follow));
+    this.#isSynchronous = model.machine.model.variables.some(({ role }) => role === "round");
+    this.#rows = new TupleSet(this.#layout.width);
+    this.#timerEffects = timerEffects && new IntList();
+    this.#target = this.#layout.newRow();
+  }
+
+  get size(): number {
+    return this.#rows.size;
+  }
+
+  get depth(): number {
+    return this.size === 0 ? 0 : this.#pathTo(this.size - 1).length - 1;
+  }
+
+  add(state: ProductState): void {
+    if (this.#rows.intern(this.#layout.encode(state)) === this.#initial.length) this.#initial.push(state);
+  }
+
+  expand(index: number): Divergence | undefined {
+    this.#moveTo(index);
+    this.#divergence = undefined;
+    try {
+      if (this.#isSynchronous) this.#expandWithoutTables();
+      else this.#expandByTables();
+    } catch (implementationError) {
+      // Thrown by a function of the definition that is not part of a step, such as `inputs`.
+      if (!(implementationError instanceof ImplementationError)) throw implementationError;
+      this.#divergence = { pair: this.#cursor.state, implementationError };
+    }
+    if (!this.#divergence) return undefined;
+    const found: Divergence = this.#divergence;
+    const { from, depth } = this.withPath(index);
+    return { ...found, pair: { ...found.pair, from, depth } };
+  }
+
+  at(index: number): ProductState {
+    this.#moveTo(index);
+    return this.#cursor.state;
+  }
+
+  withPath(index: number): ProductState {
+    const [first, ...later] = this.#pathTo(index);
+    return later.reduce((state, next) => this.#stepTo(state, next), this.#initial[first!]!);
+  }
+
+  testOf(condition: Expr): (index: number) => boolean {
+    const { machine } = this.#sides.model;
+    const table = new RowTable<boolean>(this.#layout, readSetOf(machine.model, { conditions: [condition] }));
+    const learn = () => holdsInSome(machine, condition, this.#cursor.state);
+    return (index) => table.get(this.#moveTo(index), learn);
+  }
+
+  faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart {
+    const startOf = rowStarts(this.#cursor, this.#sides, starts);
+    // Parents precede their children, so one pass can replace each effect by the id of the timers that are running.
+    const timers = this.#timerEffects!;
+    let converted = this.#initial.length;
+    return (index) => {
+      for (; converted <= index; converted++)
+        timers.set(converted, starts.running.after(timers.get(this.#parents.get(converted)), timers.get(converted)));
+      this.#moveTo(index);
+      return startOf(timers.get(index));
+    };
+  }
+
+  #moveTo(index: number): Row {
+    const cursor = this.#cursor;
+    if (index !== this.#index) {
+      this.#index = index;
+      this.#rows.read(index, cursor.row);
+      cursor.moved();
+    }
+    return cursor.row;
+  }
+
+  /** Follows the same order as `Successors.of`. */
+  #expandByTables(): void {
+    const nodes = this.#nodes;
+    const views = this.#views;
+    for (let at = 0; at < nodes.length; at++) {
+      const view = nodes[at]!.view();
+      views[at] = view;
+      if (!view.isRestarting) continue;
+      nodes[at]!.expand(view);
+      return;
+    }
+    this.#adversary.expand(this.#count);
+    let mayBeOverdue = false;
+    for (let at = 0; at < nodes.length; at++) {
+      const node = nodes[at]!;
+      if (!node.expand(views[at]!)) return;
+      mayBeOverdue ||= views[at]!.hasUrgent && !node.preventsDelay;
+    }
+    if (!mayBeOverdue) return;
+    const active = this.#sides.nodes.filter((_node, at) => nodes[at]!.preventsDelay);
+    this.#divergence = this.#successors.overdue(this.#cursor.state, new Set(active));
+  }
+
+  #expandWithoutTables(): void {
+    const cursor = this.#cursor;
+    const { model } = this.#sides.model.machine;
+    const everything = { whole: [...this.#layout.columns.keys()], reads: readSetOf(model, {}) };
+    for (const successor of this.#successors.of(cursor.state))
+      if (!this.#follow(cursor.learn(successor, everything))) return;
+  }
+
+  readonly #follow = (transition: Transition): boolean => {
+    if (transition.divergence) {
+      this.#divergence = transition.divergence;
+      return false;
+    }
+    const isMoving = transition.writes.length + transition.edits.length > 0;
+    if (isMoving) this.#cursor.apply(transition, this.#target);
+    this.#count(transition, isMoving ? this.#target : undefined);
+    return true;
+  };
+
+  readonly #count = (transition: Transition, target: Row | undefined): void => {
+    transition.counter!.count++;
+    if (!target) return;
+    const { size } = this.#rows;
+    if (this.#rows.intern(target) < size) return;
+    this.#parents.set(size, this.#index);
+    this.#timerEffects?.set(size, transition.timerEffect);
+  };
+
+  /** Returns the indexes of the rows on a shortest path, starting with an initial one. */
+  #pathTo(index: number): readonly number[] {
+    const path = [index];
+    while (path.at(-1)! >= this.#initial.length) path.push(this.#parents.get(path.at(-1)!));
+    return path.reverse();
+  }
+
+  /** Recomputes the step from a product state to the row with this index. */
+  #stepTo(state: ProductState, index: number): ProductState {
+    const { width } = this.#layout;
+    const wanted = this.#layout.newRow();
+    this.#rows.read(index, wanted);
+    for (const successor of this.#successors.of(state)) {
+      if (successor.kind !== "pair") continue;
+      const row = this.#layout.encode(successor.pair, wanted);
+      if (row.every((value, at) => at >= width || value === wanted[at])) return successor.pair;
+    }
+    assert(false, "the transition tables have a step that the product state does not have");
+  }
+}
