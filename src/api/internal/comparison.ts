@@ -20,7 +20,7 @@ import { emptySearchOf } from "./empty-search.ts";
 import { enlarged, jobsOf, type ModelChoice } from "./jobs.ts";
 import { settingTexts } from "./settings.ts";
 
-export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy"> {
+export interface ComparisonRequest extends Pick<ComparisonInput, "runner" | "legacy" | "onCalls"> {
   readonly protocol: Protocol;
   /** The named search to run, instead of one with the definition's own settings. */
   readonly search?: NamedSearch | undefined;
@@ -111,6 +111,7 @@ async function compare(
     runner,
     legacy,
     engine: request.engine,
+    onCalls: request.onCalls,
   }).catch(describeDefinitionError);
   if ("limit" in outcome || "problem" in outcome) return outcome;
   const { explanation, isComplete, replaySteps, divergenceContext } = outcome;

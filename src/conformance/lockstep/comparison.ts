@@ -22,7 +22,7 @@ import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";
 import { type Compared, type Exploration, exploreProductStates } from "./search.ts";
 
-export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy" | "engine"> {
+export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy" | "engine" | "onCalls"> {
   readonly protocol: Omit<Protocol, "model">;
   readonly model: Model;
   /** If set, only this path is replayed. */
@@ -59,7 +59,7 @@ export async function compareWithModel(request: ComparisonInput): Promise<Compar
 }
 
 async function compare(
-  { protocol, model, larger, replay, runner, legacy, engine }: ComparisonInput,
+  { protocol, model, larger, replay, runner, legacy, engine, onCalls }: ComparisonInput,
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
   const { processes, within, pairs } = protocol;
@@ -104,6 +104,7 @@ async function compare(
     runner,
     legacy,
     engine,
+    onCalls,
   });
   const compared = { ...searched, isNarrowed };
   const { divergence, goal } = compared;

@@ -10,6 +10,7 @@ import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
 import { type ClaimResults, checkClaims } from "./claims/claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
+import { type ExploredCalls, exploredCalls } from "./explored-calls.ts";
 import type { Explorer } from "./explored-states.ts";
 import { TimerEffects } from "./goal/running-timers.ts";
 import { GoalChecker } from "./goal-checker.ts";
@@ -34,6 +35,8 @@ export interface Exploration extends Omit<Sides, "calls"> {
   readonly replay?: readonly string[] | undefined;
   /** `interpreter` selects the plain reference search. The default is `tables`. */
   readonly engine?: "tables" | "interpreter" | undefined;
+  /** If set, it receives the calls of the explored steps when the search has ended. */
+  readonly onCalls?: ((calls: ExploredCalls) => void) | undefined;
   readonly runner: Runner;
   readonly legacy?: LegacyOptions | undefined;
 }
@@ -97,6 +100,7 @@ const defaultLimits = { rows: 100_000_000, plainStates: 100_000, nodeStates: 100
 export async function exploreProductStates(exploration: Exploration): Promise<Compared> {
   const search = new ProductSearch(exploration);
   const result = await exploration.runner.run(search.run(), search.progress);
+  search.reportCalls();
   return search.outcome("stop" in result ? result.stop : undefined);
 }
 
@@ -148,7 +152,7 @@ class ProductSearch {
     const { protocol, model } = search;
     const sides: Sides = { ...search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
-    const tally = new Tally(search.nodes);
+    const tally = new Tally(search.nodes, search.onCalls !== undefined);
     const legacy = new LegacyStatistics(model.machine, search.legacy);
     const timerEffects = new TimerEffects(search.nodes);
     const explorer = this.#usesTables()
@@ -262,6 +266,14 @@ class ProductSearch {
       found.goal.longest = livelocks.longest;
     }
     found.goal.isFinished = true;
+  }
+
+  reportCalls(): void {
+    const { onCalls } = this.#search;
+    const { tally, sides, successors, explorer } = this.#pass;
+    if (!onCalls || explorer.size === 0) return;
+    const steps = tally.counters().flatMap(({ calls }) => calls ?? []);
+    onCalls(exploredCalls(steps, sides, successors, this.#initial!));
   }
 
   outcome(stop: Stop | undefined): Compared {

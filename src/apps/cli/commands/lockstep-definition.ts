@@ -9,6 +9,7 @@ import { compareSearches } from "../../../api/internal/searches.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
 import { memoryFor } from "../../../checker/checker/index.ts";
 import { selectSearches } from "../../../conformance/protocol/definition/index.ts";
+import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
 import { saveText } from "../../../node/files.ts";
 import {
   type ComparisonResult,
@@ -23,6 +24,7 @@ import { conclude, concludeWithErrors } from "../invocation/conclude.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { concludeWhileLoading, loadCode } from "../invocation/load-code.ts";
 import { legacyWarnings, withLegacyConfig } from "./legacy-lockstep.ts";
+import { reportCoverage, startCoverage, validateCoverage } from "./lockstep-coverage.ts";
 import { type LockstepRequest, reproduceCommand, wantedSearches } from "./lockstep-request.ts";
 import { testText } from "./lockstep-test.ts";
 
@@ -44,10 +46,19 @@ export async function compareDefinition(
   if (warnings.length > 0) context.printDiagnostics(warnings, "warning");
   if (request.run.length > 0 && request.testOut !== undefined && dirname(request.testOut) !== ".")
     return concludeWithErrors(request, context, [testOutsideWorkingFolder], exitCodes.usage);
-  const found = await loadCode(wanted, request, host);
-  if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
-  if ("diagnostic" in found) return concludeWithErrors(request, context, [found.diagnostic], exitCodes.usage);
-  return compare(wanted, found, began, withLegacyConfig(request, found, host), context);
+  const recorder = request.coverage === undefined ? undefined : await startCoverage();
+  if (recorder && "diagnostic" in recorder)
+    return concludeWithErrors(request, context, [recorder.diagnostic], exitCodes.usage);
+  try {
+    const found = await loadCode(wanted, request, host);
+    if ("limit" in found) return concludeWhileLoading("lockstep", wanted, found, request, context);
+    if ("diagnostic" in found) return concludeWithErrors(request, context, [found.diagnostic], exitCodes.usage);
+    const unmeasurable = recorder && validateCoverage(found);
+    if (unmeasurable) return concludeWithErrors(request, context, [unmeasurable], exitCodes.usage);
+    return await compare(wanted, found, began, recorder, withLegacyConfig(request, found, host), context);
+  } finally {
+    recorder?.close();
+  }
 }
 
 /** `began` is the start time of the command, on the host's clock. */
@@ -55,6 +66,7 @@ async function compare(
   wanted: string,
   found: Definition,
   began: number,
+  recorder: CoverageRecorder | undefined,
   request: LockstepRequest,
   context: CommandContext,
 ): Promise<ExitCode> {
@@ -84,6 +96,7 @@ async function compare(
     files: host,
     runner,
     engine: request.engine,
+    onCalls: recorder?.add,
     maxMemory: memoryFor(request, host),
     legacy: { leftOut: request.leftOut, progress: request.progress },
     stateLimitHint: "the `--max-pairs` limit on product states was reached",
@@ -112,11 +125,15 @@ async function compare(
   }
   const { decisive: result } = total;
   const { replaySteps } = searched.compared.at(-1)!;
+  const unsaved = result.explanation
+    ? saveTest({ wanted, definition: found, result, replaySteps }, request, context)
+    : [];
+  const measured = recorder && (await reportCoverage(recorder, found, total, request, context));
   return conclude(request, context, {
     checks: [...results.flatMap(checksWithDetails), ...total.ownChecks],
-    errors: result.explanation ? saveTest({ wanted, definition: found, result, replaySteps }, request, context) : [],
+    errors: [...unsaved, ...(measured?.errors ?? [])],
     errorCode: exitCodes.usage,
-    json: (conclusion) => searchesJson(total, conclusion),
+    json: (conclusion) => searchesJson(total, conclusion, measured?.coverage),
   });
 }
 

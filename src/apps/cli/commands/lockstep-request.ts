@@ -17,6 +17,8 @@ export interface LockstepRequest extends ReportRequest, CodeRequest, LegacyOptio
   readonly set: readonly string[];
   readonly fault: readonly string[];
   readonly maxPairs?: number;
+  /** The lcov output path, or the empty string to print coverage only. */
+  readonly coverage?: string;
   readonly testOut?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;

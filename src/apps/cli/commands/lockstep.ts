@@ -48,6 +48,10 @@ export const lockstep: Subcommand = {
           "interpreter",
         ]),
       )
+      .option(
+        "--coverage [file.lcov]",
+        "report branches of the code that no explored step took; also write LCOV if a .lcov or .info file is given",
+      )
       .option("--test-out <file>", "save the trace to a violation as a test")
       .option("--json", "print one JSON document instead of text")
       .option("-q, --quiet", "print only violations and errors");

@@ -1,0 +1,57 @@
+/** `check compare --coverage`: measures the implementation's coverage, prints it, and saves it as lcov. */
+import type { Definition } from "../../../api/internal/definition.ts";
+import type { Diagnostic } from "../../../base/source/index.ts";
+import { isProgram } from "../../../conformance/lockstep/index.ts";
+import type { CoverageRecorder } from "../../../node/coverage/recorder.ts";
+import { saveText } from "../../../node/files.ts";
+import {
+  type CodeCoverage,
+  codeCoverageLcov,
+  codeCoverageText,
+  type SearchesResult,
+} from "../../../output/report/conform/index.ts";
+import type { CommandContext } from "../invocation/context.ts";
+import type { LockstepRequest } from "./lockstep-request.ts";
+
+/** Call this before loading the code. */
+export async function startCoverage(): Promise<CoverageRecorder | { readonly diagnostic: Diagnostic }> {
+  const { CoverageRecorder } = await import("../../../node/coverage/recorder.ts");
+  const message = "`--coverage` needs Node's inspector, which this process cannot use";
+  const hint = "run Node without `--permission`, or omit `--coverage`";
+  return CoverageRecorder.start() ?? { diagnostic: { rule: "usage", message, hint } };
+}
+
+/** Returns an error if there is no code that V8 could measure. */
+export function validateCoverage({ protocol }: Definition): Diagnostic | undefined {
+  if (!Object.values(protocol.processes).every(isProgram)) return undefined;
+  return {
+    rule: "usage",
+    message: "`--coverage` measures JavaScript and TypeScript modules, but all of this code runs in external programs",
+    hint: "omit `--coverage`; a coverage tool for the program's language also counts steps that are not compared",
+  };
+}
+
+/** Prints and saves the coverage of all searches. `errors` has the error if the file could not be written. */
+export async function reportCoverage(
+  recorder: CoverageRecorder,
+  { name, file, protocol }: Definition,
+  { results, skipped, kind }: SearchesResult,
+  { coverage: path, json, quiet }: LockstepRequest,
+  { host, print, printDiagnostics, paint, width }: CommandContext,
+): Promise<{ readonly coverage: CodeCoverage; readonly errors: readonly Diagnostic[] }> {
+  const processes = Object.entries(protocol.processes);
+  const measured = processes.flatMap(([, process]) => (isProgram(process) ? [] : [process]));
+  const coverage: CodeCoverage = {
+    files: await recorder.measure(measured, file),
+    isPartial: skipped.length > 0 || results.some(({ statistics }) => !statistics.isComplete),
+    unmeasured: processes.flatMap(([type, process]) => (isProgram(process) ? [type] : [])),
+  };
+  const isShown = !json && !quiet;
+  // After a violation, most gaps only show where the search stopped, and they would hide the counterexample.
+  if (isShown) print(`\n${codeCoverageText(coverage, kind !== "violated" || !coverage.isPartial, paint, width)}`);
+  if (!path) return { coverage, errors: [] };
+  const failure = saveText(codeCoverageLcov(name, coverage), path, host);
+  if (failure) printDiagnostics([failure]);
+  else if (isShown) print(`  ${paint.faint(`coverage saved to ${path}`)}`);
+  return { coverage, errors: failure ? [failure] : [] };
+}
