@@ -7,7 +7,7 @@ import type { Model } from "../../language/ir/index.ts";
 import type { Protocol, Report } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
-import { type ClaimResults, checkClaims } from "./claims/claims.ts";
+import { type ClaimResults, checkClaims } from "./claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type ExploredCalls, exploredCalls } from "./explored-calls.ts";

@@ -2,10 +2,10 @@
  * Replays the model steps of lock-step on the model with its ghosts. The search runs without them, so this is how a
  * claim that reads a ghost is evaluated in a product state.
  */
-import { cached } from "../../../base/source/index.ts";
-import type { Machine, State, Step } from "../../../checker/interpreter/index.ts";
-import { retake } from "../model/retake.ts";
-import type { ModelSide } from "../model-side.ts";
+import { cached } from "../../base/source/index.ts";
+import type { Machine, State, Step } from "../../checker/interpreter/index.ts";
+import { retake } from "./model/retake.ts";
+import type { ModelSide } from "./model-side.ts";
 
 /** A state of the model with ghosts. Equal states are the same object. */
 export interface GhostState {
