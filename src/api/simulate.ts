@@ -1,40 +1,61 @@
 /** The `simulate` function: seeded simulation of a protocol as a test. */
+import { inspect } from "node:util";
 import type { CodeWarning, Options, Protocol } from "../conformance/protocol/definition/index.ts";
-import { endPrograms, runSeeds } from "../conformance/simulation/index.ts";
-import { simulatedChecks, simulatedRunsText } from "../output/report/conform/index.ts";
+import { endPrograms, runSeeds, validationModes } from "../conformance/simulation/index.ts";
+import { simulatedChecks, simulatedRunsText, sizeStatistics } from "../output/report/conform/index.ts";
 import { allHold, printableLines } from "../output/report/index.ts";
 import { callerOf, errorAt } from "./caller.ts";
 import { emittedWarnings, errorWhileLoading, libraryRunner, type WithChecks, withChecks } from "./code-checks.ts";
-import { prepareRuns } from "./internal/protocol-runs.ts";
+import { prepareCampaign } from "./internal/simulation.ts";
 import { diagnosticsError, files, paint, width } from "./model-file.ts";
 import { resolveProtocolModel } from "./protocol-model.ts";
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
-  /** The number of runs, one per seed (default 100). */
+  /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
-  /** The seed of the first run (default 1). Later runs use the following integers. */
+  /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
   readonly seed?: number;
+  /** Replaces the protocol's `sizes`. With `[]`, only its own size is run. */
+  readonly sizes?: Protocol["sizes"];
+  /** Which runs to validate against the model (default: a sample, or the whole run if there is only one). */
+  readonly validate?: "sample" | "all" | "none";
 }
 
-/** Statistics of a simulation in which every run passed. */
+/** Statistics of the runs at one cluster size. */
+export interface SimulatedSize {
+  /** The parameters and fault budgets that differ from the protocol's own size. */
+  readonly set: NonNullable<Options["set"]>;
+  readonly runs: number;
+  readonly steps: number;
+  readonly operations: number;
+  /** The seeds of the runs that were validated against the model. */
+  readonly validated: readonly number[];
+  /** Why the size could not be run. */
+  readonly skipped?: string;
+}
+
+/** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
 export interface SimulateResult {
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
   /** The total number of client operations. */
   readonly operations: number;
+  /** Every cluster size, starting with the protocol's own. Like `checks`, the property is not enumerable. */
+  readonly sizes?: readonly SimulatedSize[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
   readonly warnings?: readonly CodeWarning[];
 }
 
-const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime"];
+const optionNames = ["config", "set", "signal", "seeds", "seed", "maxTime", "sizes", "validate"];
 
 /**
  * Simulates a protocol: runs all its nodes and clients in virtual time, with the faults that its model declares, once
- * per seed. `options.set` overrides the parameters in the protocol's `runs`.
+ * per seed. It also runs other cluster sizes, and validates a sample of the runs against the model. `options.set`
+ * overrides the parameters in the protocol's `runs` and `sizes`.
  *
  * The promise rejects with the first failing run, shrunk as far as possible, or if anything remains undecided. Both the
  * result and the error list the verdict of each check in `checks`.
@@ -47,20 +68,28 @@ export async function simulate(
   options: SimulateOptions = {},
 ): Promise<SimulateResult & WithChecks> {
   const caller = callerOf(simulate);
-  const { config, set, signal, maxTime, seeds = 100, seed = 1 } = options;
-  const path = resolveProtocolModel(protocol, options, optionNames, caller);
+  const { config, set, signal, maxTime, seeds = 100, seed = 1, sizes, validate } = options;
+  const sized = sizes === undefined ? protocol : { ...protocol, sizes };
+  const path = resolveProtocolModel(sized, options, optionNames, caller);
+  if (validate !== undefined && !validationModes.includes(validate))
+    throw errorAt(caller, printableLines(`\`validate\` is ${String(validate)}; expected "sample", "all" or "none"`));
   if (!(seeds > 0))
     throw errorAt(caller, printableLines(`\`seeds\` is ${seeds}; expected a number of runs, 1 or more`));
   signal?.throwIfAborted();
-  const definition = { model: path, protocol: { ...protocol, runs: { ...protocol.runs, ...set } }, file: caller.file };
+  const definition = { model: path, protocol: { ...sized, runs: { ...protocol.runs, ...set } }, file: caller.file };
   const runner = libraryRunner(caller, signal, maxTime);
   try {
-    const prepared = runner.runBriefly(() => prepareRuns(definition, { config, set: [], fault: [] }, files));
+    const wanted = {
+      ...{ config, set: [], fault: [], validate, pinned: Object.keys(set ?? {}) },
+      isOneRun: options.seed !== undefined && seeds === 1,
+      isTimeUp: () => runner.isTimeUp,
+    };
+    const prepared = runner.runBriefly(() => prepareCampaign(definition, wanted, files));
     if ("stop" in prepared) throw errorWhileLoading(caller, "simulate", path, prepared.stop);
     if ("diagnostics" in prepared.value) throw diagnosticsError(caller, prepared.value.diagnostics);
-    const { simulator, model } = prepared.value;
+    const { simulator, model, ...campaign } = prepared.value;
     const began = performance.now();
-    const result = await runSeeds(simulator, { from: seed, seeds, runner });
+    const result = await runSeeds(simulator, { ...campaign, from: seed, seeds, runner });
     const { failure, runs, steps, operations } = result;
     const { isModelDriven, missing } = simulator;
     const facts = {
@@ -70,16 +99,20 @@ export async function simulate(
       result,
       isModelDriven,
       missing,
+      model,
+      skipValidation: 'validate: "none"',
     };
     const checks = simulatedChecks(facts);
-    if (allHold(checks)) return withChecks({ runs, steps, operations, ...emittedWarnings(result.warnings) }, checks);
+    if (allHold(checks)) {
+      const statistics = { runs, steps, operations, ...emittedWarnings(result.warnings) };
+      return withChecks(Object.defineProperty(statistics, "sizes", { value: sizeStatistics(result) }), checks);
+    }
     if (!failure) signal?.throwIfAborted();
-    const again = `simulate(…, { seed: ${failure?.seed}, seeds: 1 })`;
-    const text = simulatedRunsText(
-      { ...facts, model, again, seconds: (performance.now() - began) / 1000 },
-      paint,
-      width,
-    );
+    const resized = failure?.size
+      ? `, set: ${inspect({ ...set, ...failure.size.set }, { breakLength: Infinity })}`
+      : "";
+    const again = `simulate(…, { seed: ${failure?.seed}, seeds: 1${resized} })`;
+    const text = simulatedRunsText({ ...facts, again, seconds: (performance.now() - began) / 1000 }, paint, width);
     throw withChecks(errorAt(caller, printableLines(text)), checks);
   } finally {
     runner.end();

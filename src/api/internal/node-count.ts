@@ -29,6 +29,8 @@ interface Resized {
 }
 
 const sizeRules: readonly RuleId[] = ["assumption", ...typeSizeRules];
+/** Whether a different number of nodes might fix the error, unlike a misspelt name. */
+export const isAboutSize = ({ rule }: Diagnostic): boolean => sizeRules.includes(rule);
 /** The largest parameter value to try. Each attempt lowers the model again. */
 const maxParameterValue = 100;
 
@@ -64,8 +66,7 @@ export function resized(system: Resizable, nodes: number, requested = nodes): Re
   };
   const plain = tried(nodes);
   if ("model" in plain && countIn(plain.model) === nodes) return plain;
-  // A different number of nodes cannot fix an error such as a misspelt name.
-  if ("diagnostics" in plain && !plain.diagnostics.some(({ rule }) => sizeRules.includes(rule))) return plain;
+  if ("diagnostics" in plain && !plain.diagnostics.some(isAboutSize)) return plain;
   const impossible = (hint?: string) =>
     usageError(`${usual.name} cannot have ${requested} node${requested === 1 ? "" : "s"}`, hint);
   if (free.length === 0) return impossible(`this conflicts with \`--set\`; remove ${all.join(", ")} from it`);

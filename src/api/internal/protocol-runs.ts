@@ -10,7 +10,14 @@ import {
   validateMessages,
 } from "../../conformance/lockstep/index.ts";
 import { boundingParameters } from "../../conformance/logs/index.ts";
-import { hasRules, type Models, type Simulator, simulatorOf } from "../../conformance/simulation/index.ts";
+import {
+  type ClusterSize,
+  hasRules,
+  type Models,
+  type Simulator,
+  simulatorOf,
+  type ValidationSetup,
+} from "../../conformance/simulation/index.ts";
 import { link, type Model } from "../../language/ir/index.ts";
 import { createLibrary, type Files } from "../../node/files.ts";
 import { configOf } from "../../node/model-path.ts";
@@ -19,6 +26,8 @@ import type { Definition } from "./definition.ts";
 import { jobsOf } from "./jobs.ts";
 import { resized, type Sizes, sizesIn } from "./node-count.ts";
 import { objectOfProtocol } from "./objects.ts";
+import { parseSettings, settingTexts } from "./settings.ts";
+import { validationSettings } from "./validation-settings.ts";
 
 export interface RunOptions {
   readonly config?: string;
@@ -30,6 +39,14 @@ export interface RunOptions {
   readonly nodesInAll?: number | undefined;
   /** The file to write a run's trace to. */
   readonly traceOut?: string;
+  /** Set if runs are to be validated against the model. */
+  readonly validation?: Pick<ValidationSetup, "checkpoint"> | undefined;
+}
+
+export interface ProtocolModels extends Models {
+  readonly sizes: Sizes;
+  /** Returns the model with further overrides. */
+  withOverrides(set: ClusterSize["set"]): Model | { readonly diagnostics: readonly Diagnostic[] };
 }
 
 /** Returns a simulator for the protocol, or diagnostics that explain why it cannot be simulated. */
@@ -37,7 +54,9 @@ export function prepareRuns(
   definition: Pick<Definition, "model" | "protocol"> & { readonly file?: string },
   options: RunOptions,
   files: Files,
-): { readonly simulator: Simulator; readonly model: Model } | { readonly diagnostics: readonly Diagnostic[] } {
+):
+  | { readonly simulator: Simulator; readonly model: Model; readonly models: ProtocolModels }
+  | { readonly diagnostics: readonly Diagnostic[] } {
   const { processes, workload, goal } = definition.protocol;
   const models = protocolModels(definition, options, files);
   if ("diagnostics" in models) return models;
@@ -71,16 +90,17 @@ export function prepareRuns(
       "these runs would check nothing: the definition has a `workload` but no properties",
       "add `object` (linearizability), `properties` (invariants) or `goal` (progress), or remove `workload` to check the code against the model",
     );
-  return { simulator, model };
+  return { simulator, model, models };
 }
 
 export function protocolModels(
   { model: path, protocol }: Pick<Definition, "model" | "protocol">,
-  { config = configOf(protocol), set, fault, nodes, nodesInAll }: RunOptions,
+  { config = configOf(protocol), set, fault, nodes, nodesInAll, validation }: RunOptions,
   files: Files,
-): (Models & { readonly sizes: Sizes }) | { readonly diagnostics: readonly Diagnostic[] } {
-  const lowered = (more: readonly string[], given = set) => {
-    const wanted = { config, set: { ...protocol.set, ...protocol.runs }, settings: [...given, ...more], faults: fault };
+): ProtocolModels | { readonly diagnostics: readonly Diagnostic[] } {
+  const defined = { ...protocol.set, ...protocol.runs };
+  const lowered = (more: readonly string[], given = set, faults = fault) => {
+    const wanted = { config, set: defined, settings: [...given, ...more], faults };
     // Runs never pack model states, so sets may be large.
     const found = jobsOf(path, { ...wanted, largeSets: true }, files);
     return "diagnostics" in found ? found : found.jobs[0].model;
@@ -88,7 +108,8 @@ export function protocolModels(
   // A setting may be valid only after resizing: three traitors need more than four generals.
   const first = lowered([], nodes === undefined ? set : []);
   if ("diagnostics" in first) return first;
-  const unit = link(path, createLibrary(files)).value?.units.find(({ name }) => name.text === first.name);
+  const program = link(path, createLibrary(files)).value;
+  const unit = program?.units.find(({ name }) => name.text === first.name);
   const sizes = unit ? sizesIn(unit, first) : new Map<string, readonly string[]>();
   const system = { usual: first, sizes, processes: protocol.processes, given: set, lowered };
   const wanted = nodes === undefined ? { settings: [], model: first } : resized(system, nodes, nodesInAll);
@@ -97,10 +118,26 @@ export function protocolModels(
   // Parameters that the definition sets in `runs` are exact values, not exploration bounds.
   const own = Object.keys(protocol.runs ?? {});
   const bounding = new Set([...(unit ? boundingParameters(unit) : [])].filter((name) => !own.includes(name)));
+  const validationSetup = (): ValidationSetup | undefined => {
+    const selected = jobsOf(
+      path,
+      { config, set: defined, settings: [...set, ...size], faults: fault, largeSets: true },
+      files,
+    );
+    if (!program || !unit || "diagnostics" in selected) return undefined;
+    const overrides = parseSettings([...settingTexts(defined).fault, ...set], fault).value ?? [];
+    const settings = validationSettings(unit, model, [...selected.jobs[0].configuration.settings, ...overrides]);
+    return { ...validation, program, unit, settings };
+  };
   return {
     model,
     bounding,
     sizes,
+    validation: validation && validationSetup(),
+    withOverrides(overrides) {
+      const texts = settingTexts(overrides);
+      return lowered([...size, ...texts.set], set, [...fault, ...texts.fault]);
+    },
     sized(counts) {
       const settings = [...counts].map(([kind, count]) => {
         const [name, ...others] = sizes.get(kind) ?? [];

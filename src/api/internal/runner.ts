@@ -54,6 +54,11 @@ export class LimitedRunner implements Runner {
     }
   }
 
+  /** For long work between two yields that can stop itself cleanly. */
+  get isTimeUp(): boolean {
+    return this.#watch.seconds >= this.#maxTime;
+  }
+
   /** Limits the memory that is allocated from now on. Unlike the time limit, it stops only the current `run`. */
   limitMemory(maxBytes: number): void {
     this.#memory = new MemoryGuard(maxBytes);

@@ -10,7 +10,10 @@ import {
   failureTitle,
   firstUndecidedReason,
   logVerdict,
+  runName,
   simulatedChecks,
+  sizeText,
+  validatedRuns,
 } from "../../output/report/conform/index.ts";
 import { allHold, boundsText, checkItems, isProblem, jsonDiagnostic, plural } from "../../output/report/index.ts";
 import { answerLocation, type ToolAnswer } from "./answer.ts";
@@ -121,11 +124,10 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
       return { results: [result] };
     }
     case "runs": {
-      const {
-        code,
-        from,
-        result: { failure, runs },
-      } = event.runs;
+      const { code, from, result } = event.runs;
+      const { failure, runs } = result;
+      const others = result.sizes.filter((size) => size.runs > 0);
+      const validated = validatedRuns(result);
       const verdict = failure ? "violated" : "inconclusive";
       return {
         verdict,
@@ -135,13 +137,18 @@ export function answerPartOf(event: CommandEvent): AnswerPart {
             verdict,
             why: failure && failureTitle(failure),
             seed: failure?.seed,
-            within: `${plural(runs, "seed")} from ${from}`,
+            set: failure?.size?.set,
+            within: [
+              `${plural(runs, "seed")} from ${from}`,
+              ...others.map((size) => `${size.runs} with ${sizeText(size)}`),
+              ...(validated > 0 ? [`${validated} validated against the model`] : []),
+            ].join("; "),
             limit: firstUndecidedReason(simulatedChecks(event.runs)),
           },
         ],
         differences: differencesOf(failure?.explanation.kind === "walk" ? failure.explanation.walk : undefined),
         next: failure
-          ? `Fix the code at the last step of \`report\`, and rerun seed ${failure.seed}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
+          ? `Fix the code at the last step of \`report\`, and rerun ${runName(failure.seed, failure.size)}. The \`lockstep\` tool may find a shorter trace and suggest edits.`
           : nothingFound,
       };
     }

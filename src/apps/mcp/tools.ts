@@ -100,7 +100,7 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
   simulate: agentTool(
     {
       description:
-        "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`). Can find bugs, but proves nothing.",
+        "Random testing for systems too large to check exhaustively: random walks of a model (`path` or `text`), or a simulation of a protocol's code with faults (`protocol`), at several cluster sizes and with a sample of runs validated against the model. Can find bugs, but proves nothing.",
       runsCode: true,
       input: z
         .strictObject({
@@ -109,6 +109,10 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
           runs: count("number of runs (default: 10,000 walks or 100 seeds)"),
           depth: count("maximum number of states per walk (default: 100)"),
           seed: z.int().min(0).optional().describe("the first seed"),
+          validate: z
+            .enum(["sample", "all", "none"])
+            .optional()
+            .describe("for `protocol`: the runs to validate against the model"),
           config,
           set,
           seconds,
@@ -118,10 +122,10 @@ export const commandTools: Readonly<Record<string, AgentTool<ToolCall>>> = {
           "pass either `protocol`, or `path` or `text`",
         ),
     },
-    ({ protocol, runs, depth, seed, ...given }) =>
+    ({ protocol, runs, depth, seed, validate, ...given }) =>
       protocol === undefined
         ? callOfModel({ simulate: true, walks: runs, depth, seed }, given)
-        : callOf(["simulate"], { seeds: runs ?? 100, seed }, [protocol], given),
+        : callOf(["simulate"], { seeds: runs ?? 100, seed, validate }, [protocol], given),
   ),
   lockstep: agentTool(
     {

@@ -44,6 +44,8 @@ export interface SizeResult extends ClusterSize, Readonly<RunTotals> {
 export interface CampaignResult extends Readonly<RunTotals> {
   readonly scope: SimulationScope;
   readonly sizes: readonly SizeResult[];
+  /** Which runs were to be validated. Undefined if the model checks every step as the runs go. */
+  readonly validation: ValidationMode | undefined;
   /** Whether a promise from the code has used a turn after its rule returned. The runs did not see that effect. */
   readonly hasFailedLate: boolean;
   readonly warnings: readonly CodeWarning[];
@@ -60,10 +62,10 @@ export interface CampaignResult extends Readonly<RunTotals> {
 /** The number of seeds in a batch. Under a time limit alone, batches start small and double, so that all work gets a turn. */
 const [firstBatchSeeds, maxBatchSeeds] = [10, 100];
 /** For the budgets, a run counts as at least this many steps, because short runs leave time to spare. */
-const minStepsPerRun = 300;
+const minStepsPerRun = 200;
 /** For each step at the definition's own size: the steps at all other sizes, and the work of all validations. */
-const stepsAtOtherSizes = 0.7;
-const validationWork = 0.07;
+const stepsAtOtherSizes = 0.6;
+const validationWork = 0.05;
 
 interface OtherSize {
   readonly size: RunnableSize;
@@ -89,6 +91,7 @@ export async function runSeeds(simulator: Simulator, campaign: Campaign): Promis
   const result: CampaignResult = {
     ...own.totals,
     scope: simulator.scope,
+    validation: simulator.isModelDriven ? undefined : validate,
     sizes: others.map(({ size, runs, skipped }) => ({
       ...describe(size),
       ...(runs?.totals ?? emptyTotals()),

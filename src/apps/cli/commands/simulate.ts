@@ -1,13 +1,21 @@
 /**
  * `simulate PROTOCOL`: runs the user's code in virtual time, with faults drawn from each run's seed, until a run
- * violates a property. The exit code reflects the verdict.
+ * violates a property or the model. The exit code reflects the verdict.
  */
 
+import { Option } from "commander";
 import type { Definition } from "../../../api/internal/definition.ts";
-import { prepareRuns, type RunOptions } from "../../../api/internal/protocol-runs.ts";
+import type { RunOptions } from "../../../api/internal/protocol-runs.ts";
 import { commandRunner, type LimitedRunner } from "../../../api/internal/runner.ts";
+import { atSize, prepareCampaign } from "../../../api/internal/simulation.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import { endPrograms, runSeeds } from "../../../conformance/simulation/index.ts";
+import {
+  endPrograms,
+  hasRules,
+  runSeeds,
+  type ValidationMode,
+  validationModes,
+} from "../../../conformance/simulation/index.ts";
 import { saveText } from "../../../node/files.ts";
 import { shellQuote } from "../../../node/shell-quote.ts";
 import {
@@ -28,6 +36,7 @@ interface SimulateRequest extends ReportRequest, PictureRequest, RunOptions, Cod
   readonly seeds?: number;
   readonly seed?: number;
   readonly traceOut?: string;
+  readonly validate?: ValidationMode;
   readonly json?: boolean;
   readonly quiet?: boolean;
 }
@@ -47,13 +56,27 @@ export const simulateCommand: Subcommand = {
       )
       .option(
         "--seeds <n>",
-        `number of runs, one per seed (default: ${defaultSeeds}, or as many as --max-time allows)`,
+        `number of runs at the definition's own size, one per seed (default: ${defaultSeeds}, or as many as --max-time allows); other cluster sizes get fewer`,
         atLeast(1, true),
       )
-      .option("--seed <n>", "seed of the first run; without --seeds, only this seed is run", atLeast(0, true))
+      .option(
+        "--seed <n>",
+        "seed of the first run; without --seeds, only this seed is run, at one size",
+        atLeast(0, true),
+      )
       .option("--max-time <seconds>", "time limit in seconds", atLeast(0, false))
+      .addOption(
+        new Option(
+          "--validate <runs>",
+          "which runs to validate against the model (default: a sample, or the whole run with --seed)",
+        ).choices(validationModes),
+      )
       .option("--trace-out <file>", "save the log of a single run, for `conform`")
-      .option("--nodes <n>", "number of nodes, for the process type whose count is a model parameter", atLeast(1, true))
+      .option(
+        "--nodes <n>",
+        "run only this number of nodes, for the process type whose count is a model parameter",
+        atLeast(1, true),
+      )
       .option("-c, --config <name>", "use this configuration of the model")
       .option("-s, --set <parameter=value>", "override a model parameter (repeatable)", collect, [])
       .option("-f, --fault <fault.setting=value>", "override a fault budget (repeatable)", collect, [])
@@ -101,10 +124,11 @@ async function simulate(
 ): Promise<ExitCode> {
   const { host } = context;
   const { seed: from = 1, seeds, maxTime, traceOut } = request;
-  const prepared = runner.runBriefly(() => prepareRuns(definition, request, host));
+  const options = { ...request, isOneRun: isOneRun(request), isTimeUp: () => runner.isTimeUp };
+  const prepared = runner.runBriefly(() => prepareCampaign(definition, options, host));
   if ("stop" in prepared) return concludeWhileLoading("simulate", wanted, prepared.stop, request, context);
   if ("diagnostics" in prepared.value) return concludeWithErrors(request, context, prepared.value.diagnostics);
-  const { simulator, model } = prepared.value;
+  const { simulator, model, sizes, validate } = prepared.value;
   if (!request.json && !request.quiet) context.printDiagnostics(model.deprecations, "warning");
   if (traceOut !== undefined && simulator.isModelDriven)
     return usageError(
@@ -119,16 +143,23 @@ async function simulate(
   const result = await runSeeds(simulator, {
     from,
     seeds: isOneRun(request) ? 1 : (seeds ?? (maxTime === undefined ? defaultSeeds : undefined)),
-    runner,
+    ...{ runner, sizes, validate },
     write: traceOut === undefined ? undefined : (line) => lines.push(line),
   });
   runner.end();
+  const { failure } = result;
+  // Without rules, only `--trace-out` makes the code run on its own rather than alongside the model.
+  const repeated = atSize(
+    { ...request, traceOut: hasRules(definition.protocol) ? undefined : traceOut },
+    failure?.size,
+  );
   const runs: SimulatedRuns = {
     ...{ code: definition.name, file: definition.file, model, from, result },
     missing: simulator.missing,
     isModelDriven: simulator.isModelDriven,
     seconds: (host.now() - began) / 1000,
-    again: reproduceCommand(wanted, result.failure?.seed ?? 0, request, context),
+    again: reproduceCommand(wanted, failure?.seed ?? 0, repeated, context),
+    skipValidation: "--validate none",
   };
   // A run that was stopped has no log, and must not overwrite an earlier one.
   const failed =
@@ -167,5 +198,6 @@ function reproduceCommand(wanted: string, seed: number, request: SimulateRequest
     ...option("--config", request.config),
     ...request.set.flatMap((text) => option("--set", text)),
     ...request.fault.flatMap((text) => option("--fault", text)),
+    ...option("--trace-out", request.traceOut),
   ].join(" ");
 }

@@ -36,13 +36,14 @@ export {
   searchesText,
 } from "./searches.ts";
 export { simulatedChecks } from "./simulated-checks.ts";
-export { failedRunContent, failureTitle } from "./simulated-failure.ts";
+export { failedRunContent, failureTitle, modelReasons } from "./simulated-failure.ts";
 export {
   type SimulatedRuns,
   simulatedRunsContent,
   simulatedRunsJson,
   simulatedRunsText,
 } from "./simulated-runs.ts";
+export { runName, sizeStatistics, sizeText, validatedRuns } from "./simulated-sizes.ts";
 export { firstUndecidedReason, stoppedWhileLoading } from "./stopped-checks.ts";
 export { conformanceContent, conformanceText, reasonLines } from "./trace.ts";
 export { logChecks, logVerdict, stoppedOutcome } from "./trace-checks.ts";

@@ -1,15 +1,28 @@
-/** Builds the list of checks for simulated runs: safety rules, linearizability, the goal, and responses to clients. */
-import { type CampaignResult, maxRunSteps, type SimulatedFailure } from "../../../conformance/simulation/index.ts";
+/**
+ * Builds the list of checks for simulated runs: safety rules, linearizability, the goal, responses to clients,
+ * conformance to the model, and the other cluster sizes.
+ */
+import {
+  type CampaignResult,
+  maxRunSteps,
+  type RunTotals,
+  type SimulatedFailure,
+} from "../../../conformance/simulation/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { count, plural } from "../text/numbers.ts";
 import { failureTitle } from "./simulated-failure.ts";
+import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
 export interface SimulationReportInput {
   /** The name of the code, such as `my-lock`. */
   readonly code: string;
   readonly file: string;
+  readonly model: Model;
+  /** How the user turns validation off, such as `--validate none`. */
+  readonly skipValidation: string;
   /** The first seed. */
   readonly from: number;
   readonly result: CampaignResult;
@@ -53,39 +66,90 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
   if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
   if (missing.includes("fault drift"))
     checks.push(item("satisfies its rules under `fault drift`", notRequested("the definition has no `clockDrift`")));
+  if (result.validation !== undefined) {
+    const outcome =
+      result.validation === "none"
+        ? notRequested("validation is turned off")
+        : (violation("model") ?? unfinished ?? validationOutcome(facts));
+    checks.push(item(`conforms to ${facts.model.name} in validated runs`, outcome));
+    const inapplicable = runsWith(result, "inapplicable");
+    if (outcome.verdict === "holds" && inapplicable)
+      checks.push(item(`conforms to ${facts.model.name} in the rest of the sample`, notRequested(inapplicable)));
+  }
+  for (const size of result.sizes) {
+    const skipped = size.skipped ?? (size.runs === 0 && !unfinished ? "the time limit left no time for it" : undefined);
+    const outcome =
+      skipped === undefined
+        ? (unfinished ?? cutShortOutcome(size) ?? searchLimitOutcome(size) ?? holds)
+        : notRequested(skipped);
+    checks.push(item(`passes with ${sizeText(size)}`, outcome));
+  }
   return checks;
 }
 
-type Claim = "rules" | "history" | "goal";
+function validationOutcome({ result, skipValidation }: SimulationReportInput): CheckOutcome {
+  const limited = runsWith(result, "undecided");
+  if (limited) return undecided(`${limited}; \`${skipValidation}\` skips this check`);
+  const inapplicable = runsWith(result, "inapplicable");
+  if (validatedRuns(result) > 0) {
+    const isEmpty = sumOverSizes(result, ({ validated }) => validated.events) === 0;
+    return isEmpty ? notRequested("the runs have no events that the model can see") : holds;
+  }
+  return notRequested(inapplicable ?? "the time limit left no time for it");
+}
 
-const claimOf = ({ violation: { kind } }: SimulatedFailure): Claim =>
-  kind === "history" || kind === "goal" ? kind : "rules";
+/** Describes the first run whose validation had this result, if there is one. */
+function runsWith(result: CampaignResult, kind: "undecided" | "inapplicable"): string | undefined {
+  const [first, ...others] = totalsBySize(result).flatMap(({ size, totals }) =>
+    totals.validated[kind].map(({ seed, reason }) => ({ name: runName(seed, size), reason })),
+  );
+  if (!first) return undefined;
+  const runs = `${first.name}${others.length > 0 ? ` and ${plural(others.length, "other run")}` : ""}`;
+  return `${runs} could not be validated: ${first.reason}`;
+}
 
-const violationOf = (failure: SimulatedFailure): CheckOutcome => ({
+type Claim = "rules" | "history" | "goal" | "model";
+
+const claimOf = ({ violation: { kind }, conformance }: SimulatedFailure): Claim =>
+  conformance ? "model" : kind === "history" || kind === "goal" ? kind : "rules";
+
+const violationOf = (failure: NonNullable<CampaignResult["failure"]>): CheckOutcome => ({
   verdict: "violated",
-  rule: "broken-rule",
-  reason: failureTitle(failure),
+  rule: failure.conformance ? "rejected-trace" : "broken-rule",
+  reason: `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`,
   exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
 });
 
 /** The outcome of every claim if some of the requested runs did not complete; otherwise undefined. */
-function unfinishedOutcome({ from, result }: SimulationReportInput): CheckOutcome | undefined {
-  const { failure, stop, runs, cutShortSeeds } = result;
+function unfinishedOutcome({ result }: SimulationReportInput): CheckOutcome | undefined {
+  const { failure, stop, stoppedIn } = result;
   if (failure) return afterViolation;
   if (stop) {
+    const phase = stoppedIn?.isValidation ? "the validation" : "a step or the history check";
     const inside =
-      stop.isForced && stop.limit === "time" ? `, inside a step or the history check of seed ${from + runs}` : "";
+      stoppedIn && stop.isForced && stop.limit === "time"
+        ? `, inside ${phase} of ${runName(stoppedIn.seed, stoppedIn.size)}`
+        : "";
+    const runs = sumOverSizes(result, (totals) => totals.runs);
     return undecidedByStop(stop, `after ${plural(runs, "simulated run")}${inside}`);
   }
   if (result.hasFailedLate)
     return undecided("the code used a turn from a promise callback, after its rule had returned");
+  return cutShortOutcome(result);
+}
+
+function cutShortOutcome({ cutShortSeeds }: Readonly<RunTotals>): CheckOutcome | undefined {
   if (cutShortSeeds.length === 0) return undefined;
   return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
 }
 
-function historyOutcome({ scope, undecidedSeeds }: CampaignResult): CheckOutcome | undefined {
-  if (!scope.hasWorkload)
+function historyOutcome(result: CampaignResult): CheckOutcome | undefined {
+  if (!result.scope.hasWorkload)
     return undecided("no history was recorded, because the definition has an `object` but no `workload`");
+  return searchLimitOutcome(result);
+}
+
+function searchLimitOutcome({ undecidedSeeds }: Readonly<RunTotals>): CheckOutcome | undefined {
   if (undecidedSeeds.length === 0) return undefined;
   const runs = plural(undecidedSeeds.length, "run");
   return undecided(`linearizability is undecided in ${runs}: too many orders to search (${seedsText(undecidedSeeds)})`);

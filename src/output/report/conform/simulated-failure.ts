@@ -1,22 +1,31 @@
 /** Formats a failed simulated run: the events that led to the violation, and the command that reproduces it. */
-import type { RunExplanation, SimulatedFailure } from "../../../conformance/simulation/index.ts";
+import type {
+  CampaignResult,
+  ClusterSize,
+  RunExplanation,
+  SimulatedFailure,
+} from "../../../conformance/simulation/index.ts";
+import { formatLocation } from "../text/diagnostics.ts";
 import { count } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { type Line, labelled, table } from "../text/table.ts";
 import { wrap } from "../text/width.ts";
 import { formatDivergence } from "./divergence.ts";
+import { runName } from "./simulated-sizes.ts";
+import { reasonLines } from "./trace.ts";
 
 export function failureLines(
-  { seed, explanation }: SimulatedFailure,
+  failure: NonNullable<CampaignResult["failure"]>,
   again: string,
   paint: Paint,
   width: number,
 ): readonly string[] {
+  const { seed, size, explanation } = failure;
   if (explanation.kind === "walk")
-    return formatDivergence(explanation.walk, { again, origin: `seed ${seed}` }, paint, width);
+    return formatDivergence(explanation.walk, { again, origin: runName(seed, size) }, paint, width);
   const { run } = explanation;
   const { rows, earlier } = run;
-  const { title, extent, remarks } = failedRunContent(run, seed);
+  const { title, extent, remarks } = failedRunContent(run, seed, size);
   const faint = (text: string) => ({ pieces: [text], paint: paint.faint });
   const header: Line = [faint("ms"), faint("who"), faint("what happens"), faint("what changed, messages")];
   const lines = rows.map(
@@ -32,14 +41,29 @@ export function failureLines(
     ...(earlier > 0 ? [`  ${paint.faint(`the last ${rows.length} events before the violation`)}`] : []),
     ...table([header, ...lines], width, "  "),
     ...Object.entries(remarks).flatMap(([label, text]) => (text ? labelled(label, text, width, paint.strong) : [])),
+    ...modelReasons(failure, width - 9).map(
+      (line, at) => `  ${at === 0 ? paint.strong("why    ") : " ".repeat(7)}${line}`,
+    ),
     ...labelled("again", again, width, paint.faint),
   ];
 }
 
-export function failedRunContent(run: RunExplanation, seed: number) {
+/** Explains why the model rejects the last event of a validated run. */
+export function modelReasons({ conformance }: SimulatedFailure, width = Number.POSITIVE_INFINITY): readonly string[] {
+  if (!conformance) return [];
+  const { path, rejection, attempt } = conformance;
+  const span = path.broken?.property.span ?? path.failed?.failure.span;
+  if (span) return wrap(`the model allows every step up to here, and fails at ${formatLocation(span)}`, width);
+  const blocked = rejection?.prefixes[0]?.blocked[0];
+  if (!blocked) return wrap(rejection?.unfinished ?? "no sequence of the model's steps matches the run", width);
+  // `reasonLines` indents by four columns.
+  return reasonLines(blocked, attempt.machine, width + 4).map((line) => line.slice(4));
+}
+
+export function failedRunContent(run: RunExplanation, seed: number, size?: ClusterSize) {
   const { title, rule } = titleOf(run);
   const remarks = { rule, why: run.reasons.join("; ") || undefined, needs: run.needed.join(", ") || undefined };
-  return { title, extent: `seed ${seed}, after ${count(Math.round(run.violation.at))} ms`, remarks };
+  return { title, extent: `${runName(seed, size)}, after ${count(Math.round(run.violation.at))} ms`, remarks };
 }
 
 /** Describes the violation in one sentence. Also returns the name of the violated contract or timing rule. */

@@ -1,20 +1,19 @@
 /** Formats the verdict of simulated runs as text and JSON. */
 
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Model } from "../../../language/ir/index.ts";
 import { type Conclusion, conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
-import { duration, plural } from "../text/numbers.ts";
+import { count, duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { codeSubject } from "./comparison.ts";
 import { type SimulationReportInput, simulatedChecks } from "./simulated-checks.ts";
-import { failureLines, failureTitle } from "./simulated-failure.ts";
+import { failureLines, failureTitle, modelReasons } from "./simulated-failure.ts";
+import { sizeStatistics, sizeText, sumOverSizes, validatedRuns } from "./simulated-sizes.ts";
 import { firstUndecidedReason, stopText } from "./stopped-checks.ts";
 
 export interface SimulatedRuns extends SimulationReportInput {
-  readonly model: Model;
   readonly seconds: number;
   /** The command that reproduces the failing run. */
   readonly again: string;
@@ -27,26 +26,58 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
   const { code, result, isModelDriven, model, from, seconds } = runs;
   const { failure, stop } = result;
   const open = firstUndecidedReason(simulatedChecks(runs));
+  const allRuns = sumOverSizes(result, (totals) => totals.runs);
+  const operations = sumOverSizes(result, (totals) => totals.operations);
+  const others = result.sizes.filter((size) => size.runs > 0);
+  const more =
+    others.length === 0 ? "" : `, and ${count(allRuns - result.runs)} more at ${plural(others.length, "other size")}`;
+  // The runs that a validation follows have passed only the rules.
+  const earlier = allRuns > 1 && !failure?.conformance ? `, after ${plural(allRuns - 1, "passing run")}` : "";
   const verdict = failure
-    ? `${codeSubject(code)} fails with seed ${failure.seed}${result.runs > 1 ? `, after ${plural(result.runs - 1, "passing run")}` : ""}`
+    ? `${codeSubject(code)} fails with seed ${failure.seed}${failure.size ? ` and ${sizeText(failure.size)}` : ""}${earlier}`
     : open !== undefined
       ? `the simulation of ${code} is inconclusive: ${open}; no violation found so far`
-      : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}`;
+      : `${codeSubject(code)} passes ${plural(result.runs, "simulated run")}${more}`;
   const statistics = [
     ...(failure || result.runs === 0 ? [] : [`seeds ${from} to ${from + result.runs - 1}`]),
-    `${plural(result.steps, "step")} of the code`,
-    ...(result.operations > 0 ? [plural(result.operations, "client operation")] : []),
+    `${plural(
+      sumOverSizes(result, (totals) => totals.steps),
+      "step",
+    )} of the code`,
+    ...(operations > 0 ? [plural(operations, "client operation")] : []),
     duration(seconds),
   ].join(" · ");
   const isFollowed = isModelDriven && !failure && open === undefined;
+  const validated = validatedRuns(result);
+  const events = sumOverSizes(result, (totals) => totals.validated.events);
   const notes = [
     statistics,
+    ...(failure ? adviceOn(runs) : others.map((size) => `${plural(size.runs, "run")} with ${sizeText(size)}`)),
+    ...(validated > 0 && !failure
+      ? [`${plural(validated, "run")} validated against ${model.name}, ${plural(events, "event")} in all`]
+      : []),
     ...(isFollowed
       ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
       : []),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };
+}
+
+/** Says how to turn off a check that a definition gets without asking for it, in case its failure is no bug. */
+function adviceOn({ result: { failure }, skipValidation }: SimulatedRuns): readonly string[] {
+  return [
+    ...(failure?.size?.isDerived
+      ? [
+          "this size was derived from the model; if the code is not meant to support it, list the supported sizes in the definition's `sizes`, or set `sizes: []`",
+        ]
+      : []),
+    ...(failure?.conformance
+      ? [
+          `found by validating the run against the model; if only a bound of the model is too small, raise it in the definition's \`runs\`, or pass \`${skipValidation}\``,
+        ]
+      : []),
+  ];
 }
 
 export function simulatedRunsText(runs: SimulatedRuns, paint: Paint, width: number): string {
@@ -89,12 +120,15 @@ export function simulatedRunsJson(
         ...statistics,
         seconds: Math.round(seconds * 1000) / 1000,
         missing,
+        sizes: sizeStatistics(result),
         warnings: result.warnings,
       },
       ...(failure
         ? {
             violation: {
               seed: failure.seed,
+              set: failure.size?.set ?? {},
+              again: runs.again,
               kind: failure.violation.kind,
               rule: failure.violation.rule,
               title: failureTitle(failure),
@@ -104,7 +138,7 @@ export function simulatedRunsJson(
                     events: failure.explanation.run.rows,
                     earlier: failure.explanation.run.earlier,
                     needs: failure.explanation.run.needed,
-                    reasons: failure.explanation.run.reasons,
+                    reasons: [...failure.explanation.run.reasons, ...modelReasons(failure)],
                   }
                 : { steps: failure.explanation.walk.rows, differences: failure.explanation.walk.differences }),
             },

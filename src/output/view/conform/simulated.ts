@@ -5,16 +5,18 @@
  */
 import { processesOf } from "../../../conformance/lockstep/index.ts";
 import {
+  type CampaignResult,
   type EventLog,
   memoryValues,
   operationText,
   type RunEvent,
   runRow,
-  type SimulatedFailure,
   typedText,
 } from "../../../conformance/simulation/index.ts";
 import {
   failedRunContent,
+  modelReasons,
+  runName,
   type SimulatedRuns,
   simulatedChecks,
   simulatedRunsContent,
@@ -42,8 +44,9 @@ type Split = EventLog["partitions"][number];
 /** Returns the step number of an event, or 0 if it precedes the first event shown. */
 type StepOf = (occurrence: RunEvent | undefined) => number;
 
-function runOf({ seed, explanation, violation }: SimulatedFailure, { again, model }: SimulatedRuns): RunData {
-  if (explanation.kind === "walk") return divergenceRun(explanation.walk, again, `seed ${seed}`);
+function runOf(failure: NonNullable<CampaignResult["failure"]>, { again }: SimulatedRuns): RunData {
+  const { seed, size, explanation, violation } = failure;
+  if (explanation.kind === "walk") return divergenceRun(explanation.walk, again, runName(seed, size));
   const { eventLog, config } = explanation.run.details();
   const shown = eventLog.causalPast(violation.about, maxShown);
   const [first = 0, last = 0] = [shown[0]?.number, shown.at(-1)?.number];
@@ -57,8 +60,9 @@ function runOf({ seed, explanation, violation }: SimulatedFailure, { again, mode
   const nodes = config.nodes.map(({ me }) => me.name);
   // One node may implement several processes of the model.
   const laneOf = (name: string) => config.nodes.find(({ me }) => processesOf(me).includes(name))?.me.name ?? name;
-  const kindOf = (node: string) => model.processes.find(({ members }) => members.includes(node))?.name ?? "nodes";
-  const { title, extent, remarks } = failedRunContent(explanation.run, seed);
+  const kindOf = (node: string) =>
+    Object.entries(config.nodes[0]?.me.nodes ?? {}).find(([, members]) => members.includes(node))?.[0] ?? "nodes";
+  const { title, extent, remarks } = failedRunContent(explanation.run, seed, size);
   const failing = violation.kind === "goal" ? undefined : shown.at(-1);
   return withLanes({
     ...emptyRun,
@@ -71,7 +75,7 @@ function runOf({ seed, explanation, violation }: SimulatedFailure, { again, mode
     steps: stepsOf(events, nodes, failing),
     messages: messagesOf(shown, eventLog, stepOf, laneOf),
     operations: operationsOf(shown, stepOf, failing),
-    remarks: labelledLines({ ...remarks, again }),
+    remarks: labelledLines({ ...remarks, why: remarks.why ?? modelReasons(failure), again }),
   });
 }
 
