@@ -8,7 +8,7 @@ export { type LoadedModel, type LoadOptions, load } from "./api/load.ts";
 export { type LockstepResult, lockstep, type SearchExtent } from "./api/lockstep.ts";
 export type { ModelText } from "./api/model-file.ts";
 export { program } from "./api/program.ts";
-export { type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
+export { type SimulatedSize, type SimulateOptions, type SimulateResult, simulate } from "./api/simulate.ts";
 export type { ModelState, ModelStep, ModelTrace } from "./api/state-data.ts";
 export type { ModelEvent } from "./conformance/logs/index.ts";
 export {

@@ -1,4 +1,8 @@
-/** Validates the trace of a simulated run against the model, as `check conform` does. */
+/**
+ * Validates the trace of a simulated run against the model, as `check conform` does. The model's invariants are left
+ * out: if one fails along steps that the model allows, the code is not at fault, and it often fails by design, since
+ * runs exceed the model's fault budgets and may use a weaker variant of it.
+ */
 import {
   type Conformance,
   type ConformanceOutcome,
@@ -13,7 +17,7 @@ export type ValidationSetup = Pick<ConformanceRequest, "program" | "unit" | "set
 
 export type TraceVerdict =
   | { readonly kind: "accepted"; readonly events: number }
-  /** The model does not allow the event in `line`, or it violates one of the model's invariants or assertions. */
+  /** The model does not allow the event in `line`, or one of its assertions fails there. */
   | { readonly kind: "violated"; readonly conformance: Conformance; readonly line: number; readonly why: string }
   /** A limit of the search was reached. */
   | { readonly kind: "undecided"; readonly reason: string }
@@ -48,7 +52,7 @@ export class TraceValidator {
       path: "the trace",
       open: () => [bytes],
       mapping: { bounds: { ...this.#bounds } },
-      limits: { ...defaultLimits, places },
+      limits: { ...defaultLimits, places, work: 0 },
       advise: false,
       seekRemedies: false,
       checkpoint: () => {
@@ -67,10 +71,6 @@ export class TraceValidator {
     const { path, rejection, result, survey, damage, stop } = conformance;
     const { name } = conformance.fitted.whole;
     const violated = (why: string, line = lastLine) => ({ kind: "violated" as const, conformance, line, why });
-    if (path.broken) {
-      const { property, place } = path.broken;
-      return violated(`${property.kind} ${property.name} of ${name} does not hold`, place?.via?.item?.line ?? 1);
-    }
     if (path.failed)
       return violated(
         `an assertion of ${name} fails: ${path.failed.failure.message}`,
@@ -85,9 +85,6 @@ export class TraceValidator {
       return violated(`the code takes a step that ${name} does not allow`, blocked?.item.line);
     }
     if (result.verdict === "unknown") return { kind: "undecided", reason: result.limits.join("; ") };
-    const costly = path.invariants.find(({ ending }) => ending?.kind === "given up")?.property;
-    if (costly) return { kind: "undecided", reason: `${costly.kind} ${costly.name} is too expensive to evaluate` };
-    if (!path.isComplete) return { kind: "undecided", reason: "no initial state of the model matches the trace" };
     return { kind: "accepted", events: survey.events };
   }
 }

@@ -93,7 +93,7 @@ export async function effectMutantsOf(
     calls.push(call);
     return call[2];
   });
-  await simulate({ ...protocol, processes: recording }, { seeds });
+  await simulate({ ...protocol, processes: recording }, { seeds, sizes: [], validate: "none" });
 
   const known = new Map(Object.keys(protocol.processes).map((kind) => [kind, new Map<string, Step>()]));
   for (const [kind, [memory], steps] of calls)

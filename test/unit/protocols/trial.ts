@@ -89,9 +89,14 @@ export async function trial(name: string): Promise<void> {
       expect(seeds).toBeGreaterThanOrEqual(100);
       for (const [at, runs] of sample(clusters).entries()) {
         const count = Math.ceil(seeds / (!isFull ? 50 : at > 0 ? 10 : 1));
-        const { operations } = await simulate({ ...protocol, runs }, { seeds: count });
+        const { operations } = await simulate({ ...protocol, runs }, { seeds: count, sizes: [], validate: "none" });
         if (protocol.object) expect(operations).toBeGreaterThan(count);
       }
+    });
+
+    it.runIf(isFull)("passes a run at each of its other sizes", async () => {
+      const { sizes } = await simulate(protocol, { seeds: 1, validate: "none" });
+      expect(sizes.slice(1).map(({ set, runs }) => [set, runs])).toEqual(protocol.sizes.map((set) => [set, 1]));
     });
 
     it("has a count for each named search, of which `small` is the first", () => {

@@ -1,14 +1,18 @@
 /** Tests that `simulate` runs other cluster sizes and validates runs against the model, as a function and as a command. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { fileURLToPath } from "node:url";
 import { simulate } from "lockstep";
 import { afterAll, describe, expect, it } from "vitest";
 import { prepareCampaign } from "../../../../src/api/internal/simulation.ts";
 import { files } from "../../../../src/api/model-file.ts";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { pollingRunner } from "../../../../src/conformance/lockstep/index.ts";
+import { runSeeds } from "../../../../src/conformance/simulation/index.ts";
 import { ValidationSample } from "../../../../src/conformance/simulation/validation-sample.ts";
 import { disk } from "../../../../src/node/host.ts";
+import { simulatedChecks } from "../../../../src/output/report/conform/index.ts";
 import { loadEdited } from "../../../fuzz/mutation/load.ts";
 import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "../../apps/cli/fake-host.ts";
@@ -134,19 +138,48 @@ describe("validation", () => {
     expect(simulated.violation).toMatchObject({ kind: "model", set: { Voters: 4 } });
     expect(simulated.violation.events.at(-1).changes).toContain("won: false → true");
 
-    const [trace, diagram] = [path.join(home, "run.jsonl"), path.join(home, "run.mmd")];
+    const trace = path.join(home, "run.jsonl");
     const again = simulated.violation.again.split(" ").slice(1);
-    const repeated = await command(...again, "--trace-out", trace, "--mermaid", diagram);
+    const repeated = await command(...again, "--trace-out", trace, "--mermaid");
     expect([repeated.exit, repeated.text]).toEqual([12, expect.stringMatching(/won +log +True\n +model +False/)]);
-    expect(readFileSync(diagram, "utf8")).toContain("v4");
+    expect(repeated.text).toMatch(/sequenceDiagram.*participant.*v4/s);
     expect((await command("conform", path.join(import.meta.dirname, "ballot.spec"), trace)).exit).toBe(12);
     expect((await command(...again, "--validate=none")).exit).toBe(0);
   });
 
-  it("checks the model's invariants along a validated run", async () => {
-    expect(await messageOf(simulate(ballot(), { seeds, set: { Loud: true } }))).toMatch(
-      /invariant Quiet of Ballot does not hold.*ballot\.spec:\d+/,
-    );
+  it("does not blame the code for an invariant that the model itself violates", async () => {
+    const { checks } = await simulate(ballot(), { seed: 1, seeds: 1, set: { Loud: true } });
+    expect(checks.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
+  });
+
+  it("is undecided if a validation reaches a limit, and stops within one at the time limit", async () => {
+    const protocol = ballot();
+    const model = fileURLToPath(protocol.model);
+    let checkpoints = 0;
+    const isTimeUp = () => checkpoints >= 5;
+    const options = { set: [], fault: [], isOneRun: true, isTimeUp: () => ++checkpoints >= 5 };
+    const { simulator, ...campaign } = prepareCampaign({ model, protocol }, options, files);
+    const stopped = await runSeeds(simulator, { ...campaign, from: 1, seeds: 1, runner: pollingRunner(isTimeUp) });
+    expect([stopped.stop, stopped.runs, stopped.validated.seeds, checkpoints]).toEqual([
+      { limit: "time", isForced: false },
+      1,
+      [],
+      5,
+    ]);
+
+    const limited = {
+      ...simulator,
+      *validate() {
+        yield;
+        return { verdict: { kind: "undecided", reason: "too many search nodes" }, work: 0 };
+      },
+    };
+    const result = await runSeeds(limited, { ...campaign, from: 1, seeds: 2, runner: pollingRunner() });
+    const facts = { ...campaign, code: "ballot", file: model, from: 1, result, missing: [], skipValidation: "none" };
+    expect(simulatedChecks(facts).at(-1)).toMatchObject({
+      verdict: "undecided",
+      reason: expect.stringContaining("seed 1 and 1 other run could not be validated: too many search nodes"),
+    });
   });
 
   it("does not blame the code for a workload that the model's clients cannot follow", async () => {
@@ -167,8 +200,12 @@ describe("validation", () => {
   });
 
   it.runIf(isFull)("finds a bug in Zab that only its model notices", async () => {
-    // The leader proposes an epoch that it has itself promised before, if its own promise is the latest.
-    const edit = ["discovery.ts", "Math.max(...Object.values(promises)) + 1", "Math.max(...Object.values(promises)) + 2"];
+    // Skipping an epoch violates no property, contract or history.
+    const edit = [
+      "discovery.ts",
+      "Math.max(...Object.values(promises)) + 1",
+      "Math.max(...Object.values(promises)) + 2",
+    ];
     const wrong = await loadEdited(path.resolve("."), "zab", [edit]);
     expect(await messageOf(simulate(wrong, { seeds: 2, sizes: [], validate: "none" }))).toBe("passed");
     expect(await messageOf(simulate(wrong, { seeds: 2, sizes: [] }))).toContain("a step that Zab does not allow");
