@@ -10,8 +10,6 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { isFull } from "../../sample.ts";
 import { installedProject } from "./package.ts";
 
-
-
 const model = `model Counter
 param Max = 2
 process P as p {
@@ -115,7 +113,10 @@ async function coverageOf(...args: readonly string[]) {
 
 it("reports the branches that no compared step took, in TypeScript, as JSON and lcov", async () => {
   const files = esm("ts");
-  files["handlers.ts"] = files["handlers.ts"]!.replace("(n) => (n === 5 ? n + 1", "(n: number) => (n === 5 ? (n as 5) + 1");
+  files["handlers.ts"] = files["handlers.ts"]!.replace(
+    "(n) => (n === 5 ? n + 1",
+    "(n: number) => (n === 5 ? (n as 5) + 1",
+  );
   write("ts", files);
   expect(await coverageOf("ts", "--coverage", "out/ts.lcov")).toMatchObject({
     partial: false,
@@ -130,7 +131,11 @@ it("reports the branches that no compared step took, in TypeScript, as JSON and 
   );
   const branchesAt = (line: number) =>
     records.filter((one) => one.startsWith(`BRDA:${line},`)).map((one) => one.split(",")[3]);
-  expect([7, 9, 22].map(branchesAt)).toEqual([["1", "1"], ["1", "0"], ["-", "-"]]);
+  expect([7, 9, 22].map(branchesAt)).toEqual([
+    ["1", "1"],
+    ["1", "0"],
+    ["-", "-"],
+  ]);
 });
 
 it.runIf(isFull).each([
