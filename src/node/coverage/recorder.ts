@@ -1,0 +1,57 @@
+/**
+ * Measures which branches of an implementation the explored steps took. The searches only collect their calls of the
+ * code; these are repeated at the end, while nothing else runs, and V8's counts are mapped to the original files.
+ */
+import { resolve } from "node:path";
+import type { ExploredCalls } from "../../conformance/lockstep/index.ts";
+import type { Processes } from "../../conformance/protocol/definition/index.ts";
+import type { CoveredFile } from "../../output/report/conform/index.ts";
+import { createLoader } from "../user-module.ts";
+import { ImplementationCode } from "./implementation-code.ts";
+import { walkImplementation } from "./implementation-functions.ts";
+import { Profiler } from "./profiler.ts";
+
+export class CoverageRecorder {
+  readonly #profiler: Profiler;
+  readonly #calls: ExploredCalls[] = [];
+
+  /** Call this before loading the code. Returns undefined if Node has no inspector. */
+  static start(): CoverageRecorder | undefined {
+    const profiler = Profiler.start();
+    return profiler && new CoverageRecorder(profiler);
+  }
+
+  private constructor(profiler: Profiler) {
+    this.#profiler = profiler;
+  }
+
+  /** Adds the calls of one search. */
+  readonly add = (calls: ExploredCalls): void => void this.#calls.push(calls);
+
+  /** `definition` is the file that defines the protocol. */
+  async measure(processes: readonly Processes[string][], definition: string): Promise<readonly CoveredFile[]> {
+    const count = (which: keyof ExploredCalls) =>
+      this.#profiler.count(() => {
+        for (const calls of this.#calls) for (const call of calls[which]) repeat(call);
+      });
+    const counts = { compared: count("compared"), cut: count("cut") };
+    const file = resolve(definition);
+    const code = new ImplementationCode(this.#profiler, await createLoader(file), file);
+    walkImplementation(processes, (location) => code.include(location));
+    code.includeCalled(counts.compared);
+    return code.coveredFiles(counts);
+  }
+
+  close(): void {
+    this.#profiler.close();
+  }
+}
+
+function repeat(call: () => void): void {
+  try {
+    call();
+  } catch {
+    // Only impure code can fail now, and the search has reported that.
+  }
+}
+
