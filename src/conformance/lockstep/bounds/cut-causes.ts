@@ -79,13 +79,18 @@ export class CutCauses implements AttemptCauses {
 
   #follow({ state: start, labels }: CutStep): { readonly state: State } | Stop {
     let state = start;
+    let dropping: Stop | undefined;
     for (const label of labels) {
       const attempt = retake(this.#machine, state, label);
       const step = attempt.steps.find((one) => hasSamePicks(one, label));
       if (!step) return this.#stopOf(attempt, state, label);
       state = step.target;
+      const dropped = step.sent.find(({ dropped }) => dropped);
+      const network = dropped && this.#machine.model.networks[dropped.envelope.message.network];
+      if (network) dropping ??= { bound: this.#names.ofObstacle({ network }, step.label.action), isDeclared: false };
     }
-    return { state };
+    // If all steps are possible, they can only differ from the larger model's in what a full network drops.
+    return dropping ?? { state };
   }
 
   #stopOf(attempt: Attempt, state: State, label: Label): Stop {
