@@ -1,0 +1,244 @@
+/** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
+import { cached } from "../../../base/source/index.ts";
+import { type Attempt, equal, type State, type Step } from "../../../checker/interpreter/index.ts";
+import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
+import { byzantineNodes } from "../byzantine.ts";
+import { summaryOf } from "./action-summary.ts";
+import type { NodeAction } from "./node-actions.ts";
+import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey } from "./outbox.ts";
+import { parameterRows, type Row } from "./parameters.ts";
+import type { MatchProblem, Path, TargetValue } from "./problem.ts";
+import { type Branch, reduced } from "./reduction.ts";
+import { mayRise } from "./trends.ts";
+
+export interface PartialMatch<Start extends Path> {
+  readonly start: Start;
+  readonly state: State;
+  readonly outbox: Outbox;
+  readonly differing: readonly TargetValue[];
+  readonly previous: { readonly match: PartialMatch<Start>; readonly step: Step } | undefined;
+  /** The number of actions after the start. */
+  readonly depth: number;
+  readonly unobserved: number;
+  /** The number of steps that have made a match impossible. Zero unless the search is tolerant. */
+  readonly deviations: number;
+  /** The names of the actions taken that matter even if they change nothing, in order of name. */
+  readonly marks: readonly string[];
+}
+
+const noParameters: readonly Row[] = [new Map()];
+/** A tolerant search enumerates the parameters of an action with at most this many instances. */
+const maxTolerated = 256;
+
+export class Expansion<Start extends Path> {
+  /** Whether a full network has affected a step. The order of independent sends may matter in that case. */
+  isCongested = false;
+  readonly #problem: MatchProblem<Start>;
+  readonly #isTolerant: boolean;
+  #slots: readonly (readonly [Variable, string | undefined])[] | undefined;
+  #exempt: readonly string[] | undefined;
+
+  /** If `isTolerant`, the steps that make a match impossible are included too. */
+  constructor(problem: MatchProblem<Start>, isTolerant: boolean) {
+    this.#problem = problem;
+    this.#isTolerant = isTolerant;
+  }
+
+  starts(): readonly PartialMatch<Start>[] {
+    const problem = this.#problem;
+    return problem.starts.flatMap((start) => {
+      const { state, steps } = start;
+      const outbox = steps.reduce((box, step) => afterStep(problem, box, step, this.#isTolerant), emptyOutbox(problem));
+      const differing = this.#differing(state);
+      if (!this.#isTolerant && (outbox.invented > 0 || differing.some((one) => this.#isPassed(one, state)))) return [];
+      const marks = steps.reduce<readonly string[]>((all, step) => this.#marked(all, step), []);
+      return [{ start, state, outbox, differing, previous: undefined, depth: 0, unobserved: 0, deviations: 0, marks }];
+    });
+  }
+
+  /** The number of variables, messages and named actions that remain to be explained. */
+  distance({ differing, outbox, marks, depth }: PartialMatch<Start>): number {
+    const { messages, including = [], sequence } = this.#problem;
+    let count = differing.length + (sequence ? sequence.length - depth : 0);
+    for (const [at, { isRequired }] of messages.entries()) if (isRequired && !outbox.done[at]) count++;
+    for (const name of including) if (!marks.includes(name)) count++;
+    return count;
+  }
+
+  pathOf(match: PartialMatch<Start>): Start {
+    if (!match.previous) return match.start;
+    const steps: Step[] = [];
+    for (let at: typeof match.previous | undefined = match.previous; at; at = at.match.previous) steps.push(at.step);
+    return { ...match.start, state: match.state, steps: [...match.start.steps, ...steps.reverse()] };
+  }
+
+  /** Returns a string that is equal only for partial matches with the same continuations. */
+  keyOf({ state, outbox, marks, depth }: PartialMatch<Start>): string {
+    const problem = this.#problem;
+    const { machine, before, actions } = problem;
+    let key = `${problem.sequence ? depth : ""} ${marks} ${outboxKey(problem, outbox)}\n`;
+    if (before.length > 1 || actions.isOpaque) return key + machine.key(state);
+    this.#slots ??= this.#writtenSlots();
+    for (const [variable, owner] of this.#slots) {
+      const value = state.get(variable, owner);
+      key += equal(value, before[0]!.get(variable, owner)) ? ";" : `${machine.show(value)};`;
+    }
+    return key;
+  }
+
+  successors(match: PartialMatch<Start>, reduces: boolean): readonly PartialMatch<Start>[] {
+    const problem = this.#problem;
+    const { state, outbox, differing, depth } = match;
+    const actions = problem.sequence ? (problem.sequence[depth] ?? []) : this.#relevant(match);
+    const branches: (Branch & { readonly next: PartialMatch<Start> })[] = [];
+    const deviating: PartialMatch<Start>[] = [];
+    for (const by of actions)
+      for (const step of this.#stepsOf(by, match)) {
+        const next = this.#after(match, step);
+        if (next.deviations === match.deviations) branches.push({ by, step, outbox: next.outbox, next });
+        else if (this.#isTolerant) deviating.push(next);
+      }
+    const later = problem.sequence && this.#afterRepetitions(depth);
+    const isReducible = reduces && !problem.actions.isOpaque && (!problem.sequence || actions.length === 1);
+    const kept = isReducible ? reduced(branches, { rules: problem, state, outbox, differing, actions, later }) : branches;
+    return [...kept.map(({ next }) => next), ...deviating];
+  }
+
+  #afterRepetitions(depth: number): readonly NodeAction[] {
+    const rest = this.#problem.sequence!.slice(depth);
+    const end = rest.findIndex((entry) => entry.length > 1 || entry[0] !== rest[0]![0]);
+    return end < 0 ? [] : rest.slice(end).flat();
+  }
+
+  #relevant({ differing, outbox, marks }: PartialMatch<Start>): readonly NodeAction[] {
+    const { actions, targets, messages, watched, including = [], allowsOthers, isExhaustive } = this.#problem;
+    const required = new Set<Message>();
+    for (const [at, { message, isRequired }] of messages.entries()) if (isRequired && !outbox.done[at]) required.add(message);
+    // If the code's messages are unknown, any send may be needed by a later step.
+    const sendsMatter = allowsOthers && isExhaustive && this.#problem.areMessagesUnknown === true;
+    const forced = actions.all.filter(
+      ({ action, sends }) =>
+        (including.includes(action.name) && !marks.includes(action.name)) ||
+        (sendsMatter && sends.length > 0) ||
+        outbox.pending.some(({ message }) => message === action.receives?.message),
+    );
+    const agreeing = targets.filter((one) => !differing.includes(one)).map(({ variable }) => variable);
+    return actions.select(
+      { differing: differing.map(({ variable }) => variable), agreeing, required: [...required], watched, forced },
+      this.#isTolerant,
+    );
+  }
+
+  #stepsOf(by: NodeAction, match: PartialMatch<Start>): readonly Step[] {
+    const { machine, take, onFailure } = this.#problem;
+    const { action, self } = by;
+    const { state, outbox } = match;
+    const attempts: Attempt[] = [];
+    if (action.receives && !take)
+      for (const one of outbox.pending) {
+        if (one.message !== action.receives.message || one.to !== self) continue;
+        const envelope = (other: typeof one) => hasSameAddress(one, other) && one.fields.equals(other.fields);
+        attempts.push(machine.take(state, { action, self, envelope, forgeries: [] }));
+      }
+    else
+      for (const parameters of this.#rowsOf(by, match))
+        attempts.push(take ? take(state, by, parameters) : machine.take(state, { action, self, parameters }));
+    const mayBlockInternal = by.internal.size > 0 || action.receives !== undefined;
+    for (const { steps, refusals, cut } of attempts) {
+      if (mayBlockInternal && cut > 0) this.isCongested = true;
+      if (steps.some(({ sent }) => sent.some(({ dropped }) => dropped))) this.isCongested = true;
+      for (const refusal of refusals) {
+        if (refusal.failure) onFailure?.(refusal);
+        if (mayBlockInternal && by.sends.some(({ span }) => span === refusal.span)) this.isCongested = true;
+      }
+    }
+    return attempts.length === 1 ? attempts[0]!.steps : attempts.flatMap(({ steps }) => steps);
+  }
+
+  #rowsOf(by: NodeAction, { state, outbox }: PartialMatch<Start>): readonly Row[] {
+    const { machine, messages, rowsOf, allowsOthers, before, internal, sequence, including, ignoresResends } = this.#problem;
+    const { action, self } = by;
+    const given = rowsOf?.(action) ?? noParameters;
+    if (by.certainSends.length === 0) return given;
+    // Otherwise, an action that writes nothing is useful only for the code's messages that it sends.
+    const mayBeNeeded =
+      by.writes.size > 0 ||
+      by.sends.length > 1 ||
+      sequence !== undefined ||
+      including?.includes(action.name) ||
+      this.#problem.areMessagesUnknown ||
+      this.#problem.actions.isOpaque ||
+      this.#problem.actions.all.some(({ queries }) => queries.has(by.sends[0]!.message));
+    if (allowsOthers && (mayBeNeeded || by.sends[0]!.to.type.kind === "set")) return given;
+    const known = new Map<Message, ReturnType<Parameters<typeof parameterRows>[0]["candidates"]>>();
+    const candidates = (message: Message) =>
+      cached(known, message, () => {
+        const { discipline } = machine.model.networks[message.network]!;
+        const mayRepeat = (discipline === "set" || discipline === "synchronous") && (mayBeNeeded || by.sends[0]!.to.type.kind === "set");
+        const sent = messages.filter((one, at) => one.message === message && one.from === self && (mayRepeat || !outbox.done[at]));
+        if (!mayRepeat || discipline !== "set" || ignoresResends) return sent;
+        const retained = before[0]!.envelopes(message.network).flatMap(({ envelope: { message: type, from, to, fields } }) =>
+          type === message && from === self ? [{ to, fields: [...fields] }] : [],
+        );
+        return [...sent, ...retained];
+      });
+    this.#exempt ??= [...byzantineNodes(machine.model, state)] as string[];
+    const exempt = by.internal.size > 0 ? [...internal, ...this.#exempt] : this.#exempt;
+    const rows = given.flatMap((row) => parameterRows({ machine, state, action, self, known: row, candidates, exempt }));
+    if (!this.#isTolerant || (!mayBeNeeded && candidates(by.sends[0]!.message).length === 0)) return rows;
+    const instances = action.parameters.reduce((product, { local }) => product * cardinality(local.type), 1);
+    return instances <= maxTolerated ? given : rows;
+  }
+
+  #after(match: PartialMatch<Start>, step: Step): PartialMatch<Start> {
+    const { target: state } = step;
+    const outbox = afterStep(this.#problem, match.outbox, step, this.#isTolerant);
+    const isChanged = ({ variable, owner }: TargetValue) => !equal(state.get(variable, owner), match.state.get(variable, owner));
+    const changed = this.#problem.targets.filter(isChanged);
+    const differing = changed.length === 0 ? match.differing : this.#differing(state);
+    const deviates = outbox.invented > match.outbox.invented || changed.some((one) => this.#isPassed(one, state));
+    const isObserved = changed.length > 0 || outbox.done.some((isDone, at) => isDone !== match.outbox.done[at]);
+    return {
+      start: match.start,
+      state,
+      outbox,
+      differing,
+      previous: { match, step },
+      depth: match.depth + 1,
+      unobserved: match.unobserved + (isObserved ? 0 : 1),
+      deviations: match.deviations + (deviates ? 1 : 0),
+      marks: this.#marked(match.marks, step),
+    };
+  }
+
+  #differing(state: State): readonly TargetValue[] {
+    return this.#problem.targets.filter(({ variable, owner, value }) => !equal(value, state.get(variable, owner)));
+  }
+
+  /** Whether a variable that only rises, or only falls, can no longer reach its target. */
+  #isPassed({ variable, owner, value }: TargetValue, state: State): boolean {
+    const trend = this.#problem.actions.trends.get(variable);
+    if (trend === undefined || trend === "any") return false;
+    const now = state.get(variable, owner);
+    return !(trend === "up" ? mayRise(variable.type, now, value) : mayRise(variable.type, value, now));
+  }
+
+  /** Restarting a timer matters even if the timer keeps its value. */
+  #marked(marks: readonly string[], { label: { action } }: Step): readonly string[] {
+    if (marks.includes(action.name)) return marks;
+    let isMarked = this.#problem.including?.includes(action.name);
+    for (const { role } of summaryOf(action).writes.keys()) isMarked ||= role === "timer";
+    return isMarked ? [...marks, action.name].sort() : marks;
+  }
+
+  #writtenSlots(): readonly (readonly [Variable, string | undefined])[] {
+    const { actions, starts } = this.#problem;
+    const variables = new Set(actions.trends.keys());
+    for (const { label } of starts.length > 1 ? starts.flatMap(({ steps }) => steps) : [])
+      for (const one of [label.action, label.handshake?.handler])
+        for (const variable of one ? summaryOf(one).writes.keys() : []) variables.add(variable);
+    return [...variables].flatMap((variable) =>
+      (variable.process?.members ?? [undefined]).map((owner) => [variable, owner] as const),
+    );
+  }
+}
