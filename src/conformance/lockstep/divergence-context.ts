@@ -4,8 +4,9 @@
  */
 import type { Span } from "../../base/source/index.ts";
 import type { CodeNode } from "./code/node.ts";
-import { nearestTo, refusalsOf } from "./divergence-explanation.ts";
+import { refusalsOf } from "./divergence-explanation.ts";
 import type { ModelSide } from "./model-side.ts";
+import { nearestTo } from "./nearest-match.ts";
 import type { Divergence } from "./product-state.ts";
 
 export interface DivergenceContext {
@@ -33,7 +34,8 @@ export function divergenceContextOf(
 ): DivergenceContext {
   const { pair, event, implementationError, breach, overdue, lost } = divergence;
   const step = event?.kind === "code" && !implementationError && !breach ? event : undefined;
-  const actions = (step && nearestTo(step, pair, model)[0]?.steps.map(({ label }) => label.action)) ?? [];
+  const nearest = step && nearestTo(step, pair, model);
+  const actions = [...new Set(nearest?.steps.map(({ label }) => label.action))];
   const refusals = step ? refusalsOf(step, pair, model).refusals : [];
   const words = differing.flatMap((what) => what.split(/[ .[]/));
   const fields = model.machine.model.variables.filter(({ name }) => words.includes(name));
@@ -44,6 +46,7 @@ export function divergenceContextOf(
   return {
     places: [
       ...relevant.map(({ span }) => ({ role: "the model's action", span })),
+      ...(nearest?.blame ? [{ role: "the model's statement", span: nearest.blame.span }] : []),
       ...[...new Set(refusals.map(({ span }) => span))].map((span) => ({ role: "the model forbids it", span })),
       ...fields.map(({ span }) => ({ role: "the model's field", span })),
     ],

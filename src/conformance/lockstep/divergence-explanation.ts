@@ -4,10 +4,12 @@
  */
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
 import { isDeclared } from "./activity.ts";
+import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
+import { type Nearest, nearestTo } from "./nearest-match.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
 import { nearestRound } from "./rounds.ts";
@@ -17,7 +19,6 @@ import {
   arrows,
   type CodeEvent,
   changesOfCode,
-  changesOfModel,
   rowOf,
   rowsTo,
   type StepRow,
@@ -223,7 +224,7 @@ function lastSteps({ pair, event, implementationError, breach }: Divergence, mod
   if (event?.kind === "crash") return model.crash({ state: pair.states[0]!, steps: [] }, event.node)[0]?.steps ?? [];
   if (event?.kind !== "code" || implementationError || !event.effects) return [];
   const { node, effects: stepEffects, opening } = event;
-  const [followed] = breach ? model.follow(pair.states, node, opening, stepEffects) : nearestTo(event, pair, model);
+  const followed = breach ? model.follow(pair.states, node, opening, stepEffects)[0] : nearestTo(event, pair, model);
   return followed?.steps ?? [];
 }
 
@@ -247,7 +248,7 @@ function explainCodeStep(
 ): Omit<DivergenceExplanation, "rows"> {
   const { machine } = model;
   const { node, input } = event;
-  const [nearest] = nearestTo(event, pair, model);
+  const nearest = nearestTo(event, pair, model);
   const { asked, refusals } = refusalsOf(event, pair, model);
   const [difference] = nearest?.differences ?? [];
   const action = nearest?.steps.findLast(({ label }) => label.action.kind !== "crash")?.label.action;
@@ -282,6 +283,8 @@ function explainCodeStep(
             kind: difference?.variable?.process?.name ?? node.parts[0]!.kind.name,
             difference,
             action,
+            blame: nearest?.blame,
+            writers: difference?.variable && writersOf(difference.variable, machine.model.actions.filter(isDeclared)),
             isIgnored,
             refusal: refusal && { action: refusal.label.action.name || input.type, span: refusal.span },
           },
@@ -289,49 +292,6 @@ function explainCodeStep(
         ),
   };
 }
-
-interface Nearest {
-  readonly steps: readonly Step[];
-  readonly differences: readonly Disagreement[];
-  readonly changes: readonly string[];
-}
-
-/**
- * Compares the code's state with each state that the model could have reached. The closest comes first, and ties go to
- * the one with more steps.
- */
-export function nearestTo(
-  { node, opening, effects: stepEffects }: CodeEvent,
-  { states }: ProductState,
-  model: ModelSide,
-): readonly Nearest[] {
-  if (!stepEffects) return [];
-  const expected = model.expected(states[0]!, opening, stepEffects);
-  const reached = model.reachable(states, node, opening);
-  const ends = stepEffects.interrupted ? reached.flatMap((one) => model.crash(one, node)) : reached;
-  // Keep only the shortest path to each state.
-  const shortest = new Map<string, (typeof ends)[number]>();
-  for (const one of ends) {
-    const key = model.machine.key(one.state);
-    if (one.steps.length < (shortest.get(key)?.steps.length ?? Number.POSITIVE_INFINITY)) shortest.set(key, one);
-  }
-  return [...shortest.values()]
-    .map((one) => {
-      // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
-      const own = stepEffects.interrupted ? [...model.differences(one, node, stepEffects)] : [];
-      return {
-        steps: one.steps,
-        changes: changesOfModel(model.machine, states[0]!, one.state),
-        differences: own.length > 0 ? own : [...model.differences(one, node, stepEffects, expected)],
-      };
-    })
-    .filter(({ differences }) => differences.length > 0)
-    .sort((a, b) => weight(a) - weight(b) || b.steps.length - a.steps.length);
-}
-
-/** A difference that exists only on disk weighs less than any other. */
-const weight = ({ differences }: Pick<Nearest, "differences">): number =>
-  differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
 
 /** Describes what the model could have done, if that differs from what the code did. */
 function insteadOf(

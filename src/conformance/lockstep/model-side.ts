@@ -1,23 +1,22 @@
 /**
- * The model's side of lock-step: finds the model steps that match a step of an implemented node. The code does not name
- * actions, so the model handles the received message and then takes up to three more actions of the same node to reach
- * the code's state.
+ * The model's side of lock-step: decides whether the model can follow a step of an implemented node. The model handles
+ * the received message, and then takes any number of actions of the same node to reach the code's state.
  */
 
-import { type Envelope, equal, type Machine, type State, type Step } from "../../checker/interpreter/index.ts";
+import { type Envelope, equal, type Machine, type State } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
-import { matchesRequest, mismatchedParameters } from "../logs/index.ts";
+import { defaultMaxMatchStates, mismatchedParameters } from "../logs/index.ts";
 import type { Bound } from "./bounds/bound-names.ts";
 import { CutCauses } from "./bounds/cut-causes.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { Input, StepEffects } from "./code/node.ts";
 import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
-import { StepCache } from "./memo/step-cache.ts";
 import { type Actor, Adversary, type Explained, type MoveSource } from "./model/adversary.ts";
 import { Clocks } from "./model/clocks.ts";
 import { InFlightMessages, onlyIn } from "./model/in-flight-messages.ts";
 import { ObservableProjection } from "./model/observable-projection.ts";
 import { SharedVariables, type Writes } from "./model/shared-variables.ts";
+import { type CodeStep, StepMatcher } from "./model/step-matcher.ts";
 import { Synchrony } from "./model/synchrony.ts";
 
 /** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */
@@ -31,6 +30,8 @@ export interface Disagreement {
   /** Undefined if the difference is in the in-flight messages. */
   readonly variable?: Variable;
   readonly isOnDisk?: boolean;
+  /** True if the code has no value of the variable's type. `code` then says why. */
+  readonly isMissing?: boolean;
   /** True if the difference is between a requested parameter and the value that the model needed. */
   readonly isParameter?: boolean;
 }
@@ -50,9 +51,15 @@ interface Expected {
 export type Outage = "crash" | "restart";
 const failures: readonly Outage[] = ["crash", "restart"];
 
-const maxActions = 3;
-/** Handling a node's messages to itself does not count toward `maxActions`, so this limit ensures termination. */
-const maxSteps = 12;
+export interface ModelSideOptions {
+  /** Whether to stop at the shortest match, for callers that only need to know whether the model can follow. */
+  readonly isOneEnough?: boolean;
+  readonly isCaching?: boolean;
+  /** The maximum number of model states to visit in matching one step of the code. */
+  readonly maxMatchStates?: number | undefined;
+  /** Returns the model with larger bounds, which helps to explain a divergence. */
+  readonly larger?: () => ModelSide;
+}
 
 export class ModelSide {
   readonly machine: Machine;
@@ -65,14 +72,12 @@ export class ModelSide {
   readonly synchrony: Synchrony;
   readonly #adversary: Adversary;
   readonly projection: ObservableProjection;
-  readonly #stepCache: StepCache;
-  readonly #isOneEnough: boolean;
+  readonly matcher: StepMatcher;
+  readonly larger: ModelSideOptions["larger"];
 
-  /**
-   * `nodes` are the implemented nodes. `isOneEnough` stops at the shortest match, for callers that only need to know
-   * whether the model can follow.
-   */
-  constructor(machine: Machine, nodes: readonly Actor[], { isOneEnough = false, isCaching = true } = {}) {
+  /** `nodes` are the implemented nodes. */
+  constructor(machine: Machine, nodes: readonly Actor[], options: ModelSideOptions = {}) {
+    const { isOneEnough = false, isCaching = true, maxMatchStates = defaultMaxMatchStates } = options;
     const kinds = new Set(nodes.flatMap(({ parts }) => parts.map(({ kind }) => kind.name)));
     this.machine = machine;
     this.isCaching = isCaching;
@@ -81,13 +86,18 @@ export class ModelSide {
     this.cutCauses = new CutCauses(machine);
     this.synchrony = new Synchrony(machine, this.inFlightMessages, this.cutCauses);
     this.#adversary = new Adversary(machine, nodes, this.cutCauses);
-    this.#stepCache = new StepCache(machine);
+    this.larger = options.larger;
     this.memory = new SharedVariables(
       machine.model,
       nodes.flatMap(({ uses = [] }) => uses),
     );
     this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, kinds);
-    this.#isOneEnough = isOneEnough || this.projection.isOneToOne;
+    const { hidden } = this.projection;
+    this.matcher = new StepMatcher(machine, this.inFlightMessages, this.memory, {
+      hidden,
+      isExhaustive: !isOneEnough && hidden.size > 0,
+      maxStates: maxMatchStates,
+    });
   }
 
   // ------------------------------------------------------------------------------------------------ adversary steps
@@ -124,13 +134,17 @@ export class ModelSide {
 
   // ------------------------------------------------------------------------------------------- implementation steps
 
-  /** Returns the ways in which the model can match a step of the code, or none if it cannot. */
+  /**
+   * Returns the ways in which the model can match a step of the code, or none if it cannot. Throws `MatchLimitReached` if
+   * that remains open.
+   */
   follow(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): readonly Explained[] {
-    const expected = this.expected(states[0]!, opening, effects);
-    return this.#explore(states, actor, opening, effects, (explained) => {
-      const [difference] = this.differences(explained, actor, effects, expected);
-      return difference ? [] : [explained];
+    let expected: Expected | undefined;
+    const found = this.matcher.match(this.#codeStep(states, actor, opening, effects), (explained) => {
+      expected ??= this.expected(states[0]!, opening, effects);
+      return this.differences(explained, actor, effects, expected).next().done === true;
     });
+    return this.projection.distinct(found);
   }
 
   /**
@@ -146,12 +160,13 @@ export class ModelSide {
     part: StepEffects,
     whole: StepEffects,
   ): { readonly found: readonly Explained[]; readonly unsent: boolean } {
-    const expected = this.expected(states[0]!, opening, part);
+    let expected: Expected | undefined;
     let unsent = false;
     const bySettled = new Map<string, Explained[]>();
     const finish = (explained: Explained): readonly Explained[] => {
       const lost = [...this.inFlightMessages.inFlight(explained.state)];
       if (!this.memory.differences(states[0]!, part.writes, explained.state).next().done) return [];
+      expected ??= this.expected(states[0]!, opening, part);
       const settled = this.inFlightMessages.settled(expected, explained.steps, isInternal(actor));
       for (const text of settled) {
         const at = lost.indexOf(text);
@@ -166,7 +181,8 @@ export class ModelSide {
       bySettled.set(key, [...(bySettled.get(key) ?? []), ...without]);
       return without;
     };
-    const isExplained = this.#explore(states, actor, opening, whole, finish).length > 0 || unsent;
+    const step = { ...this.#codeStep(states, actor, opening, part), whole };
+    const isExplained = this.matcher.match(step, (explained) => finish(explained).length > 0).length > 0 || unsent;
     // If the code has only written data that the model does not have, the model may lose the message instead of
     // handling it.
     if (!isExplained && typeof opening === "object" && this.machine.model.actions.some(({ kind }) => kind === "loss"))
@@ -243,17 +259,10 @@ export class ModelSide {
         parts.some(({ name, kind }) => variable.process?.name === kind.name && state.get(variable, name) === true),
     );
 
-  /**
-   * Returns every state that the model could reach in this step, regardless of the code. Used to report the closest
-   * one.
-   */
-  reachable(states: readonly State[], actor: Actor, opening: Opening): readonly Explained[] {
-    const all: Explained[] = [];
-    this.#explore(states, actor, opening, undefined, (explained) => {
-      all.push(explained);
-      return [];
-    });
-    return all;
+  /** Returns model steps that come close to a step of the code that has no match. */
+  nearMisses(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): readonly Explained[] {
+    const step = this.#codeStep(states, actor, opening, effects);
+    return this.matcher.nearMisses(effects.interrupted ? { ...step, whole: effects } : step);
   }
 
   agrees = (explained: Explained, actor: Actor, effects: Pick<StepEffects, "after">): boolean =>
@@ -273,7 +282,7 @@ export class ModelSide {
       const [shown, kept] = [after.shown[at], after.kept[at]];
       const conversionError = shown === undefined && after.up ? actor.conversionErrorAt?.(after.memory, at) : undefined;
       if (shown === undefined || !equal(shown, value))
-        yield { what: `${owner}.${variable.name}`, code: conversionError ?? show(shown), model: show(value), variable };
+        yield { what: `${owner}.${variable.name}`, code: conversionError ?? show(shown), model: show(value), variable, isMissing: shown === undefined };
       else if (variable.storage === "durable" && (kept === undefined || !equal(kept, value)))
         yield {
           what: `${owner}.${variable.name} on disk`,
@@ -329,55 +338,21 @@ export class ModelSide {
 
   // ------------------------------------------------------------------------------------------------------ internals
 
-  #explore(
-    states: readonly State[],
-    actor: Actor,
-    opening: Opening,
-    effects: Pick<StepEffects, "sent" | "asked"> | undefined,
-    finish: (explained: Explained) => readonly Explained[],
-  ): readonly Explained[] {
-    const sends = effects && new Set(effects.sent.map(this.inFlightMessages.textOf));
-    const isNeedless = (envelope: Envelope) =>
-      isInternal(actor)(envelope) || this.inFlightMessages.isAlreadyRetained(states[0]!, envelope);
-    const isSent = ({ sent }: Step) =>
-      !sends || sent.every(({ envelope }) => sends.has(this.inFlightMessages.textOf(envelope)) || isNeedless(envelope));
-    const isWanted = (step: Step) => isSent(step) && (!effects?.asked || matchesRequest(step, effects.asked));
-    const extend = (from: Explained, steps: readonly Step[]): readonly Explained[] =>
-      steps.map((step) => ({ ...from, state: step.target, steps: [...from.steps, step] }));
-    const take = (one: Explained, envelope: Envelope): readonly Explained[] => {
-      const find = () => this.openings(one.state, actor, { envelope }).flatMap(({ steps }) => steps);
-      return extend(one, this.#stepCache.of(one.state, actor, this.inFlightMessages.textOf(envelope), isSent, find));
-    };
-    /** Extends the list with the states reached when the node immediately handles its messages to itself. */
-    const answered = (list: readonly Explained[]): readonly Explained[] => {
-      const all = [...list];
-      for (const one of all)
-        for (const envelope of one.steps.length < maxSteps ? this.#unanswered(one, actor, sends) : [])
-          all.push(...take(one, envelope));
-      return all;
-    };
-    const start = states.map((state): Explained => ({ state, steps: [], origin: state }));
-    const opened =
-      opening === "restart"
-        ? start
-            .flatMap((one) => this.#adversary.applyFault(one, actor, "restart"))
-            .filter(({ steps }) => steps.every(isSent))
-        : opening
-          ? start.flatMap((one) => take(one, opening.envelope))
-          : [];
-    // A message that stays in its network may have been delivered without any effect.
-    const isOptional =
-      opening === undefined || (opening !== "restart" && this.leavesNetworkUnchanged(states[0]!, opening.envelope));
-    let layer = this.projection.distinct([...(isOptional ? start : []), ...answered(opened)]);
-    const found: Explained[] = [];
-    for (let count = 0; layer.length > 0; count++) {
-      found.push(...layer.flatMap(finish));
-      if (count === maxActions || (found.length > 0 && this.#isOneEnough)) break;
-      layer = this.projection.distinct(
-        answered(layer.flatMap((one) => extend(one, this.#stepCache.ofActions(one.state, actor, isWanted)))),
+  #codeStep(states: readonly State[], actor: Actor, opening: Opening, effects: StepEffects): CodeStep {
+    const received = typeof opening === "object" ? opening.envelope : undefined;
+    const starts = (): readonly Explained[] => {
+      const idle = states.map((state): Explained => ({ state, steps: [], origin: state }));
+      if (opening === undefined) return idle;
+      if (opening === "restart") return idle.flatMap((one) => this.#adversary.applyFault(one, actor, "restart"));
+      const handled = states.flatMap((origin) =>
+        this.openings(origin, actor, opening).flatMap(({ steps }) =>
+          steps.map((step): Explained => ({ state: step.target, steps: [step], origin })),
+        ),
       );
-    }
-    return this.projection.distinct(found);
+      // A message that stays in its network may have been delivered without any effect.
+      return this.leavesNetworkUnchanged(states[0]!, opening.envelope) ? [...idle, ...handled] : handled;
+    };
+    return { states, actor, received, starts, effects };
   }
 
   openings(state: State, actor: Actor, opening: Opening, explained = false) {
@@ -400,24 +375,6 @@ export class ModelSide {
 
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
     this.#adversary.actionsOf(kind, what);
-
-  /**
-   * Returns the messages that the node sends to itself in the model but not in the code. They must be handled within
-   * the step.
-   */
-  #unanswered({ steps }: Explained, actor: Actor, sends: ReadonlySet<string> | undefined): readonly Envelope[] {
-    const received = steps.flatMap(({ label }) =>
-      label.envelope ? [this.inFlightMessages.textOf(label.envelope)] : [],
-    );
-    return steps
-      .flatMap(({ sent }) => sent)
-      .filter(({ envelope, dropped }) => !dropped && isInternal(actor)(envelope))
-      .map(({ envelope }) => envelope)
-      .filter((envelope) => {
-        const text = this.inFlightMessages.textOf(envelope);
-        return !sends?.has(text) && !received.includes(text);
-      });
-  }
 
   /** Loses these messages, except on networks that retain them. Returns no state if the model cannot lose one. */
   lose(from: Explained, lost: readonly string[]): readonly Explained[] {

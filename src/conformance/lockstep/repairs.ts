@@ -6,6 +6,7 @@
 import { positionAt, type Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
+import type { Blame } from "./blame.ts";
 import type { Disagreement } from "./model-side.ts";
 import type { ProductEvent } from "./product-state.ts";
 import { oneWriteText, type SplitWrite } from "./split-write.ts";
@@ -22,6 +23,10 @@ export interface HintContext {
   readonly difference?: Disagreement | undefined;
   /** The last action that the model would take instead. */
   readonly action?: { readonly name: string; readonly span: Span } | undefined;
+  /** The statement of the model that is responsible for the difference. */
+  readonly blame?: Blame | undefined;
+  /** Every statement that writes the differing variable. */
+  readonly writers?: readonly Blame[] | undefined;
   /** True if the code receives the message without any effect, and the model cannot receive it at all. */
   readonly isIgnored?: boolean;
   /** The model condition that blocks the step. */
@@ -45,7 +50,8 @@ export function splitWriteRepairs(
   };
 }
 
-export function repairsOf({ event, kind, difference, action, isIgnored, refusal }: HintContext, model: Model): Repairs {
+export function repairsOf(context: HintContext, model: Model): Repairs {
+  const { event, kind, difference, action, blame, isIgnored, refusal } = context;
   const line = (span: Span) => lineOf(span, model);
   const input = event?.kind === "code" ? event.input.type : "round";
   const isStep = event?.kind === "code" || event?.kind === "round";
@@ -58,15 +64,14 @@ export function repairsOf({ event, kind, difference, action, isIgnored, refusal 
       model: `on ${input} must handle the message here, even if only with \`on ${input} when … { }\``,
     };
   if (!difference) return { code: `${step} must ignore ${input} here`, model: forbids ?? missing(kind) };
-  const { what, variable, isOnDisk, isParameter } = difference;
+  const { what, variable, isOnDisk, isParameter, isMissing } = difference;
   if (isParameter)
     return { code: `${step} must do what ${input} requests: ${what} is ${difference.model}`, model: missing(kind) };
+  const sender = blame ? { name: blame.within, span: blame.span } : action;
   if (!variable)
     return {
       code: `${step} must send the same messages as the model on ${input}`,
-      model:
-        forbids ??
-        (action ? `${action.name} must send the same messages as the code (${line(action.span)})` : missing(kind)),
+      model: forbids ?? (sender ? `${sender.name} must send the same messages as the code (${line(sender.span)})` : missing(kind)),
     };
   if (variable.role === "timer") {
     const does = difference.model === "starts" ? `start ${variable.name}` : `keep ${variable.name} running`;
@@ -76,6 +81,11 @@ export function repairsOf({ event, kind, difference, action, isIgnored, refusal 
     };
   }
   const declared = `\`${variable.storage} ${variable.name}\` (${line(variable.span)})`;
+  if (isMissing)
+    return {
+      code: `the state of ${kind} must have a field ${variable.name} of the model's type, or compute it in \`shows\``,
+      model: `change the type of ${declared}, or remove it if the code has no such variable`,
+    };
   const forgotten = `${variable.name} need not survive a crash, so declare it \`volatile\` instead of ${declared}`;
   const begins = `start as ${difference.code}: ${declared}`;
   const recovered: Repairs = {
@@ -96,9 +106,24 @@ export function repairsOf({ event, kind, difference, action, isIgnored, refusal 
   const becomes = action ? `set ${what} to ${difference.model}` : `leave ${what} unchanged`;
   return {
     code: `${step} must ${becomes} on ${input}`,
-    model:
-      forbids ?? (action ? `${action.name} must set it to ${difference.code} (${line(action.span)})` : missing(kind)),
+    model: forbids ?? statementHint(context, variable.name, difference.code, model),
   };
+}
+
+const maxWriters = 3;
+
+/** Says which statement of the model must give the variable the code's value. */
+function statementHint({ kind, action, blame, writers = [] }: HintContext, name: string, value: string, model: Model): string {
+  const place = ({ text, within, span }: Blame) => `${text} in ${within} (${lineOf(span, model)})`;
+  if (blame) {
+    const { obstacle } = blame;
+    const why = obstacle ? `, but is not reached because ${obstacle.text} (${lineOf(obstacle.span, model)})` : "";
+    return `${place(blame)} must set it to ${value}${why}`;
+  }
+  const needed = action ? `${action.name} must set it to ${value} (${lineOf(action.span, model)})` : missing(kind);
+  if (writers.length === 0) return needed;
+  const more = writers.length > maxWriters ? ` and ${writers.length - maxWriters} more` : "";
+  return `${needed}; ${name} is written by ${writers.slice(0, maxWriters).map(place).join(", ")}${more}`;
 }
 
 /** Whether the node restarted without changing its state, which is therefore exactly what `recover` returned. */

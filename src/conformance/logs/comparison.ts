@@ -7,6 +7,7 @@ import type { Envelope, Machine, State, Step, Value } from "../../checker/interp
 import { equal } from "../../checker/interpreter/index.ts";
 import type { Variable } from "../../language/ir/index.ts";
 import { type IsRetained, isSameEnvelope } from "./implementation-steps.ts";
+import type { TargetValue } from "./matching/problem.ts";
 import type { LoggedMessage } from "./message-views.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -59,6 +60,18 @@ export class Comparison {
       if (equal(logged, model)) return [];
       return [{ name: variable.name, when, logged: this.#show(logged), model: this.#show(model) }];
     });
+  }
+
+  /** Returns the values that the compared variables must have after a step from `before`. */
+  targets(logged: readonly (readonly [Variable, Json])[], unchanged: readonly Variable[], before: State): readonly TargetValue[] {
+    const owner = this.#self;
+    const isCompared = ({ name }: Variable) => !this.#ignored.has(name);
+    return [
+      ...logged
+        .filter(([variable]) => isCompared(variable))
+        .map(([variable, json]) => ({ variable, owner, value: this.#values.readChange(variable.type, json, before.get(variable, owner)) })),
+      ...unchanged.filter(isCompared).map((variable) => ({ variable, owner, value: before.get(variable, owner) })),
+    ];
   }
 
   compareUnchanged(variables: readonly Variable[], before: State, after: State): readonly Difference[] {

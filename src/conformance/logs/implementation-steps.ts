@@ -1,15 +1,20 @@
 /**
  * Matches events from an implementation that does not name model actions. Such an event corresponds to the handler of
- * the received message, followed by as few further actions of the same node as possible (at most three). Lock-step
- * matches implementation steps to model steps in the same way.
+ * the received message, followed by as few further actions of the same node as possible. Lock-step matches
+ * implementation steps to model steps with the same search.
  */
 
 import type { EventLine } from "../../base/log/index.ts";
-import type { Envelope, Machine, Refusal, State, Step, Value } from "../../checker/interpreter/index.ts";
-import type { Action, Message, Model, ProcessKind } from "../../language/ir/index.ts";
+import { cached } from "../../base/source/index.ts";
+import type { Envelope, Machine, Refusal, State, Step } from "../../checker/interpreter/index.ts";
+import type { Action, Message, Model, ProcessKind, Variable } from "../../language/ir/index.ts";
+import { NodeActions } from "./matching/node-actions.ts";
+import type { Row } from "./matching/parameters.ts";
+import type { MatchOutcome, MatchProblem, Path, TargetValue } from "./matching/problem.ts";
+import { findMatches, findNearMisses } from "./matching/search.ts";
 import type { LoggedMessage } from "./message-views.ts";
-import { guessesOf, isLikely, isWorthGuessing, manyValues, tooManyValues } from "./model/guesses.ts";
-import { matchesRequest, outOfRangeParameters, type RequestedAction } from "./requested-action.ts";
+import { guessesOf, isWorthGuessing } from "./model/guesses.ts";
+import { outOfRangeParameters, type RequestedAction } from "./requested-action.ts";
 
 /** A sequence of model steps that explains an event, and the state that it reaches. */
 export interface Explanation {
@@ -19,7 +24,7 @@ export interface Explanation {
 
 /** Describes the follow-up actions that may be part of the same event. */
 export interface FollowUps {
-  readonly actions: readonly Action[];
+  readonly actions: NodeActions;
   /** The network never discards the received message, so the delivery may have had no effect. */
   readonly mayBeIgnored: boolean;
   /**
@@ -33,8 +38,6 @@ export interface FollowUps {
   readonly isCut?: boolean;
 }
 
-const maxFollowUps = 3;
-
 interface LoggedStep {
   readonly set: EventLine["set"];
   readonly sent: readonly unknown[] | undefined;
@@ -43,13 +46,17 @@ interface LoggedStep {
   readonly loggedVariables: ReadonlySet<string> | undefined;
 }
 
+const actionsByModel = new WeakMap<Model, Map<string, NodeActions>>();
+
 export function followUpsOf(
   model: Model,
   kind: ProcessKind,
+  self: string,
   { set = {}, sent = [], received, loggedVariables }: LoggedStep,
 ): FollowUps {
+  const known = cached(actionsByModel, model, () => new Map<string, NodeActions>());
   return {
-    actions: model.actions.filter((one) => one.process === kind && (one.kind === "action" || one.kind === "step")),
+    actions: cached(known, self, () => NodeActions.of(model, [{ name: self, kind }], false)),
     mayBeIgnored: received !== undefined && model.networks[received.network]?.discipline === "set",
     isIdle: received !== undefined && Object.keys(set).length === 0 && sent.length === 0,
     hasUnloggedVariables: model.variables.some(
@@ -59,25 +66,39 @@ export function followUpsOf(
   };
 }
 
-interface EventContext {
+export interface MatchLimits {
+  readonly maxStates: number;
+  readonly maxUnobserved: number;
+}
+
+export interface EventContext extends MatchLimits {
   readonly self: string;
   readonly start: State;
+  readonly sent: readonly LoggedMessage[] | undefined;
+  readonly isRetained: IsRetained;
+  /** Returns the values that the logged variables have after the event. */
+  readonly targets: () => readonly TargetValue[];
+  /** Whether the steps agree with everything that the event records. */
+  readonly accepts: (explanation: Explanation) => boolean;
+  /** Collects the reasons why steps failed, since a bound may have to grow. */
+  readonly refusals: Refusal[];
+  /** The event's arguments that have the same names as the action's parameters. */
+  readonly parametersOf: (action: Action) => Row;
+}
+
+export interface StepEvent extends EventContext {
+  readonly followUps: FollowUps;
   /** The ways in which the model can handle the received message. */
   readonly opened: readonly Explanation[];
-  readonly sent: readonly LoggedMessage[] | undefined;
   readonly received: LoggedMessage | undefined;
-  readonly isNewMessage: (envelope: Envelope) => boolean;
-  /** Collects the reasons why follow-up steps failed, since a bound may have to grow. */
-  readonly refusals: Refusal[];
   /** The action that the input requested. */
   readonly asked: RequestedAction | undefined;
-  /** The input's arguments that have the same names as the action's parameters. */
-  readonly parametersOf: (action: Action) => ReadonlyMap<string, Value>;
-  /**
-   * Whether the variables that the event does not mention are unchanged. This usually holds in intermediate states too,
-   * but it need not.
-   */
-  readonly preservesUnmentioned: (target: State) => boolean;
+}
+
+export interface EventMatches {
+  readonly explanations: readonly Explanation[];
+  /** Describes the limit because of which explanations may be missing. */
+  readonly limit?: string | undefined;
 }
 
 /** Tests whether the network retains such a message forever, in which case resending it has no effect. */
@@ -100,87 +121,105 @@ export const isSameEnvelope = (one: Envelope, other: Envelope): boolean =>
   one.to === other.to &&
   one.fields.equals(other.fields);
 
-type ExplanationFilter = (some: readonly Explanation[]) => readonly Explanation[];
+export const explanationOf = ({ steps, state }: Path): Explanation => ({ steps, target: state });
 
-/** Returns the step sequences that are consistent with the logged event. */
-export function matchImplementationStep(
-  machine: Machine,
-  followUps: FollowUps,
-  opened: EventContext,
-  filterMatching: ExplanationFilter,
-): readonly Explanation[] {
-  const { isIdle, isCut: isInterrupted, hasUnloggedVariables } = followUps;
-  if (isIdle && !isInterrupted && opened.opened.length === 0 && !opened.refusals.some(({ failure }) => failure))
-    return [{ steps: [], target: opened.start }];
-  if (!isInterrupted && !hasUnloggedVariables && followUps.actions.some(isWorthGuessing)) {
-    const actions = followUps.actions.filter((action) => !opened.sent || isLikely(action, opened.sent));
-    const guessed = follow(machine, { ...followUps, actions }, { ...opened, refusals: [] }, filterMatching, manyValues);
-    if (guessed.length > 0) return guessed;
-  }
-  // Without pruning by parameter values and changed variables, there may be many thousands of sequences.
-  const all = { ...opened, preservesUnmentioned: () => true };
-  const found = isInterrupted ? [] : follow(machine, followUps, hasUnloggedVariables ? all : opened, filterMatching);
-  return found.length > 0
-    ? found
-    : follow(machine, followUps, { ...all, parametersOf: () => new Map() }, filterMatching);
+export function limitText(limit: MatchOutcome<Path>["limit"], { maxStates, maxUnobserved }: MatchLimits) {
+  if (limit === undefined) return undefined;
+  return limit === "maxStates"
+    ? `the search for the model actions that match one event is limited to ${maxStates.toLocaleString("en")} states; raise \`maxMatchStates\` in the mapping, or log the actions`
+    : `one event may include at most ${maxUnobserved} actions without a logged effect; raise \`silentAtMost\` in the mapping to allow more`;
 }
 
-function follow(
-  machine: Machine,
-  { actions, mayBeIgnored, hasUnloggedVariables, isCut: isInterrupted }: FollowUps,
-  {
-    self,
-    start,
-    opened,
-    sent,
-    received,
-    isNewMessage,
-    refusals,
-    asked,
-    parametersOf,
-    preservesUnmentioned,
-  }: EventContext,
-  filterMatching: ExplanationFilter,
-  guessedBeyond = sent && !isInterrupted ? tooManyValues : Infinity,
-): readonly Explanation[] {
-  const nothing: Explanation = { steps: [], target: start };
-  const sendsOnlyLogged = ({ sent: some }: Step) =>
-    !sent ||
-    isInterrupted ||
-    some.every(({ envelope }) => !isNewMessage(envelope) || sent.some((message) => message.fits(envelope)));
-  const messages = [received ?? [], sent ?? []].flat();
+/** Returns the parts of the matching problem that all kinds of event have in common. */
+export function eventProblem(machine: Machine, event: EventContext, starts: readonly Path[]) {
+  const { start, sent, isRetained, targets, accepts, maxStates } = event;
+  return {
+    machine,
+    before: [start],
+    starts,
+    targets: targets(),
+    messages: (sent ?? []).map((message) => ({ ...message, isRequired: !isRetained(message) })),
+    allowsOthers: sent === undefined,
+    areMessagesUnknown: sent === undefined,
+    isOrdered: true,
+    isRetained,
+    internal: [],
+    maxStates,
+    accepts: (path: Path) => accepts(explanationOf(path)),
+  };
+}
+
+const unwatched: ReadonlySet<Variable> = new Set();
+const unloggedByActions = new WeakMap<NodeActions, Map<string, ReadonlySet<Variable>>>();
+
+function problemOf(machine: Machine, event: StepEvent): MatchProblem<Path> | undefined {
+  const { followUps, opened, start, asked, maxUnobserved } = event;
+  const { actions, mayBeIgnored, hasUnloggedVariables, isCut: isInterrupted = false } = followUps;
+  const starts = [...(mayBeIgnored ? [{ steps: [], target: start }] : []), ...opened];
+  if (starts.length === 0) return undefined;
+  const problem = eventProblem(machine, event, starts.map(({ steps, target }) => ({ steps, state: target })));
+  const isExhaustive = hasUnloggedVariables || isInterrupted;
+  const unlogged = () => {
+    const logged = problem.targets.map(({ variable }) => variable);
+    const known = cached(unloggedByActions, actions, () => new Map<string, ReadonlySet<Variable>>());
+    const find = () => new Set(machine.model.variables.filter((variable) => !logged.includes(variable)));
+    return cached(known, logged.map(({ id }) => id).join(), find);
+  };
+  return {
+    ...problem,
+    actions,
+    allowsOthers: problem.allowsOthers || isInterrupted,
+    watched: isExhaustive ? unlogged() : unwatched,
+    isExhaustive,
+    maxUnobserved,
+    rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),
+  };
+}
+
+/** Guessing is only a shortcut, so it gives up early. */
+const maxGuessedStates = 200;
+
+/** Returns the step sequences that are consistent with the logged event. */
+export function matchImplementationStep(machine: Machine, event: StepEvent): EventMatches {
+  const { followUps, opened, refusals, start, self, sent, received, asked, parametersOf } = event;
+  const { actions, isIdle, isCut: isInterrupted, hasUnloggedVariables } = followUps;
+  if (isIdle && !isInterrupted && opened.length === 0 && !refusals.some(({ failure }) => failure))
+    return { explanations: [{ steps: [], target: start }] };
+  const complete = problemOf(machine, event);
+  if (!complete) return { explanations: [] };
   const refused: Refusal[] = [];
-  const found: Explanation[] = [];
-  let layer = mayBeIgnored ? [nothing, ...opened] : opened;
-  for (let count = 0; layer.length > 0; count++) {
-    found.push(...filterMatching(layer));
-    if (count === maxFollowUps || (found.length > 0 && !hasUnloggedVariables && !isInterrupted)) break;
-    const wanted = actions.flatMap((action) =>
-      guessesOf(action, parametersOf(action), messages, guessedBeyond).map((parameters) => ({
-        action,
-        self,
-        parameters,
-      })),
-    );
-    const next = layer.flatMap(({ steps, target }) =>
-      wanted.flatMap((one) => {
-        const attempt = machine.take(target, one);
-        refused.push(...attempt.refusals.filter(({ failure }) => failure));
-        return attempt.steps
-          .filter(
-            (step) =>
-              sendsOnlyLogged(step) && preservesUnmentioned(step.target) && (!asked || matchesRequest(step, asked)),
-          )
-          .map((step): Explanation => ({ steps: [...steps, step], target: step.target }));
-      }),
-    );
-    // Skip deduplication if possible: a state's key grows with the logs that the state contains.
-    layer =
-      next.length < 2
-        ? next
-        : [...new Map(next.map((explanation) => [machine.key(explanation.target), explanation])).values()];
+  const take: MatchProblem<Path>["take"] = (state, { action }, parameters) => {
+    const attempt = machine.take(state, { action, self, parameters });
+    refused.push(...attempt.refusals.filter(({ failure }) => failure));
+    return attempt;
+  };
+  // The likely explanations come first: those with the event's arguments, and with its messages in the logged order.
+  const likely = { ...complete, take, ignoresResends: !complete.isExhaustive };
+  if (!complete.isExhaustive && actions.all.some(({ action }) => isWorthGuessing(action))) {
+    const messages = [received ?? [], sent ?? []].flat();
+    const rowsOf = (action: Action) => guessesOf(action, parametersOf(action), messages);
+    const { found } = findMatches({ ...likely, rowsOf, maxStates: maxGuessedStates });
+    if (found.length > 0) return { explanations: found.map(explanationOf) };
+    refused.length = 0;
   }
-  if (found.length === 0) for (const action of actions) refused.push(...outOfRangeParameters(action, self, asked));
+  let outcome = isInterrupted ? undefined : findMatches({ ...likely, rowsOf: (action) => [parametersOf(action)] });
+  if (!outcome || outcome.found.length === 0)
+    outcome = findMatches({
+      ...complete,
+      isOrdered: false,
+      take: (state, by, parameters) => {
+        refused.push(...outOfRangeParameters(by.action, self, { name: by.action.name, parameters }));
+        return take(state, by, parameters);
+      },
+    });
+  const { found, limit } = outcome;
+  if (found.length === 0) for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
   if (found.length === 0 || hasUnloggedVariables) refusals.push(...refused);
-  return found;
+  return { explanations: found.map(explanationOf), limit: limitText(limit, event) };
+}
+
+/** Returns step sequences that come close to an event that has no match. */
+export function nearMissesOfStep(machine: Machine, event: StepEvent): readonly Explanation[] {
+  const problem = problemOf(machine, event);
+  return problem ? findNearMisses({ ...problem, watched: unwatched }).map(explanationOf) : [];
 }

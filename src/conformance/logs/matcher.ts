@@ -17,16 +17,23 @@ import type { Action, Message, Model, ProcessKind, Variable } from "../../langua
 import { byzantineNodes, isForged } from "./byzantine.ts";
 import { Comparison, compareSent, type Difference, type IgnoredVariables } from "./comparison.ts";
 import {
+  type EventContext,
+  type EventMatches,
   type Explanation,
   type FollowUps,
   followUpsOf,
   matchImplementationStep,
+  nearMissesOfStep,
   retainedIn,
 } from "./implementation-steps.ts";
 import type { Item } from "./log/items.ts";
+import { summaryOf } from "./matching/action-summary.ts";
+import type { Row } from "./matching/parameters.ts";
+import { defaultMaxMatchStates } from "./matching/problem.ts";
 import { MessageViews } from "./message-views.ts";
 import { isIgnored, type Mapping } from "./model/mapping.ts";
 import { ConversionError } from "./model-value.ts";
+import { matchNamedActions, nearMissesOfNamed } from "./named-actions.ts";
 import { compatibleParameters, loggedParameters, type RequestedAction } from "./requested-action.ts";
 import type { ValueReader } from "./values.ts";
 
@@ -47,6 +54,8 @@ export interface Matches {
   readonly nearest?: { readonly logged: string; readonly model: readonly string[] };
   /** Why no step can ever match, for example an unknown action or a logged value of the wrong type. */
   readonly problem?: string;
+  /** Describes the limit because of which explanations may be missing. */
+  readonly limit?: string | undefined;
 }
 
 /** Whether the vector clocks allow the current event to have received this envelope. */
@@ -74,8 +83,22 @@ interface ParsedEvent {
 /** The kinds of action that a node performs itself, as opposed to faults. */
 export const nodeActionKinds: ReadonlySet<Action["kind"]> = new Set(["action", "step", "handler"]);
 
+/** The number of actions without a logged effect that one step may always include. */
+const defaultMaxUnobserved = 3;
+
+/** To explain a rejected event with up to this many actions, every combination of their parameters is tried. */
+const maxEnumeratedActions = 3;
+
 const hasParameter = (action: Action, name: string): boolean =>
   action.parameters.some(({ local }) => local.name === name);
+
+/** Whether an event has several actions, or logs messages from which missing parameters may follow. */
+const isOpen = ({ sequence, sent, args }: ParsedEvent): boolean =>
+  sequence.length > 1 ||
+  (sent !== undefined &&
+    sequence.some((actions) =>
+      actions.some((action) => summaryOf(action).sends.length > 0 && action.parameters.some(({ local }) => args[local.name] === undefined)),
+    ));
 
 export class Matcher {
   readonly machine: Machine;
@@ -103,6 +126,11 @@ export class Matcher {
   /** Returns the model process that corresponds to a node in the log. */
   member(node: string): string {
     return this.#mapping.nodes?.[node] ?? node;
+  }
+
+  /** Whether a node logs every change of every variable that its steps depend on. */
+  logsAllVariables(node: string): boolean {
+    return !this.#followUps(this.#kindOf(node), node, {}).hasUnloggedVariables;
   }
 
   /** Returns the logged action names that the mapping covers. */
@@ -169,7 +197,6 @@ export class Matcher {
     const before = comparison.compareLogged(parsed.pre, state, state, "before");
     const isRetained = retainedIn(this.#model, state);
     const isPermanent = ({ message }: Envelope) => this.#model.networks[message.network]?.discipline === "set";
-    const isNewMessage = (envelope: Envelope) => !isRetained(envelope);
     const byzantine = byzantineNodes(this.#model, state);
     const sent = parsed.sent
       ?.filter(({ to }) => !byzantine.has(this.member(to)))
@@ -180,24 +207,59 @@ export class Matcher {
     const pattern = parsed.received && this.views.pattern(parsed.received);
     const isForgedMessage = pattern !== undefined && isForged(this.#model, state, pattern);
     const forgery = isForgedMessage && parsed.received ? this.views.envelope(parsed.received) : undefined;
-    for (const [at, actions] of parsed.sequence.entries()) {
+    const isReceived = (envelope: Envelope) => (!pattern || pattern.fits(envelope)) && received(envelope);
+    const take = (from: State, action: Action, parameters: Row, envelope: CanReceive = isReceived) =>
+      this.machine.take(from, {
+        action,
+        self: action.process ? self : undefined,
+        parameters,
+        envelope,
+        forgeries: forgery ? [forgery] : pattern && !isForgedMessage ? [] : undefined,
+        explained,
+      });
+    const show = (envelope: Envelope) => this.views.show(envelope);
+    const compare = ({ steps, target }: Explanation, shows = explained): readonly Difference[] => [
+      ...before,
+      ...comparison.compareLogged(parsed.set, state, target, "after"),
+      ...comparison.compareUnchanged(parsed.unchanged, state, target),
+      ...compareSent(sent, steps, shows ? show : undefined, isRetained, isPermanent, parsed.followUps?.isCut),
+    ];
+    const filterMatching = (some: readonly Explanation[]) =>
+      some.filter((candidate) => {
+        const differences = compare(candidate);
+        if (differences.length > 0) mismatches.push({ steps: candidate.steps, differences });
+        return differences.length === 0;
+      });
+    const context = (parametersOf: EventContext["parametersOf"]): EventContext => ({
+      self,
+      start: state,
+      sent,
+      isRetained,
+      refusals,
+      parametersOf,
+      targets: () => comparison.targets(parsed.set, parsed.unchanged, state),
+      accepts: (candidate) => compare(candidate, false).length === 0,
+      maxStates: this.#mapping.maxMatchStates ?? defaultMaxMatchStates,
+      maxUnobserved: Math.max(defaultMaxUnobserved, this.#mapping.silentAtMost ?? 0),
+    });
+    const { sequence, followUps, args } = parsed;
+    if (!followUps && (explained ? sequence.length > maxEnumeratedActions : isOpen(parsed))) {
+      const event = { ...context((action) => loggedParameters(this.#values, action, args)), sequence, take };
+      const matches = matchNamedActions(this.machine, event);
+      if (explained && matches.explanations.length === 0) filterMatching(nearMissesOfNamed(this.machine, event));
+      return { ...matches, mismatches, refusals };
+    }
+    for (const [at, actions] of sequence.entries()) {
       const before = candidates;
       const follow = (envelope: CanReceive) =>
         before.flatMap(({ steps, target }) =>
           actions.flatMap((action) => {
-            const attempt = this.machine.take(target, {
-              action,
-              self: action.process ? self : undefined,
-              parameters: loggedParameters(this.#values, action, parsed.args),
-              envelope,
-              forgeries: forgery ? [forgery] : pattern && !isForgedMessage ? [] : undefined,
-              explained,
-            });
+            const attempt = take(target, action, loggedParameters(this.#values, action, args), envelope);
             refusals.push(...attempt.refusals);
             return attempt.steps.map((step) => ({ steps: [...steps, step], target: step.target }));
           }),
         );
-      candidates = follow((envelope) => (!pattern || pattern.fits(envelope)) && received(envelope));
+      candidates = follow(isReceived);
       if (explained && pattern && candidates.length === 0) {
         const closest = new Set(before.flatMap(({ target }) => this.views.nearest(pattern, self, target)));
         if (closest.size > 0) {
@@ -207,21 +269,8 @@ export class Matcher {
           others = follow((envelope) => closest.has(envelope));
         }
       }
-      if (candidates.length === 0 && at + 1 < parsed.sequence.length) break;
+      if (candidates.length === 0 && at + 1 < sequence.length) break;
     }
-    const show = (envelope: Envelope) => this.views.show(envelope);
-    const compare = ({ steps, target }: Explanation): readonly Difference[] => [
-      ...before,
-      ...comparison.compareLogged(parsed.set, state, target, "after"),
-      ...comparison.compareUnchanged(parsed.unchanged, state, target),
-      ...compareSent(sent, steps, explained ? show : undefined, isRetained, isPermanent, parsed.followUps?.isCut),
-    ];
-    const filterMatching = (some: readonly Explanation[]) =>
-      some.filter((candidate) => {
-        const differences = compare(candidate);
-        if (differences.length > 0) mismatches.push({ steps: candidate.steps, differences });
-        return differences.length === 0;
-      });
     // If the network retains messages, a message that is delivered without effect is still available. So is a forged
     // one.
     const isKept =
@@ -230,31 +279,19 @@ export class Matcher {
       this.member(parsed.received?.to ?? "") === self &&
       (isForgedMessage ||
         isRetained({ message: pattern.message, fits: (envelope) => pattern.fits(envelope) && received(envelope) }));
-    const explanations = parsed.followUps
-      ? matchImplementationStep(
-          this.machine,
-          {
-            ...parsed.followUps,
-            mayBeIgnored: isKept,
-            isIdle:
-              parsed.followUps.isIdle &&
-              (parsed.followUps.mayBeIgnored ? isKept : this.member(parsed.received?.to ?? "") === self),
-          },
-          {
-            self,
-            start: state,
-            opened: candidates,
-            received: pattern,
-            sent,
-            isNewMessage,
-            refusals,
-            asked: parsed.asked,
-            parametersOf: (one) => compatibleParameters(this.#values, one, parsed.args),
-            preservesUnmentioned: (target) => comparison.compareUnchanged(parsed.unchanged, state, target).length === 0,
-          },
-          filterMatching,
-        )
-      : filterMatching(candidates);
+    const event = followUps && {
+      ...context((action) => compatibleParameters(this.#values, action, args)),
+      followUps: {
+        ...followUps,
+        mayBeIgnored: isKept,
+        isIdle: followUps.isIdle && (followUps.mayBeIgnored ? isKept : this.member(parsed.received?.to ?? "") === self),
+      },
+      opened: candidates,
+      received: pattern,
+      asked: parsed.asked,
+    };
+    const { explanations, limit }: EventMatches = event ? matchImplementationStep(this.machine, event) : { explanations: filterMatching(candidates) };
+    if (event && explained && explanations.length === 0) filterMatching(nearMissesOfStep(this.machine, event));
     for (const candidate of others) {
       const envelope = candidate.steps.find(({ label }) => label.envelope)?.label.envelope;
       if (!envelope || !nearest) continue;
@@ -270,7 +307,7 @@ export class Matcher {
           : { name: "received", when: "after", logged: nearest.logged, model };
       mismatches.push({ steps: candidate.steps, differences: [received, ...compare(candidate)] });
     }
-    return { explanations, mismatches, refusals, ...(nearest && others.length === 0 ? { nearest } : {}) };
+    return { explanations, limit, mismatches, refusals, ...(nearest && others.length === 0 ? { nearest } : {}) };
   }
 
   // ------------------------------------------------------------------------------------------------- parsing events
@@ -322,7 +359,7 @@ export class Matcher {
 
   #followUps(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): FollowUps {
     const received = msg?.received && this.views.pattern(msg.received).message;
-    return followUpsOf(this.#model, kind, { set, sent: msg?.sent, received, loggedVariables: this.#logged.get(node) });
+    return followUpsOf(this.#model, kind, this.member(node), { set, sent: msg?.sent, received, loggedVariables: this.#logged.get(node) });
   }
 
   /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */

@@ -15,6 +15,7 @@ import type { ValueReader } from "./values.ts";
 export interface LoggedMessage {
   readonly message: Message;
   readonly from: string;
+  readonly to: string;
   readonly fields: readonly (Value | undefined)[];
   fits(envelope: Envelope): boolean;
   /** The number of logged parts (sender, receiver, fields) in which the envelope differs. */
@@ -63,6 +64,7 @@ export class MessageViews {
     return {
       message,
       from,
+      to,
       fields,
       fits: (envelope) =>
         envelope.message === message && envelope.from === from && envelope.to === to && !fields.some(differs(envelope)),

@@ -73,6 +73,10 @@ export class Moves {
   /** Whether a silent step can send a message that another node may be waiting for. */
   readonly #silentSends: boolean;
   readonly #defersLosses: boolean;
+  /** For each node, the limit that cut off explanations of its last interrupted step, until the node has restarted. */
+  readonly #interruptedLimits = new Map<number, string>();
+  /** For each node, the position of the last restart that was explained. */
+  readonly #restarts = new Map<number, number>();
 
   constructor(context: SearchContext) {
     this.context = context;
@@ -154,7 +158,8 @@ export class Moves {
     // Even a message that has no effect must leave its queue, or it would count as an extra loss.
     if (this.#defersLosses && typeof blockingMessage(item, searchNode.state, this.context.matcher.views) === "object")
       return [];
-    const { explanations } = this.match(searchNode, item, false);
+    const { explanations, limit } = this.match(searchNode, item, false);
+    this.#recordLimit(node, searchNode.positions[node] ?? 0, item, explanations.length > 0, limit);
     const number = item.kind === "event" ? item.event.i : item.fault.i;
     const different = this.#distinct(explanations);
     const ordered =
@@ -189,6 +194,25 @@ export class Moves {
     );
     checkBounds(matches.refusals, this.context.genuineErrors);
     return matches;
+  }
+
+  /**
+   * Records a limit that may have cost explanations. What a step did before a crash does not matter once the restart is
+   * explained, provided that the restart logs all variables.
+   */
+  #recordLimit(node: number, position: number, item: Item, isExplained: boolean, limit: string | undefined): void {
+    const isPast = position <= (this.#restarts.get(node) ?? -1);
+    const isSettledLater = isExplained && item.kind !== "gap" && item.isCut && this.context.matcher.logsAllVariables(this.#nodes[node]!);
+    if (limit !== undefined && !isSettledLater) this.limits.add(limit);
+    else if (limit !== undefined && !isPast) this.#interruptedLimits.set(node, limit);
+    const earlier = this.#interruptedLimits.get(node);
+    if (item.kind !== "fault" || item.fault.fault !== "restart" || item.isCut || isPast) return;
+    const text = `${earlier} (for the step that a crash interrupted before line ${item.line})`;
+    if (isExplained && item.fault.set) {
+      this.#restarts.set(node, position);
+      this.#interruptedLimits.delete(node);
+      this.limits.delete(text);
+    } else if (earlier !== undefined) this.limits.add(text);
   }
 
   #distinct<T extends { readonly target: State }>(explanations: readonly T[]): readonly T[] {

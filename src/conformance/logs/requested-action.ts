@@ -28,7 +28,7 @@ export function* mismatchedParameters(steps: readonly Step[], asked: RequestedAc
 }
 
 /** True if the step is a different action, or is the requested action with the requested parameters. */
-export const matchesRequest = ({ label: { action, parameters } }: Step, asked: RequestedAction): boolean =>
+const matchesRequest = ({ label: { action, parameters } }: Step, asked: RequestedAction): boolean =>
   action.name !== asked.name ||
   parameters.every(({ name, value }) => equal(asked.parameters.get(name) ?? value, value));
 

@@ -3,10 +3,10 @@ import { cached } from "../../../base/source/index.ts";
 import { type Attempt, equal, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
 import { byzantineNodes } from "../byzantine.ts";
-import { summaryOf } from "./action-summary.ts";
+import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey } from "./outbox.ts";
-import { parameterRows, type Row } from "./parameters.ts";
+import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
 import { mayRise } from "./trends.ts";
@@ -29,6 +29,7 @@ export interface PartialMatch<Start extends Path> {
 const noParameters: readonly Row[] = [new Map()];
 /** A tolerant search enumerates the parameters of an action with at most this many instances. */
 const maxTolerated = 256;
+const maxEnumerated = 8;
 
 export class Expansion<Start extends Path> {
   /** Whether a full network has affected a step. The order of independent sends may matter in that case. */
@@ -130,7 +131,7 @@ export class Expansion<Start extends Path> {
   }
 
   #stepsOf(by: NodeAction, match: PartialMatch<Start>): readonly Step[] {
-    const { machine, take, onFailure } = this.#problem;
+    const { machine, take } = this.#problem;
     const { action, self } = by;
     const { state, outbox } = match;
     const attempts: Attempt[] = [];
@@ -143,14 +144,11 @@ export class Expansion<Start extends Path> {
     else
       for (const parameters of this.#rowsOf(by, match))
         attempts.push(take ? take(state, by, parameters) : machine.take(state, { action, self, parameters }));
-    const mayBlockInternal = by.internal.size > 0 || action.receives !== undefined;
+    const mayBlockInternal = by.sends.length > 0 && (by.internal.size > 0 || action.receives !== undefined);
     for (const { steps, refusals, cut } of attempts) {
       if (mayBlockInternal && cut > 0) this.isCongested = true;
       if (steps.some(({ sent }) => sent.some(({ dropped }) => dropped))) this.isCongested = true;
-      for (const refusal of refusals) {
-        if (refusal.failure) onFailure?.(refusal);
-        if (mayBlockInternal && by.sends.some(({ span }) => span === refusal.span)) this.isCongested = true;
-      }
+      if (mayBlockInternal && refusals.some(({ network }) => network)) this.isCongested = true;
     }
     return attempts.length === 1 ? attempts[0]!.steps : attempts.flatMap(({ steps }) => steps);
   }
@@ -170,7 +168,11 @@ export class Expansion<Start extends Path> {
       this.#problem.actions.isOpaque ||
       this.#problem.actions.all.some(({ queries }) => queries.has(by.sends[0]!.message));
     if (allowsOthers && (mayBeNeeded || by.sends[0]!.to.type.kind === "set")) return given;
-    const known = new Map<Message, ReturnType<Parameters<typeof parameterRows>[0]["candidates"]>>();
+    const instances = action.parameters.reduce((product, { local }) => product * cardinality(local.type), 1);
+    const isKept = ({ message }: Send) => machine.model.networks[message.network]?.discipline === "set";
+    // Trying a few instances costs less than going through the messages that the network has retained.
+    if (instances <= maxEnumerated && mayBeNeeded && !ignoresResends && by.sends.some(isKept)) return given;
+    const known = new Map<Message, readonly Candidate[]>();
     const candidates = (message: Message) =>
       cached(known, message, () => {
         const { discipline } = machine.model.networks[message.network]!;
@@ -186,7 +188,6 @@ export class Expansion<Start extends Path> {
     const exempt = by.internal.size > 0 ? [...internal, ...this.#exempt] : this.#exempt;
     const rows = given.flatMap((row) => parameterRows({ machine, state, action, self, known: row, candidates, exempt }));
     if (!this.#isTolerant || (!mayBeNeeded && candidates(by.sends[0]!.message).length === 0)) return rows;
-    const instances = action.parameters.reduce((product, { local }) => product * cardinality(local.type), 1);
     return instances <= maxTolerated ? given : rows;
   }
 

@@ -24,7 +24,7 @@ import { unchecked } from "./trends.ts";
 export type Row = ReadonlyMap<string, Value>;
 
 type Bindings = ReadonlyMap<number, Value>;
-type Candidate = Pick<SentMessage, "to" | "fields">;
+export type Candidate = Pick<SentMessage, "to" | "fields">;
 
 export interface ParameterQuery {
   readonly machine: Machine;

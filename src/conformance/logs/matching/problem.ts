@@ -1,5 +1,5 @@
 /** The input and the result of the search that matches one step of code with any number of model actions. */
-import type { Attempt, Refusal, State, Step, Value } from "../../../checker/interpreter/index.ts";
+import type { Attempt, State, Step, Value } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import type { NodeAction, NodeActions } from "./node-actions.ts";
 import type { OutboxRules } from "./outbox.ts";
@@ -42,16 +42,14 @@ export interface MatchProblem<Start extends Path> extends OutboxRules {
   readonly ignoresResends?: boolean;
   /** The final test, for a path that has reached the targets and sent the required messages. */
   readonly accepts: (path: Start) => boolean;
-  /** Restricts an action's parameters to these rows. */
-  readonly rowsOf?: (action: Action) => readonly Row[];
+  /** Restricts an action's parameters to these rows, unless it returns undefined. */
+  readonly rowsOf?: (action: Action) => readonly Row[] | undefined;
   /** The names of actions that a match must include. */
   readonly including?: readonly string[];
   /** If set, exactly these actions are taken, in order. Each entry lists alternatives. */
   readonly sequence?: readonly (readonly NodeAction[])[];
   /** Replaces the way in which actions are taken. By default, a handler receives only internal messages. */
   readonly take?: (state: State, action: NodeAction, parameters: Row) => Attempt;
-  /** Called for each model error. */
-  readonly onFailure?: (refusal: Refusal) => void;
 }
 
 export interface MatchOutcome<Start extends Path> {

@@ -35,8 +35,8 @@ export interface ReductionContext {
 
 /** Returns a subset of the branches through which every matching state is still reached, by an equally short path. */
 export function reduced<One extends Branch>(branches: readonly One[], context: ReductionContext): readonly One[] {
-  const { actions, later, outbox, rules } = context;
-  if (branches.length < 2 || outbox.pending.length > 0 || rules.allowsOthers) return branches;
+  const { actions, later, outbox } = context;
+  if (branches.length < 2 || outbox.pending.length > 0) return branches;
   const enabled = [...new Set(branches.map(({ by }) => by))];
   for (const action of enabled) {
     const own = branches.filter(({ by }) => by === action);

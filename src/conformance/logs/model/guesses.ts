@@ -12,30 +12,17 @@ interface ObservedMessage {
 
 type Row = ReadonlyMap<string, Value>;
 
-/** Domain sizes: above the first, guessing pays off; above the second, enumeration is infeasible. */
-export const [manyValues, tooManyValues] = [16, 2 ** 20];
+/** For a domain with more values than this, guessing pays off. */
+const manyValues = 16;
 
-const parametersLargerThan = ({ parameters }: Action, maxSize: number) =>
-  parameters.filter(({ domain }) => domain.kind === "domain" && cardinality(domain.of) > maxSize);
+const largeParameters = ({ parameters }: Action) =>
+  parameters.filter(({ domain }) => domain.kind === "domain" && cardinality(domain.of) > manyValues);
 
-export const isWorthGuessing = (action: Action): boolean => parametersLargerThan(action, manyValues).length > 0;
+export const isWorthGuessing = (action: Action): boolean => largeParameters(action).length > 0;
 
-/**
- * Whether every unconditional send of the action appears among the logged messages. If not, the action is still
- * possible: it may have sent to no recipient, or to a network that already held the message.
- */
-export const isLikely = ({ body }: Action, sent: readonly ObservedMessage[]): boolean =>
-  body.every((one) => one.kind !== "send" || sent.some(({ message }) => message.id === one.message.id));
-
-export function guessesOf(
-  action: Action,
-  known: Row,
-  messages: readonly ObservedMessage[],
-  maxSize: number,
-): readonly Row[] {
+export function guessesOf(action: Action, known: Row, messages: readonly ObservedMessage[]): readonly Row[] {
   let rows = [known];
-  for (const { local } of parametersLargerThan(action, maxSize).filter(({ local }) => !known.has(local.name))) {
-    if (maxSize === tooManyValues && !isSentBy(action, local.id)) continue;
+  for (const { local } of largeParameters(action).filter(({ local }) => !known.has(local.name))) {
     const candidates = messages.flatMap(({ message, fields }) =>
       fields.flatMap((value, at) =>
         value === undefined ? [] : valuesOfType(value, message.fields[at]!.type, local.type),
@@ -45,12 +32,6 @@ export function guessesOf(
   }
   return rows;
 }
-
-/** Whether the action always sends this parameter in a message, in which case only logged values can match. */
-const isSentBy = ({ body }: Action, id: number): boolean =>
-  body.some(
-    (one) => one.kind === "send" && one.fields.some((field) => field.kind === "local" && field.local.id === id),
-  );
 
 /** Collects the values of type `wanted` from a value and, recursively, from its variant arguments. */
 function valuesOfType(value: Value, type: Type, wanted: Type): readonly Value[] {

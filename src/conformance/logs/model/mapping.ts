@@ -23,13 +23,15 @@ export interface Mapping {
   readonly silent?: Readonly<Record<string, string>>;
   /** The maximum number of silent steps between two events of a node. */
   readonly silentAtMost?: number;
+  /** The maximum number of model states to visit in finding the actions of one event (default 10,000). */
+  readonly maxMatchStates?: number;
   /**
    * Initial values for parameters that only bound exploration. By default they are found by growing the model's values.
    */
   readonly bounds?: Readonly<Record<string, number>>;
 }
 
-const parts = ["events", "variables", "messages", "nodes", "silent", "silentAtMost", "bounds"];
+const parts = ["events", "variables", "messages", "nodes", "silent", "silentAtMost", "maxMatchStates", "bounds"];
 
 /** Validates the export of a loaded module as a mapping for this model. */
 export function readMapping(
@@ -65,6 +67,8 @@ export function readMapping(
     if (!Number.isSafeInteger(bound)) report(`the bound \`${name}\` must be an integer`);
   if (mapping.silentAtMost !== undefined && !(Number.isSafeInteger(mapping.silentAtMost) && mapping.silentAtMost >= 0))
     report("`silentAtMost` must be a non-negative integer");
+  if (mapping.maxMatchStates !== undefined && !(Number.isSafeInteger(mapping.maxMatchStates) && mapping.maxMatchStates > 0))
+    report("`maxMatchStates` must be a positive integer");
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
 

@@ -45,6 +45,8 @@ export interface Mapping {
   readonly silent?: Readonly<Partial<Record<Action, string>>>;
   /** The maximum number of silent steps between two events. */
   readonly silentAtMost?: number;
+  /** The maximum number of model states to visit in finding the actions of one event. */
+  readonly maxMatchStates?: number;
   /** Initial values for parameters that only bound exploration. */
   readonly bounds?: Readonly<Partial<Record<Parameter, number>>>;
 }

@@ -1,0 +1,126 @@
+/** Finds the statement of the model that is responsible for a difference between the code and the model. */
+import { type Span, spanText } from "../../base/source/index.ts";
+import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
+import {
+  type Action,
+  blocksOf,
+  conjunctsOf,
+  type Expr,
+  type Stmt,
+  type Variable,
+} from "../../language/ir/index.ts";
+import { retake } from "./model/retake.ts";
+
+export interface Blame {
+  /** The statement's text, on one line and shortened. */
+  readonly text: string;
+  readonly span: Span;
+  /** The action or procedure that contains it. */
+  readonly within: string;
+  /** If the steps do not execute the statement: the condition that keeps them from it, such as "`a = b` is false". */
+  readonly obstacle?: { readonly text: string; readonly span: Span };
+}
+
+/** A statement, with the statements that enclose it, outermost first. */
+interface Occurrence {
+  readonly statement: Stmt;
+  readonly enclosing: readonly Stmt[];
+  readonly action: Action;
+}
+
+const maxQuoted = 60;
+
+function quoted(span: Span): string {
+  const text = spanText(span).replace(/\s+/g, " ");
+  return `\`${text.length > maxQuoted ? `${text.slice(0, maxQuoted - 1).trimEnd()}…` : text}\``;
+}
+
+function occurrencesIn(action: Action, isWanted: (statement: Stmt) => boolean): readonly Occurrence[] {
+  const search = (statements: readonly Stmt[], enclosing: readonly Stmt[]): readonly Occurrence[] =>
+    statements.flatMap((statement) =>
+      isWanted(statement)
+        ? [{ statement, enclosing, action }]
+        : blocksOf(statement).flatMap((block) => search(block, [...enclosing, statement])),
+    );
+  return search(action.body, []);
+}
+
+const nameOf = (action: Action, enclosing: readonly Stmt[]): string =>
+  enclosing.findLast((one) => one.kind === "call")?.procedure.name ?? action.name;
+
+const blameOf = ({ statement: { span }, enclosing, action }: Occurrence): Blame => ({
+  text: quoted(span),
+  span,
+  within: nameOf(action, enclosing),
+});
+
+const writes = (variable: Variable) => (statement: Stmt) =>
+  statement.kind === "assign" && statement.place.root.variable.id === variable.id;
+
+/** Returns the distinct statements of these actions that write the variable. */
+export function writersOf(variable: Variable, actions: readonly Action[]): readonly Blame[] {
+  const all = actions.flatMap((action) => occurrencesIn(action, writes(variable))).map(blameOf);
+  return all.filter(({ span }, at) => all.findIndex((other) => other.span === span) === at);
+}
+
+/**
+ * Returns the statement that last writes the variable in these steps. If they do not write it, returns the one in their
+ * actions that they come closest to executing.
+ */
+export function blameVariable(machine: Machine, before: State, steps: readonly Step[], variable: Variable): Blame | undefined {
+  const runs = steps.map((step, at) => ({
+    ...replay(machine, steps[at - 1]?.target ?? before, step),
+    occurrences: occurrencesIn(step.label.action, writes(variable)),
+  }));
+  for (const { executed, occurrences } of runs.toReversed()) {
+    const last = executed.findLast(writes(variable));
+    const found = occurrences.find(({ statement }) => statement === last);
+    if (found) return blameOf(found);
+  }
+  const missed = runs.flatMap(({ executed, values, occurrences }) =>
+    occurrences.map((occurrence) => {
+      const first = occurrence.enclosing.findIndex((one) => !executed.includes(one));
+      return { occurrence, values, reached: first < 0 ? occurrence.enclosing.length : first };
+    }),
+  );
+  const [nearest] = missed.sort((one, other) => other.reached - one.reached);
+  if (!nearest) return undefined;
+  const { occurrence, values, reached } = nearest;
+  const branch = occurrence.enclosing[reached - 1];
+  if (branch?.kind !== "if") return blameOf(occurrence);
+  const isTrue = values.get(branch.condition) === true;
+  const { span } = (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
+  const within = nameOf(occurrence.action, occurrence.enclosing.slice(0, reached));
+  return { ...blameOf(occurrence), obstacle: { text: `${quoted(span)} is ${isTrue} in ${within}`, span } };
+}
+
+/** Returns the statement that sends the first of the steps' messages for which `isWrong` holds. */
+export function blameMessage(
+  machine: Machine,
+  before: State,
+  steps: readonly Step[],
+  isWrong: (envelope: Envelope) => boolean,
+): Blame | undefined {
+  for (const [at, step] of steps.entries()) {
+    const wrong = step.sent.find(({ envelope }) => isWrong(envelope))?.envelope;
+    if (!wrong) continue;
+    const { executed } = replay(machine, steps[at - 1]?.target ?? before, step);
+    const isSend = (one: Stmt) => one.kind === "send" && one.message === wrong.message && executed.includes(one);
+    const [found] = occurrencesIn(step.label.action, isSend);
+    return found && blameOf(found);
+  }
+  return undefined;
+}
+
+/** Takes a step again, and records the statements that it executes and the last value of each expression. */
+function replay(machine: Machine, state: State, { label }: Step) {
+  const executed: Stmt[] = [];
+  const values = new Map<Expr, Value>();
+  machine.watch({ evaluated: (expr, value) => values.set(expr, value), executed: (one) => executed.push(one) });
+  try {
+    retake(machine, state, label);
+  } finally {
+    machine.watch(undefined);
+  }
+  return { executed, values };
+}

@@ -1,0 +1,200 @@
+/**
+ * Finds the sequences of model actions that a step of an implemented node may stand for. It states the step as a
+ * problem for the directed search in `logs/matching`, and follows the actions that the code names in `action`.
+ */
+import { cached } from "../../../base/source/index.ts";
+import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../language/ir/index.ts";
+import {
+  findMatches,
+  findNearMisses,
+  type MatchOutcome,
+  type MatchProblem,
+  NodeActions,
+  type SentMessage,
+  summaryOf,
+  type TargetValue,
+} from "../../logs/index.ts";
+import { comparedFields } from "../code/compared-fields.ts";
+import type { StepEffects } from "../code/node.ts";
+import type { Actor, Explained } from "./adversary.ts";
+import type { InFlightMessages } from "./in-flight-messages.ts";
+import { MatchLimitReached } from "./match-limit.ts";
+import type { SharedVariables } from "./shared-variables.ts";
+
+/** A step of a node's code, to be matched from any of `states`. */
+export interface CodeStep {
+  readonly states: readonly State[];
+  readonly actor: Actor;
+  readonly received: Envelope | undefined;
+  /** Returns the ways in which the model can begin the step. */
+  readonly starts: () => readonly Explained[];
+  readonly effects: StepEffects;
+  /** If a crash interrupts the step: the effects of the complete step, whose other messages the model may also send. */
+  readonly whole?: StepEffects;
+}
+
+export interface MatcherSettings {
+  /** The unobservable variables. */
+  readonly hidden: ReadonlySet<Variable>;
+  /** Whether to find every matching state, and not only the nearest. */
+  readonly isExhaustive: boolean;
+  readonly maxStates: number;
+}
+
+/** Once the named actions have matched, other matches get this share of the limit. */
+const shareAfterHints = 1 / 20;
+
+export class StepMatcher {
+  /**
+   * Set once the limit has cut short a search that had found matches. Model states may be missing from then on, so a
+   * step that has no match proves nothing.
+   */
+  limitReached: MatchLimitReached | undefined;
+  readonly #machine: Machine;
+  readonly #inFlight: InFlightMessages;
+  readonly #memory: SharedVariables;
+  readonly #settings: MatcherSettings;
+  readonly #timers: ReadonlySet<Variable>;
+  /** The variables whose values after a crash say nothing about those before it. */
+  readonly #reset: ReadonlySet<Variable>;
+  readonly #actions = new Map<Actor["parts"], NodeActions>();
+
+  constructor(machine: Machine, inFlight: InFlightMessages, memory: SharedVariables, settings: MatcherSettings) {
+    const { variables, actions } = machine.model;
+    this.#machine = machine;
+    this.#inFlight = inFlight;
+    this.#memory = memory;
+    this.#settings = settings;
+    this.#timers = new Set(variables.filter(({ role }) => role === "timer"));
+    this.#reset = new Set([
+      ...variables.filter(({ storage }) => storage === "volatile"),
+      ...actions.flatMap((action) => (action.kind === "crash" ? [...summaryOf(action).writes.keys()] : [])),
+    ]);
+  }
+
+  /**
+   * Returns the paths that reach the code's variables, send its messages and satisfy `accepts`. Throws
+   * `MatchLimitReached` if the limit leaves it open whether there is one.
+   */
+  match(step: CodeStep, accepts: (explained: Explained) => boolean): readonly Explained[] {
+    const targets = this.#targetsOf(step);
+    if (targets.includes(undefined)) return [];
+    const messages = this.#messagesOf(step);
+    if (this.#overflows(step, messages)) return [];
+    const problem = this.#problemOf(step, targets as readonly TargetValue[], messages, accepts);
+    const named = step.whole ? [] : step.effects.steps.flatMap(({ action }) => action ?? []);
+    const { found, limit } = named.length > 0 ? matchNamed(problem, named) : findMatches(problem);
+    if (!limit) return found;
+    const reached = new MatchLimitReached(step.actor.name, this.#settings.maxStates);
+    if (found.length === 0) throw reached;
+    this.limitReached ??= reached;
+    return found;
+  }
+
+  /** Returns paths that come close to a step that has no match. */
+  nearMisses(step: CodeStep): readonly Explained[] {
+    const targets = this.#targetsOf(step, true).filter((target) => target !== undefined);
+    const { rowsOf: _, ...problem } = this.#problemOf(step, targets, this.#messagesOf(step), () => true);
+    return findNearMisses({ ...problem, watched: this.#timers });
+  }
+
+  #problemOf(
+    { states, actor, starts, effects, whole }: CodeStep,
+    targets: readonly TargetValue[],
+    messages: readonly SentMessage[],
+    accepts: (explained: Explained) => boolean,
+  ): MatchProblem<Explained> {
+    const machine = this.#machine;
+    const { hidden, isExhaustive, maxStates } = this.#settings;
+    const { asked } = whole ?? effects;
+    return {
+      machine,
+      actions: cached(this.#actions, actor.parts, () => NodeActions.of(machine.model, actor.parts, true)),
+      before: states,
+      starts: starts(),
+      targets,
+      messages,
+      allowsOthers: false,
+      isOrdered: true,
+      isRetained: (envelope) => this.#inFlight.isAlreadyRetained(states[0]!, envelope),
+      internal: actor.parts.map(({ name }) => name),
+      watched: isExhaustive ? hidden : this.#timers,
+      isExhaustive,
+      maxStates,
+      accepts,
+      rowsOf: ({ name }) => (name === asked?.name ? [asked.parameters] : undefined),
+    };
+  }
+
+  /** An entry is undefined if the code has no valid value for a variable. */
+  #targetsOf({ states, actor, effects, whole }: CodeStep, isLenient = false): readonly (TargetValue | undefined)[] {
+    const { after, writes } = effects;
+    const targets: (TargetValue | undefined)[] = [];
+    for (const [at, { variable, owner }] of comparedFields(this.#machine.model, actor).entries()) {
+      if (whole && this.#reset.has(variable)) continue;
+      const value = whole && !isLenient ? after.kept[at] : after.shown[at];
+      targets.push(value === undefined ? undefined : { variable, owner, value });
+    }
+    for (const { name, variable, owner } of this.#memory.locations)
+      targets.push({ variable, owner, value: writes.get(name) ?? states[0]!.get(variable, owner) });
+    return targets;
+  }
+
+  #messagesOf({ states, effects, whole }: CodeStep): readonly SentMessage[] {
+    const inFlight = this.#inFlight;
+    const byzantine = inFlight.byzantine(states[0]!);
+    const convert = (envelope: Envelope, isSent: boolean): SentMessage => {
+      const { message, from, to, fields } = envelope;
+      const isOnce = inFlight.retains(envelope) || inFlight.isSynchronous(envelope);
+      const isKnown = isOnce && inFlight.inFlight(states[0]!).includes(inFlight.textOf(envelope));
+      return { message, from, to, fields: fields.toArray(), isRequired: isSent && !isKnown };
+    };
+    const unsent = whole?.sent.map(inFlight.textOf);
+    for (const envelope of unsent ? effects.sent : []) {
+      const at = unsent!.indexOf(inFlight.textOf(envelope));
+      if (at >= 0) unsent![at] = "";
+    }
+    return [
+      ...effects.sent.map((envelope) => convert(envelope, true)),
+      ...(whole?.sent.filter((_one, at) => unsent![at] !== "").map((envelope) => convert(envelope, false)) ?? []),
+    ].filter(({ to }) => !byzantine.has(to));
+  }
+
+  /** Whether the required messages exceed the capacity of a network that does not drop them. */
+  #overflows({ states, received }: CodeStep, messages: readonly SentMessage[]): boolean {
+    return this.#machine.model.networks.some(({ id, capacity, each, discipline, overflow, handshake }) => {
+      if (capacity === undefined || each || handshake || overflow === "drop") return false;
+      if (discipline !== "unordered" && discipline !== "fifo") return false;
+      let count = messages.filter(({ message, isRequired }) => isRequired && message.network === id).length;
+      if (count === 0) return false;
+      for (const parcel of states[0]!.envelopes(id)) count += parcel.count;
+      return count - (received?.message.network === id ? 1 : 0) > capacity;
+    });
+  }
+}
+
+/**
+ * Matches a step whose code names its actions. The names may be incomplete, so it tries exactly these actions in order,
+ * then these actions in any order and number, and then all actions.
+ */
+function matchNamed(problem: MatchProblem<Explained>, named: readonly string[]): MatchOutcome<Explained> {
+  const { machine, actions, starts, isExhaustive, maxStates } = problem;
+  const opening = starts.flatMap(({ steps }) => steps.map(({ label }) => label.action.name));
+  const sequence = named
+    .slice(opening.includes(named[0]!) ? 1 : 0)
+    .map((name) => actions.all.filter(({ action }) => action.name === name));
+  const including = [...new Set(named)];
+  const only = actions.all.filter(({ action }) => action.receives || including.includes(action.name));
+  for (const narrowed of [{ sequence }, { actions: new NodeActions(machine.model, only) }]) {
+    const hinted = findMatches({ ...problem, including, ...narrowed });
+    if (hinted.found.length === 0) continue;
+    if (!isExhaustive) return hinted;
+    // Other matches may differ in unobservable variables, which later steps may depend on.
+    const others = findMatches({ ...problem, maxStates: maxStates * shareAfterHints });
+    return { found: [...hinted.found, ...others.found], limit: others.limit };
+  }
+  const [complete, any] = [findMatches({ ...problem, including }), findMatches(problem)];
+  if (complete.found.length === 0) return complete.limit ? complete : any;
+  return isExhaustive ? { found: [...complete.found, ...any.found], limit: any.limit } : complete;
+}

@@ -1,0 +1,104 @@
+/** Finds the model steps that come closest to a step of the code that the model does not allow. */
+import { cached } from "../../base/source/index.ts";
+import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
+import { type Blame, blameMessage, blameVariable } from "./blame.ts";
+import type { CodeNode, StepEffects } from "./code/node.ts";
+import type { Explained } from "./model/adversary.ts";
+import type { Disagreement, ModelSide, Opening } from "./model-side.ts";
+import type { ProductState } from "./product-state.ts";
+import { type CodeEvent, changesOfModel } from "./trace-rows.ts";
+
+export interface Nearest {
+  readonly steps: readonly Step[];
+  readonly differences: readonly Disagreement[];
+  readonly changes: readonly string[];
+  /** The statement responsible for the first difference. */
+  readonly blame: Blame | undefined;
+}
+
+interface Candidate {
+  readonly model: ModelSide;
+  readonly before: State;
+  readonly effects: StepEffects;
+  readonly explained: Explained;
+  readonly differences: readonly Disagreement[];
+  /** Compared lexicographically; lower is closer. */
+  readonly rank: readonly number[];
+}
+
+const known = new WeakMap<CodeEvent, { readonly nearest: Nearest | undefined }>();
+
+/**
+ * Returns the model steps that differ least from the code's step. The model with larger bounds is used if it comes
+ * closer, so that a value that is merely out of bounds is not reported as a difference.
+ */
+export const nearestTo = (event: CodeEvent, from: ProductState, model: ModelSide): Nearest | undefined =>
+  cached(known, event, () => ({ nearest: findNearest(event, from, model) })).nearest;
+
+function findNearest({ node, opening, effects }: CodeEvent, { states }: ProductState, model: ModelSide): Nearest | undefined {
+  if (!effects) return undefined;
+  const candidates = candidatesOf(model, states, node, opening, effects);
+  const larger = model.larger?.();
+  if (larger) {
+    const adopted = states.map((state) => larger.adopted(state, model.machine));
+    candidates.push(...candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects)));
+  }
+  const [best] = candidates.sort(({ rank: one }, { rank: other }) => one.reduce((by, value, at) => by || value - other[at]!, 0));
+  if (!best) return undefined;
+  const { before, explained, differences } = best;
+  const changes = changesOfModel(best.model.machine, before, explained.state);
+  return { steps: explained.steps, differences, changes, blame: blameOf(best) };
+}
+
+function candidatesOf(
+  model: ModelSide,
+  states: readonly State[],
+  node: CodeNode,
+  opening: Opening,
+  effects: StepEffects,
+): Candidate[] {
+  const expected = model.expected(states[0]!, opening, effects);
+  const { textOf } = model.inFlightMessages;
+  return model.nearMisses(states, node, opening, effects).flatMap((path) => {
+    const before = path.origin ?? states[0]!;
+    const sent = path.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
+    const hasCounterpart = (list: typeof effects.sent) => (one: (typeof sent)[number]) =>
+      list.some(({ message, to }) => message.id === one.message.id && to === one.to);
+    // A message that the code lacks may be the bug, but not if the step that sends it has no other purpose.
+    const isPointless = ({ target, label }: Step, at: number) =>
+      !label.envelope &&
+      model.machine.model.variables.every((variable) => {
+        const owner = variable.process && label.self;
+        const isOwn = variable.process?.members.includes(owner ?? "") ?? true;
+        return !isOwn || equal(target.get(variable, owner), (path.steps[at - 1]?.target ?? before).get(variable, owner));
+      });
+    const invented = (steps: readonly Step[]) =>
+      steps.flatMap((step) => step.sent).filter(({ envelope }) => !hasCounterpart(effects.sent)(envelope)).length;
+    const texts = sent.map(textOf);
+    const rest = [
+      invented(path.steps.filter(isPointless)),
+      effects.sent.filter((one) => !texts.includes(textOf(one))).length,
+      effects.sent.filter((one) => !hasCounterpart(sent)(one)).length,
+      // Any action explains more than none. Beyond that, longer paths have come closer to the code's values.
+      path.steps.length === 0 ? Number.MAX_SAFE_INTEGER : invented(path.steps),
+      -path.steps.length,
+    ];
+    return (effects.interrupted ? model.crash(path, node) : [path]).flatMap((explained) => {
+      // Messages that a crash prevented may be delayed or lost, so report differences in the state first.
+      const own = effects.interrupted ? [...model.differences(explained, node, effects)] : [];
+      const differences = own.length > 0 ? own : [...model.differences(explained, node, effects, expected)];
+      // A difference that exists only on disk weighs less than any other.
+      const weight = differences.reduce((sum, { isOnDisk }) => sum + (isOnDisk ? 1 : 10), 0);
+      return weight === 0 ? [] : [{ model, before, effects, explained, differences, rank: [weight, ...rest] }];
+    });
+  });
+}
+
+function blameOf({ model, before, effects, explained: { steps }, differences }: Candidate): Blame | undefined {
+  const { variable, isParameter } = differences[0]!;
+  const own = steps.filter(({ label }) => label.action.kind !== "crash");
+  if (variable) return blameVariable(model.machine, before, own, variable);
+  if (isParameter) return undefined;
+  const { textOf } = model.inFlightMessages;
+  return blameMessage(model.machine, before, own, (one) => !effects.sent.some((other) => textOf(other) === textOf(one)));
+}
