@@ -1,14 +1,7 @@
 /** Finds the statement of the model that is responsible for a difference between the code and the model. */
 import { type Span, spanText } from "../../base/source/index.ts";
 import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
-import {
-  type Action,
-  blocksOf,
-  conjunctsOf,
-  type Expr,
-  type Stmt,
-  type Variable,
-} from "../../language/ir/index.ts";
+import { type Action, blocksOf, conjunctsOf, type Expr, type Stmt, type Variable } from "../../language/ir/index.ts";
 import { retake } from "./model/retake.ts";
 
 export interface Blame {
@@ -67,7 +60,12 @@ export function writersOf(variable: Variable, actions: readonly Action[]): reado
  * Returns the statement that last writes the variable in these steps. If they do not write it, returns the one in their
  * actions that they come closest to executing.
  */
-export function blameVariable(machine: Machine, before: State, steps: readonly Step[], variable: Variable): Blame | undefined {
+export function blameVariable(
+  machine: Machine,
+  before: State,
+  steps: readonly Step[],
+  variable: Variable,
+): Blame | undefined {
   const runs = steps.map((step, at) => ({
     ...replay(machine, steps[at - 1]?.target ?? before, step),
     occurrences: occurrencesIn(step.label.action, writes(variable)),
@@ -89,7 +87,8 @@ export function blameVariable(machine: Machine, before: State, steps: readonly S
   const branch = occurrence.enclosing[reached - 1];
   if (branch?.kind !== "if") return blameOf(occurrence);
   const isTrue = values.get(branch.condition) === true;
-  const { span } = (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
+  const { span } =
+    (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
   const within = nameOf(occurrence.action, occurrence.enclosing.slice(0, reached));
   return { ...blameOf(occurrence), obstacle: { text: `${quoted(span)} is ${isTrue} in ${within}`, span } };
 }

@@ -282,7 +282,13 @@ export class ModelSide {
       const [shown, kept] = [after.shown[at], after.kept[at]];
       const conversionError = shown === undefined && after.up ? actor.conversionErrorAt?.(after.memory, at) : undefined;
       if (shown === undefined || !equal(shown, value))
-        yield { what: `${owner}.${variable.name}`, code: conversionError ?? show(shown), model: show(value), variable, isMissing: shown === undefined };
+        yield {
+          what: `${owner}.${variable.name}`,
+          code: conversionError ?? show(shown),
+          model: show(value),
+          variable,
+          isMissing: shown === undefined,
+        };
       else if (variable.storage === "durable" && (kept === undefined || !equal(kept, value)))
         yield {
           what: `${owner}.${variable.name} on disk`,

@@ -35,15 +35,23 @@ const known = new WeakMap<CodeEvent, { readonly nearest: Nearest | undefined }>(
 export const nearestTo = (event: CodeEvent, from: ProductState, model: ModelSide): Nearest | undefined =>
   cached(known, event, () => ({ nearest: findNearest(event, from, model) })).nearest;
 
-function findNearest({ node, opening, effects }: CodeEvent, { states }: ProductState, model: ModelSide): Nearest | undefined {
+function findNearest(
+  { node, opening, effects }: CodeEvent,
+  { states }: ProductState,
+  model: ModelSide,
+): Nearest | undefined {
   if (!effects) return undefined;
   const candidates = candidatesOf(model, states, node, opening, effects);
   const larger = model.larger?.();
   if (larger) {
     const adopted = states.map((state) => larger.adopted(state, model.machine));
-    candidates.push(...candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects)));
+    candidates.push(
+      ...candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects)),
+    );
   }
-  const [best] = candidates.sort(({ rank: one }, { rank: other }) => one.reduce((by, value, at) => by || value - other[at]!, 0));
+  const [best] = candidates.sort(({ rank: one }, { rank: other }) =>
+    one.reduce((by, value, at) => by || value - other[at]!, 0),
+  );
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);
@@ -70,7 +78,9 @@ function candidatesOf(
       model.machine.model.variables.every((variable) => {
         const owner = variable.process && label.self;
         const isOwn = variable.process?.members.includes(owner ?? "") ?? true;
-        return !isOwn || equal(target.get(variable, owner), (path.steps[at - 1]?.target ?? before).get(variable, owner));
+        return (
+          !isOwn || equal(target.get(variable, owner), (path.steps[at - 1]?.target ?? before).get(variable, owner))
+        );
       });
     const invented = (steps: readonly Step[]) =>
       steps.flatMap((step) => step.sent).filter(({ envelope }) => !hasCounterpart(effects.sent)(envelope)).length;
@@ -100,5 +110,10 @@ function blameOf({ model, before, effects, explained: { steps }, differences }: 
   if (variable) return blameVariable(model.machine, before, own, variable);
   if (isParameter) return undefined;
   const { textOf } = model.inFlightMessages;
-  return blameMessage(model.machine, before, own, (one) => !effects.sent.some((other) => textOf(other) === textOf(one)));
+  return blameMessage(
+    model.machine,
+    before,
+    own,
+    (one) => !effects.sent.some((other) => textOf(other) === textOf(one)),
+  );
 }

@@ -71,7 +71,9 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
   if (!variable)
     return {
       code: `${step} must send the same messages as the model on ${input}`,
-      model: forbids ?? (sender ? `${sender.name} must send the same messages as the code (${line(sender.span)})` : missing(kind)),
+      model:
+        forbids ??
+        (sender ? `${sender.name} must send the same messages as the code (${line(sender.span)})` : missing(kind)),
     };
   if (variable.role === "timer") {
     const does = difference.model === "starts" ? `start ${variable.name}` : `keep ${variable.name} running`;
@@ -113,7 +115,12 @@ export function repairsOf(context: HintContext, model: Model): Repairs {
 const maxWriters = 3;
 
 /** Says which statement of the model must give the variable the code's value. */
-function statementHint({ kind, action, blame, writers = [] }: HintContext, name: string, value: string, model: Model): string {
+function statementHint(
+  { kind, action, blame, writers = [] }: HintContext,
+  name: string,
+  value: string,
+  model: Model,
+): string {
   const place = ({ text, within, span }: Blame) => `${text} in ${within} (${lineOf(span, model)})`;
   if (blame) {
     const { obstacle } = blame;

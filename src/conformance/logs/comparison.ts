@@ -63,13 +63,21 @@ export class Comparison {
   }
 
   /** Returns the values that the compared variables must have after a step from `before`. */
-  targets(logged: readonly (readonly [Variable, Json])[], unchanged: readonly Variable[], before: State): readonly TargetValue[] {
+  targets(
+    logged: readonly (readonly [Variable, Json])[],
+    unchanged: readonly Variable[],
+    before: State,
+  ): readonly TargetValue[] {
     const owner = this.#self;
     const isCompared = ({ name }: Variable) => !this.#ignored.has(name);
     return [
       ...logged
         .filter(([variable]) => isCompared(variable))
-        .map(([variable, json]) => ({ variable, owner, value: this.#values.readChange(variable.type, json, before.get(variable, owner)) })),
+        .map(([variable, json]) => ({
+          variable,
+          owner,
+          value: this.#values.readChange(variable.type, json, before.get(variable, owner)),
+        })),
       ...unchanged.filter(isCompared).map((variable) => ({ variable, owner, value: before.get(variable, owner) })),
     ];
   }

@@ -157,7 +157,11 @@ function problemOf(machine: Machine, event: StepEvent): MatchProblem<Path> | und
   const { actions, mayBeIgnored, hasUnloggedVariables, isCut: isInterrupted = false } = followUps;
   const starts = [...(mayBeIgnored ? [{ steps: [], target: start }] : []), ...opened];
   if (starts.length === 0) return undefined;
-  const problem = eventProblem(machine, event, starts.map(({ steps, target }) => ({ steps, state: target })));
+  const problem = eventProblem(
+    machine,
+    event,
+    starts.map(({ steps, target }) => ({ steps, state: target })),
+  );
   const isExhaustive = hasUnloggedVariables || isInterrupted;
   const unlogged = () => {
     const logged = problem.targets.map(({ variable }) => variable);
@@ -213,7 +217,8 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
       },
     });
   const { found, limit } = outcome;
-  if (found.length === 0) for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
+  if (found.length === 0)
+    for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
   if (found.length === 0 || hasUnloggedVariables) refusals.push(...refused);
   return { explanations: found.map(explanationOf), limit: limitText(limit, event) };
 }

@@ -97,7 +97,10 @@ const isOpen = ({ sequence, sent, args }: ParsedEvent): boolean =>
   sequence.length > 1 ||
   (sent !== undefined &&
     sequence.some((actions) =>
-      actions.some((action) => summaryOf(action).sends.length > 0 && action.parameters.some(({ local }) => args[local.name] === undefined)),
+      actions.some(
+        (action) =>
+          summaryOf(action).sends.length > 0 && action.parameters.some(({ local }) => args[local.name] === undefined),
+      ),
     ));
 
 export class Matcher {
@@ -290,7 +293,9 @@ export class Matcher {
       received: pattern,
       asked: parsed.asked,
     };
-    const { explanations, limit }: EventMatches = event ? matchImplementationStep(this.machine, event) : { explanations: filterMatching(candidates) };
+    const { explanations, limit }: EventMatches = event
+      ? matchImplementationStep(this.machine, event)
+      : { explanations: filterMatching(candidates) };
     if (event && explained && explanations.length === 0) filterMatching(nearMissesOfStep(this.machine, event));
     for (const candidate of others) {
       const envelope = candidate.steps.find(({ label }) => label.envelope)?.label.envelope;
@@ -359,7 +364,12 @@ export class Matcher {
 
   #followUps(kind: ProcessKind, node: string, { set, msg }: Pick<EventLine, "set" | "msg">): FollowUps {
     const received = msg?.received && this.views.pattern(msg.received).message;
-    return followUpsOf(this.#model, kind, this.member(node), { set, sent: msg?.sent, received, loggedVariables: this.#logged.get(node) });
+    return followUpsOf(this.#model, kind, this.member(node), {
+      set,
+      sent: msg?.sent,
+      received,
+      loggedVariables: this.#logged.get(node),
+    });
   }
 
   /** Returns the model action names for a logged action, or undefined if the event is unnamed and may be any action. */

@@ -202,7 +202,8 @@ export class Moves {
    */
   #recordLimit(node: number, position: number, item: Item, isExplained: boolean, limit: string | undefined): void {
     const isPast = position <= (this.#restarts.get(node) ?? -1);
-    const isSettledLater = isExplained && item.kind !== "gap" && item.isCut && this.context.matcher.logsAllVariables(this.#nodes[node]!);
+    const isSettledLater =
+      isExplained && item.kind !== "gap" && item.isCut && this.context.matcher.logsAllVariables(this.#nodes[node]!);
     if (limit !== undefined && !isSettledLater) this.limits.add(limit);
     else if (limit !== undefined && !isPast) this.#interruptedLimits.set(node, limit);
     const earlier = this.#interruptedLimits.get(node);

@@ -5,7 +5,13 @@
 import { cached } from "../../base/source/index.ts";
 import type { Attempt, Machine, State } from "../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../language/ir/index.ts";
-import { type EventContext, type EventMatches, eventProblem, explanationOf, limitText } from "./implementation-steps.ts";
+import {
+  type EventContext,
+  type EventMatches,
+  eventProblem,
+  explanationOf,
+  limitText,
+} from "./implementation-steps.ts";
 import { summaryOf } from "./matching/action-summary.ts";
 import { type NodeAction, NodeActions, nodeAction } from "./matching/node-actions.ts";
 import type { Row } from "./matching/parameters.ts";
@@ -55,7 +61,8 @@ export function matchNamedActions(machine: Machine, event: NamedEvent): EventMat
   const problem = problemOf(machine, event);
   // As in `matchImplementationStep`, the logged order of the messages in a channel is preferred but not required.
   let outcome = findMatches(problem);
-  if (outcome.found.length === 0 && problem.messages.length > 1) outcome = findMatches({ ...problem, isOrdered: false });
+  if (outcome.found.length === 0 && problem.messages.length > 1)
+    outcome = findMatches({ ...problem, isOrdered: false });
   return { explanations: outcome.found.map(explanationOf), limit: limitText(outcome.limit, event) };
 }
 

@@ -166,7 +166,11 @@ function countersIfPartitioned(
   };
   /** Whether the key's membership in the set depends only on the key's own entries. */
   const isFineSet = (set: Expr): boolean =>
-    isRead(set) ? readsEntry(set) : set.kind === "setOperation" ? isFineSet(set.left) && isFineSet(set.right) : isFine(set);
+    isRead(set)
+      ? readsEntry(set)
+      : set.kind === "setOperation"
+        ? isFineSet(set.left) && isFineSet(set.right)
+        : isFine(set);
   const isFine = (expr: Expr): boolean => {
     if (expr.kind === "read" && writes.has(expr.variable)) return false;
     if (expr.kind === "index" && isKey(expr.index) && isRead(expr.collection)) return readsEntry(expr.collection);
@@ -194,7 +198,12 @@ function countersIfPartitioned(
             areFine([value, ...path.map((step) => (step.kind === "index" ? step.index : undefined))])
           );
         const isOfItem = value.kind === "builtin" && (value.name === "insert" || value.name === "remove");
-        return isOfItem && root.variable.type.kind === "set" && isRead(value.arguments[0]!, root.variable) && isKey(value.arguments[1]);
+        return (
+          isOfItem &&
+          root.variable.type.kind === "set" &&
+          isRead(value.arguments[0]!, root.variable) &&
+          isKey(value.arguments[1])
+        );
       }
       case "send":
         return isKey(statement.to) && areFine(statement.fields);

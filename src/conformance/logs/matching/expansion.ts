@@ -101,7 +101,9 @@ export class Expansion<Start extends Path> {
       }
     const later = problem.sequence && this.#afterRepetitions(depth);
     const isReducible = reduces && !problem.actions.isOpaque && (!problem.sequence || actions.length === 1);
-    const kept = isReducible ? reduced(branches, { rules: problem, state, outbox, differing, actions, later }) : branches;
+    const kept = isReducible
+      ? reduced(branches, { rules: problem, state, outbox, differing, actions, later })
+      : branches;
     return [...kept.map(({ next }) => next), ...deviating];
   }
 
@@ -114,7 +116,8 @@ export class Expansion<Start extends Path> {
   #relevant({ differing, outbox, marks }: PartialMatch<Start>): readonly NodeAction[] {
     const { actions, targets, messages, watched, including = [], allowsOthers, isExhaustive } = this.#problem;
     const required = new Set<Message>();
-    for (const [at, { message, isRequired }] of messages.entries()) if (isRequired && !outbox.done[at]) required.add(message);
+    for (const [at, { message, isRequired }] of messages.entries())
+      if (isRequired && !outbox.done[at]) required.add(message);
     // If the code's messages are unknown, any send may be needed by a later step.
     const sendsMatter = allowsOthers && isExhaustive && this.#problem.areMessagesUnknown === true;
     const forced = actions.all.filter(
@@ -154,7 +157,8 @@ export class Expansion<Start extends Path> {
   }
 
   #rowsOf(by: NodeAction, { state, outbox }: PartialMatch<Start>): readonly Row[] {
-    const { machine, messages, rowsOf, allowsOthers, before, internal, sequence, including, ignoresResends } = this.#problem;
+    const { machine, messages, rowsOf, allowsOthers, before, internal, sequence, including, ignoresResends } =
+      this.#problem;
     const { action, self } = by;
     const given = rowsOf?.(action) ?? noParameters;
     if (by.certainSends.length === 0) return given;
@@ -176,17 +180,25 @@ export class Expansion<Start extends Path> {
     const candidates = (message: Message) =>
       cached(known, message, () => {
         const { discipline } = machine.model.networks[message.network]!;
-        const mayRepeat = (discipline === "set" || discipline === "synchronous") && (mayBeNeeded || by.sends[0]!.to.type.kind === "set");
-        const sent = messages.filter((one, at) => one.message === message && one.from === self && (mayRepeat || !outbox.done[at]));
-        if (!mayRepeat || discipline !== "set" || ignoresResends) return sent;
-        const retained = before[0]!.envelopes(message.network).flatMap(({ envelope: { message: type, from, to, fields } }) =>
-          type === message && from === self ? [{ to, fields: [...fields] }] : [],
+        const mayRepeat =
+          (discipline === "set" || discipline === "synchronous") &&
+          (mayBeNeeded || by.sends[0]!.to.type.kind === "set");
+        const sent = messages.filter(
+          (one, at) => one.message === message && one.from === self && (mayRepeat || !outbox.done[at]),
         );
+        if (!mayRepeat || discipline !== "set" || ignoresResends) return sent;
+        const retained = before[0]!
+          .envelopes(message.network)
+          .flatMap(({ envelope: { message: type, from, to, fields } }) =>
+            type === message && from === self ? [{ to, fields: [...fields] }] : [],
+          );
         return [...sent, ...retained];
       });
     this.#exempt ??= [...byzantineNodes(machine.model, state)] as string[];
     const exempt = by.internal.size > 0 ? [...internal, ...this.#exempt] : this.#exempt;
-    const rows = given.flatMap((row) => parameterRows({ machine, state, action, self, known: row, candidates, exempt }));
+    const rows = given.flatMap((row) =>
+      parameterRows({ machine, state, action, self, known: row, candidates, exempt }),
+    );
     if (!this.#isTolerant || (!mayBeNeeded && candidates(by.sends[0]!.message).length === 0)) return rows;
     return instances <= maxTolerated ? given : rows;
   }
@@ -194,7 +206,8 @@ export class Expansion<Start extends Path> {
   #after(match: PartialMatch<Start>, step: Step): PartialMatch<Start> {
     const { target: state } = step;
     const outbox = afterStep(this.#problem, match.outbox, step, this.#isTolerant);
-    const isChanged = ({ variable, owner }: TargetValue) => !equal(state.get(variable, owner), match.state.get(variable, owner));
+    const isChanged = ({ variable, owner }: TargetValue) =>
+      !equal(state.get(variable, owner), match.state.get(variable, owner));
     const changed = this.#problem.targets.filter(isChanged);
     const differing = changed.length === 0 ? match.differing : this.#differing(state);
     const deviates = outbox.invented > match.outbox.invented || changed.some((one) => this.#isPassed(one, state));

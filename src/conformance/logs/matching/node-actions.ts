@@ -55,7 +55,10 @@ export class NodeActions {
     this.all = all;
     this.isOpaque = all.some(
       ({ isOpaque, action, messages }) =>
-        isOpaque || action.rounds || action.affectedMessages || [...messages].some(({ network }) => networks[network]?.handshake),
+        isOpaque ||
+        action.rounds ||
+        action.affectedMessages ||
+        [...messages].some(({ network }) => networks[network]?.handshake),
     );
     for (const { writes } of this.isOpaque ? [] : all)
       for (const [variable, trend] of writes) this.trends.set(variable, combined(this.trends.get(variable), trend));
@@ -93,7 +96,8 @@ export class NodeActions {
     const restores = (one: NodeAction, other: NodeAction) =>
       agreeing.some((variable) => one.writes.has(variable) && other.writes.has(variable));
     for (const other of relevant)
-      for (const one of usable) if (affects(one, other) || triggers(other, one) || restores(one, other)) relevant.add(one);
+      for (const one of usable)
+        if (affects(one, other) || triggers(other, one) || restores(one, other)) relevant.add(one);
     return usable.filter((one) => relevant.has(one));
   }
 }
@@ -105,7 +109,8 @@ export function nodeAction(action: Action, self: string | undefined, processes: 
     const type = send.to.type.kind === "set" ? send.to.type.item : send.to.type;
     const kinds = type.kind === "process" ? type.kinds : send.message.to.kinds;
     return processes.some(
-      ({ name }) => kinds.some(({ members }) => members.includes(name)) && (name !== self || !excludesSelf(action, send)),
+      ({ name }) =>
+        kinds.some(({ members }) => members.includes(name)) && (name !== self || !excludesSelf(action, send)),
     );
   });
   return { ...summary, action, self, internal: new Set(internal.map(({ message }) => message)) };

@@ -100,7 +100,8 @@ export function afterStep(rules: OutboxRules, before: Outbox, { label, sent }: S
     const fitting = messages.flatMap((wanted, at) => (fits(wanted, envelope) ? [at] : []));
     if (fitting.length === 0 && internal.includes(envelope.from) && internal.includes(envelope.to)) {
       const text = textOf(rules, envelope);
-      const isRepeated = isOnce && (notes.includes(`received ${text}`) || pending.some((one) => textOf(rules, one) === text));
+      const isRepeated =
+        isOnce && (notes.includes(`received ${text}`) || pending.some((one) => textOf(rules, one) === text));
       if (!dropped && !isRepeated) pending.push(envelope);
       continue;
     }

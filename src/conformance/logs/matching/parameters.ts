@@ -55,7 +55,8 @@ export function parameterRows(query: ParameterQuery): readonly Row[] {
   if (certainSends.length === 0) return [known];
   for (const send of certainSends) rows = rows.flatMap((row) => new SendSolver(query, send).solve(row));
   const named = rows.map(
-    (row) => new Map(action.parameters.flatMap(({ local }) => (row.has(local.id) ? [[local.name, row.get(local.id)!]] : []))),
+    (row) =>
+      new Map(action.parameters.flatMap(({ local }) => (row.has(local.id) ? [[local.name, row.get(local.id)!]] : []))),
   );
   if (named.length < 2) return named;
   const textOf = (row: Row) => [...row].map(([name, value]) => `${name}=${machine.show(value)}`).join();
@@ -95,7 +96,10 @@ function needsOf(action: Action, send: CertainSend, expr: Expr): Needs | false {
       else stale();
     };
     visit(expr);
-    eachRead([expr, ...definitions.values()], { read: (variable) => send.written.has(variable) && stale(), peek: stale });
+    eachRead([expr, ...definitions.values()], {
+      read: (variable) => send.written.has(variable) && stale(),
+      peek: stale,
+    });
     return isEvaluable && { parameters: [...parameters], definitions: [...definitions] };
   });
 }
@@ -126,7 +130,9 @@ class SendSolver {
     const unconstrained = free.flatMap((name) => this.#invertAll([[to, name]], row) ?? []);
     if (unconstrained.some(({ size }) => size === row.size)) return [row];
     const solved = possible.flatMap((one) => {
-      const equations = one.fields.flatMap((value, at): Equation[] => (value === undefined ? [] : [[fields[at]!, value]]));
+      const equations = one.fields.flatMap((value, at): Equation[] =>
+        value === undefined ? [] : [[fields[at]!, value]],
+      );
       return this.#complete(isSet ? equations : [[to, one.to], ...equations], row);
     });
     return [...solved, ...unconstrained];
@@ -168,11 +174,14 @@ class SendSolver {
       case "local": {
         const definition = this.#send.locals.get(expr.local.id);
         if (definition) return this.#invert(definition, value, row);
-        if (this.#query.action.parameters.some(({ local }) => local.id === expr.local.id)) row.set(expr.local.id, value);
+        if (this.#query.action.parameters.some(({ local }) => local.id === expr.local.id))
+          row.set(expr.local.id, value);
         return true;
       }
       case "record":
-        return expr.fields.every((one) => this.#invert(one.value, (value as ImmutableMap<string, Value>).get(one.name)!, row));
+        return expr.fields.every((one) =>
+          this.#invert(one.value, (value as ImmutableMap<string, Value>).get(one.name)!, row),
+        );
       case "tuple":
       case "sequence":
         return all(expr.items, value as List<Value>);
@@ -194,7 +203,7 @@ class SendSolver {
   #evaluate(expr: Expr, row: Bindings): Value | undefined {
     const { machine, state, action, self } = this.#query;
     const needs = needsOf(action, this.#send, expr);
-    if (!needs || !needs.parameters.every((id) => row.has(id))) return undefined;
+    if (needs === false || !needs.parameters.every((id) => row.has(id))) return undefined;
     if (expr.kind === "local" && row.has(expr.local.id)) return row.get(expr.local.id);
     let locals = row;
     for (const [id, definition] of needs.definitions) {

@@ -146,7 +146,11 @@ class SymbolicWalk {
       return value.operator === "+" ? "up" : value.operator === "-" ? "down" : "any";
     }
     const [name, first] =
-      value.kind === "builtin" ? [value.name, value.arguments[0]] : value.kind === "setOperation" ? [value.operator, value.left] : [];
+      value.kind === "builtin"
+        ? [value.name, value.arguments[0]]
+        : value.kind === "setOperation"
+          ? [value.operator, value.left]
+          : [];
     if (!first || !isOld(first)) return "any";
     if (kind === "seq") return name === "append" || name === "concat" ? "up" : "any";
     if (kind !== "set") return "any";

@@ -67,7 +67,10 @@ export function readMapping(
     if (!Number.isSafeInteger(bound)) report(`the bound \`${name}\` must be an integer`);
   if (mapping.silentAtMost !== undefined && !(Number.isSafeInteger(mapping.silentAtMost) && mapping.silentAtMost >= 0))
     report("`silentAtMost` must be a non-negative integer");
-  if (mapping.maxMatchStates !== undefined && !(Number.isSafeInteger(mapping.maxMatchStates) && mapping.maxMatchStates > 0))
+  if (
+    mapping.maxMatchStates !== undefined &&
+    !(Number.isSafeInteger(mapping.maxMatchStates) && mapping.maxMatchStates > 0)
+  )
     report("`maxMatchStates` must be a positive integer");
   return diagnostics.length > 0 ? { diagnostics } : { mapping, diagnostics };
 }
