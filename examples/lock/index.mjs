@@ -52,6 +52,9 @@ export default {
   // pairs: 100_000,
   // partial: false,
 
+  // The maximum number of model states to visit in finding the model actions of one step of the code.
+  // maxMatchStates: 10_000,
+
   // Named searches, each of which adjusts the settings above. `check compare` runs them all, and `--search NAME` one.
   // searches: {
   //   small: {},

@@ -36,6 +36,7 @@ const optionNames = [
   "values",
   "pairs",
   "partial",
+  "maxMatchStates",
   "replay",
   "replayFormat",
   "maxTime",

@@ -78,11 +78,17 @@ export function rowOf(
   };
 }
 
-export const actionTexts = (steps: readonly Step[], machine: Machine): readonly string[] =>
-  steps.map(({ label }) => {
+/** Formats the steps' actions. A run of more than three equal ones becomes one entry, such as `apply ×28`. */
+export function actionTexts(steps: readonly Step[], machine: Machine): readonly string[] {
+  const runs: string[][] = [];
+  for (const { label } of steps) {
     const values = label.parameters.map(({ value }) => machine.show(value)).join(", ");
-    return `${label.action.name}${values === "" ? "" : `(${values})`}`;
-  });
+    const text = `${label.action.name}${values === "" ? "" : `(${values})`}`;
+    if (runs.at(-1)?.[0] === text) runs.at(-1)!.push(text);
+    else runs.push([text]);
+  }
+  return runs.flatMap((run) => (run.length > 3 ? [`${run[0]} ×${run.length}`] : run));
+}
 
 function codeText(event: CodeEvent, steps: readonly Step[], machine: Machine): string {
   const part = event.effects?.interrupted;

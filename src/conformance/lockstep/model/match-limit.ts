@@ -1,5 +1,6 @@
 /** Reports that the search for the model actions of a step reached its limit, which leaves conformance undecided. */
 import { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { Divergence } from "../product-state.ts";
 
 /**
  * It is an `ImplementationError` so that it ends the search at the step in question, with the trace that leads there.
@@ -11,4 +12,14 @@ export class MatchLimitReached extends ImplementationError {
       `the search for the model actions that match a step of ${node} reached its limit of ${maxStates.toLocaleString("en")} states; raise \`maxMatchStates\` in the definition, or name the actions in the step's \`action\``,
     );
   }
+}
+
+/**
+ * Returns the limit that makes a divergence inconclusive, if any. `earlier` is a limit that may have cost model states
+ * in an earlier step, after which the model's failure to follow proves nothing.
+ */
+export function matchLimitOf(divergence: Divergence, earlier: MatchLimitReached | undefined): string | undefined {
+  const { implementationError, breach, livelock, lost, event, overdue } = divergence;
+  if (implementationError instanceof MatchLimitReached) return implementationError.message;
+  return (event || overdue) && !(implementationError || breach || livelock || lost) ? earlier?.message : undefined;
 }

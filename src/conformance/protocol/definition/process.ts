@@ -113,6 +113,11 @@ export interface Options {
   /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
   /**
+   * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
+   * the limit is reached, the result is inconclusive and the promise rejects.
+   */
+  readonly maxMatchStates?: number;
+  /**
    * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
    * search, with the definition's own settings.

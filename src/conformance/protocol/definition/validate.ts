@@ -50,6 +50,7 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   },
   pairs: { isValid: isCount, what: "a positive integer" },
   partial: { isValid: (value) => typeof value === "boolean", what: "true or false" },
+  maxMatchStates: { isValid: isCount, what: "a positive integer" },
   contract: { isValid: functions, what: "an object with one function per rule" },
   goal: {
     isValid: (value) =>

@@ -84,6 +84,7 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
 /** The outcome of a claim about every step, given that the search did not find it violated. */
 function searchOutcome({ statistics, explanation, empty, asked: requested }: ComparisonReportInput): CheckOutcome {
   const { isSearched, isComplete, isActive, cut, claims, stop } = statistics;
+  if (statistics.undecidedStep) return { verdict: "undecided", reason: statistics.undecidedStep.title };
   if (explanation && (!isSearched || explanation.kind === "call")) return afterViolation;
   if (!isSearched) return undecidedByStop(stop!, isComplete ? "while repeating calls to check that they are pure" : "");
   if (!isComplete && !requested.isPartial) return { verdict: "undecided", reason: requested.stateLimitHint };
@@ -102,6 +103,7 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
 function goalOutcome(facts: ComparisonReportInput): CheckOutcome {
   const { goal, pairs, stop, isSearched, isComplete } = facts.statistics;
   if (facts.explanation) return afterViolation;
+  if (facts.statistics.undecidedStep) return searchOutcome(facts);
   if (!isSearched) return undecidedByStop(stop!);
   if (stop && !goal.isFinished)
     return undecidedByStop(

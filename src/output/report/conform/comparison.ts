@@ -52,13 +52,19 @@ export function comparisonContent(result: ComparisonResult) {
   return { verdict: search?.isOneOfSeveral ? `${search.name}: ${verdict}` : verdict, notes: notesOf(result) };
 }
 
+/** Returns the trace to a step or a goal that a limit left undecided. The verdict names the limit. */
+const undecidedTraceOf = ({ statistics }: ComparisonResult): DivergenceExplanation | undefined =>
+  statistics.undecidedStep
+    ? { ...statistics.undecidedStep, title: "it is undecided whether the model allows the last step" }
+    : statistics.undecidedGoalExplanation;
+
 export function comparisonText(result: ComparisonResult, paint: Paint, width: number): string {
   const { explanation, checks, again, statistics } = result;
-  const { undecidedGoalExplanation } = statistics;
+  const undecided = undecidedTraceOf(result);
   return [
     ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
-    ...(undecidedGoalExplanation
-      ? formatDivergence(undecidedGoalExplanation, { again, isUndecided: true }, paint, width)
+    ...(undecided
+      ? formatDivergence(undecided, { again, isUndecided: true }, paint, width)
       : []),
     ...verdictLines(comparisonContent(result), checks, paint, width),
     ...undecidedCheckLines(checks, paint, width),
