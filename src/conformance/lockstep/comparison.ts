@@ -14,6 +14,7 @@ import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
 import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
 import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
+import { matchLimitOf } from "./model/match-limit.ts";
 import { ModelSide } from "./model-side.ts";
 import { withinOf } from "./outcome.ts";
 import type { Stop } from "./pausable.ts";
@@ -39,6 +40,8 @@ export interface ComparisonOutcome extends Compared {
   readonly divergenceContext?: DivergenceContext;
   /** The explanation of `goal.givenUp`, unless there is a violation. */
   readonly undecidedGoalExplanation?: DivergenceExplanation;
+  /** Set if the limit on matching left `divergence` undecided. Its title names the limit. There is no `explanation` then. */
+  readonly undecidedStep?: DivergenceExplanation;
   /** The path to the divergence, for replay. Undefined if the problem shows only across many calls. */
   readonly replaySteps?: readonly string[] | undefined;
 }
@@ -66,25 +69,25 @@ async function compare(
   const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
+  const { maxMatchStates } = protocol;
+  let largerSide: ModelSide | undefined;
+  const unbounded = (nodes: readonly CodeNode[]) => {
+    const options = { isOneEnough: true, isCaching, maxMatchStates };
+    largerSide ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, options);
+    return largerSide;
+  };
   const prepared = runner.runBriefly(() => {
     const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
-    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes, { isCaching }) };
+    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes, { isCaching, maxMatchStates, larger: () => unbounded(nodes) }) };
   });
   if ("stop" in prepared) return prepared.stop;
   const { nodes, side } = prepared.value;
-  let unbounded: ModelSide | undefined;
   let isNarrowed = false;
   const searched = await exploreProductStates({
     nodes,
     model: side,
     wholeModel: model,
-    unbounded: () => {
-      unbounded ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, {
-        isOneEnough: true,
-        isCaching,
-      });
-      return unbounded;
-    },
+    unbounded: () => unbounded(nodes),
     values,
     forgeries: protocol.forgery && new Forgeries(protocol.forgery, nodes),
     within:
@@ -112,6 +115,9 @@ async function compare(
     return goal.givenUp
       ? { ...compared, undecidedGoalExplanation: explainDivergence(goal.givenUp, nodes, side) }
       : compared;
+  const title = matchLimitOf(divergence, side.matcher.limitReached);
+  if (title !== undefined)
+    return { ...compared, undecidedStep: { ...explainDivergenceBriefly(divergence, nodes, side), title, notes: [] } };
   const replaySteps = pathTo(divergence, side.machine);
   // The explanation enumerates the model's steps again, which may take longer than the search did.
   const brief = explainDivergenceBriefly(divergence, nodes, side);
