@@ -93,7 +93,7 @@ async function compare(
   const unreadable = validateReplayFormat(replayFormat);
   if (unreadable !== undefined) throw fail(unreadable);
   const path = resolveProtocolModel(given, options, optionNames, caller);
-  const invalid = validateSearchOptions({ search, engine, maxMemory });
+  const invalid = validateSearchOptions({ search, engine, maxMemory, maxMatchStates: options.maxMatchStates });
   if (invalid !== undefined) throw fail(invalid);
   const selected = selectSearches(given, [search ?? []].flat());
   if ("problem" in selected) throw fail(selected.problem);
@@ -147,7 +147,7 @@ const countsOf = ({ pairs, steps, cut, unsent, never }: Report): Report => ({ pa
 const withExtent = <T extends object>(result: T, { cutBy, reachable }: SearchExtent): T & SearchExtent =>
   Object.defineProperties(result, { cutBy: { value: cutBy }, reachable: { value: reachable } }) as T & SearchExtent;
 
-function validateSearchOptions({ search, engine, maxMemory }: Options): string | undefined {
+function validateSearchOptions({ search, engine, maxMemory, maxMatchStates }: Options): string | undefined {
   const names: readonly unknown[] = [search].flat();
   if (search !== undefined && (names.length === 0 || names.some((name) => typeof name !== "string")))
     return '`search` must be the name of a search, a list of names, or "all"';
@@ -155,5 +155,7 @@ function validateSearchOptions({ search, engine, maxMemory }: Options): string |
     return `\`engine\` is ${String(engine)}; expected "tables" or "interpreter"`;
   if (maxMemory !== undefined && !(typeof maxMemory === "number" && maxMemory >= 2 ** 20))
     return `\`maxMemory\` is ${String(maxMemory)}; expected a number of bytes, at least 2 ** 20`;
+  if (maxMatchStates !== undefined && !(Number.isSafeInteger(maxMatchStates) && maxMatchStates > 0))
+    return `\`maxMatchStates\` is ${String(maxMatchStates)}; expected a positive integer`;
   return undefined;
 }

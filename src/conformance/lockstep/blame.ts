@@ -41,6 +41,9 @@ function occurrencesIn(action: Action, isWanted: (statement: Stmt) => boolean): 
 const nameOf = (action: Action, enclosing: readonly Stmt[]): string =>
   enclosing.findLast((one) => one.kind === "call")?.procedure.name ?? action.name;
 
+/** Names an action or procedure so that it can follow "in". */
+export const containerText = (name: string): string => name.replace(/^on /, "the handler of ");
+
 const blameOf = ({ statement: { span }, enclosing, action }: Occurrence): Blame => ({
   text: quoted(span),
   span,
@@ -90,7 +93,7 @@ export function blameVariable(
   const { span } =
     (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
   const within = nameOf(occurrence.action, occurrence.enclosing.slice(0, reached));
-  return { ...blameOf(occurrence), obstacle: { text: `${quoted(span)} is ${isTrue} in ${within}`, span } };
+  return { ...blameOf(occurrence), obstacle: { text: `${quoted(span)} is ${isTrue} in ${containerText(within)}`, span } };
 }
 
 /** Returns the statement that sends the first of the steps' messages for which `isWrong` holds. */

@@ -82,8 +82,14 @@ function candidatesOf(
           !isOwn || equal(target.get(variable, owner), (path.steps[at - 1]?.target ?? before).get(variable, owner))
         );
       });
-    const invented = (steps: readonly Step[]) =>
-      steps.flatMap((step) => step.sent).filter(({ envelope }) => !hasCounterpart(effects.sent)(envelope)).length;
+    const invented = (steps: readonly Step[]) => {
+      const left = [...effects.sent];
+      return steps.flatMap((step) => step.sent).filter(({ envelope }) => {
+        const at = left.findIndex((other) => hasCounterpart([other])(envelope));
+        if (at >= 0) left.splice(at, 1);
+        return at < 0;
+      }).length;
+    };
     const texts = sent.map(textOf);
     const rest = [
       invented(path.steps.filter(isPointless)),

@@ -6,7 +6,7 @@
 import { positionAt, type Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
-import type { Blame } from "./blame.ts";
+import { type Blame, containerText } from "./blame.ts";
 import type { Disagreement } from "./model-side.ts";
 import type { ProductEvent } from "./product-state.ts";
 import { oneWriteText, type SplitWrite } from "./split-write.ts";
@@ -121,7 +121,7 @@ function statementHint(
   value: string,
   model: Model,
 ): string {
-  const place = ({ text, within, span }: Blame) => `${text} in ${within} (${lineOf(span, model)})`;
+  const place = ({ text, within, span }: Blame) => `${text} in ${containerText(within)} (${lineOf(span, model)})`;
   if (blame) {
     const { obstacle } = blame;
     const why = obstacle ? `, but is not reached because ${obstacle.text} (${lineOf(obstacle.span, model)})` : "";

@@ -97,12 +97,12 @@ export class Expansion<Start extends Path> {
       for (const step of this.#stepsOf(by, match)) {
         const next = this.#after(match, step);
         if (next.deviations === match.deviations) branches.push({ by, step, outbox: next.outbox, next });
-        else if (this.#isTolerant) deviating.push(next);
+        else if (this.#isTolerant && (by.writes.size > 0 || problem.sequence)) deviating.push(next);
       }
     const later = problem.sequence && this.#afterRepetitions(depth);
     const isReducible = reduces && !problem.actions.isOpaque && (!problem.sequence || actions.length === 1);
     const kept = isReducible
-      ? reduced(branches, { rules: problem, state, outbox, differing, actions, later })
+      ? reduced(branches, { rules: problem, state, outbox, differing, actions, later, isTolerant: this.#isTolerant })
       : branches;
     return [...kept.map(({ next }) => next), ...deviating];
   }

@@ -31,6 +31,8 @@ export interface ReductionContext {
   readonly actions: readonly NodeAction[];
   /** If the order of actions is prescribed, those that follow the repetitions of the current one. */
   readonly later: readonly NodeAction[] | undefined;
+  /** Whether a message with other contents counts as sent. The result need not be complete then. */
+  readonly isTolerant: boolean;
 }
 
 /** Returns a subset of the branches through which every matching state is still reached, by an equally short path. */
@@ -47,7 +49,8 @@ export function reduced<One extends Branch>(branches: readonly One[], context: R
       (later ? necessarySteps(action, own, later, context) : independentSteps(action, own, enabled, context));
     if (found) return found;
   }
-  return branches;
+  const isAnyOrderFine = context.isTolerant && enabled.length === 1 && enabled[0]!.onlySendsOne;
+  return isAnyOrderFine ? branches.slice(0, 1) : branches;
 }
 
 const isQueried = (message: Message, actions: readonly NodeAction[]): boolean =>

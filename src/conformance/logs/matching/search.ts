@@ -74,7 +74,7 @@ function search<Start extends Path>(
 }
 
 /** The number of paths to collect for each number of deviations, and the largest such number. */
-const [maxNearMisses, maxDeviations] = [600, 2];
+const [maxNearMisses, maxDeviations] = [300, 2];
 
 /**
  * Returns paths that come close to a step that has no match, to explain the difference. They may send messages with

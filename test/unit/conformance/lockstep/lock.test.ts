@@ -78,7 +78,8 @@ it("finds an ignored message", async () => {
     variable       the code  the model
     server.holder  Some(c1)  None
   code   if the model is right: \`step\` of Server must set server.holder to None on Release
-  model  if the code is right: on Release must set it to Some(c1) (line 23)
+  model  if the code is right: \`holder := None\` in the handler of Release (line 23) must set it to
+         Some(c1)
 ✗ Server does not conform to Lock for Clients=2, crash ≤ 1, network ≤ 4
   45 product states · 20 steps of the code`);
 });

@@ -38,11 +38,11 @@ const parameterized = [
   ["(p in Node, i in 0..len(log), j in i..len(log))", "p ≠ self", "send Tell { n: i, items: log[i+1..j] } to p"],
   ["(k in 0..2)", "k ≥ b", "b := k; broadcast Ask { n: k }"],
   ["(p in Node)", "p ≠ self", "if a > 0 { send Ask { n: a } to p }"],
-  ["(p in Node)", "p ≠ self ∧ ¬inFlight(Ask from self to p)", "send Tell { n: 0, items: [] } to p"],
   ["(p in Node)", "p ∉ asked", "insert p into asked"],
   ["(p in Node)", "next[p] = 0", "next[p] := a"],
-  ["(p in Node)", "True", "send Ask { n: 1 } to p"],
 ];
+const toAnyone = ["(p in Node)", "True", "send Ask { n: 1 } to p"];
+const unlessAsked = ["(p in Node)", "p ≠ self ∧ ¬sent(Ask from self to p)", "send Tell { n: 0, items: [] } to p"];
 const networks = [
   "unordered capacity 2 overflow block",
   "unordered capacity 3 overflow bound",
@@ -54,7 +54,7 @@ function randomModel(random: Random): string {
   const network = random.pick(networks);
   const hasHidden = random.chance(0.4);
   // A set network retains the node's messages to itself, which the comparison below does not expect.
-  const choices = network === "set" ? parameterized.slice(0, -1) : parameterized;
+  const choices = [...parameterized, network === "set" ? unlessAsked : toAnyone];
   const actions = Array.from({ length: random.between(2, 4) }, (_none, at) => {
     const [header, guard, body] = random.chance(0.55) ? random.pick(choices) : ["", "True", random.pick(updates)];
     const extra = random.chance(0.25) ? `; ${random.pick(hasHidden ? ["hidden += 1"] : updates)}` : "";
