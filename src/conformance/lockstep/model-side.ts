@@ -92,7 +92,7 @@ export class ModelSide {
       nodes.flatMap(({ uses = [] }) => uses),
     );
     this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, kinds);
-    const { hidden } = this.projection;
+    const hidden = new Set(machine.model.variables.filter(this.projection.isHidden));
     this.matcher = new StepMatcher(machine, this.inFlightMessages, this.memory, {
       hidden,
       isExhaustive: !isOneEnough && hidden.size > 0,

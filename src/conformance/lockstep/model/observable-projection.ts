@@ -28,7 +28,7 @@ export class ObservableProjection {
   readonly #kinds: ReadonlySet<string>;
   readonly #ghosts: boolean;
   /** The unobservable variables, excluding ghosts, which no action reads. */
-  readonly hidden: ReadonlySet<Variable>;
+  readonly #hidden: ReadonlySet<Variable>;
 
   /** `kinds` holds the implemented process types. */
   constructor(machine: Machine, messages: InFlightMessages, memory: SharedVariables, kinds: ReadonlySet<string>) {
@@ -38,7 +38,7 @@ export class ObservableProjection {
     this.#memory = memory;
     this.#kinds = kinds;
     this.#ghosts = variables.some(({ storage }) => storage === "ghost");
-    this.hidden = new Set(
+    this.#hidden = new Set(
       variables.filter((variable) => {
         const { process, role, storage } = variable;
         if (storage === "ghost" || observableRoles.has(role) || memory.has(variable)) return false;
@@ -46,6 +46,9 @@ export class ObservableProjection {
       }),
     );
   }
+
+  /** Whether the model states of one product state may differ in this variable. */
+  isHidden = (variable: Variable): boolean => this.#hidden.has(variable);
 
   /** Groups states that the implementation cannot distinguish. */
   grouped(list: readonly Explained[]): readonly (readonly Explained[])[] {
@@ -58,14 +61,14 @@ export class ObservableProjection {
    */
   groupByEnvironment(initial: readonly State[]): readonly (readonly State[])[] {
     const isEnvironment = (variable: Variable) =>
-      !this.hidden.has(variable) &&
+      !this.#hidden.has(variable) &&
       (this.#memory.has(variable) || !(variable.process && this.#kinds.has(variable.process.name)));
     return groupsOf(initial, (state) => this.#textOf(state, isEnvironment));
   }
 
   /** Returns a key that is equal for states that the implementation cannot distinguish. */
   #observableKey(state: State): string {
-    return this.hidden.size === 0 ? this.key(state) : this.#textOf(state, (variable) => !this.hidden.has(variable));
+    return this.#hidden.size === 0 ? this.key(state) : this.#textOf(state, (variable) => !this.#hidden.has(variable));
   }
 
   /** Returns a key that is equal for states that differ only in ghosts, which no action reads. */
