@@ -93,7 +93,10 @@ export function blameVariable(
   const { span } =
     (!isTrue && conjunctsOf(branch.condition).find((one) => values.get(one) === false)) || branch.condition;
   const within = nameOf(occurrence.action, occurrence.enclosing.slice(0, reached));
-  return { ...blameOf(occurrence), obstacle: { text: `${quoted(span)} is ${isTrue} in ${containerText(within)}`, span } };
+  return {
+    ...blameOf(occurrence),
+    obstacle: { text: `${quoted(span)} is ${isTrue} in ${containerText(within)}`, span },
+  };
 }
 
 /** Returns the statement that sends the first of the steps' messages for which `isWrong` holds. */

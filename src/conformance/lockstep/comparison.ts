@@ -78,7 +78,14 @@ async function compare(
   };
   const prepared = runner.runBriefly(() => {
     const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
-    return { nodes, side: new ModelSide(createMachine(withoutGhosts(model)), nodes, { isCaching, maxMatchStates, larger: () => unbounded(nodes) }) };
+    return {
+      nodes,
+      side: new ModelSide(createMachine(withoutGhosts(model)), nodes, {
+        isCaching,
+        maxMatchStates,
+        larger: () => unbounded(nodes),
+      }),
+    };
   });
   if ("stop" in prepared) return prepared.stop;
   const { nodes, side } = prepared.value;

@@ -31,8 +31,8 @@ export { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly
 export type { ExploredCalls } from "./explored-calls.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
-export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { matchLimitOf } from "./model/match-limit.ts";
+export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";
 export type { Sides, Successor } from "./outcome.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";

@@ -2,6 +2,7 @@
 import { cached } from "../../base/source/index.ts";
 import { equal, type State, type Step } from "../../checker/interpreter/index.ts";
 import { type Blame, blameMessage, blameVariable } from "./blame.ts";
+import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, StepEffects } from "./code/node.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { Disagreement, ModelSide, Opening } from "./model-side.ts";
@@ -67,36 +68,35 @@ function candidatesOf(
 ): Candidate[] {
   const expected = model.expected(states[0]!, opening, effects);
   const { textOf } = model.inFlightMessages;
+  const fields = comparedFields(model.machine.model, node);
   return model.nearMisses(states, node, opening, effects).flatMap((path) => {
     const before = path.origin ?? states[0]!;
     const sent = path.steps.flatMap((step) => step.sent.map(({ envelope }) => envelope));
     const hasCounterpart = (list: typeof effects.sent) => (one: (typeof sent)[number]) =>
       list.some(({ message, to }) => message.id === one.message.id && to === one.to);
-    // A message that the code lacks may be the bug, but not if the step that sends it has no other purpose.
+    // A message that the code lacks may be the bug, but not if the step that sends it explains no variable.
     const isPointless = ({ target, label }: Step, at: number) =>
       !label.envelope &&
-      model.machine.model.variables.every((variable) => {
-        const owner = variable.process && label.self;
-        const isOwn = variable.process?.members.includes(owner ?? "") ?? true;
-        return (
-          !isOwn || equal(target.get(variable, owner), (path.steps[at - 1]?.target ?? before).get(variable, owner))
-        );
+      !fields.some(({ variable, owner }, index) => {
+        const [old, now] = [path.steps[at - 1]?.target ?? before, target].map((state) => state.get(variable, owner));
+        return !equal(old!, now!) && equal(now!, effects.after.shown[index] ?? old!);
       });
     const invented = (steps: readonly Step[]) => {
       const left = [...effects.sent];
-      return steps.flatMap((step) => step.sent).filter(({ envelope }) => {
-        const at = left.findIndex((other) => hasCounterpart([other])(envelope));
-        if (at >= 0) left.splice(at, 1);
-        return at < 0;
-      }).length;
+      return steps
+        .flatMap((step) => step.sent)
+        .filter(({ envelope }) => {
+          const at = left.findIndex((other) => hasCounterpart([other])(envelope));
+          if (at >= 0) left.splice(at, 1);
+          return at < 0;
+        }).length;
     };
     const texts = sent.map(textOf);
     const rest = [
       invented(path.steps.filter(isPointless)),
       effects.sent.filter((one) => !texts.includes(textOf(one))).length,
       effects.sent.filter((one) => !hasCounterpart(sent)(one)).length,
-      // Any action explains more than none. Beyond that, longer paths have come closer to the code's values.
-      path.steps.length === 0 ? Number.MAX_SAFE_INTEGER : invented(path.steps),
+      // Any action explains more than none, and a longer path has come closer to the code's values.
       -path.steps.length,
     ];
     return (effects.interrupted ? model.crash(path, node) : [path]).flatMap((explained) => {

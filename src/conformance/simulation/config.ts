@@ -87,9 +87,11 @@ export function setUpModelWalk(protocol: Protocol, { model, larger }: Models): W
   );
   for (const node of nodes) node.keepExactStates();
   let huge: ModelSide | undefined;
-  const sideOf = (least: number) => new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes);
+  const { maxMatchStates } = protocol;
+  const sideOf = (least: number, isOneEnough = false) =>
+    new ModelSide(createMachine(withoutGhosts(withoutBounds(larger(least)))), nodes, { isOneEnough, maxMatchStates });
   const unbounded = () => {
-    huge ??= sideOf(hugeBounds);
+    huge ??= sideOf(hugeBounds, true);
     return huge;
   };
   return createWalkSetup(protocol, { nodes, model: sideOf(ampleBounds), unbounded, values });

@@ -41,6 +41,8 @@ export interface SimulatedFailure {
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
     Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "expectsAnswer" | "isAnswered">> {
+  /** Describes the limit on matching, if that ended a model-driven run. */
+  readonly matchLimit?: string | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
   readonly summary?: () => Omit<Candidate, "seed">;
   /** Set if there is a violation. */
@@ -210,8 +212,8 @@ function modelDrivenRuns(play: WalkSetup): Runs {
 }
 
 function attemptOfWalk(play: WalkSetup, seed: number, first: WalkOutcome): Attempt {
-  const { steps, isActive, violation } = first;
-  const attempt = { steps, isActive, operations: 0 };
+  const { steps, isActive, violation, matchLimit } = first;
+  const attempt = { steps, isActive, operations: 0, matchLimit, isCutShort: matchLimit !== undefined };
   if (!violation) return attempt;
   const failureOf = (found: WalkOutcome, explain: typeof explainDivergence): SimulatedFailure => {
     const walk = explain(found.divergence!, play.sides.nodes, play.sides.model);

@@ -16,8 +16,10 @@ export interface RunTotals {
   operations: number;
   /** Seeds for which the linearizability check reached its limit. */
   undecidedSeeds: number[];
-  /** Seeds whose runs were abandoned at `maxRunSteps`. */
+  /** Seeds whose runs were abandoned at `maxRunSteps`, or at `matchLimit`. */
   cutShortSeeds: number[];
+  /** Describes the limit on matching, if that ended a model-driven run. */
+  matchLimit?: string | undefined;
   /** This flag and the next two are true if they are true for any run. */
   isActive: boolean;
   expectsAnswer: boolean;
@@ -94,6 +96,7 @@ export class SizeRuns {
       this.#stepsLeft -= attempt.steps;
       if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
       if (attempt.isCutShort) totals.cutShortSeeds.push(seed);
+      totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
       if (attempt.failure) return attempt.failure;
       if (this.#mode !== "none" && attempt.summary && !attempt.isCutShort)

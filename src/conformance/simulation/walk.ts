@@ -10,6 +10,7 @@ import {
   type CodeNode,
   type Divergence,
   isActiveStep,
+  matchLimitOf,
   type Pausable,
   type ProductState,
   parametersOf,
@@ -43,6 +44,8 @@ export interface WalkOutcome {
   readonly violation?: RuleViolation;
   /** For a violation, the divergence that describes it. */
   readonly divergence?: Divergence;
+  /** Describes the limit on matching, if that ended the walk. */
+  readonly matchLimit?: string;
   /** The number of implementation steps. */
   readonly steps: number;
   /** Whether the code has done anything but start, restart and set timers. */
@@ -139,6 +142,8 @@ export class ModelWalk {
   }
 
   #ended(divergence: Divergence): WalkOutcome {
+    const matchLimit = matchLimitOf(divergence, this.#setup.sides.model.matcher.limitReached);
+    if (matchLimit !== undefined) return { matchLimit, steps: this.#steps, isActive: this.#isActive, path: this.#path };
     const { breach, implementationError } = divergence;
     if (breach) this.#checker.recordViolation("contract", breach.rule, breach.why, []);
     else if (implementationError)

@@ -63,9 +63,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint, width: nu
   const undecided = undecidedTraceOf(result);
   return [
     ...(explanation ? formatDivergence(explanation, result, paint, width) : []),
-    ...(undecided
-      ? formatDivergence(undecided, { again, isUndecided: true }, paint, width)
-      : []),
+    ...(undecided ? formatDivergence(undecided, { again, isUndecided: true }, paint, width) : []),
     ...verdictLines(comparisonContent(result), checks, paint, width),
     ...undecidedCheckLines(checks, paint, width),
     ...codeWarningLines(statistics.warnings ?? [], paint, width),

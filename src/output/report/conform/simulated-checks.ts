@@ -138,8 +138,9 @@ function unfinishedOutcome({ result }: SimulationReportInput): CheckOutcome | un
   return cutShortOutcome(result);
 }
 
-function cutShortOutcome({ cutShortSeeds }: Readonly<RunTotals>): CheckOutcome | undefined {
+function cutShortOutcome({ cutShortSeeds, matchLimit }: Readonly<RunTotals>): CheckOutcome | undefined {
   if (cutShortSeeds.length === 0) return undefined;
+  if (matchLimit !== undefined) return undecided(`${matchLimit} (${seedsText(cutShortSeeds)})`);
   return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
 }
 

@@ -40,10 +40,14 @@ describe.each([false, true])("a timeout and a request to each peer, Remembers=%s
 
   it("is rejected if one of 24 requests is wrong, and the send is blamed", async () => {
     const wrong = candidate((peer) => (peer === "p17" ? 0 : 1));
-    const text = await oneLine(failureOf(model, { Candidate: wrong }, { set: { Peers: 24, Remembers }, maxMatchStates }));
+    const text = await oneLine(
+      failureOf(model, { Candidate: wrong }, { set: { Peers: 24, Remembers }, maxMatchStates }),
+    );
     expect(text).toContain("messages in flight candidate→p17 Ask[0] candidate→p17 Ask[1]");
     expect(text).toContain(
-      Remembers ? "askOnce must send the same messages as the code (line 18)" : "ask must send the same messages as the code (line 15)",
+      Remembers
+        ? "askOnce must send the same messages as the code (line 18)"
+        : "ask must send the same messages as the code (line 15)",
     );
   });
 });
@@ -83,7 +87,8 @@ describe("the limit on the search for a match", () => {
   const dial = (action?: readonly string[]): Process => ({
     inputs: () => [{ type: "open", from: "client" }],
     recover: () => ({ position: 1 }),
-    step: ({ position }, { type }) => (type === "open" && position === 1 ? { state: { position: opened }, action } : undefined),
+    step: ({ position }, { type }) =>
+      type === "open" && position === 1 ? { state: { position: opened }, action } : undefined,
   });
   const reason = expect.stringContaining("its limit of 60 states; raise `maxMatchStates`");
 

@@ -115,13 +115,17 @@ it("finds the same model states as a plain search, for possible and impossible s
     for (let round = 0; round < 20; round++) {
       // Mixing two outcomes gives a step that is plausible, but often impossible.
       const [one, other] = [random.pick(reachable), random.pick(reachable)];
-      const shown = valuesIn(one).map((value, at) => (round % 3 === 1 && random.chance(0.3) ? valuesIn(other)[at]! : value));
+      const shown = valuesIn(one).map((value, at) =>
+        round % 3 === 1 && random.chance(0.3) ? valuesIn(other)[at]! : value,
+      );
       const sender = round % 3 === 2 ? other : one;
       const after = { up: true, shown, kept: shown, timers: [] };
       const effects = { after, sent: inFlight(sender), steps: [], writes: new Map(), started: new Map() };
       const found = side.follow([start], actor, undefined, effects as unknown as StepEffects);
       const expected = byOutcome.get(textOf(shown, sender)) ?? [];
-      expect(found.map(({ state }) => machine.key(state)).sort(), `${text}\n${textOf(shown, sender)}`).toEqual(expected.sort());
+      expect(found.map(({ state }) => machine.key(state)).sort(), `${text}\n${textOf(shown, sender)}`).toEqual(
+        expected.sort(),
+      );
       counts[expected.length > 0 ? "matched" : "rejected"]++;
       if (found.some(({ steps }) => steps.length > 3)) counts.long++;
     }

@@ -45,7 +45,11 @@ function check(events: readonly object[], options: CheckOptions = {}, variables 
   const end = { ...Object.fromEntries(peers.map((peer) => [peer, 0])), leader: events.length };
   const lines = [header, ...events.map((event, at) => ({ node: "leader", i: at + 1, ...event })), { end }];
   const mapping = { maxMatchStates: 200, ...options.mapping };
-  const outcome = checkLog(model, lines.map((line) => `${JSON.stringify(line)}\n`).join(""), { limits, ...options, mapping });
+  const outcome = checkLog(model, lines.map((line) => `${JSON.stringify(line)}\n`).join(""), {
+    limits,
+    ...options,
+    mapping,
+  });
   return { verdict: verdictOf(outcome), conformance: outcome.kind === "held" ? outcome.conformance : undefined };
 }
 
