@@ -108,7 +108,10 @@ function countFunction({ body }: FunctionSyntax, hitsAt: HitsAt): CountedFunctio
       case "SwitchStatement":
         visit(child("discriminant"), reached);
         for (const clause of node.cases as SyntaxNode[]) {
-          const label = { start: clause.start, end: (clause.test as Range | null)?.end ?? clause.start + "default".length };
+          const label = {
+            start: clause.start,
+            end: (clause.test as Range | null)?.end ?? clause.start + "default".length,
+          };
           sequence(clause.consequent as SyntaxNode[], branch("case", label, hitsAt(clause)));
         }
         return;

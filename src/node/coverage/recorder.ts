@@ -54,4 +54,3 @@ function repeat(call: () => void): void {
     // Only impure code can fail now, and the search has reported that.
   }
 }
-
