@@ -20,6 +20,8 @@ interface Position {
 /** The loader wraps a compiled module in a function, which its source map does not account for. */
 const loaderPrefix = /^\((?:async )?function \(exports, require, module, __filename, __dirname, jiti[^)]*\) \{ /;
 
+const sourceMapComment = /\/\/# sourceMappingURL=(\S+)\s*$/;
+
 /** Finds every position at which a token may start. */
 const tokenStarts = /[\p{ID_Continue}$]+|\S/gu;
 
@@ -29,7 +31,8 @@ export class Script {
   readonly text: string;
   readonly #lines: readonly number[];
   readonly #prefix: number;
-  readonly #map: SourceMap | undefined;
+  /** The source maps to apply in turn. There are two if the loader has compiled the output of the user's compiler. */
+  readonly #maps: readonly SourceMap[];
   /** The original files and their line starts, by their names in the source map. */
   readonly #sources = new Map<string, { readonly file: OriginalFile; readonly lines: readonly number[] }>();
   /** For each original file, pairs of an offset in it and in the script, in the order of the file. */
@@ -48,8 +51,11 @@ export class Script {
     this.text = text;
     this.#lines = lineStartsOf(text);
     this.#prefix = loaderPrefix.exec(text)?.[0].length ?? 0;
-    const mapped = sourceMapUrl === undefined ? undefined : readSourceMap(sourceMapUrl, path);
-    this.#map = mapped?.map;
+    const own = readSourceMap(sourceMapUrl, path);
+    const [input] = (this.#prefix > 0 && own?.files.values()) || [];
+    const earlier = input && readSourceMap(sourceMapComment.exec(input.text)?.[1], input.path);
+    const mapped = earlier ?? own;
+    this.#maps = [own, earlier].flatMap((one) => one?.map ?? []);
     for (const [name, file] of mapped?.files ?? []) this.#sources.set(name, { file, lines: lineStartsOf(file.text) });
     this.files = mapped ? [...mapped.files.values()] : [{ path, text }];
   }
@@ -61,18 +67,22 @@ export class Script {
 
   /** Returns the original position of the code at an offset, or undefined if a compiler added the code. */
   originalAt(offset: number, line = this.#lines.findLastIndex((start) => start <= offset)): Position | undefined {
-    if (!this.#map) return { file: this.files[0]!, offset };
-    const column = offset - this.#lines[line]!;
-    const entry = this.#map.findEntry(line, line === 0 ? column - this.#prefix : column) as Partial<SourceMapping>;
-    const source = this.#sources.get(entry.originalSource ?? "");
-    const start = source?.lines[entry.originalLine!];
-    if (!source || start === undefined || entry.generatedLine !== line) return undefined;
-    return { file: source.file, offset: start + entry.originalColumn! };
+    if (this.#maps.length === 0) return { file: this.files[0]!, offset };
+    const column = offset - this.#lines[line]! - (line === 0 ? this.#prefix : 0);
+    let position = { originalSource: "", originalLine: line, originalColumn: column };
+    for (const map of this.#maps) {
+      const entry = map.findEntry(position.originalLine, position.originalColumn) as SourceMapping;
+      if (entry.generatedLine !== position.originalLine) return undefined;
+      position = entry;
+    }
+    const source = this.#sources.get(position.originalSource);
+    const start = source?.lines[position.originalLine];
+    return source && start !== undefined ? { file: source.file, offset: start + position.originalColumn } : undefined;
   }
 
   /** Returns the offset in the script at which a range of an original file begins, or undefined if it was removed. */
   generatedStart(file: OriginalFile, { start, end }: Range): number | undefined {
-    if (!this.#map) return start;
+    if (this.#maps.length === 0) return start;
     this.#tokens ??= this.#mapTokens();
     const token = this.#tokens.get(file)?.find(([original]) => original >= start);
     return token && token[0] < end ? token[1] : undefined;
@@ -98,7 +108,8 @@ const lineStartsOf = (text: string): readonly number[] => [
 ];
 
 /** Returns undefined if the map or one of its sources is missing or malformed. The script then stands for itself. */
-function readSourceMap(url: string, script: string) {
+function readSourceMap(url: string | undefined, script: string) {
+  if (url === undefined) return undefined;
   try {
     const inline = /^data:[^,]*;base64,/.exec(url)?.[0];
     const location = inline ? pathToFileURL(script) : new URL(url, pathToFileURL(script));

@@ -24,7 +24,7 @@ const handlers = `const next = (n) => (n === 5 ? n + 1 : 1 + n);
 const unused = (n) => (n ? 1 : 2);
 const handlers = {
   up({ state: { n }, keep }) {
-    const note = "größer 😀 unused" ?? "unused";
+    const note = ["größer 😀 unused", n].at(0) ?? "unused";
     if (n === 0) return keep({ n: 1 });
     const after = note ? next(n) : 0;
     if (n > 0) keep({ n: after });
@@ -66,7 +66,7 @@ const commonJs = (extension: string) => ({
 
 const expectedGaps = [
   "2:22 never true: n === 5",
-  '6:40 never evaluated: "unused"',
+  '6:51 never evaluated: "unused"',
   "8:19 never false: note",
   "9:9 never false: n > 0",
   "10:9 never true: n === 2 (cut)",
@@ -148,16 +148,17 @@ it.runIf(isFull).each([
   expect((await coverageOf(folder, "--coverage")).gaps).toEqual(expectedGaps);
 });
 
-it.runIf(isFull)("follows the source map of a bundle", async () => {
+// Node loads the first itself. The loader compiles the second once more, because the package is not a module.
+it.runIf(isFull).each(["index.mjs", "index.js"])("follows the source map of a bundle, %s", async (file) => {
   write("sources", esm("ts"));
   buildSync({
     absWorkingDir: home,
     entryPoints: ["sources/index.ts"],
-    outfile: "bundle/index.mjs",
+    outfile: `bundle/${file}`,
     external: ["lockstep"],
     ...{ bundle: true, sourcemap: true, minifyWhitespace: true, minifyIdentifiers: true, format: "esm" },
   });
-  expect(await coverageOf("bundle", "--coverage")).toMatchObject({
+  expect(await coverageOf(`bundle/${file}`, "--coverage")).toMatchObject({
     files: ["sources/handlers.ts", "sources/index.ts"],
     gaps: expectedGaps,
   });
