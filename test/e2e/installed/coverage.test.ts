@@ -210,6 +210,14 @@ it.runIf(isFull)("reports a bundled protocol in its sources, and marks a search 
   expect(coverage.branches.covered).toBeGreaterThan(0);
 });
 
+it.runIf(isFull)("counts the same calls as the reference search", async () => {
+  const lcovOf = async (engine: string) => {
+    await compare("two-phase-commit", "--set", "Managers=1", "--engine", engine, "--coverage", `${engine}.lcov`);
+    return readFileSync(path.join(home, `${engine}.lcov`), "utf8");
+  };
+  expect(await lcovOf("tables")).toBe(await lcovOf("interpreter"));
+});
+
 it.runIf(isFull)("rejects code that runs only in external programs", async () => {
   expect(await compare("counter.spec", "--run", "P=node p.js", "--coverage")).toEqual({
     exit: 151,
