@@ -97,6 +97,9 @@ const maxRunsGivenUp = 10;
  */
 const defaultLimits = { rows: 100_000_000, plainStates: 100_000, nodeStates: 100_000 };
 
+/** Once the tables are warm, a product state takes about as long as a check of the clock. */
+const isPausePoint = (index: number): boolean => index < 4096 || index % 32 === 0;
+
 export async function exploreProductStates(exploration: Exploration): Promise<Compared> {
   const search = new ProductSearch(exploration);
   const result = await exploration.runner.run(search.run(), search.progress);
@@ -227,7 +230,7 @@ class ProductSearch {
     for (const pair of first) explorer.add(pair);
     let at = 0;
     for (; at < explorer.size && !this.#isAtLimit() && this.#isPassValid(); at++) {
-      yield;
+      if (isPausePoint(at)) yield;
       found.divergence = explorer.expand(at);
       if (found.divergence) return;
     }
@@ -253,7 +256,7 @@ class ProductSearch {
     const startOf = explorer.faultFreeStarts(livelocks.starts);
     let givenUp = 0;
     for (let at = 0; at < explorer.size; at += stride) {
-      yield;
+      if (isPausePoint(at / stride)) yield;
       const livelock = livelocks.from(startOf(at));
       if (!livelock) found.goal.reached++;
       else if (livelock.ending === "endless") {

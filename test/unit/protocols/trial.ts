@@ -13,6 +13,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { main } from "../../../src/apps/cli/main.ts";
 import type { ConformanceOutcome } from "../../../src/conformance/logs/index.ts";
 import { disk } from "../../../src/node/host.ts";
+import { withoutTime } from "../../fuzz/lockstep/outcome.ts";
 import { isDetected, validateTraces } from "../../fuzz/mutation/detectors.ts";
 import { load, loadEdited } from "../../fuzz/mutation/load.ts";
 import { mutantsOf, sampleOf } from "../../fuzz/mutation/mutants.ts";
@@ -28,6 +29,9 @@ import { explained, subjects } from "./subjects.ts";
 const root = path.resolve(import.meta.dirname, "../../..");
 /** The nodes use no certificates, and Node would load them at every start. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+const plain = { engine: "interpreter" } as const;
+/** `npm run test:searches` repeats every search up to this size with the plain search. */
+const maxPlainStates = 20_000;
 const sample = <Item>(items: readonly Item[]): readonly Item[] => (isFull ? items : items.slice(0, 1));
 
 /** Returns the error message of the first attempt that fails, as one line, or "" if none fails. */
@@ -109,6 +113,11 @@ export async function trial(name: string): Promise<void> {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
+    it.runIf(isFull)("gives the same results with the plain search", async () => {
+      for (const search of searches.filter(({ pairs }, at) => at === 0 || (includesSlow && pairs <= maxPlainStates)))
+        expect(await lockstep(search.applyTo(protocol), {}, plain), search.title).toEqual(await reportOf(search));
+    });
+
     it.runIf(isFull)("takes every action in lock-step", async () => {
       const lists = [];
       for (const search of searches) lists.push((await reportOf(search)).never);
@@ -148,11 +157,13 @@ export async function trial(name: string): Promise<void> {
       const { edits, processes, shows, by, lacks } = bug;
       const edited = edits ? await loadEdited(root, name, edits) : protocol;
       const wrong = { ...edited, processes: { ...edited.processes, ...processes } };
-      const inLockStep = (tried: Protocol) => firstReport(candidates, (one) => lockstep(one.applyTo(tried)));
+      const inLockStep = (tried: Protocol, options = {}) =>
+        firstReport(candidates, (one) => lockstep(one.applyTo(tried), {}, options));
       if (by !== "simulation") {
         const report = await inLockStep(wrong);
         expect(report).toContain(bug.isUndecided ? "undecided: reaches its goal" : "✗");
         expect(report).toContain(shows);
+        if (isFull) expect(withoutTime(await inLockStep(wrong, plain))).toBe(withoutTime(report));
       }
       if (by === "simulation" || (by === "both" && isFull)) {
         const among = (tried: Iterable<number>) => firstViolation(wrong, clusters, tried);

@@ -17,6 +17,8 @@ export const sourceTexts = new WeakMap<object, string>();
 /** Deeper data is assumed to be cyclic, which `canonicalText` reports. */
 const maxDepth = 110;
 
+const isSimpleName = (key: string | symbol): key is string => typeof key === "string" && /^[\w$]+$/.test(key);
+
 /** Never throws for non-plain data; rejecting that is left to `canonicalText`. */
 export function exactText(data: unknown, { aliases = true, constants }: ExactOptions = {}): string {
   const seen = new Map<object, number>();
@@ -41,7 +43,7 @@ export function exactText(data: unknown, { aliases = true, constants }: ExactOpt
 
   function objectText(value: object): string {
     if (Array.isArray(value)) return arrayText(value);
-    if (isPlain(value)) return `${Object.getPrototypeOf(value) === null ? "<no prototype> " : ""}${fieldsText(value)}`;
+    if (isPlain(value)) return `${Object.getPrototypeOf(value) === null ? "<no prototype> " : ""}${plainText(value)}`;
     const name = value.constructor?.name;
     if (isPersistentMap(value)) return `Immutable.${name} {${entriesText(value)}}`;
     if (value instanceof Map) return `${name} {${entriesText(value)}}${extrasText(value, Reflect.ownKeys(value))}`;
@@ -63,14 +65,22 @@ export function exactText(data: unknown, { aliases = true, constants }: ExactOpt
     return `[${text}]${extrasText(array, Reflect.ownKeys(array).slice(present + 1))}`;
   }
 
-  function fieldsText(value: object, keys = Reflect.ownKeys(value)): string {
+  function fieldsText(value: object, keys = Reflect.ownKeys(value), isEnumerable = false): string {
     let text = "";
     for (const key of keys) {
-      const name = typeof key === "string" && /^[\w$]+$/.test(key) ? key : `[${textOf(key)}]`;
-      const hidden = Object.prototype.propertyIsEnumerable.call(value, key) ? "" : "<hidden> ";
+      const name = isSimpleName(key) ? key : `[${textOf(key)}]`;
+      const hidden = isEnumerable || Object.prototype.propertyIsEnumerable.call(value, key) ? "" : "<hidden> ";
       text += `${text === "" ? "" : ", "}${hidden}${name}: ${textOf(value[key as keyof object])}`;
     }
     return text === "" ? "{}" : `{ ${text} }`;
+  }
+
+  /** `Reflect.ownKeys` is slow, and almost every object has only enumerable string keys. */
+  function plainText(value: object): string {
+    const keys = Object.keys(value);
+    const isOrdinary =
+      Object.getOwnPropertyNames(value).length === keys.length && Object.getOwnPropertySymbols(value).length === 0;
+    return isOrdinary ? fieldsText(value, keys, true) : fieldsText(value);
   }
 
   const extrasText = (value: object, keys: (string | symbol)[]) =>

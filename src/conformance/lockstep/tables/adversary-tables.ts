@@ -79,7 +79,9 @@ export class AdversaryTables {
   #tableOf(model: Model, source: MoveSource, position: number, reader: Reader, inbox?: InboxColumn): SourceTable {
     const cursor = this.#cursor;
     const column = inbox ? cursor.layout.columns.indexOf(inbox) : -1;
-    const table = new RowTable<readonly Transition[]>(cursor.layout, readSetOf(model, reader), inbox ? [column] : []);
+    // A step is cut once for each model state, even if it does not read the variables in which they differ.
+    const whole = [cursor.layout.stateCount, ...(inbox ? [column] : [])];
+    const table = new RowTable<readonly Transition[]>(cursor.layout, readSetOf(model, reader), whole);
     const learn = () =>
       [...this.#successors.ofAdversary(cursor.state, source)].map((successor) => {
         const envelope = successor.kind === "pair" ? successor.ways[0]!.steps[0]!.label.envelope : undefined;

@@ -7,8 +7,8 @@
  *     hidden           the variables that the code cannot observe, as a set of valuations
  *     inboxes          one column for each node or process that can receive messages
  *
- * A column without content is left out. A row that is being expanded has one more element for each network, the number
- * of messages in it. These are derived, and are not stored.
+ * A column without content is left out. A row that is being expanded has further elements, which are derived and not
+ * stored: the number of messages in each network, and then the number of model states.
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Parcel, Value } from "../../../checker/interpreter/index.ts";
@@ -32,6 +32,8 @@ export class RowLayout {
   readonly hidden: number;
   /** The number of columns. */
   readonly width: number;
+  /** The index of the derived element with the number of model states. */
+  readonly stateCount: number;
   readonly #model: ModelSide;
   readonly #nodeCount: number;
   readonly #cellCount: number;
@@ -65,6 +67,7 @@ export class RowLayout {
     this.columns = [...this.variables, ...this.inboxes];
     this.hidden = hidden.length > 0 ? this.variables.length - 1 : -1;
     this.width = this.columns.length;
+    this.stateCount = this.width + networks.length;
     this.#model = model;
     this.#nodeCount = nodes.length;
     this.#cellCount = cells.length;
@@ -73,7 +76,7 @@ export class RowLayout {
   }
 
   newRow(): Row {
-    return new Int32Array(this.width + this.#model.machine.model.networks.length);
+    return new Int32Array(this.stateCount + 1);
   }
 
   /** Returns the index of the column with a process's messages, or -1 if it receives none. */
@@ -83,10 +86,11 @@ export class RowLayout {
   }
 
   /** Fills in the derived elements of a row. */
-  countMessages(row: Row): void {
+  derive(row: Row): void {
+    row[this.stateCount] = this.#countStates(row);
     if (this.#bounded.length === 0) return;
     const { width, inboxes } = this;
-    for (let at = width; at < row.length; at++) row[at] = 0;
+    for (let at = width; at < this.stateCount; at++) row[at] = 0;
     for (let at = 0; at < inboxes.length; at++)
       for (const { envelope } of inboxes[at]!.values[row[width - inboxes.length + at]!]!.messages)
         row[width + envelope.message.network]!++;
@@ -139,8 +143,7 @@ export class RowLayout {
     };
     for (const column of this.variables.keys()) assign(column, 0);
     const states = [machine.assemble([...values], parcels)];
-    const count = this.hidden < 0 ? 1 : this.variables[this.hidden]!.values[row[this.hidden]!]!.valuations.length;
-    while (states.length < count) {
+    while (states.length < this.#countStates(row)) {
       assign(this.hidden, states.length);
       states.push(machine.assemble([...values], parcels));
     }
@@ -148,6 +151,10 @@ export class RowLayout {
     const waiting = [...nodes.keys()].filter((at) => nodes[at]!.isWaiting);
     const payload = payloads.size > 0 ? payloads : undefined;
     return { nodes: nodes.map(({ node }) => node!), states, payload, waiting, depth: 0 };
+  }
+
+  #countStates(row: Row): number {
+    return this.hidden < 0 ? 1 : this.variables[this.hidden]!.values[row[this.hidden]!]!.valuations.length;
   }
 
   /** Returns all in-flight messages in the interpreter's order, with one element for each copy. */

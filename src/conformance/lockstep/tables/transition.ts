@@ -43,7 +43,7 @@ export class Cursor {
 
   /** Must be called after `row` has been overwritten. */
   moved(): void {
-    this.layout.countMessages(this.row);
+    this.layout.derive(this.row);
     this.#state = undefined;
   }
 
