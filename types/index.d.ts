@@ -453,8 +453,8 @@ export interface Options {
     readonly [type: string]: (n: number) => unknown;
   };
   /**
-   * Maximum number of product states to explore (default 100,000). If the limit is reached, the result is inconclusive
-   * and the promise rejects, unless `partial` is set.
+   * Maximum number of product states to explore. By default, a search ends at 100 million, or when the nodes have had
+   * 100,000 distinct states. At the limit, the result is inconclusive and the promise rejects, unless `partial` is set.
    */
   readonly pairs?: number;
   /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */

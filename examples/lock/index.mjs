@@ -49,7 +49,7 @@ export default {
   // within: (states) => states.get("server")?.holder !== "c3",
 
   // The maximum number of product states (code and model) to explore, and whether reaching it counts as a pass.
-  // pairs: 100_000,
+  // pairs: 1_000_000,
   // partial: false,
 
   // The maximum number of model states to visit in finding the model actions of one step of the code.
