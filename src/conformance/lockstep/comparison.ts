@@ -46,6 +46,9 @@ export interface ComparisonOutcome extends Compared {
   readonly replaySteps?: readonly string[] | undefined;
 }
 
+/** A caller who accepts a partial search expects it to reach the limit, so the default limit is low. */
+const defaultPartialStates = 100_000;
+
 /** Runs the comparison. Returns a bare `Stop` if a limit is reached before the search can begin. */
 export async function compareWithModel(request: ComparisonInput): Promise<ComparisonOutcome | Stop> {
   const guard = guardProtocol(request.protocol, { inspects: true });
@@ -109,7 +112,7 @@ async function compare(
         side,
       ),
     protocol,
-    maxPairs: pairs,
+    maxPairs: pairs ?? (protocol.partial ? defaultPartialStates : undefined),
     replay,
     runner,
     legacy,

@@ -113,7 +113,7 @@ export async function trial(name: string): Promise<void> {
         expect((await reportOf(search)).pairs).toBe(search.pairs);
       });
 
-    it.runIf(isFull)("gives the same results with the plain search", async () => {
+    it.runIf(isFull)("gives the same results in lock-step with the plain search", async () => {
       for (const search of searches.filter(({ pairs }, at) => at === 0 || (includesSlow && pairs <= maxPlainStates)))
         expect(await lockstep(search.applyTo(protocol), {}, plain), search.title).toEqual(await reportOf(search));
     });
