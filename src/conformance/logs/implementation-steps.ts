@@ -126,7 +126,7 @@ export const explanationOf = ({ steps, state }: Path): Explanation => ({ steps, 
 export function limitText(limit: MatchOutcome<Path>["limit"], { maxStates, maxUnobserved }: MatchLimits) {
   if (limit === undefined) return undefined;
   return limit === "maxStates"
-    ? `the search for the model actions that match one event is limited to ${maxStates.toLocaleString("en")} states; raise \`maxMatchStates\` in the mapping, or log the actions`
+    ? `the search for the model actions that match one event is limited to ${maxStates.toLocaleString("en")} states; raise \`maxMatchStates\` in the mapping, or in the definition for \`simulate\``
     : `one event may include at most ${maxUnobserved} actions without a logged effect; raise \`silentAtMost\` in the mapping to allow more`;
 }
 

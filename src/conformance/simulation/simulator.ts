@@ -121,7 +121,7 @@ type Runs = Omit<Simulator, "scope" | "warnings" | "hasFailedLate" | "run">;
 function standaloneRuns(protocol: Protocol, models: Models): Runs {
   const config = createSimulationConfig(protocol, models);
   const implemented = new Set(config.nodes.flatMap(({ me }) => processesOf(me)));
-  const validator = models.validation && new TraceValidator(models.validation, implemented);
+  const validator = models.validation && new TraceValidator(models.validation, implemented, protocol.maxMatchStates);
   return {
     isModelDriven: false,
     missing: config.enabledFaults.drift.length > 0 && !protocol.clockDrift ? ["fault drift"] : [],

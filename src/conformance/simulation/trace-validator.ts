@@ -38,8 +38,10 @@ export class TraceValidator {
   readonly #implemented: ReadonlySet<string>;
   /** The bounds that earlier traces needed. Starting with them saves a restart of the search for each doubling. */
   readonly #bounds: Record<string, number> = {};
+  readonly #maxMatchStates: number | undefined;
 
-  constructor(setup: ValidationSetup, implemented: ReadonlySet<string>) {
+  constructor(setup: ValidationSetup, implemented: ReadonlySet<string>, maxMatchStates?: number) {
+    this.#maxMatchStates = maxMatchStates;
     this.#setup = setup;
     this.#implemented = implemented;
   }
@@ -51,7 +53,7 @@ export class TraceValidator {
       ...this.#setup,
       path: "the trace",
       open: () => [bytes],
-      mapping: { bounds: { ...this.#bounds } },
+      mapping: { bounds: { ...this.#bounds }, maxMatchStates: this.#maxMatchStates },
       limits: { ...defaultLimits, places, work: 0 },
       advise: false,
       seekRemedies: false,

@@ -1,7 +1,7 @@
 /// A candidate asks each peer in a separate action, and a follower applies one entry per action.
 model LongSteps
 param Peers = 4
-/// Whether the candidate remembers whom it has asked.
+param UpTo = 28
 param Remembers = False
 type Term = 0..2
 message Ask { term: Term } from Candidate to Peer
@@ -26,7 +26,7 @@ process Peer as p[1..Peers] {
 
 process Leader as leader {
   durable told: Bool = False
-  action tell when ¬told { told := True; send Commit { upTo: 28 } to follower }
+  action tell when ¬told { told := True; send Commit { upTo: UpTo } to follower }
 }
 
 process Follower as follower {

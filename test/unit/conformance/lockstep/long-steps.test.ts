@@ -73,6 +73,23 @@ describe("applying 28 entries in one step", () => {
     );
   });
 
+  it("names the condition that keeps the model from the assignment", async () => {
+    const Follower = follower((upTo) => ({ committed: upTo, applied: 0 }));
+    expect(await oneLine(failureOf(model, { Follower }, { set: { UpTo: 30 } }))).toContain(
+      "must set it to 30, but is not reached because `index < 30` is false in commitUpTo (line 37)",
+    );
+  });
+
+  it("does not report a value that is merely out of bounds as a difference", async () => {
+    const again: Process = {
+      ...candidate(),
+      step: ({ term }, { type }) => (type === "timeout" ? { state: { term: term + 1, asked: term > 0 ? ["p1"] : [] } } : undefined),
+    };
+    const text = await oneLine(failureOf(model, { Candidate: again }));
+    expect(text).toContain("candidate.asked {p1} {}");
+    expect(text).not.toContain("candidate.term");
+  });
+
   it("explains a variable that the code lacks", async () => {
     const Follower = { ...follower(() => ({})), recover: () => ({ committed: 0 }) };
     expect(await oneLine(failureOf(model, { Follower }))).toContain(
