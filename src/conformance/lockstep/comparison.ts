@@ -13,8 +13,12 @@ import { CodeNode } from "./code/node.ts";
 import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
 import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
-import { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
-import { matchLimitOf } from "./model/match-limit.ts";
+import {
+  type DivergenceExplanation,
+  explainDivergence,
+  explainDivergenceBriefly,
+  matchLimitOf,
+} from "./divergence-explanation.ts";
 import { ModelSide } from "./model-side.ts";
 import { withinOf } from "./outcome.ts";
 import type { Stop } from "./pausable.ts";

@@ -8,6 +8,7 @@ import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
+import { MatchLimitReached } from "./match-limit.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
@@ -56,6 +57,16 @@ export interface DivergenceExplanation {
 }
 
 const maxRefusals = 4;
+
+/**
+ * Returns the limit that makes a divergence inconclusive, if any. `earlier` is a limit that may have cost model states
+ * in an earlier step, after which the model's failure to follow proves nothing.
+ */
+export function matchLimitOf(divergence: Divergence, earlier: MatchLimitReached | undefined): string | undefined {
+  const { implementationError, breach, livelock, lost, event, overdue } = divergence;
+  if (implementationError instanceof MatchLimitReached) return implementationError.message;
+  return (event || overdue) && !(implementationError || breach || livelock || lost) ? earlier?.message : undefined;
+}
 
 export function explainDivergence(
   divergence: Divergence,

@@ -27,11 +27,15 @@ export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";
 export { validateCode, validateComparison, validateMessages } from "./configuration.ts";
 export type { DivergenceContext } from "./divergence-context.ts";
-export { type DivergenceExplanation, explainDivergence, explainDivergenceBriefly } from "./divergence-explanation.ts";
+export {
+  type DivergenceExplanation,
+  explainDivergence,
+  explainDivergenceBriefly,
+  matchLimitOf,
+} from "./divergence-explanation.ts";
 export type { ExploredCalls } from "./explored-calls.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
-export { matchLimitOf } from "./model/match-limit.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
 export { ModelSide } from "./model-side.ts";
 export type { Sides, Successor } from "./outcome.ts";

@@ -16,8 +16,8 @@ import { Clocks } from "./model/clocks.ts";
 import { InFlightMessages, onlyIn } from "./model/in-flight-messages.ts";
 import { ObservableProjection } from "./model/observable-projection.ts";
 import { SharedVariables, type Writes } from "./model/shared-variables.ts";
-import { type CodeStep, StepMatcher } from "./model/step-matcher.ts";
 import { Synchrony } from "./model/synchrony.ts";
+import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
 /** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */
 export type Opening = { readonly envelope: Envelope } | "restart" | undefined;

@@ -1,8 +1,7 @@
 /** Computes the successors of a partial match: the model steps that may bring it closer to the code's step. */
 import { cached } from "../../../base/source/index.ts";
-import { type Attempt, equal, type State, type Step } from "../../../checker/interpreter/index.ts";
+import { type Attempt, equal, type ImmutableSet, type State, type Step } from "../../../checker/interpreter/index.ts";
 import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
-import { byzantineNodes } from "../byzantine.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
 import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey } from "./outbox.ts";
@@ -194,7 +193,8 @@ export class Expansion<Start extends Path> {
           );
         return [...sent, ...retained];
       });
-    this.#exempt ??= [...byzantineNodes(machine.model, state)] as string[];
+    const { byzantine } = machine.model;
+    this.#exempt ??= byzantine ? [...(state.get(byzantine.variable) as ImmutableSet<string>)] : [];
     const exempt = by.internal.size > 0 ? [...internal, ...this.#exempt] : this.#exempt;
     const rows = given.flatMap((row) =>
       parameterRows({ machine, state, action, self, known: row, candidates, exempt }),

@@ -83,7 +83,8 @@ describe("applying 28 entries in one step", () => {
   it("does not report a value that is merely out of bounds as a difference", async () => {
     const again: Process = {
       ...candidate(),
-      step: ({ term }, { type }) => (type === "timeout" ? { state: { term: term + 1, asked: term > 0 ? ["p1"] : [] } } : undefined),
+      step: ({ term }, { type }) =>
+        type === "timeout" ? { state: { term: term + 1, asked: term > 0 ? ["p1"] : [] } } : undefined,
     };
     const text = await oneLine(failureOf(model, { Candidate: again }));
     expect(text).toContain("candidate.asked {p1} {}");
