@@ -142,6 +142,7 @@ describe("simulate", () => {
   });
   const properties = () => ({ Any: () => undefined });
   const unanswered = expect.stringContaining("undecided: no client received a result");
+  const conforms = "conforms to Switch in validated runs: holds";
 
   it.each([
     ["answers nothing", serving(() => undefined)],
@@ -152,6 +153,7 @@ describe("simulate", () => {
         "satisfies its rules in simulated runs: holds",
         unanswered,
         unanswered,
+        conforms,
       ]);
   });
 
@@ -165,7 +167,7 @@ describe("simulate", () => {
       serving(() => undefined),
       { workload: trusting, object: "register" },
     );
-    expect((await rejected(simulate(protocol, { seeds: 2 }))).at(-1)).toEqual(unanswered);
+    expect((await rejected(simulate(protocol, { seeds: 2 })))[2]).toEqual(unanswered);
   });
 
   it("needs answers without an object too, unless the client does not wait", async () => {
@@ -176,6 +178,7 @@ describe("simulate", () => {
     const mute = serving(() => undefined);
     expect((await rejected(simulate(protocolOf(mute, { workload: sending(40), properties }))))[1]).toEqual(unanswered);
     expect(await verdicts(simulate(protocolOf(mute, { workload: sending(0), properties })))).toEqual([
+      "holds",
       "holds",
       "holds",
     ]);
@@ -193,7 +196,7 @@ describe("simulate", () => {
     const seed = Array.from({ length: 50 }, (_, at) => at + 1).find((one) => !simulator.run(one).isAnswered);
     expect(seed).toBeDefined();
     const result = await simulate(protocol, { seed, seeds: 1 });
-    expect([result.runs, ...listOf(result).slice(1)]).toEqual([1, "responds to its clients: holds"]);
+    expect([result.runs, ...listOf(result).slice(1)]).toEqual([1, "responds to its clients: holds", conforms]);
   });
 
   it("is undecided for an object without a workload, and for a workload without requests", async () => {
@@ -202,17 +205,18 @@ describe("simulate", () => {
     );
     const passing: Workload = function* () {};
     const found = await rejected(simulate(protocolOf(lamp, { workload: passing, object: "register" }), { seeds: 2 }));
-    expect(found.at(-1)).toBe("responds to its clients: undecided: the `workload` sent no requests");
+    expect(found[2]).toBe("responds to its clients: undecided: the `workload` sent no requests");
   });
 
   it.each([
-    ["alone", { properties }],
-    ["together with its model", {}],
-  ])("is undecided for code that takes no step %s", async (_how, more) => {
+    ["alone", { properties }, [expect.stringContaining("not requested: the runs have no events")]],
+    ["together with its model", {}, []],
+  ])("is undecided for code that takes no step %s", async (_how, more, validation) => {
     expect(await rejected(simulate(protocolOf(idle, more), { seeds: 3 }))).toEqual([
       expect.stringContaining("undecided: the code never changes its state or sends a message"),
+      ...validation,
     ]);
-    expect(await verdicts(simulate(protocolOf(lamp, more), { seeds: 3 }))).toEqual(["holds"]);
+    expect(new Set(await verdicts(simulate(protocolOf(lamp, more), { seeds: 3 })))).toEqual(new Set(["holds"]));
   });
 
   it("is undecided for a history with too many orders", async () => {
@@ -244,7 +248,7 @@ describe("simulate", () => {
     };
     const goal = { missing: () => "never" };
     const cut = expect.stringContaining("undecided: a run was cut short after 200,000 steps (seed 1)");
-    expect(await rejected(simulate(protocolOf(busy, { goal }), { seeds: 1 }))).toEqual([cut, cut]);
+    expect(await rejected(simulate(protocolOf(busy, { goal }), { seeds: 1 }))).toEqual([cut, cut, cut]);
   });
 
   it("does not pass a rule that uses its turn in a promise", async () => {

@@ -174,10 +174,12 @@ describe.each(endings)("%s", (ending) => {
 
 it("passes with as many runs as fit in the time limit, unless a step never returns", async () => {
   const late = atCall(400);
-  const { exit, json } = await run(["simulate", right], "time", late);
+  const { exit, json } = await run(["simulate", right, "--validate=none"], "time", late);
   expect([exit, json.simulated.runs > 0]).toEqual([0, true]);
-  const stuck = await run(["simulate", right], "time inside a step", late);
+  const stuck = await run(["simulate", right, "--validate=none"], "time inside a step", late);
   expect([stuck.exit, stuck.reasons[0]]).toEqual([3, expect.stringContaining(`of seed ${json.simulated.runs + 1}`)]);
+  const validated = await run(["simulate", right], "time", late);
+  expect([validated.exit, validated.json.simulated.sizes[0].validated.length > 0]).toEqual([0, true]);
 });
 
 it.each(["lockstep", "simulate"])("%s stops waiting for an unresponsive program, and kills it", async (command) => {

@@ -211,6 +211,13 @@ describe("validation", () => {
     ]);
   });
 
+  it.runIf(isFull)("rejects a run of Zab whose leader picks the longest history of any epoch", async () => {
+    const edit = ["discovery.ts", "currentEpoch - best.currentEpoch || ", ""];
+    const wrong = await loadEdited(path.resolve("."), "zab", [edit]);
+    expect(await messageOf(simulate(wrong, { seed: 24, seeds: 1, validate: "none" }))).toBe("passed");
+    expect(await messageOf(simulate(wrong, { seed: 24, seeds: 1 }))).toContain("a step that Zab does not allow");
+  });
+
   it.runIf(isFull)("finds a bug in Zab that only its model notices", async () => {
     // Skipping an epoch violates no property, contract or history.
     const edit = [
