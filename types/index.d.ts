@@ -211,20 +211,38 @@ export interface ModelText {
  * await lockstep("lock.spec", { Server: program("python3 server.py") });
  */
 export declare function program(command: string): Process;
+/** Statistics of the runs at one cluster size. */
+export interface SimulatedSize {
+  /** The parameters and fault budgets that differ from the protocol's own size. */
+  readonly set: NonNullable<Options["set"]>;
+  readonly runs: number;
+  readonly steps: number;
+  readonly operations: number;
+  /** The seeds of the runs that were validated against the model. */
+  readonly validated: readonly number[];
+  /** Why the size could not be run. */
+  readonly skipped?: string;
+}
 /** Options of {@link simulate}. */
 export interface SimulateOptions extends Pick<Options, "config" | "set" | "signal" | "maxTime"> {
-  /** The number of runs, one per seed (default 100). */
+  /** The number of runs at the protocol's own size, one per seed (default 100). Other cluster sizes get fewer. */
   readonly seeds?: number;
-  /** The seed of the first run (default 1). Later runs use the following integers. */
+  /** The seed of the first run (default 1). Later runs use the following integers. With `seeds: 1`, no other size is run. */
   readonly seed?: number;
+  /** Replaces the protocol's `sizes`. With `[]`, only its own size is run. */
+  readonly sizes?: Protocol["sizes"];
+  /** Which runs to validate against the model (default: a sample, or the whole run if there is only one). */
+  readonly validate?: "sample" | "all" | "none";
 }
-/** Statistics of a simulation in which every run passed. */
+/** Statistics of a simulation in which every run passed. `runs`, `steps` and `operations` cover the protocol's own size. */
 export interface SimulateResult {
   readonly runs: number;
   /** The total number of calls into the implementation. */
   readonly steps: number;
   /** The total number of client operations. */
   readonly operations: number;
+  /** Every cluster size, starting with the protocol's own. Like `checks`, the property is not enumerable. */
+  readonly sizes?: readonly SimulatedSize[];
   /** @deprecated Never set: if a history is undecided, the promise rejects. */
   readonly undecided?: number;
   /** Calls that the code made to real clocks, random sources and timers. Absent if there were none. */
@@ -232,7 +250,8 @@ export interface SimulateResult {
 }
 /**
  * Simulates a protocol: runs all its nodes and clients in virtual time, with the faults that its model declares, once
- * per seed. `options.set` overrides the parameters in the protocol's `runs`.
+ * per seed. It also runs other cluster sizes, and validates a sample of the runs against the model. `options.set`
+ * overrides the parameters in the protocol's `runs` and `sizes`.
  *
  * The promise rejects with the first failing run, shrunk as far as possible, or if anything remains undecided. Both the
  * result and the error list the verdict of each check in `checks`.
@@ -459,6 +478,11 @@ export interface Options {
   readonly pairs?: number;
   /** Accept a search that reaches the `pairs` limit without finding a violation (default `false`). */
   readonly partial?: boolean;
+  /**
+   * Maximum number of model states to visit in finding the model actions of one step of the code (default 10,000). If
+   * the limit is reached, the result is inconclusive and the promise rejects.
+   */
+  readonly maxMatchStates?: number;
   /**
    * The named searches to run, from the definition's `searches`: a name, a list of names, or `"all"`. `config`, `pairs`
    * and `partial` then override those of each search, and `set` is merged into its `set`. By default, there is one
