@@ -5,6 +5,7 @@ $ check lockstep paxos --fault restart.total=0
 | ✓ paxos conforms to Paxos for Acceptors=2, Proposers=2, Learners=1, Values=2,
 |   Rounds=1 (within bounds: 536 steps cut)
 |   298 product states · 899 steps of the code · 0.0 s
+|   steps cut: 536 by Rounds = 1
 exit 0
 
 # A model whose learners never learn cannot match the last step, so the counterexample shows a complete decision: a
@@ -44,13 +45,14 @@ $ COLUMNS=110 check lockstep paxos --model nobody-learns.spec --config default -
 |   8  p2   receives Accept{number: 1, value: v1}   on Accept            accepted: None → Some({number: 1,
 |             from p1                                                      value: v1})
 |                                                                        a2 ─Accepted{number: 1, value: v1}→ l1
-|   9  p1   receives Accepted{number: 1, value:     –                    decided: None → Some(v1)
+|   9  p1   receives Accepted{number: 1, value:     on Accepted          decided: None → Some(v1)
 |             v1} from a2
+|   could  on Accepted: nothing changes
 |   differ
 |     variable    the code  the model
 |     l1.decided  Some(v1)  None
-|   code   if the model is right: `step` of Learner must leave l1.decided unchanged on Accepted
-|   model  if the code is right: Learner needs an action that does this
+|   code   if the model is right: `step` of Learner must set l1.decided to None on Accepted
+|   model  if the code is right: on Accepted must set it to Some(v1) (line 4)
 |   again  check compare paxos --model nobody-learns.spec --config default --fault restart.total=0
 | ✗ paxos does not conform to NobodyLearns for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
 |   bounds: 168 steps cut)
@@ -114,7 +116,7 @@ $ COLUMNS=110 check lockstep paxos --model stubborn.spec --config default --faul
 |     variable            the code                                  the model
 |     messages in flight  p2→a1 Accept[2, v1], p2→a2 Accept[2, v1]  p2→a1 Accept[2, v2], p2→a2 Accept[2, v2]
 |   code   if the model is right: `step` of Proposer must send the same messages as the model on Promise
-|   model  if the code is right: accept must send the same messages as the code (line 4)
+|   model  if the code is right: accept must send the same messages as the code (line 6)
 |   again  check compare paxos --model stubborn.spec --config default --fault restart.total=0
 | ✗ paxos does not conform to Stubborn for Acceptors=2, Proposers=2, Learners=1, Values=2, Rounds=1 (within
 |   bounds: 307 steps cut)

@@ -6,6 +6,9 @@ $ check lockstep raft-membership --set MaxLog=1
 |   AskOnce=False, Founders=2, method=SingleServer, MaxChanges=1, Loyal=True,
 |   loss, network ≤ 1 (within bounds: 380 steps cut)
 |   104 product states · 227 steps of the code · 0.0 s
+|   steps cut: 204 by MaxLog = 1, 104 by the definition's `within`, 67 by
+|     InFlight = 1, 5 by MaxElections = 1
 |   not compared: states excluded by the definition's `within`
 |   never taken by the code: changeMembership, leaveJointConfiguration
+|   never reached by the code: ChangeCommitted, CandidateDisregarded
 exit 0

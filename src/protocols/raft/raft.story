@@ -6,6 +6,8 @@ $ check lockstep raft --set MaxElections=1
 |   MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False,
 |   restart ≤ 1, loss, network ≤ 1 (within bounds: 378 steps cut)
 |   298 product states · 368 steps of the code · 0.0 s
+|   steps cut: 232 by MaxElections = 1, 84 by InFlight = 1, 62 by MaxLog = 1
+|   never reached by the code: SecondLeader
 exit 0
 
 # A model that lacks a step yields a trace up to that step. In this model candidates never become leaders, so the

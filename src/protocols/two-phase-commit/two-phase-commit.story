@@ -219,6 +219,7 @@ $ check lockstep two-phase-commit --search small --max-pairs 100 --quiet
 |   no violation found so far
 |   105 product states · 111 steps of the code · 0.0 s
 |   never taken by the code: commit, on Ready, on Commit, on Abort
+|   not reached in the explored states: EveryoneCommits, EveryoneAborts
 |   undecided: conforms to TwoPhase (recovers): the `--max-pairs` limit on
 |     product states was reached
 |   undecided: satisfies its contract: the `--max-pairs` limit on product states
