@@ -19,6 +19,7 @@ import {
   explainDivergenceBriefly,
   matchLimitOf,
 } from "./divergence-explanation.ts";
+import { ReadRecorder } from "./memo/read-recorder.ts";
 import { ModelSide } from "./model-side.ts";
 import { withinOf } from "./outcome.ts";
 import type { Stop } from "./pausable.ts";
@@ -73,6 +74,8 @@ async function compare(
   hiddenState: HiddenState | undefined,
 ): Promise<ComparisonOutcome | Stop> {
   const { processes, within, pairs } = protocol;
+  const lean = withoutGhosts(model);
+  const recorder = new ReadRecorder(lean);
   const isCaching = engine !== "interpreter";
   const values = new Values(protocol.values, protocol.messages);
   const members = nodesOf(model, processes);
@@ -80,14 +83,18 @@ async function compare(
   let largerSide: ModelSide | undefined;
   const unbounded = (nodes: readonly CodeNode[]) => {
     const options = { isOneEnough: true, isCaching, maxMatchStates };
-    largerSide ??= new ModelSide(createMachine(withoutGhosts(withoutBounds(larger()))), nodes, options);
+    largerSide ??= new ModelSide(
+      recorder.observe(createMachine(withoutGhosts(withoutBounds(larger())))),
+      nodes,
+      options,
+    );
     return largerSide;
   };
   const prepared = runner.runBriefly(() => {
     const nodes = members.map((one) => new CodeNode(processes[one.code]!, one, model, values, hiddenState));
     return {
       nodes,
-      side: new ModelSide(createMachine(withoutGhosts(model)), nodes, {
+      side: new ModelSide(recorder.observe(createMachine(lean)), nodes, {
         isCaching,
         maxMatchStates,
         larger: () => unbounded(nodes),
@@ -102,6 +109,7 @@ async function compare(
     model: side,
     wholeModel: model,
     unbounded: () => unbounded(nodes),
+    recorder,
     values,
     forgeries: protocol.forgery && new Forgeries(protocol.forgery, nodes),
     within:

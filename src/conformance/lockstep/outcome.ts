@@ -8,6 +8,7 @@ import { extraPayloadsAfter } from "./code/extra-payloads.ts";
 import type { Forgeries } from "./code/forgeries.ts";
 import type { CodeNode, NodeState } from "./code/node.ts";
 import type { Values } from "./code/values.ts";
+import type { ReadRecorder } from "./memo/read-recorder.ts";
 import type { Explained } from "./model/adversary.ts";
 import type { ModelSide } from "./model-side.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
@@ -22,6 +23,8 @@ export interface Sides {
   readonly waits?: Protocol["waits"];
   readonly forgeries?: Forgeries | undefined;
   readonly within?: Within | undefined;
+  /** Records what the machines of both models read. The transition tables need it. */
+  readonly recorder?: ReadRecorder;
 }
 
 /** The answer of the definition's `within`. */

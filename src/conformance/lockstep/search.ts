@@ -15,6 +15,7 @@ import type { Explorer } from "./explored-states.ts";
 import { TimerEffects } from "./goal/running-timers.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
+import type { ReadRecorder } from "./memo/read-recorder.ts";
 import type { Sides } from "./outcome.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
@@ -26,6 +27,7 @@ import { TableExplorer } from "./tables/table-explorer.ts";
 import { Tally } from "./tally.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
+  readonly recorder: ReadRecorder;
   readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
   /** The model with its ghosts and properties. */
   readonly wholeModel: Model;
@@ -153,7 +155,7 @@ class ProductSearch {
   #newPass(): Pass {
     const search = this.#search;
     const { protocol, model } = search;
-    const sides: Sides = { ...search, calls: new Calls(protocol.contract), waits: protocol.waits };
+    const sides = { ...search, calls: new Calls(protocol.contract), waits: protocol.waits };
     const successors = new Successors(sides);
     const tally = new Tally(search.nodes, search.onCalls !== undefined);
     const legacy = new LegacyStatistics(model.machine, search.legacy);

@@ -73,7 +73,7 @@ export class Successors {
   }
 
   #cacheFor({ machine, isCaching }: ModelSide): TransitionCache {
-    return new TransitionCache(machine, isCaching ? this.#sides.nodes : []);
+    return new TransitionCache(machine, isCaching ? this.#sides.nodes : [], this.#sides.recorder);
   }
 
   /**

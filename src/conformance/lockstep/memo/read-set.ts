@@ -1,9 +1,10 @@
 /**
- * Static read sets: the parts of a model state on which actions or conditions depend. Every cache and transition table
- * is keyed by one, so a part that is missing here can cause a false pass. Written variables count as read, because a
- * cached step records only the values that it changed.
+ * Read sets: the parts of a model state on which actions or expressions depend. Every cache and transition table is
+ * keyed by one, so a part that is missing here can cause a false pass. Written variables count as read, because a cached
+ * step records only the values that it changed.
  */
 
+import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Action, Expr, Message, Model, Network, Variable } from "../../../language/ir/index.ts";
 import { eachRead, eachStatement } from "../../logs/index.ts";
@@ -20,12 +21,16 @@ export interface ReadSet {
   readonly counted: readonly Network[];
 }
 
+/** What some code reads, whichever process runs it, as a set of the bits of a `ReadAnalysis`. */
+export type Reads = bigint;
+
 /** The code whose read set is wanted. */
 export interface Reader {
   readonly actions?: readonly Action[];
-  /** The processes that take the actions. */
-  readonly parts?: Actor["parts"];
   readonly conditions?: readonly Expr[];
+  readonly reads?: Reads;
+  /** The processes that run the code. */
+  readonly parts?: Actor["parts"];
   /** Further variables and messages that the caller reads. */
   readonly variables?: (variable: Variable, owner: string | undefined) => boolean;
   readonly messages?: ((envelope: Envelope) => boolean) | undefined;
@@ -34,29 +39,29 @@ export interface Reader {
 /** Returns a read set. It does not include the message that a handler receives, or that a fault affects. */
 export function readSetOf(model: Model, reader: Reader): ReadSet {
   const { actions = [], parts = [], conditions = [] } = reader;
-  const uses = new Uses(model);
-  for (const action of actions) uses.addAction(action, true);
-  uses.addReads(conditions, false);
+  const bits = readAnalysisOf(model);
   // The Byzantine set determines what counts as sent and which messages vanish.
-  if (model.byzantine) uses.variables.set(model.byzantine.variable, "all");
+  let reads = (reader.reads ?? 0n) | (model.byzantine ? bits.variable(model.byzantine.variable, false) : 0n);
+  for (const action of actions) reads |= bits.ofAction(action);
+  for (const condition of conditions) reads |= bits.ofExpression(condition);
+  const has = (bit: Reads) => (reads & bit) !== 0n;
   const isOwn = (name: string | undefined) => parts.some((part) => part.name === name);
-  const sentOn = model.networks.filter(({ id }) => uses.sentOn.has(id));
-  // A set ignores duplicates, a queue preserves order, and a capacity per channel counts the sender's own messages.
-  const ownOn = new Set(
-    sentOn.filter(({ discipline, each }) => discipline !== "unordered" || each).map(({ id }) => id),
-  );
+  const typesWith = (bitOf: (message: Message) => Reads) =>
+    new Set(model.messages.filter((message) => has(bitOf(message))).map(({ id }) => id));
+  const queried = typesWith((message) => bits.messages(message, false));
+  const own = parts.length > 0 ? typesWith((message) => bits.messages(message, true)) : new Set();
   return {
-    isTotal: uses.isTotal,
-    hasVariable(variable, owner) {
-      const use = uses.variables.get(variable);
-      return use === "all" || (use === "own" && isOwn(owner)) || (reader.variables?.(variable, owner) ?? false);
-    },
+    isTotal: has(bits.total),
+    hasVariable: (variable, owner) =>
+      has(bits.variable(variable, false)) ||
+      (isOwn(owner) && has(bits.variable(variable, true))) ||
+      (reader.variables?.(variable, owner) ?? false),
     hasMessage: (envelope) =>
-      uses.queried.has(envelope.message) ||
-      (ownOn.has(envelope.message.network) && isOwn(envelope.from)) ||
+      queried.has(envelope.message.id) ||
+      (own.has(envelope.message.id) && isOwn(envelope.from)) ||
       (reader.messages?.(envelope) ?? false),
-    hasMessages: uses.queried.size + ownOn.size > 0 || reader.messages !== undefined,
-    counted: sentOn.filter(({ capacity, each }) => capacity !== undefined && !each),
+    hasMessages: queried.size + own.size > 0 || reader.messages !== undefined,
+    counted: model.networks.filter((network) => has(bits.count(network))),
   };
 }
 
@@ -64,66 +69,107 @@ export function readSetOf(model: Model, reader: Reader): ReadSet {
 export const actionsOfNode = ({ actions }: Model, { parts }: Actor): readonly Action[] =>
   actions.filter(({ process, kind }) => kind === "loss" || parts.some((part) => part.kind.name === process?.name));
 
-/** Collects what code uses. */
-class Uses {
-  /** `own` if only the executing process's copy is used. */
-  readonly variables = new Map<Variable, "own" | "all">();
-  /** The message types that are read regardless of their sender. */
-  readonly queried = new Set<Message>();
-  /** The ids of the networks to which messages are added. */
-  readonly sentOn = new Set<number>();
-  isTotal = false;
+const analyses = new WeakMap<Model, ReadAnalysis>();
+
+export const readAnalysisOf = (model: Model): ReadAnalysis => cached(analyses, model, () => new ReadAnalysis(model));
+
+/**
+ * Assigns a bit to each part of a model's state, and finds the bits that code reads. Parts are identified by name, so
+ * the code may also come from the same model with larger bounds.
+ */
+export class ReadAnalysis {
+  readonly #bits = new Map<string, Reads>();
+  /** The whole state. */
+  readonly total = this.#bit("total");
   readonly #model: Model;
-  #hasUrgent = false;
+  readonly #known = new WeakMap<Action | Expr, Reads>();
+  #urgent: Reads | undefined;
 
   constructor(model: Model) {
     this.#model = model;
   }
 
+  /** The executing process's copy of a variable if `isOwn`, and otherwise all copies. */
+  variable({ process, name }: Variable, isOwn: boolean): Reads {
+    return this.#bit(`variable ${process?.name}.${name} ${isOwn}`);
+  }
+
+  /** The messages of a type that the executing process has sent if `isOwn`, and otherwise all of them. */
+  messages({ name }: Message, isOwn: boolean): Reads {
+    return this.#bit(`messages ${name} ${isOwn}`);
+  }
+
+  /** The number of messages in a network. */
+  count({ id }: Network): Reads {
+    return this.#bit(`count ${id}`);
+  }
+
+  ofAction(action: Action): Reads {
+    return cached(this.#known, action, () => this.#ofAction(action, true));
+  }
+
+  ofExpression(expression: Expr): Reads {
+    return cached(this.#known, expression, () => this.#ofCode(expression, true));
+  }
+
+  #bit(name: string): Reads {
+    return cached(this.#bits, name, () => 1n << BigInt(this.#bits.size));
+  }
+
   /** `isOwn` is false if the action is only tested for being enabled, for every process. */
-  addAction(action: Action, isOwn: boolean): void {
+  #ofAction(action: Action, isOwn: boolean): Reads {
     const { conditions, guard, bound, parameters, body, rounds, kind, affectedMessages = [], receives } = action;
-    this.isTotal ||= rounds !== undefined;
-    this.addReads([conditions, guard, bound, parameters, body], isOwn);
-    if (kind === "duplication") for (const { network } of affectedMessages) this.sentOn.add(network);
-    if (receives && !isOwn) this.#queryNetworkOf(receives.message);
+    let reads = rounds ? this.total : this.#ofCode([conditions, guard, bound, parameters, body], isOwn);
+    if (kind === "duplication") for (const message of affectedMessages) reads |= this.#ofSend(message, isOwn);
+    // Messages of other types matter too, because they may block a queue.
+    if (receives && !isOwn) reads |= this.#ofNetwork(receives.message, false);
     eachStatement(body, (statement) => {
       if (statement.kind === "assign") {
         const { root, path } = statement.place;
-        this.#addVariable(root.variable, isOwn && root.owner?.kind === "self");
-        this.addReads([root.owner, path], isOwn);
-      } else if (statement.kind === "send") {
-        const { network } = statement.message;
-        this.isTotal ||= statement.from.kind !== "self" || this.#model.networks[network]!.handshake === true;
-        if (isOwn) this.sentOn.add(network);
-        else if (this.#model.networks[network]!.capacity !== undefined) this.#queryNetworkOf(statement.message);
-      }
+        reads |= this.variable(root.variable, isOwn && root.owner?.kind === "self");
+        reads |= this.#ofCode([root.owner, path], isOwn);
+      } else if (statement.kind === "send")
+        reads |= statement.from.kind === "self" ? this.#ofSend(statement.message, isOwn) : this.total;
     });
+    return reads;
   }
 
-  addReads(code: unknown, isOwn: boolean): void {
+  #ofSend(message: Message, isOwn: boolean): Reads {
+    const network = this.#model.networks[message.network]!;
+    const { discipline, capacity, each, handshake } = network;
+    if (handshake) return this.total;
+    // A set ignores duplicates, a queue preserves order, and a capacity per channel counts the sender's own messages.
+    const readsOwn = each || (isOwn ? discipline !== "unordered" : discipline === "set" && capacity !== undefined);
+    const count = capacity !== undefined && !each ? this.count(network) : 0n;
+    return count | (readsOwn ? this.#ofNetwork(message, isOwn) : 0n);
+  }
+
+  #ofNetwork({ network }: Message, isOwn: boolean): Reads {
+    const types = this.#model.messages.filter((message) => message.network === network);
+    return types.reduce((reads, message) => reads | this.messages(message, isOwn), 0n);
+  }
+
+  #ofCode(code: unknown, isOwn: boolean): Reads {
+    let reads = 0n;
     eachRead(code, {
-      read: (variable, isSelf) => this.#addVariable(variable, isOwn && isSelf),
-      peek: (kind, message) => {
-        if (message) this.queried.add(message);
-        else if (kind === "urgent") this.#addUrgentActions();
-        else this.isTotal = true;
+      read: (variable, isSelf) => {
+        reads |= this.variable(variable, isOwn && isSelf);
+      },
+      peek: (kind, message, isFromSelf = false) => {
+        if (message) reads |= this.messages(message, isOwn && isFromSelf);
+        else reads |= kind === "urgent" ? this.#ofUrgentActions() : this.total;
       },
     });
+    return reads;
   }
 
-  #addVariable(variable: Variable, isOwn: boolean): void {
-    this.variables.set(variable, isOwn && this.variables.get(variable) !== "all" ? "own" : "all");
-  }
-
-  #addUrgentActions(): void {
-    if (this.#hasUrgent) return;
-    this.#hasUrgent = true;
-    for (const action of this.#model.actions) if (action.urgent) this.addAction(action, false);
-  }
-
-  /** Other message types matter too: they may block a queue or use up its capacity. */
-  #queryNetworkOf({ network }: Message): void {
-    for (const message of this.#model.messages) if (message.network === network) this.queried.add(message);
+  #ofUrgentActions(): Reads {
+    if (this.#urgent === undefined) {
+      // An urgent action that itself tests for urgency gets this value.
+      this.#urgent = this.total;
+      const urgent = this.#model.actions.filter((action) => action.urgent);
+      this.#urgent = urgent.reduce((reads, action) => reads | this.#ofAction(action, false), 0n);
+    }
+    return this.#urgent;
   }
 }

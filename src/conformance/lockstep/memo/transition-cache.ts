@@ -7,6 +7,8 @@ import { cached } from "../../../base/source/index.ts";
 import type { Changes, Machine, State } from "../../../checker/interpreter/index.ts";
 import type { Actor, Explained } from "../model/adversary.ts";
 import { isCodeAction, NodeView } from "./node-view.ts";
+import { ReadRecorder } from "./read-recorder.ts";
+import type { Reads } from "./read-set.ts";
 
 /** The ways in which the model can follow a step, or `why` it cannot. */
 export interface MatchResult<Why> {
@@ -26,19 +28,28 @@ export interface Query {
   readonly on: "steps" | "faults" | "memory";
 }
 
-interface CachedTransition {
+interface Recorded {
+  readonly result: unknown;
+  readonly reads: Reads;
+}
+
+interface CachedTransition extends Recorded {
   readonly result: MatchResult<unknown>;
-  readonly changes: readonly Changes[];
+  /** What each match changes. It is computed at the first hit, from the state in which the matches were found. */
+  changes: readonly Changes[] | undefined;
+  readonly before: State;
 }
 
 export class TransitionCache {
   readonly #machine: Machine;
+  readonly #recorder: ReadRecorder;
   readonly #known = new Map<object, Map<string, CachedTransition>>();
-  readonly #answers = new Map<object, Map<string, unknown>>();
+  readonly #answers = new Map<object, Map<string, Recorded>>();
   readonly #views: ReadonlyMap<Actor, { readonly [On in Query["on"]]: View }>;
 
-  /** Only queries about `nodes` are cached. */
-  constructor(machine: Machine, nodes: readonly Actor[]) {
+  /** Only queries about `nodes` are cached. A hit reports the reads of the original computation to `recorder`. */
+  constructor(machine: Machine, nodes: readonly Actor[], recorder = new ReadRecorder(machine.model)) {
+    this.#recorder = recorder;
     this.#machine = machine;
     this.#views = new Map(
       nodes.map((node) => {
@@ -64,16 +75,19 @@ export class TransitionCache {
     const known = cached(this.#known, about, () => new Map<string, CachedTransition>());
     const entry = known.get(key);
     if (entry) {
-      const { result, changes } = entry;
+      const { result, reads, before } = entry;
+      this.#recorder.add(reads);
       if (result.found.length === 0) return result as MatchResult<Why>;
+      entry.changes ??= result.found.map(({ steps }) => this.#machine.changes(before, steps));
+      const { changes } = entry;
       const found = result.found.map(({ steps }, at) => ({
         state: this.#machine.changed(state!, changes[at]!),
         steps,
       }));
       return { ...(result as MatchResult<Why>), found };
     }
-    const result = find();
-    known.set(key, { result, changes: result.found.map(({ steps }) => this.#machine.changes(state!, steps)) });
+    const { result, reads } = this.#recorder.record(find);
+    known.set(key, { result, reads, changes: undefined, before: state! });
     return result;
   }
 
@@ -81,9 +95,10 @@ export class TransitionCache {
   once<Answer>(about: object, query: Query, states: readonly State[], find: () => Answer): Answer {
     const key = this.#keyOf(query, states);
     if (key === undefined) return find();
-    const known = cached(this.#answers, about, () => new Map<string, unknown>());
-    if (!known.has(key)) known.set(key, find());
-    return known.get(key) as Answer;
+    const known = cached(this.#answers, about, () => new Map<string, Recorded>());
+    const { result, reads } = cached(known, key, () => this.#recorder.record(find));
+    this.#recorder.add(reads);
+    return result as Answer;
   }
 
   #keyOf({ node, text, on }: Query, [state, ...others]: readonly State[]): string | undefined {

@@ -7,13 +7,13 @@ import type { CodeNode, Input } from "../code/node.ts";
 import { Interner } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides } from "../outcome.ts";
-import type { Successors } from "../successors.ts";
+import type { Successors, Trigger } from "../successors.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor } from "./transition.ts";
 
 interface ForgedMessage {
   readonly id: number;
-  readonly envelope: Envelope;
+  readonly trigger: Trigger;
   readonly input: Input;
 }
 
@@ -57,7 +57,7 @@ export class ForgedInputs {
       const known = this.#byInput.get(input);
       if (known) return known;
       const key = `${model.inFlightMessages.textOf(envelope)}\n${node.keyOf(input)}`;
-      const message = this.#messages.intern(key, (id) => ({ id, envelope, input }));
+      const message = this.#messages.intern(key, (id) => ({ id, trigger: { kind: "message", envelope }, input }));
       this.#byInput.set(input, message);
       return message;
     });

@@ -7,6 +7,7 @@ import type { Network } from "../../../language/ir/index.ts";
 import type { Content } from "../code/sender.ts";
 import { Interner, PairMemo } from "../memo/int-tables.ts";
 import type { ReadSet } from "../memo/read-set.ts";
+import type { Trigger } from "../successors.ts";
 import type { Column } from "./column.ts";
 
 /** One distinct message, with the payload that the code adds to it. */
@@ -14,6 +15,8 @@ export interface Message {
   /** Identifies the message within its column. */
   readonly id: number;
   readonly envelope: Envelope;
+  /** The delivery of the message. */
+  readonly trigger: Trigger;
   /** A single copy, as the interpreter stores it. */
   readonly parcel: Parcel;
   readonly content: Content | undefined;
@@ -65,6 +68,7 @@ export class InboxColumn implements Column {
       const message = {
         id,
         envelope,
+        trigger: { kind: "message", envelope } as const,
         parcel: { ...parcel, count: 1 },
         content,
         discipline,

@@ -1,51 +1,74 @@
 /**
- * The transition table of one implemented node. Its key is the node's view: the node's own column, and what its actions
- * and faults read of the other columns. For each view it holds the transitions of each trigger that has occurred there.
+ * The transition table of one implemented node. A look-up has up to three levels:
+ *
+ *     the local view  →  a trigger  →  what else its step read when it was learned  →  transitions
+ *
+ * Most steps read little or nothing beyond the local view, so one entry serves very many rows.
  */
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { CodeNode, Input, NodeState } from "../code/node.ts";
-import { actionsOfNode, type ReadSet, readSetOf } from "../memo/read-set.ts";
-import type { Sides } from "../outcome.ts";
+import type { ReadRecorder } from "../memo/read-recorder.ts";
+import { readSetOf } from "../memo/read-set.ts";
+import type { Sides, Successor } from "../outcome.ts";
 import { restart, type Successors, type Trigger, type Triggers } from "../successors.ts";
+import { Dependencies, type Dependency } from "./dependencies.ts";
 import { ForgedInputs } from "./forged-inputs.ts";
 import type { InboxColumn } from "./inbox-column.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor, Transition, TransitionVisitor } from "./transition.ts";
-import { type WithinTable, withinResults } from "./within-table.ts";
+import { type WithinTable, withinResultCount, withinResults } from "./within-table.ts";
 
-/** What one trigger does. */
-interface Reaction {
+/** The result of one trigger. */
+interface Outcome {
   readonly transitions: readonly Transition[];
   /** See `Successors.preventsDelay`. */
   readonly preventsDelay: boolean;
-  /**
-   * Set if the transitions depend on the definition's `within`, which reads the other nodes too. They are then in
-   * `byResult`, by the index of its result.
-   */
-  readonly within?: {
-    readonly trigger: Trigger;
-    readonly after: NodeState;
-    readonly byResult: (Reaction | undefined)[];
-  };
 }
 
-const noReaction: Reaction = { transitions: [], preventsDelay: false, within: undefined };
+const noOutcome: Outcome = { transitions: [], preventsDelay: false };
 
-/** Everything that has been learned about one view. The lists of reactions leave out those without transitions. */
-export interface View {
+/** The results of a computation in the rows in which it had the same dependency. They form a linked list. */
+interface Results<Result> {
+  readonly dependency: Dependency;
+  /** If the computation called the definition's `within`: the state of the node that it passed. */
+  readonly after: NodeState | undefined;
+  readonly byKey: Map<number, Result>;
+  readonly next: Results<Result> | undefined;
+}
+
+/** A computation in one local view. It has either one result for all rows, or results that depend on the row. */
+interface Memo<Result> {
+  always: Result | undefined;
+  results: Results<Result> | undefined;
+}
+
+interface Reaction extends Memo<Outcome> {
+  readonly trigger: Trigger;
+}
+
+/** What a node can do in a row. */
+export interface Status {
   /** See `Successors.isRestarting`. */
   readonly isRestarting: boolean;
   /** Whether the model has an enabled urgent action for the node. */
   readonly hasUrgent: boolean;
   readonly isReceiving: boolean;
-  first: readonly Reaction[] | undefined;
-  /** By message id. */
-  readonly messages: (Reaction | undefined)[];
-  /** For each list of forged inputs, by its id, and for each single input. */
-  forged: { readonly lists: Map<number, readonly Reaction[]>; readonly single: Map<Input, Reaction> } | undefined;
-  last: readonly Reaction[] | undefined;
+  readonly first: readonly Reaction[];
+  readonly last: readonly Reaction[];
+  readonly view: View;
 }
+
+/** Everything that has been learned about one local view. */
+interface View extends Memo<Status> {
+  /** By the id of the message. */
+  readonly messages: (Reaction | undefined)[];
+  /** For each list of forged messages, by its id, and for each single one. */
+  forged: { readonly lists: Map<number, readonly Reaction[]>; readonly single: Map<Input, Reaction> } | undefined;
+}
+
+/** The table is emptied when it has learned this many results, if that is more than the rows that it has expanded. */
+const maxUnprofitableResults = 1 << 18;
 
 export class NodeTable {
   /** Whether the last expansion found a step that the node takes before time passes. */
@@ -53,82 +76,88 @@ export class NodeTable {
   readonly #cursor: Cursor;
   readonly #sides: Sides;
   readonly #successors: Successors;
+  readonly #recorder: ReadRecorder;
   readonly #within: WithinTable | undefined;
   readonly #at: number;
   readonly #node: CodeNode;
-  readonly #table: RowTable<View>;
+  readonly #dependencies: Dependencies;
+  readonly #views: RowTable<View>;
   readonly #inboxColumn: number;
   readonly #inbox: InboxColumn | undefined;
   readonly #forged: ForgedInputs | undefined;
   readonly #visit: TransitionVisitor;
+  #learned = 0;
+  #expanded = 0;
 
   /** `at` is the index of the node. */
   constructor(
     cursor: Cursor,
-    sides: Sides,
+    sides: Sides & { readonly recorder: ReadRecorder },
     successors: Successors,
     within: WithinTable | undefined,
     at: number,
     visit: TransitionVisitor,
   ) {
     const { layout } = cursor;
+    const { model } = sides.model.machine;
     this.#cursor = cursor;
     this.#sides = sides;
     this.#successors = successors;
+    this.#recorder = sides.recorder;
     this.#within = within;
     this.#at = at;
     this.#node = sides.nodes[at]!;
-    this.#table = new RowTable(layout, nodeReadSet(sides, this.#node), [at]);
+    this.#dependencies = new Dependencies(cursor, sides, at);
+    this.#views = new RowTable(layout, readSetOf(model, this.#dependencies.local), [at]);
     this.#inboxColumn = layout.inboxColumnOf(this.#node.name);
     this.#inbox = layout.columns[this.#inboxColumn] as InboxColumn | undefined;
-    this.#forged = sides.model.machine.model.byzantine && new ForgedInputs(cursor, sides, successors, this.#node);
+    this.#forged = model.byzantine && new ForgedInputs(cursor, sides, successors, this.#node);
     this.#visit = visit;
   }
 
-  /** Returns the node's view of the cursor's row. */
-  view(): View {
-    return this.#table.get(this.#cursor.row, this.#learnView);
+  /** Returns the node's status in the cursor's row. */
+  status(): Status {
+    if (this.#learned > Math.max(maxUnprofitableResults, ++this.#expanded)) {
+      this.#views.clear();
+      this.#learned = this.#expanded = 0;
+    }
+    const view = this.#views.get(this.#cursor.row, newView);
+    return view.always ?? this.#find(view) ?? this.#learnStatus(view);
   }
 
   /** Visits the node's transitions from the cursor's row. Returns false if the visitor has ended the expansion. */
-  expand(view: View): boolean {
+  expand({ first, isReceiving, last, view }: Status): boolean {
     this.preventsDelay = false;
-    if (view.first) {
-      if (!this.#followAll(view.first)) return false;
-    } else {
-      view.first = this.#learnAll(view.isRestarting ? [restart] : this.#triggers().first);
-      if (!view.first) return false;
-    }
-    if (!view.isReceiving) return true;
-    if (!this.#receive(view) || (this.#forged && !this.#receiveForged(view, this.#forged))) return false;
-    if (view.last) return this.#followAll(view.last);
-    view.last = this.#learnAll(this.#triggers().last);
-    return view.last !== undefined;
+    if (!this.#followAll(first)) return false;
+    if (!isReceiving) return true;
+    return this.#receive(view) && this.#receiveForged(view) && this.#followAll(last);
   }
 
   #receive({ messages }: View): boolean {
     if (!this.#inbox) return true;
-    for (const { id, envelope } of this.#inbox.values[this.#cursor.row[this.#inboxColumn]!]!.deliverable) {
+    for (const { id, trigger } of this.#inbox.values[this.#cursor.row[this.#inboxColumn]!]!.deliverable) {
       while (messages.length <= id) messages.push(undefined);
-      messages[id] ??= this.#learnMessage(envelope);
-      const reaction = messages[id];
-      if (reaction !== noReaction && !this.#follow(reaction)) return false;
+      messages[id] ??= newReaction(trigger);
+      if (!this.#follow(messages[id])) return false;
     }
     return true;
   }
 
-  #receiveForged(view: View, forged: ForgedInputs): boolean {
-    const { id, messages } = forged.current();
-    if (messages.length === 0) return true;
+  #receiveForged(view: View): boolean {
+    const forged = this.#forged?.current();
+    if (!forged || forged.messages.length === 0) return true;
     view.forged ??= { lists: new Map(), single: new Map() };
     const { lists, single } = view.forged;
-    const known = lists.get(id);
+    const known = lists.get(forged.id);
     if (known) return this.#followAll(known);
-    const reactions = this.#collect(messages, ({ envelope, input }) =>
-      cached(single, input, () => this.#learnMessage(envelope)),
+    const reactions = forged.messages.map(({ trigger, input }) => cached(single, input, () => newReaction(trigger)));
+    if (!this.#followAll(reactions)) return false;
+    // The code ignores most forged messages.
+    lists.set(
+      forged.id,
+      reactions.filter(({ always }) => always !== noOutcome),
     );
-    if (reactions) lists.set(id, reactions);
-    return reactions !== undefined;
+    return true;
   }
 
   #followAll(reactions: readonly Reaction[]): boolean {
@@ -137,100 +166,88 @@ export class NodeTable {
   }
 
   #follow(reaction: Reaction): boolean {
-    const { transitions, preventsDelay } = reaction.within ? this.#resolved(reaction.within) : reaction;
-    if (preventsDelay) this.preventsDelay = true;
-    for (const transition of transitions) if (!this.#visit(transition)) return false;
+    const outcome = reaction.always ?? this.#find(reaction) ?? this.#learnOutcome(reaction);
+    if (outcome === noOutcome) return true;
+    if (outcome.preventsDelay) this.preventsDelay = true;
+    for (const transition of outcome.transitions) if (!this.#visit(transition)) return false;
     return true;
   }
 
-  #resolved({ trigger, after, byResult }: NonNullable<Reaction["within"]>): Reaction {
-    const result = this.#within!.resultOf(this.#at, after);
-    byResult[result] ??= this.#reactionTo(trigger);
-    return byResult[result];
+  #find<Result>(memo: Memo<Result>): Result | undefined {
+    for (let results = memo.results; results; results = results.next) {
+      const { dependency, after } = results;
+      const within = after ? this.#within!.resultOf(this.#at, after) : 0;
+      const result = results.byKey.get(dependency.current() * withinResultCount + within);
+      if (result) return result;
+    }
+    return undefined;
   }
 
   // ------------------------------------------------------------------------------------------------------- learning
 
-  readonly #learnView = (): View => {
+  #learnStatus(view: View): Status {
     const { state } = this.#cursor;
     const successors = this.#successors;
     const { clocks } = this.#sides.model;
-    successors.detectLateStarts(state.states[0]!);
-    const isRestarting = successors.isRestarting(state, this.#at);
-    return {
-      isRestarting,
-      hasUrgent: successors.hasUrgent && state.states.some((one) => clocks.urgent(one, this.#node)),
-      isReceiving: !isRestarting && this.#triggers().isReceiving,
-      first: undefined,
-      messages: [],
-      forged: undefined,
-      last: undefined,
+    const compute = (): Status => {
+      successors.detectLateStarts(state.states[0]!);
+      const isRestarting = successors.isRestarting(state, this.#at);
+      const { first, isReceiving, last } = isRestarting ? restarting : successors.triggersOf(state, this.#at);
+      const hasUrgent = successors.hasUrgent && state.states.some((one) => clocks.urgent(one, this.#node));
+      return { isRestarting, hasUrgent, isReceiving, first: first.map(newReaction), last: last.map(newReaction), view };
     };
-  };
-
-  #triggers(): Triggers {
-    return this.#successors.triggersOf(this.#cursor.state, this.#at);
+    return this.#learn(view, compute, (status) => status);
   }
 
-  #learnAll(triggers: readonly Trigger[]): readonly Reaction[] | undefined {
-    return this.#collect(triggers, (trigger) => this.#learn(trigger));
-  }
-
-  /**
-   * Learns and follows reactions one by one, so that the code is not called again after a divergence. Returns undefined
-   * if the visitor has ended the expansion.
-   */
-  #collect<Item>(items: readonly Item[], learn: (item: Item) => Reaction): readonly Reaction[] | undefined {
-    const reactions: Reaction[] = [];
-    for (const item of items) {
-      const reaction = learn(item);
-      if (reaction === noReaction) continue;
-      if (!this.#follow(reaction)) return undefined;
-      reactions.push(reaction);
-    }
-    return reactions.slice();
-  }
-
-  #learnMessage(envelope: Envelope): Reaction {
-    const isConnected = this.#sides.model.inFlightMessages.isConnected(this.#cursor.state.states[0]!, envelope);
-    return isConnected ? this.#learn({ kind: "message", envelope }) : noReaction;
-  }
-
-  #learn(trigger: Trigger): Reaction {
-    this.#successors.takeWithinCall();
-    const reaction = this.#reactionTo(trigger);
-    const call = this.#successors.takeWithinCall();
-    if (!call) return reaction;
-    const byResult = withinResults.map((result) => (result === call.result ? reaction : undefined));
-    return { transitions: [], preventsDelay: false, within: { trigger, after: call.after, byResult } };
-  }
-
-  #reactionTo(trigger: Trigger): Reaction {
+  #learnOutcome(reaction: Reaction): Outcome {
     const cursor = this.#cursor;
     const { state } = cursor;
-    const all = this.#successors.after(state, this.#at, trigger);
-    // An input without effect adds nothing to the totals. It is counted once, as a call that was explored.
-    for (const successor of all) if (successor.kind === "nothing") cursor.tally.counterOf(successor).count++;
-    const successors = all.filter(({ kind }) => kind !== "nothing");
-    if (successors.length === 0) return noReaction;
-    return {
-      transitions: successors.map((successor) => cursor.learn(successor, this.#table)),
-      preventsDelay: successors.some((one) => this.#successors.preventsDelay(state, this.#at, trigger, one)),
-      within: undefined,
-    };
+    const { trigger } = reaction;
+    const compute = () =>
+      trigger.kind !== "message" || this.#isConnected(trigger.envelope)
+        ? this.#successors.after(state, this.#at, trigger)
+        : [];
+    return this.#learn(reaction, compute, (all: readonly Successor[], { key }) => {
+      // An input without effect adds nothing to the totals. It is counted once, as a call that was explored.
+      for (const successor of all) if (successor.kind === "nothing") cursor.tally.counterOf(successor).count++;
+      const successors = all.filter(({ kind }) => kind !== "nothing");
+      if (successors.length === 0) return noOutcome;
+      return {
+        transitions: successors.map((successor) => cursor.learn(successor, key)),
+        preventsDelay: successors.some((one) => this.#successors.preventsDelay(state, this.#at, trigger, one)),
+      };
+    });
+  }
+
+  #isConnected(envelope: Envelope): boolean {
+    return this.#sides.model.inFlightMessages.isConnected(this.#cursor.state.states[0]!, envelope);
+  }
+
+  /** Runs a computation in the cursor's row, and stores its converted result under what it read. */
+  #learn<Raw, Result>(memo: Memo<Result>, compute: () => Raw, convert: (raw: Raw, on: Dependency) => Result): Result {
+    this.#learned++;
+    this.#successors.takeWithinCall();
+    const recorded = this.#recorder.record(compute);
+    const call = this.#successors.takeWithinCall();
+    const dependency = this.#dependencies.of(recorded.reads);
+    const result = convert(recorded.result, dependency);
+    if (dependency.isLocal && !call) memo.always = result;
+    else if (!dependency.key.reads.isTotal) {
+      let results = memo.results;
+      while (results && (results.dependency !== dependency || results.after !== call?.after)) results = results.next;
+      if (!results) {
+        results = { dependency, after: call?.after, byKey: new Map(), next: memo.results };
+        memo.results = results;
+      }
+      const within = call ? withinResults.indexOf(call.result) : 0;
+      results.byKey.set(dependency.current() * withinResultCount + within, result);
+    }
+    return result;
   }
 }
 
-/** Returns everything that `Successors` reads when it computes the successors for a trigger of this node. */
-function nodeReadSet({ model: side, values }: Sides, node: CodeNode): ReadSet {
-  const { model } = side.machine;
-  // Two messages that differ only in their extra payload must not be in flight together.
-  const hasOwnPayload = ({ message, from }: Envelope) => message.name in values.views && node.isCalled(from);
-  return readSetOf(model, {
-    actions: actionsOfNode(model, node),
-    parts: node.parts,
-    conditions: model.constraints,
-    variables: (variable, owner) => (owner !== undefined && node.isCalled(owner)) || side.memory.has(variable),
-    messages: Object.keys(values.views).length > 0 ? hasOwnPayload : undefined,
-  });
-}
+const restarting: Triggers = { first: [restart], isReceiving: false, last: [] };
+
+const newView = (): View => ({ always: undefined, results: undefined, messages: [], forged: undefined });
+
+const newReaction = (trigger: Trigger): Reaction => ({ always: undefined, results: undefined, trigger });

@@ -79,7 +79,7 @@ export class RowLayout {
     return new Int32Array(this.stateCount + 1);
   }
 
-  /** Returns the index of the column with a process's messages, or -1 if it receives none. */
+  /** Returns the index of the column with the messages to a node or process, or -1 if it receives none. */
   inboxColumnOf(process: string): number {
     const at = this.#inboxOf.get(process);
     return at === undefined ? -1 : this.variables.length + at;

@@ -67,13 +67,15 @@ export class RowTable<Entry> {
     return (id < this.#entries.length ? this.#entries[id] : undefined) ?? this.#add(id, learn());
   }
 
+  clear(): void {
+    this.#keys = new TupleSet(this.#key.length);
+    this.#entries = [];
+    this.#lookUps = 0;
+  }
+
   #add(id: number, entry: Entry): Entry {
     this.#entries[id] = entry;
-    if (id >= maxUnprofitableEntries && this.#lookUps < id * minLookUpsPerEntry) {
-      this.#keys = new TupleSet(this.#key.length);
-      this.#entries = [];
-      this.#lookUps = 0;
-    }
+    if (id >= maxUnprofitableEntries && this.#lookUps < id * minLookUpsPerEntry) this.clear();
     return entry;
   }
 }

@@ -14,13 +14,14 @@ import type { FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { FaultFreeStarts } from "../goal/fault-free-starts.ts";
 import type { TimerEffects } from "../goal/running-timers.ts";
 import { IntList, TupleSet } from "../memo/int-tables.ts";
+import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides } from "../outcome.ts";
 import { type Divergence, holdsInSome, type ProductState } from "../product-state.ts";
 import type { Successors } from "../successors.ts";
 import type { Tally } from "../tally.ts";
 import { AdversaryTables } from "./adversary-tables.ts";
-import { NodeTable, type View } from "./node-table.ts";
+import { NodeTable, type Status } from "./node-table.ts";
 import { type Row, RowLayout } from "./row-layout.ts";
 import { rowStarts } from "./row-starts.ts";
 import { RowTable } from "./row-table.ts";
@@ -43,13 +44,18 @@ export class TableExplorer implements Explorer {
   readonly #timerEffects: IntList | undefined;
   readonly #initial: ProductState[] = [];
   readonly #target: Row;
-  readonly #views: View[] = [];
+  readonly #statuses: Status[] = [];
   /** The index of the cursor's row. */
   #index = -1;
   #divergence: Divergence | undefined;
 
   /** `timerEffects` must be given if `faultFreeStarts` will be called. */
-  constructor(sides: Sides, successors: Successors, tally: Tally, timerEffects: TimerEffects | undefined) {
+  constructor(
+    sides: Sides & { readonly recorder: ReadRecorder },
+    successors: Successors,
+    tally: Tally,
+    timerEffects: TimerEffects | undefined,
+  ) {
     const { model, nodes } = sides;
     this.#sides = sides;
     this.#layout = new RowLayout(model, nodes);
@@ -137,20 +143,20 @@ export class TableExplorer implements Explorer {
   /** Follows the same order as `Successors.of`. */
   #expandByTables(): void {
     const nodes = this.#nodes;
-    const views = this.#views;
+    const statuses = this.#statuses;
     for (let at = 0; at < nodes.length; at++) {
-      const view = nodes[at]!.view();
-      views[at] = view;
-      if (!view.isRestarting) continue;
-      nodes[at]!.expand(view);
+      const status = nodes[at]!.status();
+      statuses[at] = status;
+      if (!status.isRestarting) continue;
+      nodes[at]!.expand(status);
       return;
     }
     this.#adversary.expand(this.#count);
     let mayBeOverdue = false;
     for (let at = 0; at < nodes.length; at++) {
       const node = nodes[at]!;
-      if (!node.expand(views[at]!)) return;
-      mayBeOverdue ||= views[at]!.hasUrgent && !node.preventsDelay;
+      if (!node.expand(statuses[at]!)) return;
+      mayBeOverdue ||= statuses[at]!.hasUrgent && !node.preventsDelay;
     }
     if (!mayBeOverdue) return;
     const active = this.#sides.nodes.filter((_node, at) => nodes[at]!.preventsDelay);

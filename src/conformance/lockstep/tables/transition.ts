@@ -23,12 +23,17 @@ export interface Transition {
   readonly rank: number;
 }
 
+/** The parts of a row by which a transition is looked up. */
+export type TableKey = Pick<RowTable<unknown>, "whole" | "reads">;
+
 const none: readonly number[] = [];
 
 /** The row that is being expanded, and the means to learn its transitions. */
 export class Cursor {
   readonly layout: RowLayout;
   readonly row: Row;
+  /** Changes whenever the row does. */
+  position = 0;
   readonly tally: Tally;
   readonly #timerEffects: TimerEffects | undefined;
   #state: ProductState | undefined;
@@ -44,6 +49,7 @@ export class Cursor {
   /** Must be called after `row` has been overwritten. */
   moved(): void {
     this.layout.derive(this.row);
+    this.position++;
     this.#state = undefined;
   }
 
@@ -54,7 +60,7 @@ export class Cursor {
   }
 
   /** Converts a successor of the row to a transition for `table`. */
-  learn(successor: Successor, table: Pick<RowTable<unknown>, "whole" | "reads">, rank = 0): Transition {
+  learn(successor: Successor, table: TableKey, rank = 0): Transition {
     const { layout, row } = this;
     const [writes, edits]: [number[], number[]] = [[], []];
     const hasTarget = successor.kind === "pair";

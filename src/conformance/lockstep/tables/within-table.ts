@@ -10,6 +10,8 @@ import type { Cursor } from "./transition.ts";
 /** Results are identified by their index in this list. A call that throws has the next index. */
 export const withinResults: readonly WithinResult[] = [true, false, "edge"];
 
+export const withinResultCount = withinResults.length + 1;
+
 export class WithinTable {
   readonly #cursor: Cursor;
   readonly #within: Within;

@@ -14,8 +14,11 @@ import {
 interface ReadVisitor {
   /** Called for each variable read. `own` is true if the variable belongs to the executing process. */
   read(variable: Variable, own: boolean): void;
-  /** Called for each expression that depends on more than variables: on sent messages, enabledness or urgency. */
-  peek(kind: "sent" | "enabled" | "urgent", message?: Message): void;
+  /**
+   * Called for each expression that depends on more than variables: on sent messages, enabledness or urgency. `own`
+   * is true if it asks only about messages that the executing process has sent.
+   */
+  peek(kind: "sent" | "enabled" | "urgent", message?: Message, own?: boolean): void;
 }
 
 /** Visits every read in an expression, a statement or a list of them. Assignment targets are not visited. */
@@ -27,7 +30,7 @@ export function eachRead(part: unknown, reader: ReadVisitor, seen: Set<object> =
   if (typeof part !== "object" || part === null) return;
   if (isExpression(part)) {
     if (part.kind === "read") reader.read(part.variable, part.owner?.kind === "self");
-    else if (part.kind === "sent") reader.peek(part.kind, part.message);
+    else if (part.kind === "sent") reader.peek(part.kind, part.message, part.from?.kind === "self");
     else if (part.kind === "enabled" || part.kind === "urgent") reader.peek(part.kind);
     if (part.kind === "apply") enter(part.define, part.self === undefined || part.self.kind === "self", reader, seen);
     for (const inner of partsOf(part)) eachRead(inner, reader, seen);
@@ -46,7 +49,9 @@ const isExpression = (part: object): part is Expr => "kind" in part && "type" in
 function enter(code: Define | Procedure, own: boolean, reader: ReadVisitor, seen: Set<object>): void {
   if (own && seen.has(code)) return;
   if (own) seen.add(code);
-  const inside: ReadVisitor = own ? reader : { ...reader, read: (variable) => reader.read(variable, false) };
+  const inside: ReadVisitor = own
+    ? reader
+    : { read: (variable) => reader.read(variable, false), peek: (kind, message) => reader.peek(kind, message, false) };
   eachRead(code.body, inside, own ? seen : new Set());
 }
 

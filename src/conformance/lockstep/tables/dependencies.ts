@@ -1,0 +1,86 @@
+/**
+ * The parts of a row that the steps of one node depend on. Every step depends on the node's *local view*: its own
+ * variables, shared memory, the Byzantine set, and the messages that it has sent if the network remembers them. What else
+ * a step depends on is recorded while it is learned.
+ */
+import { cached } from "../../../base/source/index.ts";
+import type { Envelope } from "../../../checker/interpreter/index.ts";
+import type { Model } from "../../../language/ir/index.ts";
+import type { CodeNode } from "../code/node.ts";
+import { actionsOfNode, type Reader, type Reads, readAnalysisOf, readSetOf } from "../memo/read-set.ts";
+import type { Sides } from "../outcome.ts";
+import { RowTable } from "./row-table.ts";
+import type { Cursor, TableKey } from "./transition.ts";
+
+/** One set of parts beyond the local view. */
+export class Dependency {
+  /** The local view together with these parts. */
+  readonly key: TableKey;
+  /** Whether there are no such parts. */
+  readonly isLocal: boolean;
+  readonly #cursor: Cursor;
+  readonly #table: RowTable<number>;
+  #count = 0;
+  /** The cursor's position for which `#current` was computed. */
+  #position = -1;
+  #current = 0;
+
+  constructor(cursor: Cursor, model: Model, local: Reader, column: number, reads: Reads) {
+    this.#cursor = cursor;
+    this.#table = new RowTable(cursor.layout, readSetOf(model, { reads }));
+    this.isLocal = reads === 0n;
+    const whole = this.#table.reads.isTotal ? this.#table.whole : [column];
+    this.key = { whole, reads: readSetOf(model, { ...local, reads: local.reads! | reads }) };
+  }
+
+  /** Returns a number that is equal only for rows that agree on these parts. */
+  current(): number {
+    const { position, row } = this.#cursor;
+    if (position !== this.#position) {
+      this.#position = position;
+      this.#current = this.#table.get(row, this.#next);
+    }
+    return this.#current;
+  }
+
+  readonly #next = (): number => this.#count++;
+}
+
+export class Dependencies {
+  /** The reads that make up the local view. */
+  readonly local: Reader;
+  readonly #cursor: Cursor;
+  readonly #model: Model;
+  readonly #column: number;
+  readonly #known = new Map<Reads, Dependency>();
+
+  /** `at` is the index of the node. */
+  constructor(cursor: Cursor, sides: Sides, at: number) {
+    this.local = localViewOf(sides, sides.nodes[at]!);
+    this.#cursor = cursor;
+    this.#model = sides.model.machine.model;
+    this.#column = at;
+  }
+
+  /** Returns the dependency of a computation with these recorded reads. */
+  of(recorded: Reads): Dependency {
+    const reads = recorded & ~this.local.reads!;
+    return cached(this.#known, reads, () => new Dependency(this.#cursor, this.#model, this.local, this.#column, reads));
+  }
+}
+
+/** It must include everything that `Successors` reads for the node directly, without running code of the model. */
+function localViewOf({ model: side, values }: Sides, node: CodeNode): Reader {
+  const { model } = side.machine;
+  const bits = readAnalysisOf(model);
+  let reads = model.byzantine ? bits.variable(model.byzantine.variable, false) : 0n;
+  for (const variable of model.variables) {
+    if (node.parts.some(({ kind }) => kind.name === variable.process?.name)) reads |= bits.variable(variable, true);
+    if (side.memory.has(variable)) reads |= bits.variable(variable, false);
+  }
+  const sent = model.messages.reduce((all, message) => all | bits.messages(message, true), 0n);
+  for (const action of actionsOfNode(model, node)) reads |= bits.ofAction(action) & sent;
+  // Two messages that differ only in their extra payload must not be in flight together.
+  const hasOwnPayload = ({ message, from }: Envelope) => message.name in values.views && node.isCalled(from);
+  return { reads, parts: node.parts, messages: Object.keys(values.views).length > 0 ? hasOwnPayload : undefined };
+}
