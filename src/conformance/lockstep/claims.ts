@@ -5,13 +5,13 @@
 import { createMachine, type Machine, type State } from "../../checker/interpreter/index.ts";
 import type { Action, Model, Property, Variable } from "../../language/ir/index.ts";
 import { eachRead, eachStatement, variablesOf } from "../logs/index.ts";
-import { isDeclared } from "./activity.ts";
-import type { ExploredStates } from "./explored-states.ts";
 import { GhostReplay } from "./ghost-replay.ts";
 import { type ProductGraph, replayAllPaths, replayShortestPaths } from "./ghost-search.ts";
 import type { Actor } from "./model/adversary.ts";
-import type { ModelSide } from "./model-side.ts";
 import type { Pausable } from "./pausable.ts";
+import { isDeclared } from "./product/activity.ts";
+import type { ExploredStates } from "./product/explored-states.ts";
+import type { ModelSide } from "./product/model-side.ts";
 
 export interface ClaimsInput {
   /** The model with its ghosts and properties. */

@@ -20,9 +20,9 @@ import {
   matchLimitOf,
 } from "./divergence-explanation.ts";
 import { ReadRecorder } from "./memo/read-recorder.ts";
-import { ModelSide } from "./model-side.ts";
-import { withinOf } from "./outcome.ts";
 import type { Stop } from "./pausable.ts";
+import { ModelSide } from "./product/model-side.ts";
+import { withinOf } from "./product/outcome.ts";
 import { guardProtocol } from "./purity/guard.ts";
 import type { HiddenState } from "./purity/hidden-state.ts";
 import { pathTo } from "./replay.ts";

@@ -5,9 +5,9 @@
 import type { Span } from "../../base/source/index.ts";
 import type { CodeNode } from "./code/node.ts";
 import { refusalsOf } from "./divergence-explanation.ts";
-import type { ModelSide } from "./model-side.ts";
 import { nearestTo } from "./nearest-match.ts";
-import type { Divergence } from "./product-state.ts";
+import type { ModelSide } from "./product/model-side.ts";
+import type { Divergence } from "./product/product-state.ts";
 
 export interface DivergenceContext {
   readonly places: readonly { readonly role: string; readonly span: Span }[];

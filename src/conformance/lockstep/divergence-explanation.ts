@@ -3,17 +3,17 @@
  * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
  */
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
-import { isDeclared } from "./activity.ts";
 import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
 import { type FaultFreeTrace, formatFaultFreeRun } from "./fault-free-trace.ts";
-import { MatchLimitReached } from "./match-limit.ts";
-import type { Disagreement, ModelSide } from "./model-side.ts";
 import { type Nearest, nearestTo } from "./nearest-match.ts";
-import type { Divergence, ProductState } from "./product-state.ts";
+import { isDeclared } from "./product/activity.ts";
+import { MatchLimitReached } from "./product/match-limit.ts";
+import type { Disagreement, ModelSide } from "./product/model-side.ts";
+import type { Divergence, ProductState } from "./product/product-state.ts";
+import { nearestRound } from "./product/rounds.ts";
 import { lineOf, type Repairs, repairsOf, splitWriteRepairs } from "./repairs.ts";
-import { nearestRound } from "./rounds.ts";
 import { oneWriteText, splitWriteIn } from "./split-write.ts";
 import {
   actionTexts,

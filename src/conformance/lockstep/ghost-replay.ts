@@ -5,7 +5,7 @@
 import { cached } from "../../base/source/index.ts";
 import type { Machine, State, Step } from "../../checker/interpreter/index.ts";
 import { retake } from "./model/retake.ts";
-import type { ModelSide } from "./model-side.ts";
+import type { ModelSide } from "./product/model-side.ts";
 
 /** A state of the model with ghosts. Equal states are the same object. */
 export interface GhostState {

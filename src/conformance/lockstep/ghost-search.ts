@@ -3,11 +3,12 @@
  * on the path to a product state. A sample of shortest paths can show that a claim is reached. Only all paths can show
  * that it is not.
  */
-import type { ExploredStates } from "./explored-states.ts";
+
 import type { GhostReplay, GhostState } from "./ghost-replay.ts";
-import type { Successor } from "./outcome.ts";
 import type { Pausable } from "./pausable.ts";
-import type { ProductState } from "./product-state.ts";
+import type { ExploredStates } from "./product/explored-states.ts";
+import type { Successor } from "./product/outcome.ts";
+import type { ProductState } from "./product/product-state.ts";
 
 /** The graph of product states. */
 export interface ProductGraph {

@@ -9,12 +9,12 @@ import type { Goal } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { FaultFreeCalls } from "./goal/fault-free-calls.ts";
 import { FaultFreeRun, type FaultFreeStart, type Livelock } from "./goal/fault-free-run.ts";
-import { FaultFreeStarts } from "./goal/fault-free-starts.ts";
-import type { TimerEffects } from "./goal/running-timers.ts";
 import { TimedNodes } from "./goal/timed-nodes.ts";
 import { IntList, TupleSet } from "./memo/int-tables.ts";
-import type { Sides } from "./outcome.ts";
-import type { Successors } from "./successors.ts";
+import { FaultFreeStarts } from "./product/fault-free-starts.ts";
+import type { Sides } from "./product/outcome.ts";
+import type { TimerEffects } from "./product/running-timers.ts";
+import type { Successors } from "./product/successors.ts";
 
 const defaultMaxSteps = 3000;
 /** On a lossy network, the number of times that time advances before messages are delivered again. */

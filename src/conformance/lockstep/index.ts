@@ -1,6 +1,5 @@
 /** Lock-step: exhaustively compares an implementation with its model, in every reachable product state. */
 
-export { isActiveStep } from "./activity.ts";
 export type { Bound } from "./bounds/bound-names.ts";
 export { type RaisedSettings, settingsThatAllow } from "./bounds/raised-settings.ts";
 export {
@@ -33,19 +32,20 @@ export {
   explainDivergenceBriefly,
   matchLimitOf,
 } from "./divergence-explanation.ts";
-export type { ExploredCalls } from "./explored-calls.ts";
 export { formatFaultFreeRun } from "./fault-free-trace.ts";
 export type { LegacyOptions } from "./legacy-statistics.ts";
 export { modelNamesOf, sendersOf } from "./model-names.ts";
-export { ModelSide } from "./model-side.ts";
-export type { Sides, Successor } from "./outcome.ts";
 export { clientTypesOf, OutsideInputs } from "./outside-input.ts";
 export { type Pausable, pollingRunner, type Runner, type RunResult, runToEnd, type Stop } from "./pausable.ts";
-export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product-state.ts";
+export { isActiveStep } from "./product/activity.ts";
+export type { ExploredCalls } from "./product/explored-calls.ts";
+export { ModelSide } from "./product/model-side.ts";
+export type { Sides, Successor } from "./product/outcome.ts";
+export type { Divergence, ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
+export { Successors } from "./product/successors.ts";
 export { guardProtocol, restoreGlobals } from "./purity/guard.ts";
 export { Inspector } from "./purity/inspector.ts";
 export { loadingWithHooks } from "./purity/interception.ts";
 export { savedTestText, validateReplayFormat } from "./saved-test.ts";
-export { Successors } from "./successors.ts";
 export { traceHeaderOf } from "./trace-header.ts";
 export { kindTypes } from "./type-writer.ts";

@@ -1,10 +1,10 @@
 /** Statistics of a lock-step search that release 0f38c42 reported, and that only `--json` and `--left-out` still show. */
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import type { Action } from "../../language/ir/index.ts";
-import type { ExploredStates } from "./explored-states.ts";
-import type { Successor } from "./outcome.ts";
-import type { ProductState } from "./product-state.ts";
-import type { Tally } from "./tally.ts";
+import type { ExploredStates } from "./product/explored-states.ts";
+import type { Successor } from "./product/outcome.ts";
+import type { ProductState } from "./product/product-state.ts";
+import type { Tally } from "./product/tally.ts";
 
 /** The deprecated options of `check lockstep`. */
 export interface LegacyOptions {

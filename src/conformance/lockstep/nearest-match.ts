@@ -5,8 +5,8 @@ import { type Blame, blameMessage, blameVariable } from "./blame.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, StepEffects } from "./code/node.ts";
 import type { Explained } from "./model/adversary.ts";
-import type { Disagreement, ModelSide, Opening } from "./model-side.ts";
-import type { ProductState } from "./product-state.ts";
+import type { Disagreement, ModelSide, Opening } from "./product/model-side.ts";
+import type { ProductState } from "./product/product-state.ts";
 import { type CodeEvent, changesOfModel } from "./trace-rows.ts";
 
 export interface Nearest {

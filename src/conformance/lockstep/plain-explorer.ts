@@ -5,15 +5,15 @@
 import type { Expr } from "../../language/ir/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { ExtraPayloadKeys } from "./code/extra-payloads.ts";
-import type { Explorer } from "./explored-states.ts";
 import type { FaultFreeStart } from "./goal/fault-free-run.ts";
-import type { FaultFreeStarts } from "./goal/fault-free-starts.ts";
 import type { LegacyStatistics } from "./legacy-statistics.ts";
-import type { ModelSide } from "./model-side.ts";
-import type { Sides } from "./outcome.ts";
-import { type Divergence, holdsInSome, type ProductState } from "./product-state.ts";
-import type { Successors } from "./successors.ts";
-import type { Tally } from "./tally.ts";
+import type { Explorer } from "./product/explored-states.ts";
+import type { FaultFreeStarts } from "./product/fault-free-starts.ts";
+import type { ModelSide } from "./product/model-side.ts";
+import type { Sides } from "./product/outcome.ts";
+import { type Divergence, holdsInSome, type ProductState } from "./product/product-state.ts";
+import type { Successors } from "./product/successors.ts";
+import type { Tally } from "./product/tally.ts";
 
 /** Returns a function that computes a string that is equal exactly for equal product states. */
 export function productStateKeys({ projection }: ModelSide): (state: ProductState) => string {

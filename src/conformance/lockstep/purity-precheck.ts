@@ -7,7 +7,7 @@ import { ImplementationError, ImpureCodeError } from "../protocol/runtime/index.
 import type { Implementation } from "./code/implementation.ts";
 import { actionInputs } from "./code/inputs.ts";
 import type { CodeNode, Input } from "./code/node.ts";
-import type { Sides } from "./outcome.ts";
+import type { Sides } from "./product/outcome.ts";
 
 const maxCalls = 100;
 

@@ -7,8 +7,8 @@ import { positionAt, type Span } from "../../base/source/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import { type Blame, containerText } from "./blame.ts";
-import type { Disagreement } from "./model-side.ts";
-import type { ProductEvent } from "./product-state.ts";
+import type { Disagreement } from "./product/model-side.ts";
+import type { ProductEvent } from "./product/product-state.ts";
 import { oneWriteText, type SplitWrite } from "./split-write.ts";
 
 export interface Repairs {

@@ -7,9 +7,9 @@
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import { canonicalText } from "../protocol/runtime/index.ts";
-import type { Successor } from "./outcome.ts";
-import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
-import type { Successors } from "./successors.ts";
+import type { Successor } from "./product/outcome.ts";
+import type { Divergence, ProductEvent, ProductState } from "./product/product-state.ts";
+import type { Successors } from "./product/successors.ts";
 
 /**
  * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.

@@ -10,21 +10,21 @@ import { type CutSummary, summarizeCuts } from "./bounds/cut-summary.ts";
 import { type ClaimResults, checkClaims } from "./claims.ts";
 import { Calls } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
-import { type ExploredCalls, exploredCalls } from "./explored-calls.ts";
-import type { Explorer } from "./explored-states.ts";
-import { TimerEffects } from "./goal/running-timers.ts";
 import { GoalChecker } from "./goal-checker.ts";
 import { type LegacyCounts, type LegacyOptions, LegacyStatistics } from "./legacy-statistics.ts";
 import type { ReadRecorder } from "./memo/read-recorder.ts";
-import type { Sides } from "./outcome.ts";
 import type { Pausable, Runner, Stop } from "./pausable.ts";
 import { PlainExplorer, productStateKeys } from "./plain-explorer.ts";
-import type { Divergence, ProductState } from "./product-state.ts";
+import { type ExploredCalls, exploredCalls } from "./product/explored-calls.ts";
+import type { Explorer } from "./product/explored-states.ts";
+import type { Sides } from "./product/outcome.ts";
+import type { Divergence, ProductState } from "./product/product-state.ts";
+import { TimerEffects } from "./product/running-timers.ts";
+import { Successors } from "./product/successors.ts";
+import { Tally } from "./product/tally.ts";
 import { runPurityPrecheck } from "./purity-precheck.ts";
 import { replayPath } from "./replay.ts";
-import { Successors } from "./successors.ts";
 import { TableExplorer } from "./tables/table-explorer.ts";
-import { Tally } from "./tally.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly recorder: ReadRecorder;

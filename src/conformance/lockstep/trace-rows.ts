@@ -8,7 +8,7 @@ import type { Envelope, Machine, State, Step } from "../../checker/interpreter/i
 import { canonicalText } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
-import type { ProductEvent, ProductState } from "./product-state.ts";
+import type { ProductEvent, ProductState } from "./product/product-state.ts";
 
 export interface StepRow {
   /** The step number, starting at 1. */

@@ -8,7 +8,7 @@ import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { CodeNode } from "../code/node.ts";
 import { actionsOfNode, type Reader, type Reads, readAnalysisOf, readSetOf } from "../memo/read-set.ts";
-import type { Sides } from "../outcome.ts";
+import type { Sides } from "../product/outcome.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor, TableKey } from "./transition.ts";
 

@@ -6,8 +6,8 @@ import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import { Interner } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
-import type { Sides } from "../outcome.ts";
-import type { Successors, Trigger } from "../successors.ts";
+import type { Sides } from "../product/outcome.ts";
+import type { Successors, Trigger } from "../product/successors.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor } from "./transition.ts";
 

@@ -7,7 +7,7 @@ import type { Network } from "../../../language/ir/index.ts";
 import type { Content } from "../code/sender.ts";
 import { Interner, PairMemo } from "../memo/int-tables.ts";
 import type { ReadSet } from "../memo/read-set.ts";
-import type { Trigger } from "../successors.ts";
+import type { Trigger } from "../product/successors.ts";
 import type { Column } from "./column.ts";
 
 /** One distinct message, with the payload that the code adds to it. */

@@ -1,9 +1,9 @@
 /** Builds the start of a fault-free run from a row, without decoding the row. */
 import type { InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
-import type { FaultFreeStarts } from "../goal/fault-free-starts.ts";
 import { readSetOf } from "../memo/read-set.ts";
-import type { Sides } from "../outcome.ts";
+import type { FaultFreeStarts } from "../product/fault-free-starts.ts";
+import type { Sides } from "../product/outcome.ts";
 import type { Message } from "./inbox-column.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor } from "./transition.ts";

@@ -1,8 +1,9 @@
 /** Learned transitions: what a successor does to a row, in a form that applies to every row with the same key. */
-import type { TimerEffects } from "../goal/running-timers.ts";
-import type { Successor } from "../outcome.ts";
-import type { Divergence, ProductState } from "../product-state.ts";
-import type { Counter, Tally } from "../tally.ts";
+
+import type { Successor } from "../product/outcome.ts";
+import type { Divergence, ProductState } from "../product/product-state.ts";
+import type { TimerEffects } from "../product/running-timers.ts";
+import type { Counter, Tally } from "../product/tally.ts";
 import type { Row, RowLayout } from "./row-layout.ts";
 import type { RowTable } from "./row-table.ts";
 

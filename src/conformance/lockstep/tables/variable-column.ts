@@ -9,7 +9,7 @@ import type { Variable } from "../../../language/ir/index.ts";
 import type { NodeState } from "../code/node.ts";
 import { Interner, PairMemo } from "../memo/int-tables.ts";
 import type { ReadSet } from "../memo/read-set.ts";
-import type { ProductState } from "../product-state.ts";
+import type { ProductState } from "../product/product-state.ts";
 import type { Column } from "./column.ts";
 
 /** One copy of a variable. `position` is its index among all values of a model state. */

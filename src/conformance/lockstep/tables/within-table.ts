@@ -3,7 +3,7 @@ import { ImplementationError } from "../../protocol/runtime/index.ts";
 import type { NodeState } from "../code/node.ts";
 import { IntList, TupleSet } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
-import type { Sides, Within, WithinResult } from "../outcome.ts";
+import type { Sides, Within, WithinResult } from "../product/outcome.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor } from "./transition.ts";
 

@@ -15,9 +15,9 @@ import { Calls } from "../../../../src/conformance/lockstep/code/calls.ts";
 import { nodesOf } from "../../../../src/conformance/lockstep/code/membership.ts";
 import { CodeNode } from "../../../../src/conformance/lockstep/code/node.ts";
 import { Values } from "../../../../src/conformance/lockstep/code/values.ts";
-import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
-import type { ProductState } from "../../../../src/conformance/lockstep/product-state.ts";
-import { Successors } from "../../../../src/conformance/lockstep/successors.ts";
+import { ModelSide } from "../../../../src/conformance/lockstep/product/model-side.ts";
+import type { ProductState } from "../../../../src/conformance/lockstep/product/product-state.ts";
+import { Successors } from "../../../../src/conformance/lockstep/product/successors.ts";
 import { reachableStates, textOf } from "./reference-explorer.ts";
 import { coordinator, manager } from "./two-phase-commit.ts";
 

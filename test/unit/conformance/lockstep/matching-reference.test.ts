@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import type { Machine, State } from "../../../../src/checker/interpreter/index.ts";
 import { comparedFields } from "../../../../src/conformance/lockstep/code/compared-fields.ts";
 import type { StepEffects } from "../../../../src/conformance/lockstep/code/node.ts";
-import { ModelSide } from "../../../../src/conformance/lockstep/model-side.ts";
+import { ModelSide } from "../../../../src/conformance/lockstep/product/model-side.ts";
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
 import { isFull } from "../../../sample.ts";
 import { machineOf } from "../../checker/interpreter/spec.ts";

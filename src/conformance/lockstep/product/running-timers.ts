@@ -9,7 +9,7 @@ import { canonicalText } from "../../protocol/runtime/index.ts";
 import type { CodeNode, Input, StepEffects } from "../code/node.ts";
 import { type RunningTimer, timersOf } from "../code/timers.ts";
 import { Interner, PairMemo } from "../memo/int-tables.ts";
-import type { ProductEvent, ProductState } from "../product-state.ts";
+import type { ProductEvent, ProductState } from "./product-state.ts";
 
 /** What an event does to the timers of one node. */
 interface TimerEffect {

@@ -2,9 +2,9 @@
  * Distinguishes steps in which the code does something from steps in which it is only called. A check with no active
  * step proves nothing.
  */
-import type { Action } from "../../language/ir/index.ts";
-import { isSame } from "../protocol/runtime/index.ts";
-import type { CodeNode } from "./code/node.ts";
+import type { Action } from "../../../language/ir/index.ts";
+import { isSame } from "../../protocol/runtime/index.ts";
+import type { CodeNode } from "../code/node.ts";
 import type { Successor } from "./outcome.ts";
 
 /** Whether a process declares the action, as opposed to a fault or the clock. */

@@ -2,7 +2,7 @@
  * Lists the calls of the implementation that explored steps made, so that coverage can be measured by repeating them.
  * The search itself also calls the code for other reasons, such as the purity pre-check and the goal.
  */
-import type { NodeCall } from "./code/node.ts";
+import type { NodeCall } from "../code/node.ts";
 import { type Sides, type Successor, sharedIn } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
 import { type Successors, startOf } from "./successors.ts";

@@ -1,7 +1,7 @@
 /** The interface of the two explorers: the table-driven one, and the plain one that serves as its reference. */
-import type { Expr } from "../../language/ir/index.ts";
-import type { FaultFreeStart } from "./goal/fault-free-run.ts";
-import type { FaultFreeStarts } from "./goal/fault-free-starts.ts";
+import type { Expr } from "../../../language/ir/index.ts";
+import type { FaultFreeStart } from "../goal/fault-free-run.ts";
+import type { FaultFreeStarts } from "./fault-free-starts.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
 
 /** The product states that a search has found, numbered from 0 in breadth-first order. */

@@ -3,16 +3,16 @@
  * completion and interrupted by a crash at every point; and each crash between two steps.
  */
 
-import { cached } from "../../base/source/index.ts";
-import type { Envelope, State } from "../../checker/interpreter/index.ts";
-import { ImplementationError } from "../protocol/runtime/index.ts";
-import { withinBound } from "./bounds/bound-names.ts";
-import type { CallResult } from "./code/calls.ts";
-import { ArrivingInputs } from "./code/extra-payloads.ts";
-import { inputsInAny } from "./code/inputs.ts";
-import { type CodeNode, hasSentToSelf, type Input, type NodeState, type StepEffects } from "./code/node.ts";
-import { type MatchResult, type Query, TransitionCache } from "./memo/transition-cache.ts";
-import type { Explained, MoveSource } from "./model/adversary.ts";
+import { cached } from "../../../base/source/index.ts";
+import type { Envelope, State } from "../../../checker/interpreter/index.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import { withinBound } from "../bounds/bound-names.ts";
+import type { CallResult } from "../code/calls.ts";
+import { ArrivingInputs } from "../code/extra-payloads.ts";
+import { inputsInAny } from "../code/inputs.ts";
+import { type CodeNode, hasSentToSelf, type Input, type NodeState, type StepEffects } from "../code/node.ts";
+import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
+import type { Explained, MoveSource } from "../model/adversary.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
   asImplementationError,

@@ -2,13 +2,13 @@
  * The product states that the search explores: one state of the code, with every state that the model may be in at the
  * same time.
  */
-import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
-import type { Action, Expr } from "../../language/ir/index.ts";
-import type { ImplementationError } from "../protocol/runtime/index.ts";
-import type { ContractViolation } from "./code/calls.ts";
-import type { ExtraPayloads } from "./code/extra-payloads.ts";
-import type { CodeNode, Input, NodeState, StepEffects } from "./code/node.ts";
-import type { Livelock } from "./goal/fault-free-run.ts";
+import type { Envelope, Machine, State, Step } from "../../../checker/interpreter/index.ts";
+import type { Action, Expr } from "../../../language/ir/index.ts";
+import type { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { ContractViolation } from "../code/calls.ts";
+import type { ExtraPayloads } from "../code/extra-payloads.ts";
+import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
+import type { Livelock } from "../goal/fault-free-run.ts";
 import type { Opening, Outage } from "./model-side.ts";
 
 export interface ProductState {

@@ -3,20 +3,20 @@
  * the received message, and then takes any number of actions of the same node to reach the code's state.
  */
 
-import { type Envelope, equal, type Machine, type State } from "../../checker/interpreter/index.ts";
-import type { Action, Variable } from "../../language/ir/index.ts";
-import { defaultMaxMatchStates, mismatchedParameters } from "../logs/index.ts";
-import type { Bound } from "./bounds/bound-names.ts";
-import { CutCauses } from "./bounds/cut-causes.ts";
-import { comparedFields } from "./code/compared-fields.ts";
-import type { Input, StepEffects } from "./code/node.ts";
-import { widenedEffects, widenedEnvelope, widenedState } from "./code/widening.ts";
-import { type Actor, Adversary, type Explained, type MoveSource } from "./model/adversary.ts";
-import { Clocks } from "./model/clocks.ts";
-import { InFlightMessages, onlyIn } from "./model/in-flight-messages.ts";
-import { ObservableProjection } from "./model/observable-projection.ts";
-import { SharedVariables, type Writes } from "./model/shared-variables.ts";
-import { Synchrony } from "./model/synchrony.ts";
+import { type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
+import type { Action, Variable } from "../../../language/ir/index.ts";
+import { defaultMaxMatchStates, mismatchedParameters } from "../../logs/index.ts";
+import type { Bound } from "../bounds/bound-names.ts";
+import { CutCauses } from "../bounds/cut-causes.ts";
+import { comparedFields } from "../code/compared-fields.ts";
+import type { Input, StepEffects } from "../code/node.ts";
+import { widenedEffects, widenedEnvelope, widenedState } from "../code/widening.ts";
+import { type Actor, Adversary, type Explained, type MoveSource } from "../model/adversary.ts";
+import { Clocks } from "../model/clocks.ts";
+import { InFlightMessages, onlyIn } from "../model/in-flight-messages.ts";
+import { ObservableProjection } from "../model/observable-projection.ts";
+import { SharedVariables, type Writes } from "../model/shared-variables.ts";
+import { Synchrony } from "../model/synchrony.ts";
 import { type CodeStep, StepMatcher } from "./step-matcher.ts";
 
 /** How the matching model steps must begin: with the delivery of a message, with a restart, or with neither. */

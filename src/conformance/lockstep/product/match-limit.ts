@@ -1,5 +1,5 @@
 /** Reports that the search for the model actions of a step reached its limit, which leaves conformance undecided. */
-import { ImplementationError } from "../protocol/runtime/index.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
 
 /**
  * It is an `ImplementationError` so that it ends the search at the step in question, with the trace that leads there.

@@ -2,9 +2,9 @@
  * Computes the successors for a synchronous round. All nodes step at once, each with the messages sent to it in the
  * previous round, and the model runs the same round as a single step. A node may crash in the middle of its part.
  */
-import type { Envelope, State, Step } from "../../checker/interpreter/index.ts";
-import type { CodeNode, Input } from "./code/node.ts";
-import type { Explained } from "./model/adversary.ts";
+import type { Envelope, State, Step } from "../../../checker/interpreter/index.ts";
+import type { CodeNode, Input } from "../code/node.ts";
+import type { Explained } from "../model/adversary.ts";
 import type { Disagreement, ModelSide } from "./model-side.ts";
 import {
   asImplementationError,

@@ -1,15 +1,15 @@
 /** The possible outcomes of an event in a product state: a successor, a cut at the model's bounds, or a divergence. */
-import type { State } from "../../checker/interpreter/index.ts";
-import type { Protocol } from "../protocol/definition/index.ts";
-import { ImplementationError, wrapThrown } from "../protocol/runtime/index.ts";
-import type { Bound } from "./bounds/bound-names.ts";
-import type { Calls } from "./code/calls.ts";
-import { extraPayloadsAfter } from "./code/extra-payloads.ts";
-import type { Forgeries } from "./code/forgeries.ts";
-import type { CodeNode, NodeState } from "./code/node.ts";
-import type { Values } from "./code/values.ts";
-import type { ReadRecorder } from "./memo/read-recorder.ts";
-import type { Explained } from "./model/adversary.ts";
+import type { State } from "../../../checker/interpreter/index.ts";
+import type { Protocol } from "../../protocol/definition/index.ts";
+import { ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
+import type { Bound } from "../bounds/bound-names.ts";
+import type { Calls } from "../code/calls.ts";
+import { extraPayloadsAfter } from "../code/extra-payloads.ts";
+import type { Forgeries } from "../code/forgeries.ts";
+import type { CodeNode, NodeState } from "../code/node.ts";
+import type { Values } from "../code/values.ts";
+import type { ReadRecorder } from "../memo/read-recorder.ts";
+import type { Explained } from "../model/adversary.ts";
 import type { ModelSide } from "./model-side.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
 

@@ -2,9 +2,9 @@
  * Finds the sequences of model actions that a step of an implemented node may stand for. It states the step as a
  * problem for the directed search in `logs/matching`, and follows the actions that the code names in `action`.
  */
-import { cached } from "../../base/source/index.ts";
-import type { Envelope, Machine, State } from "../../checker/interpreter/index.ts";
-import type { Variable } from "../../language/ir/index.ts";
+import { cached } from "../../../base/source/index.ts";
+import type { Envelope, Machine, State } from "../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../language/ir/index.ts";
 import {
   findMatches,
   findNearMisses,
@@ -14,13 +14,13 @@ import {
   type SentMessage,
   summaryOf,
   type TargetValue,
-} from "../logs/index.ts";
-import { comparedFields } from "./code/compared-fields.ts";
-import type { StepEffects } from "./code/node.ts";
+} from "../../logs/index.ts";
+import { comparedFields } from "../code/compared-fields.ts";
+import type { StepEffects } from "../code/node.ts";
+import type { Actor, Explained } from "../model/adversary.ts";
+import type { InFlightMessages } from "../model/in-flight-messages.ts";
+import type { SharedVariables } from "../model/shared-variables.ts";
 import { MatchLimitReached } from "./match-limit.ts";
-import type { Actor, Explained } from "./model/adversary.ts";
-import type { InFlightMessages } from "./model/in-flight-messages.ts";
-import type { SharedVariables } from "./model/shared-variables.ts";
 
 /** A step of a node's code, to be matched from any of `states`. */
 export interface CodeStep {

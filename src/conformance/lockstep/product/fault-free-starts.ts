@@ -5,14 +5,14 @@ import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import type { NodeState } from "../code/node.ts";
 import { timersOf } from "../code/timers.ts";
+import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.ts";
+import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
+import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
 import { Interner } from "../memo/int-tables.ts";
-import { type Sides, sharedIn } from "../outcome.ts";
-import type { ProductState } from "../product-state.ts";
-import { restartOf, type Successors, startOf } from "../successors.ts";
-import type { FaultFreeCalls, InFlightMessage } from "./fault-free-calls.ts";
-import type { Environment, FaultFreeStart } from "./fault-free-run.ts";
+import { type Sides, sharedIn } from "./outcome.ts";
+import type { ProductState } from "./product-state.ts";
 import { RunningTimers, type TimerEffects } from "./running-timers.ts";
-import type { TimedNode, TimedNodes } from "./timed-nodes.ts";
+import { restartOf, type Successors, startOf } from "./successors.ts";
 
 export class FaultFreeStarts {
   readonly running: RunningTimers;
