@@ -2,14 +2,14 @@
  * Postconditions that the model does not cover. The model has no replies or timers, and allows any message to be
  * ignored.
  */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import type { Update } from "./objects.ts";
 
 const sends = (call: Call, type: string): number => effectsOf(call).sent.filter((one) => one.type === type).length;
 const isEnd = ({ me, after }: Call, end: 0 | -1): boolean =>
   after.phase === "Serving" && after.chain.at(end) === me.name;
 
-/** The clients that must get a reply or a redirect. The content of replies is checked through the client history. */
+/** The clients that must get a reply or a redirect. */
 function expectedReplies(call: Call): readonly string[] {
   const { before, input, after } = call;
   const redirect = (client: string, end: number) => [
@@ -24,6 +24,24 @@ function expectedReplies(call: Call): readonly string[] {
   return isEnd(call, -1) && input.type !== "Copy"
     ? after.hist.slice(before.acked).map((one: Update) => one.client)
     : [];
+}
+
+/** The value of a key after a history, computed independently of the implementation's objects. */
+function valueAfter(hist: readonly Update[], key: string): unknown {
+  let current: unknown = null;
+  for (const update of hist)
+    if (update.key === key && (update.expected === undefined || update.expected === current)) current = update.value;
+  return current;
+}
+
+/** The sequence number and result that a reply must have: those of the query, or of the client's last update. */
+function expectedContent({ input, after }: Call, client: string): readonly unknown[] {
+  const hist: readonly Update[] = after.hist;
+  if (input.type === "query") return [input.sequence, valueAfter(hist, input.key)];
+  const at = hist.findLastIndex((update) => update.client === client);
+  if (at < 0) return [];
+  const { sequence, key, expected } = hist[at]!;
+  return [sequence, expected === undefined || expected === valueAfter(hist.slice(0, at), key)];
 }
 
 export const contract = {
@@ -77,4 +95,19 @@ export const contract = {
     effectsOf(call).written.some((fields) => Object.keys(fields).every((name) => fields[name] === call.before[name]))
       ? `${call.me.name} rewrites unchanged state`
       : undefined,
+
+  "a reply has the result that the history implies": (call: Call) => {
+    const wrong = effectsOf(call).sent.find(
+      ({ type, to, sequence, result }) => type === "reply" && !isSame([sequence, result], expectedContent(call, to)),
+    );
+    return wrong && `${call.me.name} replies to ${wrong.to} with the wrong sequence number or result`;
+  },
+
+  "the head accepts every new update": (call: Call) => {
+    if (call.input?.type !== "update" || !isEnd(call, 0)) return undefined;
+    const { client, sequence } = call.input.update;
+    return call.after.hist.some((one: Update) => one.client === client && one.sequence >= sequence)
+      ? undefined
+      : `${call.me.name} drops an update`;
+  },
 };

@@ -92,4 +92,21 @@ export const plantedBugs = {
     edits: [["master.ts", 'later({ type: "announce", after: "repeat" });', ""]],
     shows: "master starts no timer",
   },
+  "a new tail does not apply the history that it is sent": {
+    rule: "§3.1: extending a chain",
+    edits: [["server.ts", '"Serving", objects: replay(hist) }', '"Serving" }']],
+    shows: "s2 replies to client with the wrong sequence number or result",
+  },
+  "a client's second update is taken for a retry": {
+    rule: "§3: update processing",
+    edits: [["server.ts", "!session || session.sequence < update.sequence", "!session"]],
+    shows: "s1 drops an update",
+    search: "sessions",
+  },
+  "a copy from an earlier epoch completes a join": {
+    rule: "§3.1: extending a chain",
+    edits: [["master.ts", " && epoch === turn.state.epoch", ""]],
+    shows: "master.extending",
+    search: "two-joins",
+  },
 } as const;

@@ -4,9 +4,19 @@ import type { Subject } from "../subject.ts";
 
 export const chainReplication: Subject = {
   code: ["master.ts", "objects.ts", "server.ts"],
+  named: {
+    small: 1762,
+    sessions: 70,
+    "master-restart": 636,
+    rejoin: 1643,
+    "two-failures": 7927,
+    "repeated-crashes": { pairs: 5252, isSlow: true },
+    "two-joins": 4252,
+    "updates-during-join": { pairs: 5266, isSlow: true },
+    "interrupted-join": { pairs: 15_684, isSlow: true },
+  },
   // In order: a new server and a master restart; head or tail failure; two updates; middle failure; failure during a
   // copy; two new servers.
-  named: { small: 1762 },
   searches: [
     [{ Servers: 2, Founders: 1, "crash.total": 0, "restart.total": 1 }, 72],
     [{ Servers: 2 }, 212],
