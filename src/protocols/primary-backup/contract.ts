@@ -2,7 +2,7 @@
  * Postconditions that the model does not cover. The model has no responses or timers, and allows any message to be
  * ignored.
  */
-import { type Call, effectsOf } from "lockstep";
+import { type Call, effectsOf, isSame } from "lockstep";
 import type { State } from "./replica.ts";
 
 interface ReplicaCall extends Call {
@@ -26,9 +26,7 @@ function partners(call: ReplicaCall): readonly string[] {
   return leads(call) ? backups : backups.includes(call.me.name) ? [primary] : [];
 }
 
-/**
- * The clients that must get a response or a redirect. The content of responses is checked through the client history.
- */
+/** The clients that must get a response or a redirect. */
 function expectedReplies(call: ReplicaCall): readonly string[] {
   const { before, input, after } = call;
   if (input.type === "request") {
@@ -37,6 +35,19 @@ function expectedReplies(call: ReplicaCall): readonly string[] {
     if (sequence <= (before.service.sessions.get(client)?.sequence ?? 0)) return [client];
   }
   return leads(call) ? after.prepared.slice(before.committed, after.committed).map(({ client }) => client) : [];
+}
+
+/** The sequence number and result of a client's last committed request, computed independently of the service. */
+function expectedContent({ prepared, committed }: State, client: string): readonly unknown[] {
+  const at = prepared.slice(0, committed).findLastIndex((request) => request.client === client);
+  if (at < 0) return [];
+  const { sequence, kind, key, expected } = prepared[at]!;
+  let current: unknown = null;
+  for (const earlier of prepared.slice(0, at)) {
+    const writes = earlier.kind === "put" || (earlier.kind === "cas" && earlier.expected === current);
+    if (earlier.key === key && writes) current = earlier.value;
+  }
+  return [sequence, kind === "get" ? current : kind === "put" || expected === current];
 }
 
 export const contract = {
@@ -91,5 +102,12 @@ export const contract = {
     if (sent(call, "Prepare").some(({ to, serial }) => serial <= acked[to as keyof typeof acked]!))
       return "resends acknowledged requests";
     return !effectsOf(call).timers.some(({ type }) => type === "beacon") && "starts no timer";
+  }),
+
+  "a response has the result that the committed requests imply": replicaRule((call) => {
+    const wrong = sent(call, "response").find(
+      ({ to, sequence, result }) => !isSame([sequence, result], expectedContent(call.after, to)),
+    );
+    return wrong !== undefined && `responds to ${wrong.to} with the wrong sequence number or result`;
   }),
 };

@@ -99,4 +99,8 @@ export const plantedBugs = {
     shows: "r2.committed 1 0",
     search: 1,
   },
+  "a compare-and-set succeeds whatever the current value is": {
+    edits: [["service.ts", '(kind === "cas" && expected === current)', 'kind === "cas"']],
+    shows: "r1 responds to c2 with the wrong sequence number or result",
+  },
 } as const;

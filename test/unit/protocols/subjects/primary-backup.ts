@@ -7,9 +7,17 @@ const onlyR2Suspects: Protocol["within"] = (states) => !states.get("r1").proposa
 
 export const primaryBackup: Subject = {
   code: ["manager.ts", "replica.ts", "service.ts"],
+  named: {
+    small: 667,
+    sessions: 352,
+    "diverging-lists": { pairs: 7971, isSlow: true },
+    candidate: { pairs: 5243, isSlow: true },
+    "second-backup": 2732,
+    "three-replicas": { pairs: 7739, isSlow: true },
+    "uneven-backups": 3096,
+  },
   // In order: two requests; failover and rejoining; a candidate and restarts; diverging prepared lists; a backup with a
   // new primary.
-  named: { small: 667 },
   searches: [
     [{ Versions: 0, Requests: 2 }, 40],
     "small",
