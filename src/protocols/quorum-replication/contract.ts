@@ -1,5 +1,7 @@
 /** Postconditions that the model does not cover. The model has no clients or timers. */
 import { type Call, effectsOf, isSame } from "lockstep";
+import { newestOf } from "./coordinator.ts";
+import type { Copy } from "./replica.ts";
 
 const answersOf = (call: Call) => effectsOf(call).sent.filter(({ type }) => type === "done" || type === "busy");
 
@@ -18,12 +20,12 @@ export const contract = {
   },
 
   "a result is persisted before it is sent": (call: Call) => {
-    const { me, before, after, steps } = call;
+    const { me, before, input, after, steps } = call;
     if (!before?.operation || after.operation) return undefined;
-    const { from: to, type, sequence } = before.operation;
+    const { from: to, type, sequence, chosen } = before.operation;
     const last = after.sessions[to];
     const isStored = isSame(steps.at(-1)!.store?.sessions, { ...before.sessions, [to]: last });
-    const result = type === "write" || last?.result;
+    const result = type === "write" || (chosen ?? newestOf([...Object.values<Copy>(before.replies), input.copy])).value;
     const isSent = steps.at(-1)!.send && isSame(answersOf(call), [{ type: "done", to, sequence, result }]);
     return isStored && isSent ? undefined : `${me.name} does not persist and send the result for ${to}`;
   },

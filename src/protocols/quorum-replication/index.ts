@@ -38,6 +38,20 @@ const quorumReplication: Protocol = {
   set: { Coordinators: 1, Operations: 2 },
   searches: {
     small: {},
+    // A read returns before its repair is complete.
+    "background-repair": { set: { Replicas: 2, reads: "One", writes: "All", AwaitsRepair: false } },
+    // With R + W ≤ N, two writes of one coordinator get the same version.
+    "disjoint-quorums": { set: { Replicas: 2, reads: "One", writes: "One" } },
+    // Two coordinators write, so that version, writer and round order the copies differently.
+    "tie-breaks": { set: { Replicas: 1, Coordinators: 2, Operations: 3 } },
+    // One coordinator reads from both replicas while the other writes to one.
+    "two-coordinators": { set: { Replicas: 2, Coordinators: 2, reads: "All", writes: "One" } },
+    // A replica or the coordinator restarts in either phase.
+    restarts: { set: { Replicas: 2, "restart.total": 1 } },
+    // Replies are repeated or reordered, or belong to an earlier phase or operation.
+    "late-messages": { set: { InFlight: 2 } },
+    // A quorum is three of four.
+    "four-replicas": { set: { Replicas: 4 } },
   },
   runs: { Coordinators: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [

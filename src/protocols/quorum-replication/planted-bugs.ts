@@ -56,4 +56,14 @@ export const plantedBugs = {
     shows: "c1 does not contact exactly the missing replicas",
     search: 1,
   },
+  "a read returns no value": {
+    edits: [["coordinator.ts", "chosen!.value }", "blank.value }"]],
+    shows: "c1 does not persist and send the result for client",
+    search: 1,
+  },
+  "two replicas count as a quorum of any cluster": {
+    edits: [["coordinator.ts", "Math.floor(all / 2) + 1", "Math.min(all, 2)"]],
+    shows: "c1.phase Storing Querying",
+    search: "four-replicas",
+  },
 } as const;

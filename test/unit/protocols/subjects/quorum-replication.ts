@@ -4,9 +4,18 @@ import type { Subject } from "../subject.ts";
 
 export const quorumReplication: Subject = {
   code: ["coordinator.ts", "replica.ts"],
+  named: {
+    small: 680,
+    "background-repair": 117,
+    "disjoint-quorums": 157,
+    "tie-breaks": 1403,
+    "two-coordinators": { pairs: 4353, isSlow: true },
+    restarts: 695,
+    "late-messages": { pairs: 12_869, isSlow: true },
+    "four-replicas": 2659,
+  },
   // In order: one operation; majorities and read repair; late messages; competing coordinators with R + W ≤ N; two
   // kinds of background repair; crashes.
-  named: { small: 680 },
   searches: [
     [{ Replicas: 2, Operations: 1 }, 89],
     "small",
