@@ -15,22 +15,24 @@ const replicaInputs = ({ name: from, peers, nodes }: NodeContext) => [
   ...nodes.Session.map((session: string) => ({ type: "serve", from, session })),
 ];
 
-const put = (replica: string) => ({ type: "put", value: "v1", replica });
-const get = (replica: string) => ({ type: "get", replica });
+const put = (replica: string, key = "k1") => ({ type: "put", key, value: "v1", replica });
+const get = (replica: string, key = "k1") => ({ type: "get", key, replica });
 
 /**
- * Lock-step operations. A single session moves between replicas. With several sessions, one writes and the others read.
+ * Lock-step operations. A single session moves between replicas. With several sessions, one writes and the others read,
+ * unless there is a second key: then each writes one key and reads the other.
  */
-function operationsOf({ name, peers, nodes }: NodeContext) {
-  if (peers.length > 0) return [name === "s1" ? put("r1") : get("r1")];
+function operationsOf({ name, peers, nodes, parameters }: NodeContext) {
   const other = nodes.Replica.at(-1);
-  const malformed = [{ type: "put", replica: "r1" }, get("nobody"), { ...get("r1"), key: undefined }];
+  if (parameters.Keys > 1) return name === "s1" ? [put("r1"), get("r1", "k2")] : [put(other, "k2"), get("r1")];
+  if (peers.length > 0) return [name === "s1" ? put("r1") : get("r1")];
+  const malformed = [{ type: "put", key: "k1", replica: "r1" }, get("nobody"), { ...get("r1"), key: undefined }];
   return [put("r1"), get(other), put(other), get("r1"), put("r1"), ...malformed];
 }
 
 /** Each request may be delayed, duplicated or lost. */
 const sessionInputs = (me: NodeContext) => [
-  ...operationsOf(me).map((operation, at) => ({ key: "k1", ...operation, from: "client", number: at + 1 })),
+  ...operationsOf(me).map((operation, at) => ({ ...operation, from: "client", number: at + 1 })),
   { type: "timeout", from: me.name },
 ];
 
@@ -42,6 +44,26 @@ const keyValueStore: Protocol = {
   set: { Guarantees: true },
   searches: {
     small: {},
+    // Only monotonic reads and writes follow reads are requested, and any node restarts.
+    "read-guarantees": {
+      set: { level: "Eventual", Replicas: 1, Operations: 3, RYW: false, MW: false, "restart.total": 1 },
+    },
+    // Only monotonic reads and monotonic writes are requested, and requests and answers arrive late.
+    "late-requests": { set: { level: "Eventual", Replicas: 1, Operations: 3, RYW: false, WFR: false, InFlight: 2 } },
+    // Two sessions write different keys at the same replica.
+    "shared-replica": { set: { Replicas: 1, Sessions: 2, Keys: 2, Operations: 3 } },
+    // A strong put whose updates and acknowledgements are reordered.
+    "late-updates": { set: { Operations: 1, InFlight: 2 } },
+    // A replica restarts during a strong put, and forgets what its peer has.
+    restarts: { set: { Operations: 1, "restart.total": 1 } },
+    // Two sessions write and read different keys at different replicas.
+    "two-sessions": { set: { Sessions: 2, Keys: 2 } },
+    // A session with all guarantees moves between replicas for three operations.
+    eventual: { set: { level: "Eventual", Operations: 3 } },
+    // A strong put waits for two peers.
+    "three-replicas": { set: { Replicas: 3, Operations: 1 } },
+    // Writes to one key are concurrent, or reach a third replica before their dependencies.
+    causal: { set: { level: "Causal", Guarantees: false, Replicas: 3 } },
   },
   runs: { Replicas: 3, Sessions: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [{ Replicas: 4 }, { Replicas: 5, level: "Causal" }, { Replicas: 2, level: "Eventual" }],

@@ -6,9 +6,20 @@ const unread = equivalent("`caller` is read only while a request is pending, and
 
 export const keyValueStore: Subject = {
   code: ["database.ts", "replica.ts", "session.ts"],
+  named: {
+    small: 942,
+    "read-guarantees": 507,
+    "late-requests": 536,
+    "shared-replica": 224,
+    "late-updates": 2289,
+    restarts: 1425,
+    "two-sessions": { pairs: 3753, isSlow: true },
+    eventual: { pairs: 1822, isSlow: true },
+    "three-replicas": 6177,
+    causal: { pairs: 5235, isSlow: true },
+  },
   // In order: one operation; a session that changes replica; crashes and writes that follow reads; a concurrent reader
   // and writer; causal dependencies that arrive late.
-  named: { small: 942 },
   searches: [
     [{ Replicas: 1, Operations: 1 }, 27],
     [{ level: "Eventual" }, 805],
@@ -16,7 +27,6 @@ export const keyValueStore: Subject = {
     [{ Sessions: 2 }, 912],
     [{ level: "Causal", Guarantees: false }, 817],
   ],
-  further: [{}, { Operations: 1, "restart.total": 1 }],
   seeds: 100,
   runs: [{ level: "Causal" }, { level: "Eventual" }, { Guarantees: false }],
   cluster: {
