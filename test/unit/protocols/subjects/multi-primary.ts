@@ -4,7 +4,13 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const multiPrimary: Subject = {
   code: ["database.ts", "primary.ts", "write-log.ts"],
-  named: { small: 2033 },
+  named: {
+    small: 2033,
+    operations: 195,
+    "stable-results": 924,
+    "late-messages": 2896,
+    "three-primaries": { pairs: 35_065, isSlow: true },
+  },
   searches: [[{ Writes: 1 }, 81], [{ Writes: 1, Waits: true, "restart.total": 1 }, 924], "small"],
   seeds: 100,
   runs: [{ Waits: true }],
