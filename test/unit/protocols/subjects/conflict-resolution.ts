@@ -4,7 +4,15 @@ import type { Subject } from "../subject.ts";
 
 export const conflictResolution: Subject = {
   code: ["replica.ts", "policies.ts", "version-vector.ts"],
-  named: { small: 1636 },
+  named: {
+    small: 1636,
+    "two-clients": 27,
+    "last-write": 377,
+    "first-write": 308,
+    custom: 360,
+    "late-messages": 2295,
+    "three-replicas": { pairs: 2943, isSlow: true },
+  },
   searches: [
     [{ Writes: 1 }, 148],
     "small",
