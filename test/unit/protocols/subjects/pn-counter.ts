@@ -4,12 +4,14 @@ import type { Subject } from "../subject.ts";
 
 export const pnCounter: Subject = {
   code: ["replica.ts", "counter.ts"],
-  named: { small: 1732 },
+  named: {
+    small: 1732,
+    amounts: 93,
+    guarded: 500,
+    "late-messages": 2699,
+    "three-replicas": 13_476,
+  },
   searches: [[{ MaxCount: 1 }, 228], "small"],
-  further: [
-    { Guarded: true, InFlight: 2, "restart.total": 0 },
-    { Replicas: 3, MaxCount: 1, "restart.total": 0 },
-  ],
   seeds: 150,
   runs: [{ Guarded: true }],
   cluster: {
