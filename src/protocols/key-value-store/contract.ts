@@ -1,5 +1,6 @@
 /** Postconditions that the model does not cover. The model has no timers and no clients of a session. */
 import { type Call, effectsOf, isSame } from "lockstep";
+import type { Write } from "./database.ts";
 
 /** The reply that a session must send instead of starting the operation, if any. */
 function replyTo({ me, before, input: { type, from, number, key, value, replica } }: Call) {
@@ -61,5 +62,18 @@ export const contract = {
     return `${started}` === `${expected}`
       ? undefined
       : `${call.me.name} starts the timers [${started}], expected [${expected}]`;
+  },
+
+  "after an update, the latest write to its key wins and the logical clock covers every write": (call: Call) => {
+    const { me, before, input, after } = call;
+    if (input?.type !== "Update" || before.clock === after.clock) return undefined;
+    // The log is grouped by origin in ascending order, so the last write with the highest time wins a tie.
+    const log: readonly Write[] = me.nodes.Replica.flatMap((origin: string) => after.writes[origin]);
+    const rivals = log.filter(({ key }) => key === input.write.key);
+    const winner = rivals.findLast(({ time }) => rivals.every((other) => other.time <= time));
+    if (!isSame(after.latest.get(input.write.key), winner)) return `${me.name} lets the wrong write win`;
+    return log.some(({ time }) => time > after.time)
+      ? `${me.name} has a logical clock that is behind its log`
+      : undefined;
   },
 };

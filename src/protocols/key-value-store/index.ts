@@ -60,6 +60,8 @@ const keyValueStore: Protocol = {
     "two-sessions": { set: { Sessions: 2, Keys: 2 } },
     // A session with all guarantees moves between replicas for three operations.
     eventual: { set: { level: "Eventual", Operations: 3 } },
+    // Without guarantees, three writes to one key arrive in an order that differs from that of their timestamps.
+    "concurrent-writes": { set: { level: "Eventual", Guarantees: false, Operations: 3 } },
     // A strong put waits for two peers.
     "three-replicas": { set: { Replicas: 3, Operations: 1 } },
     // Writes to one key are concurrent, or reach a third replica before their dependencies.

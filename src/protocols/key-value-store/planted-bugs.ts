@@ -75,7 +75,14 @@ export const plantedBugs = {
   "the last write to arrive wins": {
     link: "https://github.com/tteon/seocho/pull/270",
     edits: [["database.ts", "rival && compare(rival, write) > 0", "false"]],
-    shows: "r2 has not converged",
+    shows: "r2 lets the wrong write win",
+    lacks: "r2 has not converged",
     search: 4,
+  },
+  "an older write sets the logical clock back": {
+    rule: "§4, C1",
+    edits: [["database.ts", "Math.max(time, write.time)", "write.time"]],
+    shows: "r1 has a logical clock that is behind its log",
+    search: "concurrent-writes",
   },
 } as const;

@@ -15,7 +15,8 @@ export const keyValueStore: Subject = {
     restarts: 1425,
     "two-sessions": { pairs: 3753, isSlow: true },
     eventual: { pairs: 1822, isSlow: true },
-    "three-replicas": 6177,
+    "concurrent-writes": 2543,
+    "three-replicas": { pairs: 6177, isSlow: true },
     causal: { pairs: 5235, isSlow: true },
   },
   // In order: one operation; a session that changes replica; crashes and writes that follow reads; a concurrent reader
