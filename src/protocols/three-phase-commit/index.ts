@@ -26,6 +26,10 @@ const threePhaseCommit: Protocol = {
   model: ThreePhase,
   searches: {
     small: {},
+    // Writes that commit, two writes of which one overdraws, and total failure.
+    "two-sites": { set: { Sites: 2, "crash.total": 3 } },
+    // A backup that waits for two sites, and a second backup that still has a follower.
+    "four-sites": { set: { Sites: 4, "crash.restart": false } },
   },
   sizes: [{ Sites: 2 }, { Sites: 4, "crash.restart": false }, { Sites: 5 }],
   processes: { Site: { ...site, inputs } },

@@ -4,7 +4,11 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const threePhaseCommit: Subject = {
   code: ["coordinator.ts", "site.ts", "state.ts"],
-  named: { small: 5272 },
+  named: {
+    small: 5272,
+    "two-sites": 963,
+    "four-sites": { pairs: 26236, isSlow: true },
+  },
   searches: [[{ Sites: 2 }, 502], "small"],
   seeds: 2500,
   runs: [{ "crash.restart": false }, { Sites: 5 }],
