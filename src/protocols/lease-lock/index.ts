@@ -16,12 +16,26 @@ const shows = {
   spare: ({ lease }: State) => (lease?.expiry === "first" ? "Second" : "First"),
 };
 
-/** Lock-step inputs. The first lock holder writes and the second reads. */
-const inputs = ({ name }: NodeContext) => [
+/** Lock-step requests, with one access for each token. The first lock holder writes and the second reads. */
+const oneApplication = [
   { type: "acquire", from: "client" },
   { type: "access", from: "client", token: 1, sequence: 1, value: 7 },
   { type: "access", from: "client", token: 2, sequence: 2 },
   { type: "release", from: "client", token: 1 },
+];
+
+/** The requests for a single client that can obtain three tokens. Ann retries her write after Bob has written. */
+const twoApplications = [
+  { type: "acquire", from: "ann" },
+  { type: "acquire", from: "bob" },
+  { type: "access", from: "ann", token: 1, sequence: 1, value: 7 },
+  { type: "access", from: "bob", token: 2, sequence: 1, value: 8 },
+  { type: "access", from: "ann", token: 3, sequence: 1, value: 7 },
+  { type: "release", from: "bob", token: 2 },
+];
+
+const inputs = ({ name, parameters: { Clients, MaxAsks } }: NodeContext) => [
+  ...(Clients === 1 && MaxAsks > 2 ? twoApplications : oneApplication),
   { type: "ask", from: name },
   { type: "idle", from: name },
 ];
@@ -43,6 +57,16 @@ const leaseLock: Protocol = {
   set: { Lease: 2, Margin: 1, InFlight: 1, "drift.total": 0, "crash.total": 0 },
   searches: {
     small: {},
+    // A crash of the service, the storage or a client.
+    crash: { set: { "crash.total": 1 } },
+    // Requests and grants that are duplicated and overtake each other.
+    reordering: { set: { InFlight: 2, "duplication.total": 1 } },
+    // A second renewal, and a renewal that arrives after the lock has passed to the other client.
+    "three-requests": { set: { MaxAsks: 3 } },
+    // A slow clock and a pause, with a term that differs from the margin.
+    "slow-clock": { set: { Clients: 1, Lease: 4, Pauses: 1, "drift.total": 1 } },
+    // Two applications that share a client, and a write that is retried with a later token.
+    "two-applications": { set: { Clients: 1, MaxAsks: 3 } },
   },
   runs: {
     Clients: 3,

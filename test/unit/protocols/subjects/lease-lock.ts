@@ -6,7 +6,14 @@ const once = { Clients: 1, MaxAsks: 1 };
 
 export const leaseLock: Subject = {
   code: ["service.ts", "client.ts", "storage.ts", "terms.ts"],
-  named: { small: 1282 },
+  named: {
+    small: 1282,
+    crash: 6302,
+    reordering: { pairs: 16097, isSlow: true },
+    "three-requests": { pairs: 7594, isSlow: true },
+    "slow-clock": { pairs: 6446, isSlow: true },
+    "two-applications": 2285,
+  },
   searches: [
     [once, 53],
     [{ ...once, Lease: 3, Pauses: 1, "drift.total": 1 }, 573],
