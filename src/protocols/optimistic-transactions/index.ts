@@ -21,11 +21,32 @@ const transactions = [
   { type: "transact", from: "bob", sequence: 1, put: { a: null } },
 ];
 
+/**
+ * The transactions for three or more pages. The first two use different pages, the third conflicts with both, and the
+ * last is empty.
+ */
+const threePageTransactions = [
+  { type: "transact", from: "ann", sequence: 1, get: ["a", "c"] },
+  { type: "transact", from: "bob", sequence: 1, add: { b: 1 } },
+  { type: "transact", from: "ann", sequence: 2, expect: { b: null }, put: { a: 1, c: 1 } },
+  { type: "transact", from: "eve", sequence: 1 },
+];
+
 const optimisticTransactions: Protocol = {
   model: { ...ShardedTransactions, config: "small" },
   set: { GoesOn: true, "restart.total": 1 },
   searches: {
     small: {},
+    // Copies, votes and decisions of one attempt that arrive during the next.
+    retries: { set: { Coordinators: 1, Attempts: 2, "restart.total": 0 } },
+    // A restart between two attempts, or during one.
+    recovery: { set: { Coordinators: 1, Stores: 1, Pages: 1, Attempts: 2 } },
+    // Two transactions that write the same page.
+    "write-conflict": { set: { Stores: 1, Pages: 1 } },
+    // Queued and out-of-order requests, and a store that is still in doubt about the previous transaction.
+    queue: { set: { Coordinators: 1, Stores: 1, Pages: 3, Attempts: 2, "restart.total": 0 } },
+    // Validation against two active transactions, a read-only transaction, and a condition that is not met.
+    "three-coordinators": { set: { Coordinators: 3, Stores: 1, Pages: 3, "restart.total": 0 } },
   },
   runs: { Stores: 3, Pages: 6 },
   sizes: [
@@ -36,8 +57,10 @@ const optimisticTransactions: Protocol = {
   processes: {
     Coordinator: {
       ...coordinator,
-      inputs: ({ name, nodes: { Coordinator } }: NodeContext) => [
-        ...transactions.filter((_, at) => Coordinator[at % Coordinator.length] === name),
+      inputs: ({ name, nodes: { Coordinator }, parameters: { Pages } }: NodeContext) => [
+        ...(Pages < 3 ? transactions : threePageTransactions).filter(
+          (_, at) => Coordinator[at % Coordinator.length] === name,
+        ),
         ...["begin", "resend", "abort"].map((type) => ({ type, from: name })),
       ],
       shows: {

@@ -6,7 +6,14 @@ const all = (command: string) => ["c1", "s1", "s2"].map((node) => `${command} ${
 
 export const optimisticTransactions: Subject = {
   code: ["coordinator.ts", "store.ts", "transaction.ts", "pages.ts"],
-  named: { small: 4829 },
+  named: {
+    small: 4829,
+    retries: { pairs: 2128, isSlow: true },
+    recovery: { pairs: 3078, isSlow: true },
+    "write-conflict": 1840,
+    queue: { pairs: 2394, isSlow: true },
+    "three-coordinators": { pairs: 15209, isSlow: true },
+  },
   searches: [
     [{ Coordinators: 1, Stores: 1, Pages: 1 }, 200],
     [{ "restart.total": 0 }, 652],
