@@ -1,11 +1,12 @@
 /** Sagas (Garcia-Molina and Salem, 1987): a trip books a seat at each of several services, or at none. */
-import type { Protocol } from "lockstep";
+import type { NodeContext, Protocol } from "lockstep";
 import { contract } from "./contract.ts";
 import { coordinator } from "./coordinator.ts";
 import { Saga } from "./model.ts";
 import { missing, properties } from "./properties.ts";
 import { service } from "./service.ts";
 import { workload } from "./traveller.ts";
+import { withWalkIn } from "./walk-in.ts";
 
 const from = "traveller";
 
@@ -13,6 +14,12 @@ const saga: Protocol = {
   model: { ...Saga, config: "small" },
   searches: {
     small: {},
+    // Three steps, of which any may be refused, with duplicated and reordered messages.
+    "three-steps": { set: { Sagas: 1, Steps: 3, InFlight: 2, "duplication.total": 1, "crash.total": 0 } },
+    // Two crashes, so that recovery is itself interrupted.
+    "two-crashes": { set: { Sagas: 1, Steps: 3, "crash.total": 2 } },
+    // Three sagas that compete for two seats, so that a cancelled seat is sold again.
+    "two-seats": { set: { Sagas: 3, Steps: 1, Places: 2, "crash.total": 0 } },
   },
   runs: { Steps: 3, Sagas: 3, Places: 2, "duplication.total": 1 },
   sizes: [{ Steps: 2 }, { Steps: 4 }, { Steps: 5, Sagas: 4 }],
@@ -23,7 +30,14 @@ const saga: Protocol = {
       // are running.
       inputs: () => ["beginSaga", "abortSaga", "status", "retry", "deadline"].map((type) => ({ type, from })),
     },
-    Service: { ...service, inputs: () => [{ type: "seat", from, saga: "saga1" }] },
+    Service: {
+      ...withWalkIn(service),
+      // A single saga has no competitor, so a long one competes with a walk-in customer.
+      inputs: ({ parameters: { Sagas, Steps } }: NodeContext) => [
+        { type: "seat", from, saga: "saga1" },
+        ...(Sagas === 1 && Steps > 2 ? [{ type: "walkIn", from }] : []),
+      ],
+    },
   },
   contract,
   goal: { requests: [{ type: "beginSaga", to: "Coordinator", once: true }], missing },

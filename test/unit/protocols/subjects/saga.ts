@@ -4,7 +4,12 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const saga: Subject = {
   code: ["coordinator.ts", "log.ts", "service.ts"],
-  named: { small: 15168 },
+  named: {
+    small: 15168,
+    "three-steps": 18721,
+    "two-crashes": 11475,
+    "two-seats": { pairs: 31618, isSlow: true },
+  },
   searches: [[{ Sagas: 1 }, 265], [{ Sagas: 1, InFlight: 2, "duplication.total": 1 }, 4595], "small"],
   seeds: 2000,
   cluster: {
