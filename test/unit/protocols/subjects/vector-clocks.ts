@@ -4,8 +4,15 @@ import { equivalent, type Subject } from "../subject.ts";
 
 export const vectorClocks: Subject = {
   code: ["site.ts", "vector.ts"],
+  named: {
+    small: 919,
+    restart: { pairs: 412, isSlow: true },
+    duplicates: { pairs: 404, isSlow: true },
+    "three-sites": { pairs: 1816, isSlow: true },
+    reconciliation: 382,
+    rivals: 388,
+  },
   // In order: crashes; a conflict and its resolution; updates that arrive through a third site.
-  named: { small: 919 },
   searches: [[{ Events: 2, "restart.total": 1 }, 120], "small", [{ Sites: 3, Events: 3 }, 421]],
   seeds: 100,
   cluster: {
