@@ -4,7 +4,13 @@ import type { Subject } from "../subject.ts";
 
 export const failureDetector: Subject = {
   code: ["monitor.ts"],
-  named: { small: 1534 },
+  named: {
+    small: 1534,
+    epochs: 22619,
+    "long-timeouts": { pairs: 23205, isSlow: true },
+    "three-nodes": 47665,
+    "separate-timeouts": 8553,
+  },
   searches: [[{ Crashes: 0 }, 244], "small", [{ Longest: 1, InFlight: 2 }, 954]],
   seeds: 300,
   runs: [{ Recovers: false, Crashes: 2, Nodes: 4 }],
