@@ -39,6 +39,8 @@ export class GoalChecker {
   readonly #checkpoints: TupleSet;
   /** For each checkpoint: 1 plus the number of steps to the goal, 0 if that is unknown, or -1 during a run. */
   readonly #stepsToGoal = new IntList();
+  /** Pairs of a checkpoint of the current run and the number of steps before it. */
+  readonly #passed: number[] = [];
 
   constructor(sides: Sides, successors: Successors, timerEffects: TimerEffects, goal: Goal) {
     const { nodes, model, waits } = sides;
@@ -65,8 +67,8 @@ export class GoalChecker {
   #follow(start: FaultFreeStart, silence: number): Failure | undefined {
     const run = this.#run;
     const known = this.#stepsToGoal;
-    /** Pairs of a checkpoint of this run and the number of steps before it. */
-    const passed: number[] = [];
+    const passed = this.#passed;
+    let count = 0;
     let steps = 0;
     let failure: Failure | undefined;
     run.reset(start, silence);
@@ -79,7 +81,8 @@ export class GoalChecker {
           if (remaining > 0) steps += remaining - 1;
           if (remaining !== 0) break;
           known.set(checkpoint, -1);
-          passed.push(checkpoint, steps);
+          passed[count++] = checkpoint;
+          passed[count++] = steps;
           isCheckpoint = false;
         }
         const step = run.advance();
@@ -98,7 +101,7 @@ export class GoalChecker {
       if (!(implementationError instanceof ImplementationError)) throw implementationError;
       failure = { ending: "complaint", steps, implementationError };
     }
-    for (let at = 0; at < passed.length; at += 2) known.set(passed[at]!, failure ? 0 : steps - passed[at + 1]! + 1);
+    for (let at = 0; at < count; at += 2) known.set(passed[at]!, failure ? 0 : steps - passed[at + 1]! + 1);
     if (!failure) this.longest = Math.max(this.longest, steps);
     return failure;
   }

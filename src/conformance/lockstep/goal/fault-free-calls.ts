@@ -34,7 +34,7 @@ export interface FaultFreeCall {
   readonly shared: readonly object[];
   /** Replies to clients. */
   readonly answers: readonly Input[];
-  readonly breach?: ContractViolation;
+  readonly breach: ContractViolation | undefined;
 }
 
 export class FaultFreeCalls {
@@ -105,7 +105,7 @@ export class FaultFreeCalls {
     }
     const breach = this.#contract.violationOfStep(node, { me: node.me, before, input, steps, after });
     const timers = timersOf(node, steps);
-    return { after: this.#node(node, after), sent, shared, timers, answers, ...(breach ? { breach } : {}) };
+    return { after: this.#node(node, after), sent: compact(sent), shared, timers: compact(timers), answers, breach };
   }
 
   /** Merges a write into shared memory. A node's fields that the write omits keep their values. */
@@ -126,3 +126,6 @@ export class FaultFreeCalls {
     return cached(states, text, () => ({ id: states.size, node, memory, calls: new Map() }));
   }
 }
+
+/** Drops the spare capacity of an array that is kept for long. */
+const compact = <Item>(items: readonly Item[]): readonly Item[] => items.slice();

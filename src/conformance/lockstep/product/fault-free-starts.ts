@@ -1,6 +1,5 @@
 /** Converts product states to the starting points of fault-free runs. */
 
-import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import type { NodeState } from "../code/node.ts";
@@ -11,7 +10,7 @@ import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
 import { Interner } from "../memo/int-tables.ts";
 import { type Sides, sharedIn } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
-import { RunningTimers, type TimerEffects } from "./running-timers.ts";
+import { noTimers, RunningTimers, type TimerEffects } from "./running-timers.ts";
 import { restartOf, type Successors, startOf } from "./successors.ts";
 
 export class FaultFreeStarts {
@@ -25,8 +24,6 @@ export class FaultFreeStarts {
   readonly #starts: readonly InFlightMessage[];
   readonly #restarts: readonly InFlightMessage[];
   readonly #silent = new Interner<undefined>();
-  /** By node state, and by the id of its list of timers. */
-  readonly #nodes = new Map<NodeState, TimedNode[]>();
 
   constructor(sides: Sides, successors: Successors, effects: TimerEffects, calls: FaultFreeCalls, timed: TimedNodes) {
     const { nodes, model } = sides;
@@ -48,37 +45,26 @@ export class FaultFreeStarts {
     const envelopes = (this.deliversMessages ? this.#sides.model.machine.model.networks : []).flatMap(({ id }) =>
       state.states[0]!.envelopes(id).flatMap(({ envelope, count }) => new Array<Envelope>(count).fill(envelope)),
     );
-    return this.startOf(
-      state.nodes,
-      (at) => state.waiting.includes(at),
-      this.running.along(state),
-      envelopes.map((envelope) => this.messageOf(envelope, state)),
-      this.environmentOf(state),
-    );
+    const environment = this.environmentOf(state);
+    const lists = this.running.get(this.running.along(state));
+    return {
+      nodes: state.nodes.map((own, at) => this.nodeOf(at, own, environment.isSilent[at] ? noTimers : lists[at]!)),
+      first: this.firstInputs(state),
+      messages: envelopes.map((envelope) => this.messageOf(envelope, state)),
+      environment,
+    };
   }
 
-  /** Assembles a start from the parts of a product state. `running` is an id from `RunningTimers`. */
-  startOf(
-    states: readonly NodeState[],
-    isWaiting: (node: number) => boolean,
-    running: number,
-    messages: readonly InFlightMessage[],
-    environment: Environment,
-  ): FaultFreeStart {
-    const lists = this.running.get(running);
-    const first: InFlightMessage[] = [];
-    for (let at = 0; at < states.length; at++) if (isWaiting(at)) first.push(this.#starts[at]!);
-    for (let at = 0; at < states.length; at++) if (!states[at]!.up) first.push(this.#restarts[at]!);
-    const nodes = states.map((state, at) => {
-      const known = cached(this.#nodes, state, newList);
-      const isSilent = environment.isSilent[at];
-      const { id, timers } = lists[at]!;
-      const node = this.#sides.nodes[at]!;
-      const key = isSilent ? 0 : id + 1;
-      known[key] ??= this.#timed.started(at, this.#calls.nodeOf(node, state), isSilent ? [] : timers);
-      return known[key];
-    });
-    return { nodes, first, messages, environment };
+  /** Returns a node's state at the start. `timers` is the id of a list from `RunningTimers`. */
+  nodeOf(at: number, state: NodeState, timers: number): TimedNode {
+    return this.#timed.started(at, this.#calls.nodeOf(this.#sides.nodes[at]!, state), this.running.list(timers));
+  }
+
+  /** Returns the inputs for the nodes that must start or restart. */
+  firstInputs({ nodes, waiting }: Pick<ProductState, "nodes" | "waiting">): readonly InFlightMessage[] {
+    const first = waiting.map((at) => this.#starts[at]!);
+    for (let at = 0; at < nodes.length; at++) if (!nodes[at]!.up) first.push(this.#restarts[at]!);
+    return first;
   }
 
   environmentOf(state: ProductState): Environment {
@@ -94,5 +80,3 @@ export class FaultFreeStarts {
     return this.#calls.internMessage(at, this.#arrivals.at(nodes[at]!, envelope, payload));
   }
 }
-
-const newList = (): TimedNode[] => [];

@@ -65,28 +65,31 @@ export class TimerEffects {
   }
 }
 
-/** The running timers of one node. */
-export interface TimerList {
-  readonly id: number;
-  readonly timers: readonly RunningTimer[];
-}
+/** The id of the empty list of timers. */
+export const noTimers = 0;
 
 /** Numbers the sets of running timers of all nodes. The initial one has the id 0. */
 export class RunningTimers {
   readonly #effects: TimerEffects;
-  readonly #lists = new Interner<TimerList>();
-  readonly #all = new Interner<readonly TimerList[]>();
+  readonly #lists = new Interner<readonly RunningTimer[]>();
+  readonly #all = new Interner<readonly number[]>();
   readonly #after = new PairMemo((running, effect) => this.#apply(running, effect));
   readonly #known = new WeakMap<ProductState, number>();
 
   /** `first` holds the timers that run after starting all nodes whose start only sets timers. */
   constructor(effects: TimerEffects, first: readonly (readonly RunningTimer[])[]) {
     this.#effects = effects;
+    this.#listOf([]);
     this.#intern(first.map((timers) => this.#listOf(timers)));
   }
 
-  /** Returns the timers of each node. */
-  get(running: number): readonly TimerList[] {
+  /** Returns the timers in a list. */
+  list(id: number): readonly RunningTimer[] {
+    return this.#lists.values[id]!;
+  }
+
+  /** Returns the id of each node's list of timers. */
+  get(running: number): readonly number[] {
     return this.#all.values[running]!;
   }
 
@@ -112,20 +115,20 @@ export class RunningTimers {
   #apply(running: number, effect: number): number {
     const lists = [...this.get(running)];
     for (const { node, clears, fired, changed } of this.#effects.get(effect)) {
-      const kept = clears ? [] : lists[node]!.timers.filter(({ text }) => text !== fired);
+      const kept = clears ? [] : this.list(lists[node]!).filter(({ text }) => text !== fired);
       const timers = new Map([...kept, ...changed].map((timer) => [timer.text, timer]));
       lists[node] = this.#listOf([...timers.values()].filter(({ after }) => after !== null));
     }
     return this.#intern(lists);
   }
 
-  #listOf(timers: readonly RunningTimer[]): TimerList {
+  #listOf(timers: readonly RunningTimer[]): number {
     const sorted = timers.toSorted((one, other) => (one.text < other.text ? -1 : 1));
-    return this.#lists.intern(keyOf(sorted), (id) => ({ id, timers: sorted }));
+    return this.#lists.idOf(keyOf(sorted), () => sorted);
   }
 
-  #intern(lists: readonly TimerList[]): number {
-    return this.#all.idOf(lists.map(({ id }) => id).join(), () => lists);
+  #intern(lists: readonly number[]): number {
+    return this.#all.idOf(lists.join(), () => lists);
   }
 }
 

@@ -7,17 +7,13 @@ import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { CodeNode } from "../code/node.ts";
-import { actionsOfNode, type Reader, type Reads, readAnalysisOf, readSetOf } from "../memo/read-set.ts";
+import { actionsOfNode, type Reader, type ReadSet, type Reads, readAnalysisOf, readSetOf } from "../memo/read-set.ts";
 import type { Sides } from "../product/outcome.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor, TableKey } from "./transition.ts";
 
-/** One set of parts beyond the local view. */
-export class Dependency {
-  /** The local view together with these parts. */
-  readonly key: TableKey;
-  /** Whether there are no such parts. */
-  readonly isLocal: boolean;
+/** Numbers the rows by the parts in a read set. */
+export class RowClasses {
   readonly #cursor: Cursor;
   readonly #table: RowTable<number>;
   #count = 0;
@@ -25,25 +21,31 @@ export class Dependency {
   #position = -1;
   #current = 0;
 
-  constructor(cursor: Cursor, model: Model, local: Reader, column: number, reads: Reads) {
+  constructor(cursor: Cursor, reads: ReadSet) {
     this.#cursor = cursor;
-    this.#table = new RowTable(cursor.layout, readSetOf(model, { reads }));
-    this.isLocal = reads === 0n;
-    const whole = this.#table.reads.isTotal ? this.#table.whole : [column];
-    this.key = { whole, reads: readSetOf(model, { ...local, reads: local.reads! | reads }) };
+    this.#table = new RowTable(cursor.layout, reads);
   }
 
-  /** Returns a number that is equal only for rows that agree on these parts. */
+  /** Returns a number for the cursor's row that is equal only for rows that agree on these parts. */
   current(): number {
-    const { position, row } = this.#cursor;
+    const { position } = this.#cursor;
     if (position !== this.#position) {
       this.#position = position;
-      this.#current = this.#table.get(row, this.#next);
+      this.#current = this.#table.get(this.#cursor.row, this.#next);
     }
     return this.#current;
   }
 
   readonly #next = (): number => this.#count++;
+}
+
+/** One set of parts beyond the local view. */
+export interface Dependency {
+  /** Whether there are no such parts. */
+  readonly isLocal: boolean;
+  readonly classes: RowClasses;
+  /** The local view together with these parts. */
+  readonly key: TableKey;
 }
 
 export class Dependencies {
@@ -52,10 +54,12 @@ export class Dependencies {
   readonly #cursor: Cursor;
   readonly #model: Model;
   readonly #column: number;
+  readonly #classes: Map<Reads, RowClasses>;
   readonly #known = new Map<Reads, Dependency>();
 
-  /** `at` is the index of the node. */
-  constructor(cursor: Cursor, sides: Sides, at: number) {
+  /** `at` is the index of the node. `classes` is shared with the other nodes. */
+  constructor(cursor: Cursor, sides: Sides, at: number, classes: Map<Reads, RowClasses>) {
+    this.#classes = classes;
     this.local = localViewOf(sides, sides.nodes[at]!);
     this.#cursor = cursor;
     this.#model = sides.model.machine.model;
@@ -65,7 +69,16 @@ export class Dependencies {
   /** Returns the dependency of a computation with these recorded reads. */
   of(recorded: Reads): Dependency {
     const reads = recorded & ~this.local.reads!;
-    return cached(this.#known, reads, () => new Dependency(this.#cursor, this.#model, this.local, this.#column, reads));
+    return cached(this.#known, reads, () => {
+      const all = readSetOf(this.#model, { ...this.local, reads: recorded | this.local.reads! });
+      const whole = all.isTotal ? [...this.#cursor.layout.columns.keys()] : [this.#column];
+      const classes = cached(
+        this.#classes,
+        reads,
+        () => new RowClasses(this.#cursor, readSetOf(this.#model, { reads })),
+      );
+      return { isLocal: reads === 0n, classes, key: { whole, reads: all } };
+    });
   }
 }
 

@@ -33,6 +33,8 @@ export interface Inbox {
   readonly messages: readonly Message[];
   /** The distinct messages that are not behind another one in a queue. */
   readonly deliverable: readonly Message[];
+  /** The number of messages in each network. */
+  readonly counts: readonly number[];
 }
 
 interface Edit {
@@ -95,7 +97,10 @@ export class InboxColumn implements Column {
       const deliverable = messages.filter((message, at) =>
         message.discipline === "fifo" ? messages[at - 1]?.rank !== message.rank : messages[at - 1] !== message,
       );
-      return { messages, deliverable: deliverable.length === messages.length ? messages : deliverable };
+      const counts = this.#machine.model.networks.map(
+        ({ id }) => messages.filter(({ envelope }) => envelope.message.network === id).length,
+      );
+      return { messages, counts, deliverable: deliverable.length === messages.length ? messages : deliverable };
     });
   }
 

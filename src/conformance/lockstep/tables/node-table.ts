@@ -9,10 +9,10 @@ import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
 import type { CodeNode, Input, NodeState } from "../code/node.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
-import { readSetOf } from "../memo/read-set.ts";
+import { type Reads, readSetOf } from "../memo/read-set.ts";
 import type { Sides, Successor } from "../product/outcome.ts";
 import { restart, type Successors, type Trigger, type Triggers } from "../product/successors.ts";
-import { Dependencies, type Dependency } from "./dependencies.ts";
+import { Dependencies, type Dependency, type RowClasses } from "./dependencies.ts";
 import { ForgedInputs } from "./forged-inputs.ts";
 import type { InboxColumn } from "./inbox-column.ts";
 import { RowTable } from "./row-table.ts";
@@ -33,7 +33,11 @@ interface Results<Result> {
   readonly dependency: Dependency;
   /** If the computation called the definition's `within`: the state of the node that it passed. */
   readonly after: NodeState | undefined;
-  readonly byKey: Map<number, Result>;
+  /** The most recently used entry. Neighbouring rows mostly need the same one. */
+  key: number;
+  result: Result;
+  /** All entries, if there is more than one. */
+  byKey: Map<number, Result> | undefined;
   readonly next: Results<Result> | undefined;
 }
 
@@ -55,7 +59,9 @@ export interface Status {
   readonly hasUrgent: boolean;
   readonly isReceiving: boolean;
   readonly first: readonly Reaction[];
-  readonly last: readonly Reaction[];
+  last: readonly Reaction[];
+  /** Whether the inputs that never have an effect have been removed from `last`. */
+  isPruned: boolean;
   readonly view: View;
 }
 
@@ -65,6 +71,12 @@ interface View extends Memo<Status> {
   readonly messages: (Reaction | undefined)[];
   /** For each list of forged messages, by its id, and for each single one. */
   forged: { readonly lists: Map<number, readonly Reaction[]>; readonly single: Map<Input, Reaction> } | undefined;
+}
+
+/** The tables that serve all nodes. */
+export interface SharedTables {
+  readonly within: WithinTable | undefined;
+  readonly classes: Map<Reads, RowClasses>;
 }
 
 /** The table is emptied when it has learned this many results, if that is more than the rows that it has expanded. */
@@ -85,7 +97,8 @@ export class NodeTable {
   readonly #inboxColumn: number;
   readonly #inbox: InboxColumn | undefined;
   readonly #forged: ForgedInputs | undefined;
-  readonly #visit: TransitionVisitor;
+  /** The visitor of the current expansion. */
+  #visit!: TransitionVisitor;
   #learned = 0;
   #expanded = 0;
 
@@ -94,9 +107,8 @@ export class NodeTable {
     cursor: Cursor,
     sides: Sides & { readonly recorder: ReadRecorder },
     successors: Successors,
-    within: WithinTable | undefined,
+    { within, classes }: SharedTables,
     at: number,
-    visit: TransitionVisitor,
   ) {
     const { layout } = cursor;
     const { model } = sides.model.machine;
@@ -107,12 +119,11 @@ export class NodeTable {
     this.#within = within;
     this.#at = at;
     this.#node = sides.nodes[at]!;
-    this.#dependencies = new Dependencies(cursor, sides, at);
+    this.#dependencies = new Dependencies(cursor, sides, at, classes);
     this.#views = new RowTable(layout, readSetOf(model, this.#dependencies.local), [at]);
     this.#inboxColumn = layout.inboxColumnOf(this.#node.name);
     this.#inbox = layout.columns[this.#inboxColumn] as InboxColumn | undefined;
     this.#forged = model.byzantine && new ForgedInputs(cursor, sides, successors, this.#node);
-    this.#visit = visit;
   }
 
   /** Returns the node's status in the cursor's row. */
@@ -126,11 +137,18 @@ export class NodeTable {
   }
 
   /** Visits the node's transitions from the cursor's row. Returns false if the visitor has ended the expansion. */
-  expand({ first, isReceiving, last, view }: Status): boolean {
+  expand(status: Status, visit: TransitionVisitor): boolean {
+    this.#visit = visit;
+    const { first, isReceiving, last, view } = status;
     this.preventsDelay = false;
     if (!this.#followAll(first)) return false;
     if (!isReceiving) return true;
-    return this.#receive(view) && this.#receiveForged(view) && this.#followAll(last);
+    if (!this.#receive(view) || !this.#receiveForged(view) || !this.#followAll(last)) return false;
+    if (!status.isPruned) {
+      status.last = last.filter(hasEffect);
+      status.isPruned = true;
+    }
+    return true;
   }
 
   #receive({ messages }: View): boolean {
@@ -153,15 +171,12 @@ export class NodeTable {
     const reactions = forged.messages.map(({ trigger, input }) => cached(single, input, () => newReaction(trigger)));
     if (!this.#followAll(reactions)) return false;
     // The code ignores most forged messages.
-    lists.set(
-      forged.id,
-      reactions.filter(({ always }) => always !== noOutcome),
-    );
+    lists.set(forged.id, reactions.filter(hasEffect));
     return true;
   }
 
   #followAll(reactions: readonly Reaction[]): boolean {
-    for (const reaction of reactions) if (!this.#follow(reaction)) return false;
+    for (let at = 0; at < reactions.length; at++) if (!this.#follow(reactions[at]!)) return false;
     return true;
   }
 
@@ -169,7 +184,8 @@ export class NodeTable {
     const outcome = reaction.always ?? this.#find(reaction) ?? this.#learnOutcome(reaction);
     if (outcome === noOutcome) return true;
     if (outcome.preventsDelay) this.preventsDelay = true;
-    for (const transition of outcome.transitions) if (!this.#visit(transition)) return false;
+    const { transitions } = outcome;
+    for (let at = 0; at < transitions.length; at++) if (!this.#visit(transitions[at]!, reaction.trigger)) return false;
     return true;
   }
 
@@ -177,8 +193,13 @@ export class NodeTable {
     for (let results = memo.results; results; results = results.next) {
       const { dependency, after } = results;
       const within = after ? this.#within!.resultOf(this.#at, after) : 0;
-      const result = results.byKey.get(dependency.current() * withinResultCount + within);
-      if (result) return result;
+      const key = dependency.classes.current() * withinResultCount + within;
+      if (key === results.key) return results.result;
+      const result = results.byKey?.get(key);
+      if (!result) continue;
+      results.key = key;
+      results.result = result;
+      return result;
     }
     return undefined;
   }
@@ -194,7 +215,15 @@ export class NodeTable {
       const isRestarting = successors.isRestarting(state, this.#at);
       const { first, isReceiving, last } = isRestarting ? restarting : successors.triggersOf(state, this.#at);
       const hasUrgent = successors.hasUrgent && state.states.some((one) => clocks.urgent(one, this.#node));
-      return { isRestarting, hasUrgent, isReceiving, first: first.map(newReaction), last: last.map(newReaction), view };
+      return {
+        isRestarting,
+        hasUrgent,
+        isReceiving,
+        first: first.map(newReaction),
+        last: last.map(newReaction),
+        isPruned: false,
+        view,
+      };
     };
     return this.#learn(view, compute, (status) => status);
   }
@@ -233,14 +262,13 @@ export class NodeTable {
     const result = convert(recorded.result, dependency);
     if (dependency.isLocal && !call) memo.always = result;
     else if (!dependency.key.reads.isTotal) {
+      const key = dependency.classes.current() * withinResultCount + (call ? withinResults.indexOf(call.result) : 0);
       let results = memo.results;
       while (results && (results.dependency !== dependency || results.after !== call?.after)) results = results.next;
-      if (!results) {
-        results = { dependency, after: call?.after, byKey: new Map(), next: memo.results };
-        memo.results = results;
-      }
-      const within = call ? withinResults.indexOf(call.result) : 0;
-      results.byKey.set(dependency.current() * withinResultCount + within, result);
+      if (results) {
+        results.byKey ??= new Map([[results.key, results.result]]);
+        results.byKey.set(key, result);
+      } else memo.results = { dependency, after: call?.after, key, result, byKey: undefined, next: memo.results };
     }
     return result;
   }
@@ -251,3 +279,5 @@ const restarting: Triggers = { first: [restart], isReceiving: false, last: [] };
 const newView = (): View => ({ always: undefined, results: undefined, messages: [], forged: undefined });
 
 const newReaction = (trigger: Trigger): Reaction => ({ always: undefined, results: undefined, trigger });
+
+const hasEffect = ({ always }: Reaction): boolean => always !== noOutcome;

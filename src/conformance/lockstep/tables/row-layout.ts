@@ -12,7 +12,7 @@
  */
 import { assert } from "../../../base/source/index.ts";
 import type { Parcel, Value } from "../../../checker/interpreter/index.ts";
-import type { CodeNode } from "../code/node.ts";
+import type { CodeNode, NodeState } from "../code/node.ts";
 import type { Content } from "../code/sender.ts";
 import type { ModelSide } from "../product/model-side.ts";
 import type { ProductState } from "../product/product-state.ts";
@@ -38,8 +38,8 @@ export class RowLayout {
   readonly #nodeCount: number;
   readonly #cellCount: number;
   readonly #inboxOf: ReadonlyMap<string, number>;
-  /** The ids of the networks that have a capacity. Only their messages are counted. */
-  readonly #bounded: readonly number[];
+  /** Whether any network has a capacity. Otherwise messages are not counted. */
+  readonly #hasCapacity: boolean;
 
   constructor(model: ModelSide, nodes: readonly CodeNode[]) {
     const { machine, projection } = model;
@@ -72,11 +72,16 @@ export class RowLayout {
     this.#nodeCount = nodes.length;
     this.#cellCount = cells.length;
     this.#inboxOf = new Map(this.inboxes.flatMap((inbox, at) => inbox.recipients.map((name) => [name, at] as const)));
-    this.#bounded = networks.filter(({ capacity }) => capacity !== undefined).map(({ id }) => id);
+    this.#hasCapacity = networks.some(({ capacity }) => capacity !== undefined);
   }
 
   newRow(): Row {
     return new Int32Array(this.stateCount + 1);
+  }
+
+  isSame(one: Row, other: Row): boolean {
+    for (let at = 0; at < this.width; at++) if (one[at] !== other[at]) return false;
+    return true;
   }
 
   /** Returns the index of the column with the messages to a node or process, or -1 if it receives none. */
@@ -88,12 +93,13 @@ export class RowLayout {
   /** Fills in the derived elements of a row. */
   derive(row: Row): void {
     row[this.stateCount] = this.#countStates(row);
-    if (this.#bounded.length === 0) return;
+    if (!this.#hasCapacity) return;
     const { width, inboxes } = this;
     for (let at = width; at < this.stateCount; at++) row[at] = 0;
-    for (let at = 0; at < inboxes.length; at++)
-      for (const { envelope } of inboxes[at]!.values[row[width - inboxes.length + at]!]!.messages)
-        row[width + envelope.message.network]!++;
+    for (let at = 0; at < inboxes.length; at++) {
+      const { counts } = inboxes[at]!.values[row[width - inboxes.length + at]!]!;
+      for (let network = 0; network < counts.length; network++) row[width + network]! += counts[network]!;
+    }
   }
 
   /** Returns the row of a product state. `similar` is a row that probably shares most columns with it. */
@@ -147,10 +153,20 @@ export class RowLayout {
       assign(this.hidden, states.length);
       states.push(machine.assemble([...values], parcels));
     }
-    const nodes = this.variables.slice(0, this.#nodeCount).map((column, at) => column.values[row[at]!]!);
-    const waiting = [...nodes.keys()].filter((at) => nodes[at]!.isWaiting);
-    const payload = payloads.size > 0 ? payloads : undefined;
-    return { nodes: nodes.map(({ node }) => node!), states, payload, waiting, depth: 0 };
+    const { nodes, waiting } = this.nodesOf(row);
+    return { nodes, states, payload: payloads.size > 0 ? payloads : undefined, waiting, depth: 0 };
+  }
+
+  /** Returns the code's part of the product state of a row. */
+  nodesOf(row: Row): Pick<ProductState, "nodes" | "waiting"> {
+    const nodes: NodeState[] = [];
+    const waiting: number[] = [];
+    for (let at = 0; at < this.#nodeCount; at++) {
+      const { node, isWaiting } = this.variables[at]!.values[row[at]!]!;
+      nodes.push(node!);
+      if (isWaiting) waiting.push(at);
+    }
+    return { nodes, waiting };
   }
 
   #countStates(row: Row): number {

@@ -1,42 +1,64 @@
 /** Builds the start of a fault-free run from a row, without decoding the row. */
 import type { InFlightMessage } from "../goal/fault-free-calls.ts";
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
+import type { TimedNode } from "../goal/timed-nodes.ts";
+import { PairMemo } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { FaultFreeStarts } from "../product/fault-free-starts.ts";
 import type { Sides } from "../product/outcome.ts";
+import { noTimers } from "../product/running-timers.ts";
 import type { Message } from "./inbox-column.ts";
 import { RowTable } from "./row-table.ts";
 import type { Cursor } from "./transition.ts";
 
-/** Returns a function that computes the start for the cursor's row, given the id of its running timers. */
-export function rowStarts(
-  cursor: Cursor,
-  { model, nodes }: Sides,
-  starts: FaultFreeStarts,
-): (timers: number) => FaultFreeStart {
-  const { layout, row } = cursor;
-  const environments = new RowTable<Environment>(
-    layout,
-    readSetOf(model.machine.model, { variables: model.memory.has }),
-  );
-  const learnEnvironment = () => starts.environmentOf(cursor.state);
-  const known = new Map<Message, InFlightMessage>();
-  const convert = (message: Message): InFlightMessage => {
-    let converted = known.get(message);
+const noMessages: readonly InFlightMessage[] = [];
+
+export class RowStarts {
+  readonly #cursor: Cursor;
+  readonly #starts: FaultFreeStarts;
+  readonly #environments: RowTable<Environment>;
+  /** For each node: from the value of its column and the id of its list of timers, to an index in `#timed`. */
+  readonly #timedIndexes: readonly PairMemo[];
+  readonly #timed: TimedNode[] = [];
+  readonly #messages = new Map<Message, InFlightMessage>();
+
+  constructor(cursor: Cursor, { model, nodes }: Sides, starts: FaultFreeStarts) {
+    const { layout } = cursor;
+    this.#cursor = cursor;
+    this.#starts = starts;
+    this.#environments = new RowTable(layout, readSetOf(model.machine.model, { variables: model.memory.has }));
+    this.#timedIndexes = nodes.map((_node, at) => {
+      const { values } = layout.variables[at]!;
+      return new PairMemo((value, timers) => this.#timed.push(starts.nodeOf(at, values[value]!.node!, timers)) - 1);
+    });
+  }
+
+  /** Returns the start for the cursor's row. `running` is an id from `RunningTimers`. */
+  startOf(running: number): FaultFreeStart {
+    const { layout, row } = this.#cursor;
+    const starts = this.#starts;
+    const environment = this.#environments.get(row, this.#learnEnvironment);
+    const lists = starts.running.get(running);
+    const nodes: TimedNode[] = [];
+    let isRunning = true;
+    for (let at = 0; at < lists.length; at++) {
+      const { node, isWaiting } = layout.variables[at]!.values[row[at]!]!;
+      isRunning &&= node!.up && !isWaiting;
+      nodes.push(this.#timed[this.#timedIndexes[at]!.get(row[at]!, environment.isSilent[at] ? noTimers : lists[at]!)]!);
+    }
+    const first = isRunning ? noMessages : starts.firstInputs(layout.nodesOf(row));
+    const messages = starts.deliversMessages ? layout.messagesOf(row).map(this.#convert) : noMessages;
+    return { nodes, first, messages, environment };
+  }
+
+  readonly #learnEnvironment = (): Environment => this.#starts.environmentOf(this.#cursor.state);
+
+  readonly #convert = (message: Message): InFlightMessage => {
+    let converted = this.#messages.get(message);
     if (!converted) {
-      converted = starts.messageOf(message.envelope, cursor.state);
-      known.set(message, converted);
+      converted = this.#starts.messageOf(message.envelope, this.#cursor.state);
+      this.#messages.set(message, converted);
     }
     return converted;
-  };
-  return (timers) => {
-    const columns = nodes.map((_node, at) => layout.variables[at]!.values[row[at]!]!);
-    return starts.startOf(
-      columns.map(({ node }) => node!),
-      (at) => columns[at]!.isWaiting,
-      timers,
-      starts.deliversMessages ? layout.messagesOf(row).map(convert) : [],
-      environments.get(row, learnEnvironment),
-    );
   };
 }

@@ -15,15 +15,15 @@ import type { ReadRecorder } from "../memo/read-recorder.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Explorer } from "../product/explored-states.ts";
 import type { FaultFreeStarts } from "../product/fault-free-starts.ts";
-import type { Sides } from "../product/outcome.ts";
+import type { Sides, Successor } from "../product/outcome.ts";
 import { type Divergence, holdsInSome, type ProductState } from "../product/product-state.ts";
 import type { TimerEffects } from "../product/running-timers.ts";
-import type { Successors } from "../product/successors.ts";
+import type { Successors, Trigger } from "../product/successors.ts";
 import type { Tally } from "../product/tally.ts";
 import { AdversaryTables } from "./adversary-tables.ts";
 import { NodeTable, type Status } from "./node-table.ts";
 import { type Row, RowLayout } from "./row-layout.ts";
-import { rowStarts } from "./row-starts.ts";
+import { RowStarts } from "./row-starts.ts";
 import { RowTable } from "./row-table.ts";
 import { Cursor, type Transition } from "./transition.ts";
 import { WithinTable } from "./within-table.ts";
@@ -64,7 +64,8 @@ export class TableExplorer implements Explorer {
     this.#cursor = cursor;
     this.#successors = successors;
     this.#adversary = new AdversaryTables(cursor, model, successors);
-    this.#nodes = nodes.map((_node, at) => new NodeTable(cursor, sides, successors, within, at, this.#follow));
+    const shared = { within, classes: new Map() };
+    this.#nodes = nodes.map((_node, at) => new NodeTable(cursor, sides, successors, shared, at));
     this.#isSynchronous = model.machine.model.variables.some(({ role }) => role === "round");
     this.#rows = new TupleSet(this.#layout.width);
     this.#timerEffects = timerEffects && new IntList();
@@ -118,7 +119,7 @@ export class TableExplorer implements Explorer {
   }
 
   faultFreeStarts(starts: FaultFreeStarts): (index: number) => FaultFreeStart {
-    const startOf = rowStarts(this.#cursor, this.#sides, starts);
+    const rowStarts = new RowStarts(this.#cursor, this.#sides, starts);
     // Parents precede their children, so one pass can replace each effect by the id of the timers that are running.
     const timers = this.#timerEffects!;
     let converted = this.#initial.length;
@@ -126,7 +127,7 @@ export class TableExplorer implements Explorer {
       for (; converted <= index; converted++)
         timers.set(converted, starts.running.after(timers.get(this.#parents.get(converted)), timers.get(converted)));
       this.#moveTo(index);
-      return startOf(timers.get(index));
+      return rowStarts.startOf(timers.get(index));
     };
   }
 
@@ -148,14 +149,14 @@ export class TableExplorer implements Explorer {
       const status = nodes[at]!.status();
       statuses[at] = status;
       if (!status.isRestarting) continue;
-      nodes[at]!.expand(status);
+      nodes[at]!.expand(status, this.#follow);
       return;
     }
     this.#adversary.expand(this.#count);
     let mayBeOverdue = false;
     for (let at = 0; at < nodes.length; at++) {
       const node = nodes[at]!;
-      if (!node.expand(statuses[at]!)) return;
+      if (!node.expand(statuses[at]!, this.#follow)) return;
       mayBeOverdue ||= statuses[at]!.hasUrgent && !node.preventsDelay;
     }
     if (!mayBeOverdue) return;
@@ -198,16 +199,33 @@ export class TableExplorer implements Explorer {
     return path.reverse();
   }
 
-  /** Recomputes the step from a product state to the row with this index. */
+  /** Recomputes the step to the row with this index. `state` is the product state of its parent. */
   #stepTo(state: ProductState, index: number): ProductState {
-    const { width } = this.#layout;
-    const wanted = this.#layout.newRow();
+    const layout = this.#layout;
+    const wanted = layout.newRow();
     this.#rows.read(index, wanted);
-    for (const successor of this.#successors.of(state)) {
-      if (successor.kind !== "pair") continue;
-      const row = this.#layout.encode(successor.pair, wanted);
-      if (row.every((value, at) => at >= width || value === wanted[at])) return successor.pair;
-    }
+    this.#moveTo(this.#parents.get(index));
+    for (const successor of this.#candidates(state, wanted))
+      if (successor.kind === "pair" && layout.isSame(layout.encode(successor.pair, wanted), wanted))
+        return successor.pair;
     assert(false, "the transition tables have a step that the product state does not have");
+  }
+
+  /** Yields the successors of the cursor's row that may be `wanted`. The tables tell which trigger leads there. */
+  *#candidates(state: ProductState, wanted: Row): Generator<Successor> {
+    if (this.#isSynchronous) return yield* this.#successors.of(state);
+    const statuses = this.#nodes.map((node) => node.status());
+    const restarting = statuses.findIndex(({ isRestarting }) => isRestarting);
+    if (restarting < 0) yield* this.#successors.ofAdversary(state);
+    for (const [at, node] of this.#nodes.entries()) {
+      let found: Trigger | undefined;
+      if (restarting < 0 || restarting === at)
+        node.expand(statuses[at]!, (transition, trigger) => {
+          this.#cursor.apply(transition, this.#target);
+          if (this.#layout.isSame(this.#target, wanted)) found = trigger;
+          return found === undefined;
+        });
+      if (found) yield* this.#successors.after(state, at, found);
+    }
   }
 }

@@ -3,6 +3,7 @@
 import type { Successor } from "../product/outcome.ts";
 import type { Divergence, ProductState } from "../product/product-state.ts";
 import type { TimerEffects } from "../product/running-timers.ts";
+import type { Trigger } from "../product/successors.ts";
 import type { Counter, Tally } from "../product/tally.ts";
 import type { Row, RowLayout } from "./row-layout.ts";
 import type { RowTable } from "./row-table.ts";
@@ -99,5 +100,5 @@ export class Cursor {
   }
 }
 
-/** Receives the transitions of a row in search order. It returns false to end the expansion. */
-export type TransitionVisitor = (transition: Transition) => boolean;
+/** Receives the transitions of a row in search order, each with its trigger. It returns false to end the expansion. */
+export type TransitionVisitor = (transition: Transition, trigger: Trigger) => boolean;

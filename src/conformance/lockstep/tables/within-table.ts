@@ -4,7 +4,7 @@ import type { NodeState } from "../code/node.ts";
 import { IntList, TupleSet } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
 import type { Sides, Within, WithinResult } from "../product/outcome.ts";
-import { RowTable } from "./row-table.ts";
+import { RowClasses } from "./dependencies.ts";
 import type { Cursor } from "./transition.ts";
 
 /** Results are identified by their index in this list. A call that throws has the next index. */
@@ -17,8 +17,7 @@ export class WithinTable {
   readonly #within: Within;
   readonly #nodeCount: number;
   /** Numbers the sets of Byzantine nodes. */
-  readonly #byzantineSets: RowTable<number>;
-  #byzantineSetCount = 0;
+  readonly #byzantineSets: RowClasses;
   readonly #key: Int32Array;
   readonly #keys: TupleSet;
   readonly #results = new IntList();
@@ -27,7 +26,7 @@ export class WithinTable {
     this.#cursor = cursor;
     this.#within = within;
     this.#nodeCount = nodes.length;
-    this.#byzantineSets = new RowTable(cursor.layout, readSetOf(model.machine.model, {}));
+    this.#byzantineSets = new RowClasses(cursor, readSetOf(model.machine.model, {}));
     this.#key = new Int32Array(nodes.length + 1);
     this.#keys = new TupleSet(this.#key.length);
   }
@@ -38,14 +37,12 @@ export class WithinTable {
     const key = this.#key;
     for (let at = 0; at < this.#nodeCount; at++) key[at] = layout.variables[at]!.values[row[at]!]!.node!.id;
     key[mover] = after.id;
-    key[this.#nodeCount] = this.#byzantineSets.get(row, this.#nextByzantineSet);
+    key[this.#nodeCount] = this.#byzantineSets.current();
     const { size } = this.#keys;
     const id = this.#keys.intern(key);
     if (id === size) this.#results.set(id, this.#evaluate(mover, after));
     return this.#results.get(id);
   }
-
-  readonly #nextByzantineSet = (): number => this.#byzantineSetCount++;
 
   #evaluate(mover: number, after: NodeState): number {
     try {
