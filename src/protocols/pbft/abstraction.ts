@@ -4,7 +4,7 @@
  */
 import type { Protocol } from "lockstep";
 import { backupsOf, numbersOf } from "./log.ts";
-import { nullRequest, type Request } from "./service.ts";
+import { apply, nullRequest, type Request, type Service } from "./service.ts";
 import { type Statement, sign, verified } from "./signatures.ts";
 import type { Certificate, Numbered, State, ViewChange } from "./types.ts";
 import { statementOf } from "./view-change.ts";
@@ -42,6 +42,13 @@ export const messages: Protocol["messages"] = {
   NewView: ({ view, ordered }) => ({ view, ordered: mapped(ordered, toModel) }),
 };
 
+/** The service state at `sequence`, as far as the commits of the latest views reveal it. */
+function replayed(commits: readonly (Certificate & { sequence: number })[], sequence: number): Service {
+  if (sequence === 0) return [[], []];
+  const [latest] = commits.filter((one) => one.sequence === sequence).sort((one, other) => other.view - one.view);
+  return apply(replayed(commits, sequence - 1), latest?.request ?? nullRequest, sequence);
+}
+
 /**
  * Builds a forged message with the strongest proof available to a Byzantine replica: the signatures that it has
  * overheard plus its own, each included twice.
@@ -74,8 +81,10 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
       const genuine = overheard(type).find((one) => one.sequence === sequence);
       return { sequence, signature: genuine?.signature.replace(genuine.from, me.name) ?? "" };
     }
-    case "StateTransfer":
-      return { sequence, snapshot: "[[],[]]", proof: proofOf(me.peers, ["Checkpoint", sequence, "[[],[]]"]) };
+    case "StateTransfer": {
+      const snapshot = JSON.stringify(replayed(overheard("Commit"), sequence));
+      return { sequence, snapshot, proof: proofOf(me.peers, ["Checkpoint", sequence, snapshot]) };
+    }
     case "ViewChange":
       return signed(
         fields.stable,
@@ -86,7 +95,8 @@ export const forgery: Protocol["forgery"] = ({ type, ...fields }, overheard, me)
         })),
       );
     case "NewView": {
-      const genuine = overheard("ViewChange");
+      // A replica that has not asked for this view is represented by its message for another view, or by a fake.
+      const genuine = overheard("ViewChange").toSorted((one, other) => +(one.view === view) - +(other.view === view));
       const changes = me.nodes.Replica.map((name: string) => [
         name,
         genuine.findLast(({ from }) => from === name) ?? signed(0, {}),

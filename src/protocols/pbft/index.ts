@@ -8,16 +8,11 @@ import { within } from "./bounds.ts";
 import { byzantineReplica } from "./byzantine-replica.ts";
 import { type Client, client } from "./client.ts";
 import { contract } from "./contract.ts";
+import { invocation } from "./invocations.ts";
 import { missing, properties } from "./properties.ts";
 import { replica } from "./replica.ts";
-import { type Invocation, requestOf } from "./service.ts";
-
-/** The concrete form of the model's nth request. It would return a different result if it were executed twice. */
-const invocation = (n: number): Invocation => ({
-  client: `c${n}`,
-  timestamp: 1,
-  operation: { kind: "cas", key: "x", value: n },
-});
+import { searches } from "./searches.ts";
+import { requestOf } from "./service.ts";
 
 /** An application. It retries, because the client node may have crashed. */
 const workload: Workload = function* (operation, { name, operation: timestamp }) {
@@ -32,9 +27,7 @@ const workload: Workload = function* (operation, { name, operation: timestamp })
 const pbft: Protocol = {
   model: "models/pbft.spec",
   set: { Requests: 1, MaxView: 0 },
-  searches: {
-    small: {},
-  },
+  searches,
   /** `Sequences` bounds the length of a trace. The implementation does not use it. */
   runs: { Period: 3, Sequences: 128, "restart.total": 1 },
   sizes: [{ F: 2 }],
