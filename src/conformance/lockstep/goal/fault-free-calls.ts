@@ -44,12 +44,14 @@ export class FaultFreeCalls {
   readonly #states = new Map<CodeNode, Map<string, FaultFreeNode>>();
   readonly #bySearchState = new WeakMap<NodeState, FaultFreeNode>();
   readonly #messages = new Map<string, InFlightMessage>();
-  readonly #timers = new WeakMap<RunningTimer, InFlightMessage>();
+  /** By node, because nodes with equal timers may share one `RunningTimer`. */
+  readonly #timers: readonly WeakMap<RunningTimer, InFlightMessage>[];
 
   constructor(nodes: readonly CodeNode[], contract: Calls, waits: { readonly [name: string]: Wait } = {}) {
     this.#nodes = nodes;
     this.#contract = contract;
     this.#waits = waits;
+    this.#timers = nodes.map(() => new WeakMap());
   }
 
   /** Converts a node state from the search. A node that is down is recovered. */
@@ -71,7 +73,7 @@ export class FaultFreeCalls {
 
   /** Returns the input with which a timer of this node expires. */
   timerMessage(at: number, node: CodeNode, timer: RunningTimer): InFlightMessage {
-    return cached(this.#timers, timer, () => this.internMessage(at, { ...timer.input, from: node.name }));
+    return cached(this.#timers[at]!, timer, () => this.internMessage(at, { ...timer.input, from: node.name }));
   }
 
   /** Picks a timer's duration. Later nodes wait longer, so that the nodes do not all act at once. */
