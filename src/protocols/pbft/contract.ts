@@ -3,7 +3,7 @@
  * would mask most omissions.
  */
 import { type Call, type Effects, effectsOf } from "lockstep";
-import { outcomeSince } from "./service.ts";
+import { nullRequest, outcomeSince, type Service } from "./service.ts";
 import { isSigned } from "./signatures.ts";
 import type { State, Vote } from "./types.ts";
 
@@ -61,6 +61,17 @@ export const contract = {
     effectsOf(call).sent.some(({ request }) => request && !(request in call.after.open))
       ? `${call.me.name} will ignore the replies`
       : undefined,
+
+  "§4.1, §4.3: executed requests are remembered after a restart or a state transfer": ({ me, before, after }: Call) => {
+    if (!me.names.Replica || before?.executed === after.executed) return undefined;
+    const { checkpoint, committed, executed, service }: State = after;
+    const [, outcomes]: Service = JSON.parse(checkpoint.snapshot);
+    const since = Object.entries(committed).flatMap(([at, request]) => (Number(at) <= executed ? [request] : []));
+    const holds = [...outcomes.map(([, [request]]) => request), ...since].every(
+      (request) => request === nullRequest || outcomeSince(service, request),
+    );
+    return holds ? undefined : `${me.name} may execute a request twice`;
+  },
 
   "§4.2: logging a vote does not displace other votes": stateChangeRule(
     "loses votes",

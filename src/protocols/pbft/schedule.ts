@@ -106,14 +106,20 @@ function historyOf(schedule: Schedule, parameters: Parameters): readonly States[
 
 /** Returns a test of whether the correct nodes are in one of these combinations of states. */
 function oneOf(history: readonly States[]): (states: States) => boolean {
-  return (states) => {
-    let candidates = history;
-    for (const [name, state] of states) {
-      const equal = [...new Set(candidates.map((one) => one.get(name)))].filter((other) => isEqual(state, other));
-      candidates = candidates.filter((one) => equal.includes(one.get(name)));
+  /** For a node's state, the bit set of the positions in the history at which the node has it. */
+  const known = new WeakMap<object, bigint>();
+  const positionsOf = (name: string, state: object): bigint => {
+    let positions = 0n;
+    let isSame = false;
+    for (const [at, states] of history.entries()) {
+      if (states.get(name) !== history[at - 1]?.get(name)) isSame = isEqual(state, states.get(name));
+      if (isSame) positions |= 1n << BigInt(at);
     }
-    return candidates.length > 0;
+    known.set(state, positions);
+    return positions;
   };
+  return (states) =>
+    [...states].reduce((common, [name, state]) => common & (known.get(state) ?? positionsOf(name, state)), -1n) !== 0n;
 }
 
 function isEqual(one: any, other: any): boolean {

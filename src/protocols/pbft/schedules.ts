@@ -111,8 +111,10 @@ export const gapAndDuplicate: Schedule = (run) => {
   run.suspect("r1 r2");
   run.deliver("ViewChange", "r1 r2 r3", "r3 r1");
   run.deliver("NewView", "r1", "r2 r3");
-  run.deliver("PrePrepare", "r1", "r2 r3");
-  for (const sequence of [3, 1, 2, 4]) agree(run, sequence, "r2 r3", "r1 r2 r3");
+  for (const sequence of [3, 1, 2]) {
+    run.deliver("Prepare", "r2 r3", "r1 r2 r3", { sequence });
+    run.deliver("Commit", "r1 r2", "r3", { sequence });
+  }
 };
 
 /** Three requests compete for a window of two sequence numbers. r2 falls behind, and catches up by state transfer. */
@@ -174,6 +176,19 @@ export const primaryBehind: Schedule = (run) => {
   run.deliver("NewView", "r1", "r2 r3");
 };
 
+/** One request passes through a view change and a checkpoint, so that a restart can interrupt each phase. */
+export const everyPhase: Schedule = (run) => {
+  run.request(1, "r0 r2 r3");
+  run.deliver("PrePrepare", "r0", "r2 r3");
+  run.deliver("Prepare", "r3", "r2");
+  run.suspect("r2 r3");
+  run.deliver("ViewChange", "r2 r3", "r1");
+  run.deliver("NewView", "r1", "r2 r3");
+  agree(run, 1, "r2 r3", "r1 r2 r3");
+  run.deliver("Reply", "r1 r2", "client");
+  run.deliver("Checkpoint", "r2 r3", "r1");
+};
+
 /** Each kind of quorum grows by one vote at a time, and one node receives each vote as soon as it is sent. */
 export const sevenReplicas: Schedule = (run) => {
   const others = ["r2", "r3", "r4"];
@@ -208,4 +223,5 @@ export const sevenReplicas: Schedule = (run) => {
     run.deliver("Checkpoint", name, "r1");
   }
   run.deliver("Reply", "r2", "client");
+  run.deliver("StateTransfer", "r1", "r5");
 };

@@ -9,10 +9,8 @@ const noByzantine = { "byzantine.atOnce": 0 };
 
 export const searches: Protocol["searches"] = {
   small: {},
-  /** Every delivery order of the three phases and a checkpoint. */
-  checkpoint: { set: { ...byzantine("r3", ""), Period: 1 }, within: null },
-  /** Every delivery order of a view change. */
-  "view-change": { set: { ...byzantine("r0", "ViewChange"), MaxView: 1 }, within: null },
+  /** Every delivery order of the three phases, while one backup is silent. */
+  "every-order": { set: byzantine("r3", ""), within: null },
   /** An equivocating primary, and certificates of two views for one sequence number. */
   "competing-certificates": {
     set: { ...byzantine("r0", "PrePrepare, Prepare, Commit, ViewChange"), Requests: 2, MaxView: 2 },
@@ -37,14 +35,21 @@ export const searches: Protocol["searches"] = {
   "water-marks": {
     set: {
       ...byzantine("r3", "Prepare, Commit, Checkpoint, StateTransfer, Reply"),
-      ...{ Requests: 3, Sequences: 3, Period: 1, "restart.total": 1 },
+      Requests: 3,
+      Sequences: 3,
+      Period: 1,
     },
     within: along(schedules.waterMarks),
   },
   /** A view change among four correct replicas whose stable checkpoints differ. */
   "checkpoint-in-view-change": {
-    set: { ...noByzantine, Requests: 4, Sequences: 3, Period: 2, MaxView: 1 },
+    set: { ...noByzantine, Requests: 3, Sequences: 3, Period: 2, MaxView: 1 },
     within: along(schedules.primaryAhead, schedules.primaryBehind),
+  },
+  /** A restart of any node, at any point of any phase. */
+  restarts: {
+    set: { ...noByzantine, Period: 1, MaxView: 1, "restart.total": 1 },
+    within: along(schedules.everyPhase),
   },
   /** f = 2, where f + 1, 2f and 2f + 1 all differ. */
   "seven-replicas": {

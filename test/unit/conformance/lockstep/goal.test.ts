@@ -37,6 +37,14 @@ it("passes when the goal is reached from every product state", async () => {
   expect((await lockstep(protocol)).pairs).toBe(261);
 });
 
+it("delivers each timer with the name of its own node, even if another node runs an equal timer", async () => {
+  const contract: Protocol["contract"] = {
+    "timers are local": ({ me, input }) =>
+      input?.type === "inquiry" && input.from !== me.name ? `${me.name} got the timer of ${input.from}` : undefined,
+  };
+  expect((await lockstep({ ...protocol, contract })).pairs).toBe(261);
+});
+
 it("finds code that stops making progress", async () => {
   const trusting = changed(manager, (step) => step && { ...step, later: undefined });
   const report = await failureOf({ ResourceManager: trusting });
