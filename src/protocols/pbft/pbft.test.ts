@@ -1,6 +1,8 @@
-/** Tests cases that lock-step does not reach: messages that the model cannot forge, and a second view change. */
+/** Tests a message that the model cannot forge, the choice of a certificate, and the schedules of lock-step. */
 import { expect, it } from "vitest";
 import { replica } from "./replica.ts";
+import { Run } from "./schedule.ts";
+import * as schedules from "./schedules.ts";
 import { nullRequest, requestOf } from "./service.ts";
 import { sign } from "./signatures.ts";
 import type { Replica, State, Turning } from "./types.ts";
@@ -36,4 +38,20 @@ it.each([
   };
   const { preprepared } = after(changeOf(early, 0), changeOf(late, 1), { type: "proceed", from: "r2" });
   expect(preprepared).toEqual({ 1: nullRequest, 2: requestBy(late) });
+});
+
+it.each([
+  ["competingCertificates", 1, 4, "r2", { view: 2, executed: 1 }],
+  ["byzantinePrimary", 1, 4, "r0", { view: 2, executed: 1 }],
+  ["failedViews", 1, 4, "r0", { view: 4, executed: 1 }],
+  ["gapAndDuplicate", 1, 4, "r3", { executed: 3, committed: { 1: nullRequest } }],
+  ["waterMarks", 1, 1, "r2", { executed: 3, checkpoint: { sequence: 2 } }],
+  ["primaryAhead", 1, 2, "r1", { view: 1, executed: 3, checkpoint: { sequence: 2 } }],
+  ["primaryBehind", 1, 2, "r2", { view: 1, active: true, checkpoint: { sequence: 2 } }],
+  ["everyPhase", 1, 1, "r1", { view: 1, checkpoint: { sequence: 1 } }],
+  ["sevenReplicas", 2, 1, "r5", { checkpoint: { sequence: 1 } }],
+] as const)("the schedule %s runs to its end", (name, F, Period, node, expected) => {
+  const run = new Run({ F, Period });
+  schedules[name](run);
+  expect(run.states.get(node)).toMatchObject(expected);
 });

@@ -78,6 +78,12 @@ export const plantedBugs = {
     shows: ".stable",
     search: 2,
   },
+  "a state transfer does not install the service state": {
+    rule: "§4.3",
+    edits: [["checkpoints.ts", "executed: sequence, service, pending", "executed: sequence, pending"]],
+    shows: "may execute a request twice",
+    search: "water-marks",
+  },
   "messages are not discarded at a stable checkpoint": {
     rule: "§4.3",
     edits: [["checkpoints.ts", "message.sequence > low", "true"]],
@@ -102,6 +108,24 @@ export const plantedBugs = {
     edits: [["view-change.ts", "latest?.request ?? nullRequest", "nullRequest"]],
     shows: "NullRequest",
     search: 5,
+  },
+  "the certificate of the earliest view wins": {
+    rule: "§4.4, step 2, case 1",
+    edits: [["view-change.ts", "other.view - one.view", "one.view - other.view"]],
+    shows: "r2.preprepared",
+    search: "competing-certificates",
+  },
+  "f + 1 prepares make a certificate in a view-change message": {
+    rule: "§4.4, P",
+    edits: [["view-change.ts", ">= 2 * me.parameters.F", "> me.parameters.F"]],
+    shows: "NewView",
+    search: "seven-replicas",
+  },
+  "a new-view message may contain view-change messages of earlier views": {
+    rule: "§4.4, V",
+    edits: [["view-change.ts", "change?.view === state.view", "change?.view <= state.view"]],
+    shows: "justified",
+    search: "forged-new-view",
   },
   "a gap is not filled with the null request": {
     rule: "§4.4, step 2, case 2",

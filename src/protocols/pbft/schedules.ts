@@ -146,13 +146,13 @@ export const waterMarks: Schedule = (run) => {
 
 /** The view changes while r2 has a stable checkpoint that the others lack, and r1 has executed nothing. */
 function splitByCheckpoint(run: Run): void {
-  for (const sequence of [1, 2]) {
-    run.request(sequence, "r0");
+  for (const [at, n] of [3, 1].entries()) {
+    run.request(n, "r0");
     run.deliver("PrePrepare", "r0", "r2 r3");
-    agree(run, sequence, "r2 r3", "r0 r2 r3");
-    if (sequence === 2) run.deliver("Checkpoint", "r0 r3", "r2");
+    agree(run, at + 1, "r2 r3", "r0 r2 r3");
   }
-  run.request(3, "r0 r2 r3");
+  run.deliver("Checkpoint", "r0 r3", "r2");
+  run.request(2, "r0 r2 r3");
   run.deliver("PrePrepare", "r0", "r2 r3");
   run.deliver("Prepare", "r3", "r2");
   run.suspect("r2 r3 r0");

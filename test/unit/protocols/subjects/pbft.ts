@@ -11,7 +11,18 @@ const waitedAtFirst = equivalent(
 
 export const pbft: Subject = {
   code: ["checkpoints.ts", "client.ts", "log.ts", "ordering.ts", "replica.ts", "service.ts", "view-change.ts"],
-  named: { small: 519 },
+  named: {
+    small: 519,
+    "every-order": { pairs: 1305, isSlow: true },
+    "competing-certificates": 45,
+    "forged-new-view": { pairs: 33, isSlow: true },
+    "failed-views": { pairs: 57, isSlow: true },
+    gaps: { pairs: 43, isSlow: true },
+    "water-marks": { pairs: 155, isSlow: true },
+    "checkpoint-in-view-change": { pairs: 114, isSlow: true },
+    restarts: { pairs: 188, isSlow: true },
+    "seven-replicas": { pairs: 62, isSlow: true },
+  },
   searches: [
     [byzantine("r3", "PrePrepare, Prepare, Reply"), 52],
     [{ ...byzantine("r3", "Reply"), "restart.total": 1 }, 213],
