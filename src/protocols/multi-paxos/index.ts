@@ -1,19 +1,13 @@
 /** Multi-Paxos (Lamport, "Paxos Made Simple", 2001, §3): a replicated key–value store. */
 import type { Goal, Protocol } from "lockstep";
+import { commandOf } from "./commands.ts";
 import { contract } from "./contract.ts";
 import { MultiPaxosService } from "./model.ts";
 import { node } from "./node.ts";
 import { properties } from "./properties.ts";
+import { searches } from "./searches.ts";
 import type { Answer, Node, State } from "./state.ts";
-import type { Command } from "./store.ts";
 import { workload } from "./workload.ts";
-
-/** A compare-and-set that would fail if it were executed twice. */
-const commandOf = (client: string): Command => ({
-  client,
-  sequence: 1,
-  operation: { kind: "cas", key: client, expected: null, value: "taken" },
-});
 
 /** Lock-step inputs. The nth command goes to the nth server, any number of times. */
 const inputs: NonNullable<Node["inputs"]> = ({ name: from, names, nodes, parameters }) => {
@@ -42,9 +36,7 @@ const multiPaxos: Protocol = {
   model: MultiPaxosService,
   /** A node implements two processes of the model, so one node failure counts as two. */
   set: { Acceptors: 1, Slots: 1, Commands: 2, "restart.total": 2 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { Servers: 3, Acceptors: 3, Window: 8 },
   sizes: [
     { Servers: 4, Acceptors: 4 },

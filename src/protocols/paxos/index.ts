@@ -5,6 +5,7 @@ import type { Protocol, Workload } from "lockstep";
 import { contract } from "./contract.ts";
 import { Paxos } from "./model.ts";
 import { node, type State } from "./node.ts";
+import { searches } from "./searches.ts";
 
 type States = ReadonlyMap<string, State>;
 
@@ -58,9 +59,7 @@ const paxos: Protocol = {
    * failure counts as three.
    */
   set: { Acceptors: 2, Learners: 1, "restart.total": 3 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { Proposers: 3, Acceptors: 3, Learners: 3 },
   sizes: [{ Acceptors: 4 }, { Proposers: 5, Acceptors: 5, Learners: 5 }, { Proposers: 4, Acceptors: 6 }],
   processes: { Proposer: { ...node, inputs } },
