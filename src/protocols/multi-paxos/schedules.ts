@@ -65,7 +65,7 @@ export const fiveServers: Schedule = (run) => {
   }
   // The highest proposal is neither the first, nor the last, nor the most frequent.
   elect(run, 3, [1, 2, 5]);
-  for (const slot of [1, 2]) vote(run, 3, slot, [3, 4, 5]);
+  for (const slot of [2, 1]) vote(run, 3, slot, [3, 4, 5]);
   // p4 has not led yet, and must skip a round to exceed p1's second number.
   run.deliver("Heartbeat", 3, 1);
   elect(run, 1, [4]);

@@ -20,7 +20,7 @@ export const searches: Protocol["searches"] = {
   },
   /** Quorums of three among competing leaders, a command in two slots, and a skipped round. */
   "five-servers": {
-    set: { ...noFaults, Servers: 5, Acceptors: 5, Rounds: 2, Slots: 2, Window: 2 },
+    set: { ...noFaults, Servers: 5, Acceptors: 5, Rounds: 2, Slots: 2, Window: 2, News: 0 },
     within: along(fiveServers),
   },
 };

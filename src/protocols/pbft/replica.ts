@@ -21,10 +21,7 @@ const blank: Disk = {
 const durable = Object.keys(blank) as (keyof Disk)[];
 
 const internalActions = [prepare, commit, execute, stabilize, follow, startView, prePrepare];
-/**
- * One message can enable many actions. The model matches at most three actions per step, and handling the message is
- * one of them.
- */
+/** One message can enable many actions. The rest are deferred to a timer, so that each step stays short. */
 const maxActionsPerStep = 2;
 
 function proceed(turn: Turning, left = maxActionsPerStep): void {
