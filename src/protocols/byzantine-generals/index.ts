@@ -60,12 +60,31 @@ function dissent(states: States, names: readonly string[]): string | undefined {
   return other && `${one[0]} says ${one[1].decision}, and ${other[0]} says ${other[1].decision}`;
 }
 
+/** The settings of a lock-step search with these traitors and no restarts. */
+const army = (Generals: number, traitors: string) => ({
+  Generals,
+  "byzantine.who": `{${traitors}}`,
+  "restart.total": 0,
+});
+
 const byzantineGenerals: Protocol = {
   model: OralMessages,
   /** Three generals are too few for agreement, but enough to exercise every step. */
   set: { Generals: 3 },
   searches: {
     small: {},
+    /** The smallest army that tolerates a traitor, who is a lieutenant. */
+    "four-generals": { set: army(4, "g4") },
+    /** Three loyal lieutenants must agree, whatever the commander tells each of them. */
+    "traitorous-commander": { set: army(4, "g1") },
+    /** OM(2): two loyal lieutenants relay values that were already relayed. */
+    "nested-calls": { set: { ...army(4, "g4"), M: 2 } },
+    /** OM(2) at one lieutenant, who receives every combination of values. */
+    "nested-majorities": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" } },
+    /** A majority of three among four values, and ties, at one lieutenant. */
+    "five-generals": { set: army(5, "g1, g3, g4, g5") },
+    /** A majority of three among five values, at one lieutenant. */
+    "six-generals": { set: army(6, "g1, g3, g4, g5, g6") },
   },
   runs: { Generals: 4 },
   sizes: [{ Generals: 5 }, { Generals: 6 }, { Generals: 7, M: 2 }],

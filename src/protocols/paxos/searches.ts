@@ -32,8 +32,8 @@ const noFaults = { "restart.total": 0 };
 
 export const searches: Protocol["searches"] = {
   small: {},
-  /** A proposer retries twice, so that it gets stale promises, and reports of two earlier proposals. */
-  retries: { set: { ...noFaults, Proposers: 1, Rounds: 3 } },
+  /** Two proposers retry with new numbers, and get stale promises. */
+  retries: { set: { ...noFaults, Acceptors: 1, Rounds: 2 } },
   /** The third proposer must choose between two accepted values, and the learner sees votes for three proposals. */
   "conflicting-values": { set: { ...noFaults, Proposers: 3, Acceptors: 3 }, within: conflictingProposals },
   /** A quorum of three, where half of the acceptors is not enough. */

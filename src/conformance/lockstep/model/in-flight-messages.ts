@@ -11,7 +11,7 @@ import {
   type Step,
   type Value,
 } from "../../../checker/interpreter/index.ts";
-import type { Expr, Message } from "../../../language/ir/index.ts";
+import type { Expr, Field, Message, Type } from "../../../language/ir/index.ts";
 
 const noProcesses = ImmutableSet<Value>();
 
@@ -181,7 +181,7 @@ export class InFlightMessages {
     const members = ({ kinds }: Message["to"]) => kinds.flatMap((kind) => kind.members);
     return this.#machine.model.messages.flatMap((message) => {
       const fields = message.fields.flatMap(
-        (field) => this.#contentsOf({ ...message, fields: [field] }, state)[0] ?? [],
+        (field) => this.#contentsOf({ ...message, fields: [{ ...field, type: narrowed(field.type) }] }, state)[0] ?? [],
       );
       const to = receivers.filter((name) => members(message.to).includes(name));
       if (fields.length < message.fields.length) return [];
@@ -240,4 +240,31 @@ function removeLast(texts: string[], text: string): boolean {
   const at = texts.lastIndexOf(text);
   if (at >= 0) texts.splice(at, 1);
   return at >= 0;
+}
+
+/** Returns a type with the same first value and few others, so that finding that value does not enumerate them all. */
+function narrowed(type: Type): Type {
+  const narrowedFields = (fields: readonly Field[]) => fields.map((one) => ({ ...one, type: narrowed(one.type) }));
+  switch (type.kind) {
+    case "bool":
+    case "symmetric":
+    case "process":
+    case "never":
+      return type;
+    case "int":
+      return { ...type, high: Math.min(type.low, type.high) };
+    case "variant":
+      return { ...type, cases: type.cases.slice(0, 1).map((one) => ({ ...one, fields: narrowedFields(one.fields) })) };
+    case "record":
+      return { ...type, fields: narrowedFields(type.fields) };
+    case "tuple":
+      return { ...type, items: type.items.map(narrowed) };
+    case "map":
+      return { ...type, value: narrowed(type.value) };
+    case "option":
+    case "set":
+    case "seq":
+    case "bag":
+      return { ...type, item: { kind: "never" } };
+  }
 }
