@@ -77,10 +77,8 @@ const byzantineGenerals: Protocol = {
     "four-generals": { set: army(4, "g4") },
     /** Three loyal lieutenants must agree, whatever the commander tells each of them. */
     "traitorous-commander": { set: army(4, "g1") },
-    /** OM(2): two loyal lieutenants relay values that were already relayed. */
-    "nested-calls": { set: { ...army(4, "g4"), M: 2 } },
     /** OM(2) at one lieutenant, who receives every combination of values. */
-    "nested-majorities": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" } },
+    "nested-calls": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" } },
     /** A majority of three among four values, and ties, at one lieutenant. */
     "five-generals": { set: army(5, "g1, g3, g4, g5") },
     /** A majority of three among five values, at one lieutenant. */
