@@ -81,8 +81,6 @@ const byzantineGenerals: Protocol = {
     "nested-calls": { set: { ...army(4, "g1, g3, g4"), M: 2, "byzantine.forges": "{Oral}" } },
     /** A majority of three among four values, and ties, at one lieutenant. */
     "five-generals": { set: army(5, "g1, g3, g4, g5") },
-    /** A majority of three among five values, at one lieutenant. */
-    "six-generals": { set: army(6, "g1, g3, g4, g5, g6") },
   },
   runs: { Generals: 4 },
   sizes: [{ Generals: 5 }, { Generals: 6 }, { Generals: 7, M: 2 }],

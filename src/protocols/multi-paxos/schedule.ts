@@ -10,6 +10,7 @@ import type { State } from "./state.ts";
 
 type Parameters = NodeContext["parameters"];
 type Message = { readonly type: string; readonly [field: string]: unknown };
+type Effects = { readonly state?: State; readonly send?: Message | Message[] };
 export type Schedule = (run: Run) => void;
 
 const code = node as Process;
@@ -49,8 +50,8 @@ export class Run {
 
   #step(n: number, input: Message): void {
     let states = this.history.at(-1)!;
-    const steps: any = code.step(states[n - 1], input as never, this.#contexts[n - 1]!);
-    for (const { state = states[n - 1], send = [] } of [steps ?? []].flat()) {
+    const steps = code.step(states[n - 1], input as never, this.#contexts[n - 1]!);
+    for (const { state = states[n - 1]!, send = [] } of [steps ?? []].flat() as Effects[]) {
       states = states.with(n - 1, state);
       for (const message of [send].flat()) this.#sent.push({ sender: n, message });
     }
@@ -80,7 +81,9 @@ function historyOf(schedule: Schedule, parameters: Parameters): readonly (readon
 }
 
 const entriesOf = <Item>(map: PersistentMap<number, Item>, show: (item: Item) => string): string =>
-  Array.from(map, ([slot, item]) => `${slot}:${show(item)}`).sort().join(" ");
+  Array.from(map, ([slot, item]) => `${slot}:${show(item)}`)
+    .sort()
+    .join(" ");
 
 /** Identifies the progress of all nodes. Values are left out, because a slot and a proposal number determine them. */
 function textOf(states: readonly State[]): string {

@@ -41,17 +41,17 @@ it.each([
 });
 
 it.each([
-  ["competingCertificates", 1, 4, "r2", { view: 2, executed: 1 }],
-  ["byzantinePrimary", 1, 4, "r0", { view: 2, executed: 1 }],
-  ["failedViews", 1, 4, "r0", { view: 4, executed: 1 }],
-  ["gapAndDuplicate", 1, 4, "r3", { executed: 3, committed: { 1: nullRequest } }],
-  ["waterMarks", 1, 1, "r2", { executed: 3, checkpoint: { sequence: 2 } }],
-  ["primaryAhead", 1, 2, "r1", { view: 1, executed: 3, checkpoint: { sequence: 2 } }],
-  ["primaryBehind", 1, 2, "r2", { view: 1, active: true, checkpoint: { sequence: 2 } }],
-  ["everyPhase", 1, 1, "r1", { view: 1, checkpoint: { sequence: 1 } }],
-  ["sevenReplicas", 2, 1, "r5", { checkpoint: { sequence: 1 } }],
-] as const)("the schedule %s runs to its end", (name, F, Period, node, expected) => {
+  ["competingCertificates", schedules.competingCertificates, 1, 4, "r2", { view: 2, executed: 1 }],
+  ["byzantinePrimary", schedules.byzantinePrimary, 1, 4, "r0", { view: 2, executed: 1 }],
+  ["failedViews", schedules.failedViews, 1, 4, "r0", { view: 4, executed: 1 }],
+  ["gapAndDuplicate", schedules.gapAndDuplicate, 1, 4, "r3", { executed: 3, committed: { 1: nullRequest } }],
+  ["waterMarks", schedules.waterMarks, 1, 1, "r2", { executed: 3, checkpoint: { sequence: 2 } }],
+  ["primaryAhead", schedules.primaryAhead, 1, 2, "r1", { view: 1, executed: 3, checkpoint: { sequence: 2 } }],
+  ["primaryBehind", schedules.primaryBehind, 1, 2, "r2", { view: 1, active: true, checkpoint: { sequence: 2 } }],
+  ["everyPhase", schedules.everyPhase, 1, 1, "r1", { view: 1, checkpoint: { sequence: 1 } }],
+  ["sevenReplicas", schedules.sevenReplicas, 2, 1, "r5", { checkpoint: { sequence: 1 } }],
+] as const)("the schedule %s runs to its end", (_name, schedule, F, Period, node, expected) => {
   const run = new Run({ F, Period });
-  schedules[name](run);
+  schedule(run);
   expect(run.states.get(node)).toMatchObject(expected);
 });

@@ -6,14 +6,15 @@
 import type { NodeContext, Process, Protocol } from "lockstep";
 import { forgery } from "./abstraction.ts";
 import { everyOrder } from "./bounds.ts";
-import { client } from "./client.ts";
+import { type Client, client } from "./client.ts";
 import { invocation } from "./invocations.ts";
 import { replica } from "./replica.ts";
 import { requestOf } from "./service.ts";
 
 type Parameters = NodeContext["parameters"];
-type States = ReadonlyMap<string, any>;
+type States = ReadonlyMap<string, object>;
 type Message = { readonly type: string; readonly [field: string]: unknown };
+type Effects = { readonly state?: object; readonly send?: Message | Message[]; readonly later?: Message | Message[] };
 export type Schedule = (run: Run) => void;
 
 /** One run of the implementation. Lists of nodes are separated by spaces, as in `"r1 r2"`. */
@@ -65,8 +66,8 @@ export class Run {
   }
 
   #step(name: string, input: Message): void {
-    const step: any = codeOf(name).step(this.states.get(name), input as never, this.#contextOf(name));
-    for (const { state = this.states.get(name), send = [], later = [] } of [step ?? []].flat()) {
+    const step = codeOf(name).step(this.states.get(name), input as never, this.#contextOf(name));
+    for (const { state = this.states.get(name)!, send = [], later = [] } of [step ?? []].flat() as Effects[]) {
       this.history.push(new Map(this.states).set(name, state));
       for (const { to: _, ...message } of [send].flat()) this.#sent.push({ ...message, from: name });
       if ([later].flat().some(({ type }) => type === "proceed")) this.#step(name, { type: "proceed", from: name });
@@ -122,11 +123,17 @@ function oneOf(history: readonly States[]): (states: States) => boolean {
     [...states].reduce((common, [name, state]) => common & (known.get(state) ?? positionsOf(name, state)), -1n) !== 0n;
 }
 
-function isEqual(one: any, other: any): boolean {
+function isEqual(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (!one || !other || typeof one !== "object" || typeof other !== "object") return false;
-  // The client's map of accepted results only grows, and its other state says which requests are open.
-  if ("believed" in one) return one.believed.size === other.believed.size && isEqual(one.open, other.open);
-  const keys = Object.keys(one);
-  return keys.length === Object.keys(other).length && keys.every((key) => isEqual(one[key], other[key]));
+  if ("believed" in one) {
+    // The client's map of accepted results only grows, and `open` says which requests are not in it.
+    const [own, others] = [one, other] as [Client["state"], Client["state"]];
+    return own.believed.size === others.believed.size && isEqual(own.open, others.open);
+  }
+  const entries = Object.entries(one);
+  return (
+    entries.length === Object.keys(other).length &&
+    entries.every(([key, value]) => isEqual(value, Reflect.get(other, key)))
+  );
 }

@@ -53,7 +53,12 @@ export const searches: Protocol["searches"] = {
   },
   /** f = 2, where f + 1, 2f and 2f + 1 all differ. */
   "seven-replicas": {
-    set: { ...byzantine("r6", "Prepare, Commit, Checkpoint, StateTransfer, ViewChange, Reply"), F: 2, Period: 1, MaxView: 1 },
+    set: {
+      ...byzantine("r6", "Prepare, Commit, Checkpoint, StateTransfer, ViewChange, Reply"),
+      F: 2,
+      Period: 1,
+      MaxView: 1,
+    },
     within: along(schedules.sevenReplicas),
   },
 };

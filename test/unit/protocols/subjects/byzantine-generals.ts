@@ -6,7 +6,13 @@ const four = { Generals: 4, "restart.total": 0 };
 
 export const byzantineGenerals: Subject = {
   code: ["calls.ts", "general.ts"],
-  named: { small: 704 },
+  named: {
+    small: 704,
+    "four-generals": { pairs: 554, isSlow: true },
+    "traitorous-commander": { pairs: 5172, isSlow: true },
+    "nested-calls": { pairs: 502, isSlow: true },
+    "five-generals": { pairs: 150, isSlow: true },
+  },
   searches: [
     [{ "byzantine.who": "{g3}" }, 78],
     "small",

@@ -6,8 +6,15 @@ const noFaults = { "restart.total": 0 };
 
 export const multiPaxos: Subject = {
   code: ["acceptor.ts", "learner.ts", "node.ts", "proposer.ts", "state.ts", "store.ts"],
+  named: {
+    small: 2796,
+    pipeline: { pairs: 1583, isSlow: true },
+    restarts: { pairs: 772, isSlow: true },
+    "four-acceptors": { pairs: 697, isSlow: true },
+    takeovers: 65,
+    "five-servers": { pairs: 48, isSlow: true },
+  },
   // In order: majorities; crashes; competing proposers and catching up; gaps in the log.
-  named: { small: 2796 },
   searches: [
     [{ ...noFaults, Servers: 1, Acceptors: 3 }, 171],
     [{ Servers: 1, Rounds: 2 }, 125],

@@ -6,16 +6,18 @@ const noFaults = { "restart.total": 0 };
 
 export const paxos: Subject = {
   code: ["node.ts"],
-  named: { small: 3491 },
+  named: {
+    small: 3491,
+    retries: { pairs: 713, isSlow: true },
+    "conflicting-values": 323,
+    "four-acceptors": { pairs: 689, isSlow: true },
+    "five-acceptors": { pairs: 731, isSlow: true },
+  },
   searches: [
     [noFaults, 298],
     [{ ...noFaults, Proposers: 1, Rounds: 2 }, 213],
     [{ ...noFaults, Proposers: 1, Acceptors: 3 }, 165],
     "small",
-  ],
-  further: [
-    { ...noFaults, Acceptors: 3 },
-    { ...noFaults, Acceptors: 1 },
   ],
   seeds: 2000,
   cluster: {

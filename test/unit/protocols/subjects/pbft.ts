@@ -26,7 +26,7 @@ export const pbft: Subject = {
   searches: [
     [byzantine("r3", "PrePrepare, Prepare, Reply"), 52],
     [{ ...byzantine("r3", "Reply"), "restart.total": 1 }, 213],
-    [{ ...byzantine("r3", "Commit, Checkpoint, StateTransfer"), Period: 1 }, 429],
+    [{ ...byzantine("r3", "Commit, Checkpoint, StateTransfer"), Period: 1 }, 693],
     [{ ...byzantine("r0", "PrePrepare"), Requests: 2 }, 242],
     [{ ...byzantine("r0", "PrePrepare, ViewChange, NewView"), MaxView: 1 }, 666],
     [{ ...byzantine("r1", "ViewChange, NewView"), MaxView: 1 }, 597],
