@@ -7,9 +7,9 @@ export const conflictResolution: Subject = {
   named: {
     small: 1636,
     "two-clients": 27,
-    "last-write": 377,
-    "first-write": 308,
-    custom: 360,
+    "last-write": { pairs: 377, isSlow: true },
+    "first-write": { pairs: 308, isSlow: true },
+    custom: { pairs: 360, isSlow: true },
     "late-messages": 2295,
     "three-replicas": { pairs: 2943, isSlow: true },
   },

@@ -8,10 +8,10 @@ export const keyValueStore: Subject = {
   code: ["database.ts", "replica.ts", "session.ts"],
   named: {
     small: 942,
-    "read-guarantees": 507,
+    "read-guarantees": { pairs: 507, isSlow: true },
     "late-requests": 536,
     "shared-replica": 224,
-    "late-updates": 2289,
+    "late-updates": { pairs: 2289, isSlow: true },
     restarts: 1425,
     "two-sessions": { pairs: 3753, isSlow: true },
     eventual: { pairs: 1822, isSlow: true },

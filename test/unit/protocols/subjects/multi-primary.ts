@@ -7,7 +7,7 @@ export const multiPrimary: Subject = {
   named: {
     small: 2033,
     operations: 195,
-    "stable-results": 924,
+    "stable-results": { pairs: 924, isSlow: true },
     "late-messages": 2896,
     "three-primaries": { pairs: 35_065, isSlow: true },
   },

@@ -9,9 +9,10 @@ export const pnCounter: Subject = {
     amounts: 93,
     guarded: 500,
     "late-messages": 2699,
-    "three-replicas": 13_476,
+    "three-replicas": { pairs: 13_476, isSlow: true },
   },
   searches: [[{ MaxCount: 1 }, 228], "small"],
+  further: [{ Replicas: 3, MaxCount: 1, "restart.total": 0 }],
   seeds: 150,
   runs: [{ Guarded: true }],
   cluster: {

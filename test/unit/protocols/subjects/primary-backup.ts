@@ -14,7 +14,7 @@ export const primaryBackup: Subject = {
     candidate: { pairs: 5243, isSlow: true },
     "second-backup": 2732,
     "three-replicas": { pairs: 7739, isSlow: true },
-    "uneven-backups": 3096,
+    "uneven-backups": { pairs: 3096, isSlow: true },
   },
   // In order: two requests; failover and rejoining; a candidate and restarts; diverging prepared lists; a backup with a
   // new primary.
