@@ -17,15 +17,16 @@ function agree(run: Run, sequence: number, backups: string, replicas: string): v
 /** Sequence number 1 is prepared for request 1 in view 0, and for request 2 in view 1. View 2 must keep request 2. */
 export const competingCertificates: Schedule = (run) => {
   run.request(1, "r3");
-  run.request(2, "r1 r2");
+  // r2 gets no request. As primary, it could otherwise need a second sequence number, and that step would be cut.
+  run.request(2, "r1");
   // r0 equivocates, and only r3 prepares.
   run.forge("PrePrepare", "r0", "r1", phase(0, 1, 2));
   run.forge("PrePrepare", "r0", "r2 r3", phase(0, 1, 1));
   run.deliver("Prepare", "r2", "r3");
   // View 1 starts without r3's certificate, and r1 executes request 2.
   run.suspect("r1");
-  run.forge("ViewChange", "r0", "r1", viewChange(1));
-  run.suspect("r2");
+  run.forge("ViewChange", "r0", "r1 r2", viewChange(1));
+  run.deliver("ViewChange", "r1", "r2");
   run.deliver("ViewChange", "r2", "r1");
   run.deliver("NewView", "r1", "r2");
   run.deliver("PrePrepare", "r1", "r2");
@@ -40,7 +41,7 @@ export const competingCertificates: Schedule = (run) => {
   run.deliver("PrePrepare", "r1", "r3");
   run.deliver("Commit", "r1 r2", "r3");
   // The older certificate comes first, last and most often.
-  run.suspect("r2 r3");
+  run.suspect("r3");
   run.deliver("ViewChange", "r3", "r2");
   run.forge("ViewChange", "r0", "r2", viewChange(2, { 1: { view: 0, request: ordered(1) } }));
   run.deliver("ViewChange", "r2 r3", "r1");

@@ -14,7 +14,7 @@ export const pbft: Subject = {
   named: {
     small: 519,
     "every-order": { pairs: 1305, isSlow: true },
-    "competing-certificates": 45,
+    "competing-certificates": 61,
     "forged-new-view": { pairs: 33, isSlow: true },
     "failed-views": { pairs: 57, isSlow: true },
     gaps: { pairs: 43, isSlow: true },
