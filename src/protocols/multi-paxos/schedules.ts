@@ -50,7 +50,6 @@ export const olderFirst: Schedule = (run) => {
   // p2 asks only about the slots after the first.
   run.deliver("Chosen", 3, 2, { slot: 1 });
   elect(run, 2, [1, 3]);
-  run.input("propose", 2);
 };
 
 /** Each quorum of three grows by one vote at a time. One command is chosen for two slots. */
