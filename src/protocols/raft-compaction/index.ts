@@ -5,12 +5,13 @@
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
 import raft from "../raft/index.ts";
-import { usualInputs, within } from "../raft/inputs.ts";
+import { usualInputs } from "../raft/inputs.ts";
 import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
 import { contract, properties, withSnapshotObligations } from "./contract.ts";
+import { searches } from "./searches.ts";
 import { messages, shows } from "./shown.ts";
 import { withSnapshots } from "./snapshots.ts";
 
@@ -22,14 +23,11 @@ const raftCompaction: Protocol = {
   model: "models/raft-compaction.spec",
   /** Keeps three servers, which is the minimum for one to lag behind the committed entries. */
   set: { Heartbeats: true, MaxLog: 1 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { "restart.total": 1 },
   sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: { ...serverOf(withSnapshots(baseServer)), shows, inputs } },
   messages,
-  within,
   contract: { ...contractOf(obligations), ...contract },
   timing: timingOf(obligations),
   properties: (parameters) => ({ ...raft.properties!(parameters), ...properties() }),

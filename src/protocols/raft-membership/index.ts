@@ -5,13 +5,14 @@
 import type { Protocol } from "lockstep";
 import { contractOf } from "../raft/contract.ts";
 import raft from "../raft/index.ts";
-import { usualInputs, within } from "../raft/inputs.ts";
+import { usualInputs } from "../raft/inputs.ts";
 import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { waits as raftWaits, timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
 import { goal, workload } from "./clients.ts";
 import { contract, withMembershipObligations } from "./contract.ts";
+import { searches } from "./searches.ts";
 import { withMembership } from "./server.ts";
 import { messages, shows } from "./shown.ts";
 
@@ -34,9 +35,7 @@ const raftMembership: Protocol = {
   ...raft,
   model: "models/raft-membership.spec",
   set: { Heartbeats: true, Loyal: true, Servers: 2, Founders: 2, MaxElections: 1 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { Servers: 4, Founders: 3, "restart.total": 1, "duplication.total": 1 },
   sizes: [
     { Servers: 5, Founders: 4 },
@@ -44,7 +43,6 @@ const raftMembership: Protocol = {
   ],
   processes: { Server: { ...serverOf(withMembership(baseServer)), shows, inputs } },
   messages,
-  within,
   contract: { ...contractOf(obligations), ...contract },
   goal,
   workload,

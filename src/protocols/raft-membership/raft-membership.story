@@ -1,6 +1,6 @@
 # The verdict says when `within` has restricted the search.
 
-$ check lockstep raft-membership --set MaxLog=1
+$ check lockstep raft-membership --search small --set MaxLog=1
 | ✓ raft-membership conforms to RaftMembership for Servers=2, MaxTerm=2, MaxLog=1,
 |   Values=1, MaxElections=1, InFlight=1, Heartbeats=True, Prompt=False,
 |   AskOnce=False, Founders=2, method=SingleServer, MaxChanges=1, Loyal=True,

@@ -9,6 +9,7 @@ import { command } from "./inputs.ts";
 import { Raft } from "./model.ts";
 import { obligations } from "./obligations.ts";
 import { properties } from "./properties.ts";
+import { searches } from "./searches.ts";
 import { server } from "./server.ts";
 import { timingOf, waits } from "./timing.ts";
 import { workload } from "./workload.ts";
@@ -17,9 +18,7 @@ const raft: Protocol = {
   model: { ...Raft, config: "small" },
   /** With `Heartbeats`, a leader sends AppendEntries even if it has no new entries. */
   set: { Heartbeats: true, Servers: 2 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { Servers: 3, "duplication.total": 1 },
   sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: server },

@@ -1,6 +1,6 @@
-/** The inputs that the lock-step check gives a server, and the states that it limits itself to. */
+/** The inputs that the lock-step check gives a server. */
 import type { Command } from "./store.ts";
-import type { ServerInput, ServerMe, ServerState } from "./types.ts";
+import type { ServerInput, ServerMe } from "./types.ts";
 
 /**
  * The command for the model's n-th value. It is not idempotent, so executing it twice would give a different result.
@@ -21,15 +21,3 @@ export const usualInputs = ({ peers }: ServerMe): readonly ServerInput[] => [
     { type: "appendEntries", from: "client", follower: peer },
   ]),
 ];
-
-/**
- * If there are at most three servers and one election, explore only the election of s1 in which s3 does not vote. The
- * other cases are nearly the same up to renaming.
- */
-export const within = (
-  states: ReadonlyMap<string, ServerState>,
-  { MaxElections, Servers }: ServerMe["parameters"],
-): boolean =>
-  MaxElections > 1 ||
-  Servers > 3 ||
-  [...states].every(([name, { votedFor }]) => !votedFor || (votedFor === "s1" && name !== "s3"));

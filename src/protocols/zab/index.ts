@@ -7,6 +7,7 @@ import { contract } from "./contract.ts";
 import { goal } from "./goal.ts";
 import { Zab } from "./model.ts";
 import { properties } from "./properties.ts";
+import { searches } from "./searches.ts";
 import { server } from "./server.ts";
 import type { Command } from "./store.ts";
 import { workload } from "./workload.ts";
@@ -25,9 +26,7 @@ const zab: Protocol = {
   config: "losses",
   /** Two servers, one transaction, a crash and a loss. */
   set: { MaxLog: 1, InFlight: 1, MaxGivingUp: 0, MaxHeartbeats: 0, "restart.total": 1 },
-  searches: {
-    small: {},
-  },
+  searches,
   runs: { Servers: 3 },
   sizes: [{ Servers: 4 }, { Servers: 5 }],
   processes: { Server: server },

@@ -2,20 +2,9 @@
  * Constraints for Raft searches with three servers, which would otherwise take minutes. Each server is limited to its
  * role in one scenario.
  */
-import type { Protocol } from "lockstep";
 import { lastIndexOf } from "../../../../src/protocols/raft/log.ts";
-import type { Entry, ServerState } from "../../../../src/protocols/raft/types.ts";
-
-type Constraint = (state: ServerState) => boolean;
-
-/** Combines one constraint each for s1, s2 and s3 into a `within` function. */
-export const perServer =
-  (...all: readonly Constraint[]): Protocol["within"] =>
-  (states) =>
-    [...states].every(([name, state]) => all[Number(name.slice(1)) - 1]!(state)) || "edge";
-
-/** Only s1 is a candidate in term 1, only s2 in term 2, and only s3 in term 3. */
-export const inTurn: Constraint = ({ votedFor, currentTerm }) => !votedFor || votedFor === `s${currentTerm}`;
+import { type Constraint, inTurn, perServer } from "../../../../src/protocols/raft/scenarios.ts";
+import type { Entry } from "../../../../src/protocols/raft/types.ts";
 
 const missesTheFirstTerm: Constraint = (state) =>
   inTurn(state) && state.log.length <= 1 && state.log.every(({ term, value }) => term > 1 && value);

@@ -1,9 +1,10 @@
 /** Test settings for Raft with snapshots. */
 
+import { inTurn, perServer, s2ElectsS1 } from "../../../../src/protocols/raft/scenarios.ts";
 import type { ServerState } from "../../../../src/protocols/raft/types.ts";
 import { plantedBugs } from "../../../../src/protocols/raft-compaction/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
-import { inTurn, overwritten, perServer } from "./raft-bounds.ts";
+import { overwritten } from "./raft-bounds.ts";
 
 const leads = (s1: ServerState) => inTurn(s1) && s1.commitIndex <= 1;
 const acknowledges = (s2: ServerState) =>
@@ -11,9 +12,18 @@ const acknowledges = (s2: ServerState) =>
 
 export const raftCompaction: Subject = {
   code: ["snapshots.ts", "../raft/log.ts"],
-  named: { small: 873 },
+  named: {
+    small: 873,
+    "two-terms": { pairs: 1910, isSlow: true },
+    restart: { pairs: 8256, isSlow: true },
+    "follower-ahead": 1555,
+    reordering: { pairs: 2558, isSlow: true },
+    "stale-snapshot": { pairs: 2289, isSlow: true },
+    conflicts: { pairs: 10597, isSlow: true },
+    "four-servers": 938,
+  },
   searches: [
-    [{ Servers: 2, "restart.total": 1 }, 234],
+    [{ Servers: 2, "restart.total": 1 }, 234, s2ElectsS1],
     // In the next three searches s3 lags behind: with a crash, with an entry after the snapshot, and as a candidate in
     // the next term.
     [{ "restart.total": 1 }, 384, perServer(leads, acknowledges, (s3) => !s3.votedFor && s3.log.length === 0)],

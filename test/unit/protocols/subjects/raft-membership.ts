@@ -1,7 +1,8 @@
 /** Test settings for Raft with membership changes. */
+import { perServer, s2ElectsS1 } from "../../../../src/protocols/raft/scenarios.ts";
 import { plantedBugs } from "../../../../src/protocols/raft-membership/planted-bugs.ts";
 import type { Subject } from "../subject.ts";
-import { overwritten, perServer } from "./raft-bounds.ts";
+import { overwritten } from "./raft-bounds.ts";
 
 const joint = { method: "JointConsensus" };
 const boundsOf = (MaxTerm: number, MaxLog: number) => ({
@@ -14,11 +15,20 @@ const boundsOf = (MaxTerm: number, MaxLog: number) => ({
 
 export const raftMembership: Subject = {
   code: ["changes.ts", "server.ts"],
-  named: { small: 724 },
+  named: {
+    small: 724,
+    "sole-member": 192,
+    "second-leader": { pairs: 429, isSlow: true },
+    restart: { pairs: 246, isSlow: true },
+    "two-changes": { pairs: 1237, isSlow: true },
+    "joint-commit": 186,
+    "joint-election": { pairs: 2026, isSlow: true },
+    "four-servers": { pairs: 519, isSlow: true },
+  },
   searches: [
-    [{ MaxLog: 1 }, 104],
-    [{ Founders: 1, "loss.total": 0 }, 192],
-    [{ ...joint, "loss.total": 0 }, 422],
+    [{ MaxLog: 1 }, 104, s2ElectsS1],
+    [{ Founders: 1, "loss.total": 0 }, 192, s2ElectsS1],
+    [{ ...joint, "loss.total": 0 }, 422, s2ElectsS1],
     [
       { ...joint, MaxLog: 1, MaxElections: 2, "restart.total": 1 },
       931,

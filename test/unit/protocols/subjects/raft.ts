@@ -1,14 +1,26 @@
 /** Test settings for Raft. */
 import { plantedBugs } from "../../../../src/protocols/raft/planted-bugs.ts";
+import { noFaults, perServer } from "../../../../src/protocols/raft/scenarios.ts";
 import { equivalent, type Subject } from "../subject.ts";
-import { overwritten, perServer } from "./raft-bounds.ts";
-
-const noFaults = { "restart.total": 0, "loss.total": 0 };
+import { overwritten } from "./raft-bounds.ts";
 
 export const raft: Subject = {
   // `log.ts` is mutated under raft-compaction, because most of it deals with snapshots.
   code: ["commitment.ts", "election.ts", "replication.ts", "server.ts", "state.ts", "store.ts"],
-  named: { small: 2008 },
+  named: {
+    small: 2008,
+    "three-servers": { pairs: 18850, isSlow: true },
+    "two-entries": { pairs: 7088, isSlow: true },
+    "three-entries": { pairs: 2065, isSlow: true },
+    reordering: { pairs: 2015, isSlow: true },
+    "stale-messages": 2673,
+    "returning-leader": { pairs: 5272, isSlow: true },
+    "third-leader": { pairs: 5175, isSlow: true },
+    backtracking: { pairs: 14941, isSlow: true },
+    "repeated-votes": { pairs: 1042, isSlow: true },
+    "four-servers": 1220,
+    "five-servers": { pairs: 1958, isSlow: true },
+  },
   searches: [
     [{ MaxElections: 1 }, 298],
     "small",
@@ -24,7 +36,6 @@ export const raft: Subject = {
       ),
     ],
   ],
-  further: [{ InFlight: 2, "loss.total": 0 }, { Servers: 3 }],
   seeds: 100,
   // With three servers, a single vote elects a leader, so five are needed to test vote counting.
   runs: [{ Servers: 5 }, { "crash.total": 1 }],
