@@ -4,8 +4,15 @@
 import { join } from "node:path";
 import { measure } from "./measure.js";
 
-/** The settings are complete, so that the search does not depend on a version's default configuration. */
-const rows = [{ name: "raft", set: ["Servers=3", "InFlight=2"], limit: 3_000_000, otherLimit: 200_000 }];
+/** `limit` and `otherLimit` are the numbers of product states at which this build and the other one stop. */
+const rows = [
+  { name: "raft", set: ["Servers=3", "InFlight=2"], limit: 3_000_000, otherLimit: 200_000 },
+  { name: "pbft", set: ["Requests=2"], limit: 1_000_000, otherLimit: 10_000 },
+  { name: "zab", set: ["Servers=3", "InFlight=2"], limit: 1_000_000, otherLimit: 20_000 },
+  { name: "paxos", set: ["Rounds=2"], limit: 1_000_000, otherLimit: 20_000 },
+  { name: "two-phase-commit", set: ["Managers=5"], limit: 1_000_000, otherLimit: 20_000 },
+  { name: "three-phase-commit", set: ["Sites=4"], limit: 1_000_000, otherLimit: 20_000 },
+];
 
 /** Prints the peak memory in KiB at exit. */
 const reportMemory = 'data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))';

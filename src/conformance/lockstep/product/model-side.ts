@@ -3,6 +3,7 @@
  * the received message, and then takes any number of actions of the same node to reach the code's state.
  */
 
+import { cached } from "../../../base/source/index.ts";
 import { type Envelope, equal, type Machine, type State } from "../../../checker/interpreter/index.ts";
 import type { Action, Variable } from "../../../language/ir/index.ts";
 import { defaultMaxMatchStates, mismatchedParameters } from "../../logs/index.ts";
@@ -71,6 +72,8 @@ export class ModelSide {
   readonly cutCauses: CutCauses;
   readonly synchrony: Synchrony;
   readonly #adversary: Adversary;
+  readonly #adoptedStates = new WeakMap<State, State>();
+  readonly #adoptedEffects = new WeakMap<StepEffects, StepEffects>();
   readonly projection: ObservableProjection;
   readonly matcher: StepMatcher;
   readonly larger: ModelSideOptions["larger"];
@@ -331,11 +334,12 @@ export class ModelSide {
   isByzantine = (state: State, actor: Actor): boolean => this.#adversary.isByzantine(state, actor);
 
   /** Converts a state from another machine, whose model has the same variables with different bounds. */
-  adopted = (state: State, { model }: Machine): State => widenedState(this.machine, state, model);
+  adopted = (state: State, { model }: Machine): State =>
+    cached(this.#adoptedStates, state, () => widenedState(this.machine, state, model));
 
   /** Converts the effects of a step in the same way. */
   adoptedEffects = (actor: Actor, effects: StepEffects): StepEffects =>
-    widenedEffects(this.machine.model, actor, effects);
+    cached(this.#adoptedEffects, effects, () => widenedEffects(this.machine.model, actor, effects));
 
   adoptedOpening = (opening: Opening): Opening =>
     typeof opening === "object"
