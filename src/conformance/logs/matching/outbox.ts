@@ -120,6 +120,12 @@ export function afterStep(rules: OutboxRules, before: Outbox, { label, sent }: S
   return { done, pending, notes, invented };
 }
 
+/** Whether a step has added a further copy of an internal message that was already pending. */
+export function queuesCopy(rules: OutboxRules, before: Outbox, after: Outbox): boolean {
+  const copies = ({ pending }: Outbox, text: string) => pending.filter((one) => textOf(rules, one) === text).length;
+  return before.pending.some((one) => copies(after, textOf(rules, one)) > copies(before, textOf(rules, one)));
+}
+
 /** Returns a string that is equal only for outboxes that leave the network in the same state. */
 export function outboxKey(rules: OutboxRules, { done, pending, notes }: Outbox): string {
   let key = "";
