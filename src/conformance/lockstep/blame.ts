@@ -1,7 +1,22 @@
 /** Finds the statement of the model that is responsible for a difference between the code and the model. */
 import { type Span, spanText } from "../../base/source/index.ts";
-import type { Envelope, Machine, State, Step, Value } from "../../checker/interpreter/index.ts";
-import { type Action, blocksOf, conjunctsOf, type Expr, type Stmt, type Variable } from "../../language/ir/index.ts";
+import {
+  type Envelope,
+  equal,
+  type Machine,
+  type State,
+  type Step,
+  type Value,
+} from "../../checker/interpreter/index.ts";
+import {
+  type Action,
+  blocksOf,
+  conjunctsOf,
+  type Expr,
+  isFixed,
+  type Stmt,
+  type Variable,
+} from "../../language/ir/index.ts";
 import { retake } from "./model/retake.ts";
 
 export interface Blame {
@@ -61,13 +76,14 @@ export function writersOf(variable: Variable, actions: readonly Action[]): reado
 
 /**
  * Returns the statement that last writes the variable in these steps. If they do not write it, returns the one in their
- * actions that they come closest to executing.
+ * actions that they come closest to executing, ignoring those that assign a constant other than `wanted`.
  */
 export function blameVariable(
   machine: Machine,
   before: State,
   steps: readonly Step[],
   variable: Variable,
+  wanted: Value | undefined,
 ): Blame | undefined {
   const runs = steps.map((step, at) => ({
     ...replay(machine, steps[at - 1]?.target ?? before, step),
@@ -78,8 +94,13 @@ export function blameVariable(
     const found = occurrences.find(({ statement }) => statement === last);
     if (found) return blameOf(found);
   }
+  const mayHelp = ({ statement }: Occurrence) => {
+    const isWhole = statement.kind === "assign" && statement.place.path.length === 0;
+    const constant = isWhole && isFixed(statement.value) ? machine.value(statement.value, before) : undefined;
+    return constant === undefined || wanted === undefined || equal(constant, wanted);
+  };
   const missed = runs.flatMap(({ executed, values, occurrences }) =>
-    occurrences.map((occurrence) => {
+    occurrences.filter(mayHelp).map((occurrence) => {
       const first = occurrence.enclosing.findIndex((one) => !executed.includes(one));
       return { occurrence, values, reached: first < 0 ? occurrence.enclosing.length : first };
     }),

@@ -56,7 +56,7 @@ function findNearest(
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);
-  return { steps: explained.steps, differences, changes, blame: blameOf(best) };
+  return { steps: explained.steps, differences, changes, blame: blameOf(best, node) };
 }
 
 function candidatesOf(
@@ -96,6 +96,8 @@ function candidatesOf(
       invented(path.steps.filter(isPointless)),
       effects.sent.filter((one) => !texts.includes(textOf(one))).length,
       effects.sent.filter((one) => !hasCounterpart(sent)(one)).length,
+      // A crash resets volatile variables, so prefer the steps that had the code's values before it.
+      effects.interrupted ? [...model.differences(path, node, effects)].length : 0,
       // Any action explains more than none, and a longer path has come closer to the code's values.
       -path.steps.length,
     ];
@@ -110,10 +112,16 @@ function candidatesOf(
   });
 }
 
-function blameOf({ model, before, effects, explained: { steps }, differences }: Candidate): Blame | undefined {
+function blameOf(
+  { model, before, effects, explained: { steps }, differences }: Candidate,
+  node: CodeNode,
+): Blame | undefined {
   const { variable, isParameter } = differences[0]!;
   const own = steps.filter(({ label }) => label.action.kind !== "crash");
-  if (variable) return blameVariable(model.machine, before, own, variable);
+  if (variable) {
+    const at = comparedFields(model.machine.model, node).findIndex((field) => field.variable === variable);
+    return blameVariable(model.machine, before, own, variable, effects.after.shown[at]);
+  }
   if (isParameter) return undefined;
   const { textOf } = model.inFlightMessages;
   return blameMessage(

@@ -42,7 +42,9 @@ $ COLUMNS=110 check lockstep raft --model nobody-leads.spec --config default
 |     variable  the code  the model
 |     s1.role   Leader    Candidate
 |   code   if the model is right: `step` of Server must set s1.role to Candidate on RequestVoteResponse
-|   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:112)
+|   model  if the code is right: on RequestVoteResponse must set it to Leader (models/raft.spec:112); role is
+|          written by `role := Candidate` in timeout (models/raft.spec:92), `role := Follower` in becomeFollower
+|          (models/raft.spec:136)
 |   again  check compare raft --model nobody-leads.spec --config default
 | ✗ raft does not conform to NobodyLeads for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 14
@@ -98,7 +100,8 @@ $ COLUMNS=110 check lockstep raft --model nothing-is-committed.spec --config def
 |     variable        the code  the model
 |     s1.commitIndex  1         0
 |   code   if the model is right: `step` of Server must set s1.commitIndex to 0 on AppendEntriesResponse
-|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:190)
+|   model  if the code is right: on AppendEntriesResponse must set it to 1 (models/raft.spec:190); commitIndex
+|          is written by `commitIndex := max(commitIndex, index)` in commitUpTo (models/raft.spec:215)
 |   again  check compare raft --model nothing-is-committed.spec --config default
 | ✗ raft does not conform to NothingIsCommitted for Servers=2, MaxTerm=2, MaxLog=1, Values=1, MaxElections=2,
 |   InFlight=1, Heartbeats=True, Prompt=False, AskOnce=False, restart ≤ 1, loss, network ≤ 1 (within bounds: 342

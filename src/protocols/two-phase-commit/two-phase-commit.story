@@ -65,7 +65,9 @@ $ check lockstep two-phase-commit --model patient.spec --config default --set Ma
 |     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |   code   if the model is right: `step` of Coordinator must leave
 |          coordinator.decision unchanged on patience
-|   model  if the code is right: Coordinator needs an action that does this
+|   model  if the code is right: Coordinator needs an action that does this;
+|          decision is written by `decision := Committed` in commit (line 16),
+|          `decision := Aborted` in abort (line 20)
 |   again  check compare two-phase-commit --model patient.spec --config default
 |          --set Managers=2
 | ✗ two-phase-commit does not conform to TwoPhase for Managers=2
@@ -93,7 +95,8 @@ $ cat again.test.ts
 |  *     messages in flight    coordinator→r1 Abort, coordinator→r2 Abort  no others
 |  *   code   if the model is right: `step` of Coordinator must leave coordinator.decision unchanged on
 |  *          patience
-|  *   model  if the code is right: Coordinator needs an action that does this
+|  *   model  if the code is right: Coordinator needs an action that does this; decision is written by
+|  *          `decision := Committed` in commit (line 16), `decision := Aborted` in abort (line 20)
 |  *   again  check compare two-phase-commit --model patient.spec --config default --set Managers=2
 |  * ✗ two-phase-commit does not conform to TwoPhase for Managers=2
 |  *   31 product states · 72 steps of the code · 0.0 s
@@ -197,10 +200,10 @@ $ check lockstep two-phase-commit --model timed.spec --config default
 |     variable             the code                                      the model
 |     coordinator.decided  nothing where the model expects true or       False
 |                            false
-|   code   if the model is right: `recover` of Coordinator must set decided to
-|          False given the disk's contents
-|   model  if the code is right: decided must start as nothing where the model
-|          expects true or false: `volatile decided` (line 6)
+|   code   if the model is right: the state of Coordinator must have a field
+|          decided of the model's type, or compute it in `shows`
+|   model  if the code is right: change the type of `volatile decided` (line 6),
+|          or remove it if the code has no such variable
 |   again  check compare two-phase-commit --model timed.spec --config default
 | ✗ two-phase-commit does not conform to TwoPhase
 |   0 product states · 0 steps of the code · 0.0 s

@@ -132,7 +132,7 @@ export class StepMatcher {
     const { after, writes } = effects;
     const targets: (TargetValue | undefined)[] = [];
     for (const [at, { variable, owner }] of comparedFields(this.#machine.model, actor).entries()) {
-      if (whole && this.#reset.has(variable)) continue;
+      if (whole && !isLenient && this.#reset.has(variable)) continue;
       const value = whole && !isLenient ? after.kept[at] : after.shown[at];
       targets.push(value === undefined ? undefined : { variable, owner, value });
     }
