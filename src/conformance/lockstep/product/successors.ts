@@ -5,15 +5,11 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope, State } from "../../../checker/interpreter/index.ts";
-import { ImplementationError } from "../../protocol/runtime/index.ts";
-import { withinBound } from "../bounds/bound-names.ts";
-import type { CallResult } from "../code/calls.ts";
 import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { inputsInAny } from "../code/inputs.ts";
-import { type CodeNode, hasSentToSelf, type Input, type NodeState, type StepEffects } from "../code/node.ts";
-import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
-import type { Explained, MoveSource } from "../model/adversary.ts";
-import type { ModelSide, Opening } from "./model-side.ts";
+import { type CodeNode, hasSentToSelf, type Input, type NodeState } from "../code/node.ts";
+import type { MoveSource } from "../model/adversary.ts";
+import { NodeSteps } from "./node-steps.ts";
 import {
   asImplementationError,
   cutSuccessors,
@@ -21,12 +17,9 @@ import {
   type Sides,
   type Successor,
   sharedIn,
-  type Unfollowed,
-  unfollowedSuccessor,
-  type WithinResult,
   withoutSteps,
 } from "./outcome.ts";
-import type { Divergence, ProductEvent, ProductState } from "./product-state.ts";
+import type { Divergence, ProductState } from "./product-state.ts";
 import { roundsOf } from "./rounds.ts";
 
 /** An event that happens to one node. */
@@ -42,11 +35,6 @@ export interface Triggers {
   readonly last: readonly Trigger[];
 }
 
-interface WithinCall {
-  readonly after: NodeState;
-  readonly result: WithinResult;
-}
-
 const crash: Trigger = { kind: "crash" };
 const start: Trigger = { kind: "start" };
 export const restart: Trigger = { kind: "restart" };
@@ -54,26 +42,19 @@ export const restart: Trigger = { kind: "restart" };
 export class Successors {
   /** Whether the model has actions that must be taken before time passes. */
   readonly hasUrgent: boolean;
+  readonly steps: NodeSteps;
   readonly #sides: Sides;
-  readonly #transitionCache: TransitionCache;
-  /** The transition cache for the model with larger bounds. */
-  #largerBoundsCache: TransitionCache | undefined;
   readonly #arrivals: ArrivingInputs;
   readonly #timers = new Map<NodeState, readonly Trigger[]>();
   /** The indexes of the nodes whose first start has an effect. */
   #starting: readonly number[] = [];
-  #withinCall: WithinCall | undefined;
 
   constructor(sides: Sides) {
     this.#sides = sides;
     this.#arrivals = new ArrivingInputs(sides.model.inFlightMessages);
-    this.#transitionCache = this.#cacheFor(sides.model);
+    this.steps = new NodeSteps(sides);
     const { actions } = sides.model.machine.model;
     this.hasUrgent = actions.some(({ urgent }) => urgent) && actions.some(({ kind }) => kind === "tick");
-  }
-
-  #cacheFor({ machine, isCaching }: ModelSide): TransitionCache {
-    return new TransitionCache(machine, isCaching ? this.#sides.nodes : [], this.#sides.recorder);
   }
 
   /**
@@ -175,7 +156,7 @@ export class Successors {
     if (!own.up) return model.canRestart(state, node) ? only(restart) : only();
     if (model.isPaused(state, node)) return only(crash);
     if (pair.waiting.includes(at)) return only(crash, start);
-    const inputs = this.#transitionCache.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
+    const inputs = this.steps.cache.once(own, { node, text: "inputs", on: "steps" }, pair.states, () =>
       node
         .inputs(() => inputsInAny(model, pair.states, node, values))
         .map((input): Trigger => ({ kind: "input", input: input as Input })),
@@ -189,16 +170,16 @@ export class Successors {
     const node = nodes[at]!;
     switch (trigger.kind) {
       case "crash":
-        return [...this.#crash(pair.waiting.includes(at) ? startedIn(pair, at) : pair, at)];
+        return [...this.steps.crash(pair.waiting.includes(at) ? startedIn(pair, at) : pair, at)];
       case "restart":
-        return this.#take(pair, at, restartOf(node), "restart");
+        return this.steps.take(pair, at, restartOf(node), "restart");
       case "start":
         return [...this.#start(pair, at)];
       case "input":
-        return this.#take(pair, at, trigger.input, undefined);
+        return this.steps.take(pair, at, trigger.input, undefined);
       case "timer": {
         const states = model.clocks.due(pair.states, node, trigger.input.type);
-        return states.length === 0 ? [] : this.#take({ ...pair, states }, at, trigger.input, undefined);
+        return states.length === 0 ? [] : this.steps.take({ ...pair, states }, at, trigger.input, undefined);
       }
       case "message": {
         const { envelope } = trigger;
@@ -207,7 +188,7 @@ export class Successors {
           node.isCalled(envelope.from) &&
           model.leavesNetworkUnchanged(pair.states[0]!, envelope) &&
           !hasSentToSelf(pair.nodes[at]!, envelope);
-        return isModelOnly ? [] : this.#take(pair, at, this.inputOf(pair, node, envelope), { envelope });
+        return isModelOnly ? [] : this.steps.take(pair, at, this.inputOf(pair, node, envelope), { envelope });
       }
     }
   }
@@ -240,7 +221,7 @@ export class Successors {
     const { nodes, model } = this.#sides;
     const after = startedIn(pair, at);
     const node = nodes[at]!;
-    const found = model.isByzantine(pair.states[0]!, node) ? [] : this.#take(after, at, startOf(node), undefined);
+    const found = model.isByzantine(pair.states[0]!, node) ? [] : this.steps.take(after, at, startOf(node), undefined);
     for (const successor of found)
       yield successor.kind === "nothing"
         ? reachedBy(model, after, successor.event, pair.states.map(withoutSteps), pair.nodes)
@@ -289,194 +270,13 @@ export class Successors {
     return overdue && { pair, overdue };
   }
 
-  // ------------------------------------------------------------------------------------------- implementation steps
-
   /** Returns a node's running timers, cached so that each state always yields the same inputs. */
   #timersOf(state: NodeState, { name }: CodeNode): readonly Trigger[] {
     return cached(this.#timers, state, () =>
       state.timers.map((timer): Trigger => ({ kind: "timer", input: { ...timer, from: name } as Input })),
     );
   }
-
-  #take(pair: ProductState, at: number, input: Input, opening: Opening): readonly Successor[] {
-    const node = this.#sides.nodes[at]!;
-    const received = typeof opening === "object" ? opening.envelope : undefined;
-    const event: CodeEvent = { kind: "code", node, input, opening, received };
-    const found: Successor[] = [];
-    try {
-      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair));
-      const whole = this.#whole(pair, at, event, taken);
-      // An input without any effect cannot be interrupted.
-      const isNothing = whole.every(({ kind }) => kind === "nothing");
-      if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "divergence")) return whole;
-      found.push(...whole);
-      if (taken.breach) {
-        const divergence = { pair, event: { ...event, effects: taken.whole }, breach: taken.breach };
-        found.push({ kind: "divergence", divergence });
-      }
-      if (!isNothing) for (const successor of this.#interrupted(pair, at, event, taken)) found.push(successor);
-    } catch (problem) {
-      found.push({
-        kind: "divergence",
-        divergence: { pair, event, implementationError: asImplementationError(problem) },
-      });
-    }
-    return found;
-  }
-
-  #within(pair: ProductState, at: number, after: NodeState): WithinResult {
-    const { within } = this.#sides;
-    if (!within) return true;
-    const result = within(pair, at, after);
-    this.#withinCall = { after, result };
-    return result;
-  }
-
-  /** Returns the last call of the definition's `within`, and forgets it. It is the only way a step reads other nodes. */
-  takeWithinCall(): WithinCall | undefined {
-    const call = this.#withinCall;
-    this.#withinCall = undefined;
-    return call;
-  }
-
-  /** Returns the successors for a step that runs to completion. */
-  #whole(
-    pair: ProductState,
-    at: number,
-    plain: CodeEvent,
-    { whole, isIdle: isSame }: CallResult,
-  ): readonly Successor[] {
-    const { model } = this.#sides;
-    const { kind, node, input, opening, received } = plain;
-    // Avoid spreading: this runs for every message in every product state.
-    const event = { effects: whole, kind, node, input, opening, received };
-    const isIdle = isSame && opening !== "restart";
-    if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
-      return [{ kind: "nothing", event }];
-    const standing = this.#within(pair, at, whole.after);
-    if (!standing) return [unfollowedSuccessor(pair, event, withinBound)];
-    const query = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
-    const find = (): MatchResult<Unfollowed> => {
-      const followed = model.follow(pair.states, node, opening, whole);
-      checkNames(node, whole, followed);
-      model.clocks.checkDurations(followed, node, whole.started, this.#sides.waits);
-      if (followed.length > 0) return { found: followed };
-      if (isIdle && model.mayWait(pair.states, node, opening)) {
-        if (!received || !model.inFlightMessages.blocksChannel(received)) return { found: [], why: "nothing" };
-        // The code has still removed the message from its queue, unblocking the next one, so the model must lose it.
-        const text = model.inFlightMessages.textOf(received);
-        const lost = pair.states.flatMap((state) => model.lose(withoutSteps(state), [text]));
-        return lost.length > 0 ? { found: lost } : { found: [], why: "divergence" };
-      }
-      const why = this.#withLargerBounds(whole, query, pair, (side, states) => {
-        return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
-      });
-      return { found: [], why };
-    };
-    const result = this.#transitionCache.lookUp(whole, query, pair.states, find);
-    if (standing === "edge" && !result.why)
-      return [{ kind: "cut", count: 1, bound: withinBound, event, ways: result.found }];
-    return this.#successorsFor(pair, at, event, result);
-  }
-
-  /** Returns the successors for a crash at each boundary inside a step. */
-  *#interrupted(pair: ProductState, at: number, plain: CodeEvent, { whole, parts }: CallResult): Generator<Successor> {
-    const { model } = this.#sides;
-    const { node, opening } = plain;
-    if (parts.length === 0) return;
-    const { text, on } = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
-    const asked = { node, text, on: on === "steps" ? "faults" : on } as const;
-    const failures = this.#transitionCache.once(whole, asked, pair.states, () =>
-      model.failuresOf(pair.states, node, opening),
-    );
-    if (failures.length === 0 || this.#within(pair, at, whole.after) !== true) return;
-    for (const failure of failures)
-      for (const part of parts) {
-        const query = { ...asked, text: `${failure} ${text}` };
-        const find = (): MatchResult<Unfollowed> => {
-          const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
-          if (found.length > 0) return { found };
-          if (unsent) return { found: [], why: "unsent" };
-          const why = this.#withLargerBounds(part, query, pair, (side, states) => {
-            const [partly, wholly] = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)];
-            const adopted = side.adoptedOpening(opening);
-            const larger = side.followFailure(failure, states, node, adopted, partly, wholly);
-            return larger.unsent && larger.found.length === 0
-              ? (side.follow(states, node, adopted, wholly)[0]?.steps ?? [])
-              : larger.found[0]?.steps;
-          });
-          return { found: [], why };
-        };
-        const result = this.#transitionCache.lookUp(part, query, pair.states, find);
-        yield* this.#successorsFor(pair, at, { effects: part, ...plain }, result);
-      }
-  }
-
-  /**
-   * A crash between two steps. The state that the code recovers from disk must match the model's state after the crash.
-   */
-  *#crash(pair: ProductState, at: number): Generator<Successor> {
-    const { nodes, model } = this.#sides;
-    const node = nodes[at]!;
-    const event: ProductEvent = { kind: "crash", node };
-    const state = pair.nodes[at]!;
-    try {
-      const failures = this.#transitionCache.once(state, { node, text: "failures", on: "faults" }, pair.states, () =>
-        model.failuresOf(pair.states, node),
-      );
-      for (const failure of failures) {
-        const after = node.crashed(state);
-        const { found } = this.#transitionCache.lookUp(
-          state,
-          { node, text: failure, on: "faults" },
-          pair.states,
-          () => ({
-            found: pair.states.flatMap((one) => model.failed(failure, withoutSteps(one), node, after)),
-          }),
-        );
-        yield found.length === 0
-          ? unfollowedSuccessor(pair, event, "divergence")
-          : reachedBy(this.#sides.model, pair, event, found, pair.nodes.with(at, after));
-      }
-    } catch (problem) {
-      yield { kind: "divergence", divergence: { pair, event, implementationError: asImplementationError(problem) } };
-    }
-  }
-
-  // ---------------------------------------------------------------------------------------------------- model steps
-
-  /** Classifies a step that the model cannot follow. `follow` returns the model's steps, if larger bounds allow any. */
-  #withLargerBounds(
-    about: StepEffects,
-    query: Query,
-    pair: ProductState,
-    follow: (side: ModelSide, states: readonly State[]) => Explained["steps"] | undefined,
-  ): Unfollowed {
-    const side = this.#sides.unbounded();
-    if (!side) return "divergence";
-    this.#largerBoundsCache ??= this.#cacheFor(side);
-    const { machine, cutCauses } = this.#sides.model;
-    const states = pair.states.map((state) => side.adopted(state, machine));
-    const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
-    return steps ? cutCauses.ofLargerSteps(pair.states, steps) : "divergence";
-  }
-
-  /** Converts a match result to successors. There are several if a full network can drop different messages. */
-  #successorsFor(
-    pair: ProductState,
-    at: number,
-    event: CodeEvent & { readonly effects: StepEffects },
-    { found, why }: MatchResult<Unfollowed>,
-  ): readonly Successor[] {
-    if (why !== undefined) return [unfollowedSuccessor(pair, event, why)];
-    const groups = found.length > 1 ? this.#sides.model.projection.grouped(found) : [found];
-    return groups.map((group) =>
-      reachedBy(this.#sides.model, pair, event, group, pair.nodes.with(at, event.effects.after)),
-    );
-  }
 }
-
-type CodeEvent = Omit<Extract<ProductEvent, { kind: "code" }>, "effects">;
 
 const startedIn = (pair: ProductState, at: number): ProductState => ({
   ...pair,
@@ -485,30 +285,4 @@ const startedIn = (pair: ProductState, at: number): ProductState => ({
 
 export const startOf = ({ name }: CodeNode): Input => ({ type: "start", from: name });
 
-/**
- * The cache query for a step with this opening. For a node that is down only momentarily, the model still has its
- * memory.
- */
-const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =>
-  opening === "restart"
-    ? { node, text: opening, on: isUp() ? "memory" : "faults" }
-    : { node, text: opening ? "message" : "", on: "steps" };
-
 export const restartOf = ({ name }: CodeNode): Input => ({ type: "restart", from: name });
-
-/**
- * If the code names the model actions of its step, checks that they are correct, because they also appear in its logs.
- */
-function checkNames({ name }: CodeNode, { steps }: StepEffects, found: readonly Explained[]): void {
-  const declared = steps.flatMap(({ action }) => action ?? []);
-  const ways = found.map((one) => one.steps.map(({ label }) => label.action.name));
-  if (
-    declared.length === 0 ||
-    ways.length === 0 ||
-    ways.some((path) => declared.every((action) => path.includes(action)))
-  )
-    return;
-  throw new ImplementationError(
-    `${name} labels its step as ${declared.join(", ")}, but the matching model actions are: ${ways[0]!.join(", ") || "none"}`,
-  );
-}

@@ -255,9 +255,9 @@ export class NodeTable {
   /** Runs a computation in the cursor's row, and stores its converted result under what it read. */
   #learn<Raw, Result>(memo: Memo<Result>, compute: () => Raw, convert: (raw: Raw, on: Dependency) => Result): Result {
     this.#learned++;
-    this.#successors.takeWithinCall();
+    this.#successors.steps.takeWithinCall();
     const recorded = this.#recorder.record(compute);
-    const call = this.#successors.takeWithinCall();
+    const call = this.#successors.steps.takeWithinCall();
     const dependency = this.#dependencies.of(recorded.reads);
     const result = convert(recorded.result, dependency);
     if (dependency.isLocal && !call) memo.always = result;

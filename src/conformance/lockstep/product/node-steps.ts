@@ -1,0 +1,239 @@
+import type { State } from "../../../checker/interpreter/index.ts";
+import { ImplementationError } from "../../protocol/runtime/index.ts";
+import { withinBound } from "../bounds/bound-names.ts";
+import type { CallResult } from "../code/calls.ts";
+import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
+import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
+import type { Explained } from "../model/adversary.ts";
+import type { ModelSide, Opening } from "./model-side.ts";
+import {
+  asImplementationError,
+  reachedBy,
+  type Sides,
+  type Successor,
+  sharedIn,
+  type Unfollowed,
+  unfollowedSuccessor,
+  type WithinResult,
+  withoutSteps,
+} from "./outcome.ts";
+import type { ProductEvent, ProductState } from "./product-state.ts";
+
+interface WithinCall {
+  readonly after: NodeState;
+  readonly result: WithinResult;
+}
+
+type CodeEvent = Omit<Extract<ProductEvent, { kind: "code" }>, "effects">;
+
+export class NodeSteps {
+  readonly cache: TransitionCache;
+  readonly #sides: Sides;
+  /** The transition cache for the model with larger bounds. */
+  #largerBoundsCache: TransitionCache | undefined;
+  #withinCall: WithinCall | undefined;
+
+  constructor(sides: Sides) {
+    this.#sides = sides;
+    this.cache = this.#cacheFor(sides.model);
+  }
+
+  /** Returns the successors for an input: the complete step, and a crash at each point in it. */
+  take(pair: ProductState, at: number, input: Input, opening: Opening): readonly Successor[] {
+    const node = this.#sides.nodes[at]!;
+    const received = typeof opening === "object" ? opening.envelope : undefined;
+    const event: CodeEvent = { kind: "code", node, input, opening, received };
+    const found: Successor[] = [];
+    try {
+      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair));
+      const whole = this.#whole(pair, at, event, taken);
+      // An input without any effect cannot be interrupted.
+      const isNothing = whole.every(({ kind }) => kind === "nothing");
+      if (isNothing ? !taken.breach : whole.some(({ kind }) => kind === "divergence")) return whole;
+      found.push(...whole);
+      if (taken.breach) {
+        const divergence = { pair, event: { ...event, effects: taken.whole }, breach: taken.breach };
+        found.push({ kind: "divergence", divergence });
+      }
+      if (!isNothing) for (const successor of this.#interrupted(pair, at, event, taken)) found.push(successor);
+    } catch (problem) {
+      found.push({
+        kind: "divergence",
+        divergence: { pair, event, implementationError: asImplementationError(problem) },
+      });
+    }
+    return found;
+  }
+
+  #within(pair: ProductState, at: number, after: NodeState): WithinResult {
+    const { within } = this.#sides;
+    if (!within) return true;
+    const result = within(pair, at, after);
+    this.#withinCall = { after, result };
+    return result;
+  }
+
+  /** Returns the last call of the definition's `within`, and forgets it. It is the only way a step reads other nodes. */
+  takeWithinCall(): WithinCall | undefined {
+    const call = this.#withinCall;
+    this.#withinCall = undefined;
+    return call;
+  }
+
+  /** Returns the successors for a step that runs to completion. */
+  #whole(
+    pair: ProductState,
+    at: number,
+    plain: CodeEvent,
+    { whole, isIdle: isSame }: CallResult,
+  ): readonly Successor[] {
+    const { model } = this.#sides;
+    const { kind, node, input, opening, received } = plain;
+    // Avoid spreading: this runs for every message in every product state.
+    const event = { effects: whole, kind, node, input, opening, received };
+    const isIdle = isSame && opening !== "restart";
+    if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
+      return [{ kind: "nothing", event }];
+    const standing = this.#within(pair, at, whole.after);
+    if (!standing) return [unfollowedSuccessor(pair, event, withinBound)];
+    const query = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
+    const find = (): MatchResult<Unfollowed> => {
+      const followed = model.follow(pair.states, node, opening, whole);
+      checkNames(node, whole, followed);
+      model.clocks.checkDurations(followed, node, whole.started, this.#sides.waits);
+      if (followed.length > 0) return { found: followed };
+      if (isIdle && model.mayWait(pair.states, node, opening)) {
+        if (!received || !model.inFlightMessages.blocksChannel(received)) return { found: [], why: "nothing" };
+        // The code has still removed the message from its queue, unblocking the next one, so the model must lose it.
+        const text = model.inFlightMessages.textOf(received);
+        const lost = pair.states.flatMap((state) => model.lose(withoutSteps(state), [text]));
+        return lost.length > 0 ? { found: lost } : { found: [], why: "divergence" };
+      }
+      const why = this.#withLargerBounds(whole, query, pair, (side, states) => {
+        return side.follow(states, node, side.adoptedOpening(opening), side.adoptedEffects(node, whole))[0]?.steps;
+      });
+      return { found: [], why };
+    };
+    const result = this.cache.lookUp(whole, query, pair.states, find);
+    if (standing === "edge" && !result.why)
+      return [{ kind: "cut", count: 1, bound: withinBound, event, ways: result.found }];
+    return this.#successorsFor(pair, at, event, result);
+  }
+
+  /** Returns the successors for a crash at each boundary inside a step. */
+  *#interrupted(pair: ProductState, at: number, plain: CodeEvent, { whole, parts }: CallResult): Generator<Successor> {
+    const { model } = this.#sides;
+    const { node, opening } = plain;
+    if (parts.length === 0) return;
+    const { text, on } = queryOf(node, opening, () => model.isUp(pair.states[0]!, node));
+    const asked = { node, text, on: on === "steps" ? "faults" : on } as const;
+    const failures = this.cache.once(whole, asked, pair.states, () => model.failuresOf(pair.states, node, opening));
+    if (failures.length === 0 || this.#within(pair, at, whole.after) !== true) return;
+    for (const failure of failures)
+      for (const part of parts) {
+        const query = { ...asked, text: `${failure} ${text}` };
+        const find = (): MatchResult<Unfollowed> => {
+          const { found, unsent } = model.followFailure(failure, pair.states, node, opening, part, whole);
+          if (found.length > 0) return { found };
+          if (unsent) return { found: [], why: "unsent" };
+          const why = this.#withLargerBounds(part, query, pair, (side, states) => {
+            const [partly, wholly] = [side.adoptedEffects(node, part), side.adoptedEffects(node, whole)];
+            const adopted = side.adoptedOpening(opening);
+            const larger = side.followFailure(failure, states, node, adopted, partly, wholly);
+            return larger.unsent && larger.found.length === 0
+              ? (side.follow(states, node, adopted, wholly)[0]?.steps ?? [])
+              : larger.found[0]?.steps;
+          });
+          return { found: [], why };
+        };
+        const result = this.cache.lookUp(part, query, pair.states, find);
+        yield* this.#successorsFor(pair, at, { effects: part, ...plain }, result);
+      }
+  }
+
+  /**
+   * A crash between two steps. The state that the code recovers from disk must match the model's state after the crash.
+   */
+  *crash(pair: ProductState, at: number): Generator<Successor> {
+    const { nodes, model } = this.#sides;
+    const node = nodes[at]!;
+    const event: ProductEvent = { kind: "crash", node };
+    const state = pair.nodes[at]!;
+    try {
+      const failures = this.cache.once(state, { node, text: "failures", on: "faults" }, pair.states, () =>
+        model.failuresOf(pair.states, node),
+      );
+      for (const failure of failures) {
+        const after = node.crashed(state);
+        const { found } = this.cache.lookUp(state, { node, text: failure, on: "faults" }, pair.states, () => ({
+          found: pair.states.flatMap((one) => model.failed(failure, withoutSteps(one), node, after)),
+        }));
+        yield found.length === 0
+          ? unfollowedSuccessor(pair, event, "divergence")
+          : reachedBy(this.#sides.model, pair, event, found, pair.nodes.with(at, after));
+      }
+    } catch (problem) {
+      yield { kind: "divergence", divergence: { pair, event, implementationError: asImplementationError(problem) } };
+    }
+  }
+
+  /** Classifies a step that the model cannot follow. `follow` returns the model's steps, if larger bounds allow any. */
+  #withLargerBounds(
+    about: StepEffects,
+    query: Query,
+    pair: ProductState,
+    follow: (side: ModelSide, states: readonly State[]) => Explained["steps"] | undefined,
+  ): Unfollowed {
+    const side = this.#sides.unbounded();
+    if (!side) return "divergence";
+    this.#largerBoundsCache ??= this.#cacheFor(side);
+    const { machine, cutCauses } = this.#sides.model;
+    const states = pair.states.map((state) => side.adopted(state, machine));
+    const steps = this.#largerBoundsCache.once(about, query, states, () => follow(side, states));
+    return steps ? cutCauses.ofLargerSteps(pair.states, steps) : "divergence";
+  }
+
+  /** Converts a match result to successors. There are several if a full network can drop different messages. */
+  #successorsFor(
+    pair: ProductState,
+    at: number,
+    event: CodeEvent & { readonly effects: StepEffects },
+    { found, why }: MatchResult<Unfollowed>,
+  ): readonly Successor[] {
+    if (why !== undefined) return [unfollowedSuccessor(pair, event, why)];
+    const groups = found.length > 1 ? this.#sides.model.projection.grouped(found) : [found];
+    return groups.map((group) =>
+      reachedBy(this.#sides.model, pair, event, group, pair.nodes.with(at, event.effects.after)),
+    );
+  }
+
+  #cacheFor({ machine, isCaching }: ModelSide): TransitionCache {
+    return new TransitionCache(machine, isCaching ? this.#sides.nodes : [], this.#sides.recorder);
+  }
+}
+
+/**
+ * The cache query for a step with this opening. For a node that is down only momentarily, the model still has its
+ * memory.
+ */
+const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =>
+  opening === "restart"
+    ? { node, text: opening, on: isUp() ? "memory" : "faults" }
+    : { node, text: opening ? "message" : "", on: "steps" };
+
+/**
+ * If the code names the model actions of its step, checks that they are correct, because they also appear in its logs.
+ */
+function checkNames({ name }: CodeNode, { steps }: StepEffects, found: readonly Explained[]): void {
+  const declared = steps.flatMap(({ action }) => action ?? []);
+  const ways = found.map((one) => one.steps.map(({ label }) => label.action.name));
+  if (
+    declared.length === 0 ||
+    ways.length === 0 ||
+    ways.some((path) => declared.every((action) => path.includes(action)))
+  )
+    return;
+  throw new ImplementationError(
+    `${name} labels its step as ${declared.join(", ")}, but the matching model actions are: ${ways[0]!.join(", ") || "none"}`,
+  );
+}
