@@ -33,7 +33,7 @@ export const plantedBugs = {
   "a no vote is counted as a yes vote": {
     rule: "w1 → a1",
     edits: [["site.ts", "input.yes ? count", "input.from ? count"]],
-    shows: "s1.phase Prepared Aborted",
+    shows: "s1.phase Prepared Waiting",
   },
   "a site acknowledges without being prepared": {
     rule: "w → p",

@@ -136,12 +136,12 @@ export const plantedBugs = {
 
   "one vote is enough": {
     processes: { Coordinator: commitsAfter(1) },
-    shows: "coordinator.decision Committed Aborted",
+    shows: "coordinator.decision Committed Open",
   },
   "two votes are enough": {
     rule: "§3.1, TMCommit",
     processes: { Coordinator: commitsAfter(2) },
-    shows: "coordinator.decision Committed Aborted",
+    shows: "coordinator.decision Committed Open",
     search: 1,
     by: "both",
   },

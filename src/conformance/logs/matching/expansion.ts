@@ -4,7 +4,7 @@ import { type Attempt, equal, type ImmutableSet, type State, type Step } from ".
 import { cardinality, type Message, type Variable } from "../../../language/ir/index.ts";
 import { type Send, summaryOf } from "./action-summary.ts";
 import type { NodeAction } from "./node-actions.ts";
-import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesCopy } from "./outbox.ts";
+import { afterStep, emptyOutbox, hasSameAddress, type Outbox, outboxKey, queuesTooMany } from "./outbox.ts";
 import { type Candidate, parameterRows, type Row } from "./parameters.ts";
 import type { MatchProblem, Path, TargetValue } from "./problem.ts";
 import { type Branch, reduced } from "./reduction.ts";
@@ -95,8 +95,7 @@ export class Expansion<Start extends Path> {
     for (const by of actions)
       for (const step of this.#stepsOf(by, match)) {
         const next = this.#after(match, step);
-        // Otherwise a node that may message itself could queue copies without end.
-        if (next.unobserved > match.unobserved && queuesCopy(problem, outbox, next.outbox)) continue;
+        if (next.unobserved > match.unobserved && queuesTooMany(problem, outbox, next.outbox)) continue;
         if (next.deviations === match.deviations) branches.push({ by, step, outbox: next.outbox, next });
         else if (this.#isTolerant && (by.writes.size > 0 || problem.sequence)) deviating.push(next);
       }

@@ -120,10 +120,17 @@ export function afterStep(rules: OutboxRules, before: Outbox, { label, sent }: S
   return { done, pending, notes, invented };
 }
 
-/** Whether a step has added a further copy of an internal message that was already pending. */
-export function queuesCopy(rules: OutboxRules, before: Outbox, after: Outbox): boolean {
+/** On a network without a capacity, nothing else would keep a node from queueing messages to itself without end. */
+const maxPendingCopies = 2;
+
+/** Whether a step has queued more copies of an internal message than the search follows. */
+export function queuesTooMany(rules: OutboxRules, before: Outbox, after: Outbox): boolean {
   const copies = ({ pending }: Outbox, text: string) => pending.filter((one) => textOf(rules, one) === text).length;
-  return before.pending.some((one) => copies(after, textOf(rules, one)) > copies(before, textOf(rules, one)));
+  return before.pending.some((one) => {
+    if (rules.machine.model.networks[one.message.network]!.capacity !== undefined) return false;
+    const text = textOf(rules, one);
+    return copies(after, text) > Math.max(maxPendingCopies, copies(before, text));
+  });
 }
 
 /** Returns a string that is equal only for outboxes that leave the network in the same state. */
