@@ -30,8 +30,8 @@ interface Candidate {
 const known = new WeakMap<CodeEvent, { readonly nearest: Nearest | undefined }>();
 
 /**
- * Returns the model steps that differ least from the code's step. The model with larger bounds is used if it comes
- * closer, so that a value that is merely out of bounds is not reported as a difference.
+ * Returns the model steps that differ least from the code's step. The model with larger bounds is used if it
+ * removes a difference, so that a value that is merely out of bounds is not reported as a difference.
  */
 export const nearestTo = (event: CodeEvent, from: ProductState, model: ModelSide): Nearest | undefined =>
   cached(known, event, () => ({ nearest: findNearest(event, from, model) })).nearest;
@@ -42,22 +42,27 @@ function findNearest(
   model: ModelSide,
 ): Nearest | undefined {
   if (!effects) return undefined;
-  const candidates = candidatesOf(model, states, node, opening, effects);
+  const bounded = closest(candidatesOf(model, states, node, opening, effects));
   const larger = model.larger?.();
-  if (larger) {
-    const adopted = states.map((state) => larger.adopted(state, model.machine));
-    candidates.push(
-      ...candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects)),
-    );
-  }
-  const [best] = candidates.sort(({ rank: one }, { rank: other }) =>
-    one.reduce((by, value, at) => by || value - other[at]!, 0),
-  );
+  const adopted = larger ? states.map((state) => larger.adopted(state, model.machine)) : [];
+  const beyond = larger
+    ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects))
+    : [];
+  const best = closest(beyond.filter((one) => !bounded || hasFewerDifferences(one, bounded))) ?? bounded;
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);
   return { steps: explained.steps, differences, changes, blame: blameOf(best, node) };
 }
+
+const closest = (candidates: readonly Candidate[]): Candidate | undefined =>
+  candidates.toSorted(({ rank: one }, { rank: other }) =>
+    one.reduce((by, value, at) => by || value - other[at]!, 0),
+  )[0];
+
+/** Whether `one` lacks a difference of `other` and has no further one. Larger bounds also allow long, absurd paths. */
+const hasFewerDifferences = ({ differences: one }: Candidate, { differences: other }: Candidate): boolean =>
+  one.length < other.length && one.every(({ what }) => other.some((difference) => difference.what === what));
 
 function candidatesOf(
   model: ModelSide,
