@@ -48,7 +48,9 @@ function findNearest(
   const beyond = larger
     ? candidatesOf(larger, adopted, node, larger.adoptedOpening(opening), larger.adoptedEffects(node, effects))
     : [];
-  const best = closest(beyond.filter((one) => !bounded || hasFewerDifferences(one, bounded))) ?? bounded;
+  const best =
+    closest(beyond.filter((one) => !bounded || (hasFewerDifferences(one, bounded) && !writesWrongValue(one, node)))) ??
+    bounded;
   if (!best) return undefined;
   const { before, explained, differences } = best;
   const changes = changesOfModel(best.model.machine, before, explained.state);
@@ -60,9 +62,23 @@ const closest = (candidates: readonly Candidate[]): Candidate | undefined =>
     one.reduce((by, value, at) => by || value - other[at]!, 0),
   )[0];
 
-/** Whether `one` lacks a difference of `other` and has no further one. Larger bounds also allow long, absurd paths. */
+/** Whether `one` lacks a difference of `other` and has no further one. */
 const hasFewerDifferences = ({ differences: one }: Candidate, { differences: other }: Candidate): boolean =>
   one.length < other.length && one.every(({ what }) => other.some((difference) => difference.what === what));
+
+/** Whether an action other than a handler changes a variable that then differs. Larger bounds allow many such paths. */
+function writesWrongValue({ model, before, explained: { steps }, differences }: Candidate, node: CodeNode): boolean {
+  const wrong = comparedFields(model.machine.model, node).filter(({ variable }) =>
+    differences.some((difference) => difference.variable === variable),
+  );
+  return steps.some(({ label, target }, at) => {
+    const from = steps[at - 1]?.target ?? before;
+    return (
+      !label.envelope &&
+      wrong.some(({ variable, owner }) => !equal(from.get(variable, owner), target.get(variable, owner)))
+    );
+  });
+}
 
 function candidatesOf(
   model: ModelSide,
