@@ -28,6 +28,7 @@ export const keyValueStore: Subject = {
     [{ Sessions: 2 }, 912],
     [{ level: "Causal", Guarantees: false }, 817],
   ],
+  further: [{}, { Operations: 1, "restart.total": 1 }],
   seeds: 100,
   runs: [{ level: "Causal" }, { level: "Eventual" }, { Guarantees: false }],
   cluster: {

@@ -19,6 +19,10 @@ export const paxos: Subject = {
     [{ ...noFaults, Proposers: 1, Acceptors: 3 }, 165],
     "small",
   ],
+  further: [
+    { ...noFaults, Acceptors: 3 },
+    { ...noFaults, Acceptors: 1 },
+  ],
   seeds: 2000,
   cluster: {
     script: "run; kill p1; kill p2; kill p3; start p2; start p3; run",

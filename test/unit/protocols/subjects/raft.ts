@@ -36,7 +36,6 @@ export const raft: Subject = {
       ),
     ],
   ],
-  // Mutation testing skips the slow named searches.
   further: [{ InFlight: 2, "loss.total": 0 }, { Servers: 3 }],
   seeds: 100,
   // With three servers, a single vote elects a leader, so five are needed to test vote counting.

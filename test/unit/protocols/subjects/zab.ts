@@ -49,6 +49,10 @@ export const zab: Subject = {
     [{ ...noFaults, MaxElections: 2, MaxGivingUp: 2 }, 738, s1LeadsSecond],
     [{ ...noFaults, Servers: 3 }, 278, onlyS2Leads],
   ],
+  further: [
+    { ...noFaults, MaxElections: 2, MaxGivingUp: 2 },
+    { ...noFaults, Servers: 3 },
+  ],
   seeds: 300,
   /**
    * Only in these clusters does a quorum need more than the leader and one follower. With four servers, half is not a
