@@ -99,11 +99,14 @@ const traces: Detector = {
  * Returns small configurations that together exercise every rule. Several complete searches find more than one
  * truncated large search.
  */
-export function searchesOf(protocol: Protocol, name: string): readonly Protocol[] {
+export function searchesOf(protocol: Protocol, name: string, includesNamed = true): readonly Protocol[] {
   const subject = subjects[name]!;
+  const all = testSearchesOf(subject);
+  const applied = (some: typeof all) => some.flatMap(({ isSlow, applyTo }) => (isSlow ? [] : applyTo(protocol)));
   return [
-    ...testSearchesOf(subject).flatMap(({ isSlow, applyTo }) => (isSlow ? [] : applyTo(protocol))),
+    ...applied(all.slice(0, subject.searches.length)),
     ...(subject.further ?? []).map((set) => ({ ...protocol, set: { ...protocol.set, ...set } })),
+    ...(includesNamed ? applied(all.slice(subject.searches.length)) : []),
   ];
 }
 

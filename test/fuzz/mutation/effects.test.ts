@@ -12,7 +12,7 @@ import { type EffectMutant, effectMutantsOf } from "./effects.ts";
 /** Runs the protocol's small searches, first with a low limit, and returns the first error message. */
 async function findingOf(protocol: Protocol, name: string, { processes }: EffectMutant): Promise<string> {
   for (const pairs of [300, 5000])
-    for (const search of searchesOf(protocol, name))
+    for (const search of searchesOf(protocol, name, false))
       try {
         await lockstep({ ...search, goal: undefined }, processes, { pairs, partial: true });
       } catch (problem) {
