@@ -1,3 +1,4 @@
+/** Compares one step or crash of an implemented node with the model, and returns the resulting successors. */
 import type { State } from "../../../checker/interpreter/index.ts";
 import { ImplementationError } from "../../protocol/runtime/index.ts";
 import { withinBound } from "../bounds/bound-names.ts";
