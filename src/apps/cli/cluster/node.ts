@@ -101,17 +101,19 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
   // Install the signal handlers first: the parent may stop the node as soon as it listens.
   const shutdown = new AbortController();
   const release = onShutdown(context, () => shutdown.abort(), request.untilInputEnds ?? false);
-  const running = await system.start(settings);
-  if (isFailure(running)) {
+  // Remove them only after reporting a failure. A failing node closes its connections first, which may make the parent
+  // stop it, and an unhandled SIGTERM would end the process before it has said why it failed.
+  try {
+    const running = await system.start(settings);
+    if (isFailure(running)) return fail(running);
+    if (key.isNew) log(`created the key ${keyFile}; all nodes and clients must use the same key`);
+    if (shutdown.signal.aborted) running.stop();
+    shutdown.signal.addEventListener("abort", () => running.stop());
+    const failure = await running.ended;
+    if (failure) return fail(failure);
+    log("stopped");
+    return exitCodes.holds;
+  } finally {
     release();
-    return fail(running);
   }
-  if (key.isNew) log(`created the key ${keyFile}; all nodes and clients must use the same key`);
-  if (shutdown.signal.aborted) running.stop();
-  shutdown.signal.addEventListener("abort", () => running.stop());
-  const failure = await running.ended;
-  release();
-  if (failure) return fail(failure);
-  log("stopped");
-  return exitCodes.holds;
 }
