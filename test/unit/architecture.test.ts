@@ -174,13 +174,13 @@ describe("the modules of src", () => {
 });
 
 describe("the bundled protocols", () => {
-  it("import only the public package", () => {
+  it("import only the public package and each other", () => {
     const wrong = all
       .filter(({ name }) => isProtocol(name))
       .flatMap((file) => file.imports)
       .filter(({ from, to, external }) => {
-        // `NAME-more` may build on `NAME`, as its model does.
-        if (!external) return !`${folderOf(from)}-`.startsWith(`${folderOf(to)}-`);
+        // The test of cycles below also covers the protocols' folders.
+        if (!external) return !isProtocol(to);
         return !["lockstep", ...(from.endsWith(".test.ts") ? ["vitest"] : [])].includes(to);
       });
     expect(wrong).toEqual([]);
@@ -189,8 +189,12 @@ describe("the bundled protocols", () => {
   it("are found by their folders, and never named in other source files", () => {
     const protocols = new Set(files.filter(({ name }) => isProtocol(name)).map(({ name }) => name.split("/")[1]));
     expect(protocols.size).toBeGreaterThan(2);
-    // Their models may be named, as examples.
-    const named = new RegExp(`(?<!models/)\\b(?:${[...protocols].join("|")})\\b(?!\\.(?:spec|itf))`);
+    // A name that is also an ordinary word counts only in a path or a command. Models may be named, as examples.
+    const words = ["channel", "gateway", "jobs", "recovery", "registry", "stream"];
+    const patterns = [...protocols].map((name) =>
+      words.includes(name!) ? `(?<=protocols/|check (?:cluster|compare|node|simulate) )${name}` : name,
+    );
+    const named = new RegExp(`(?<!models/)\\b(?:${patterns.join("|")})\\b(?!\\.(?:spec|itf))`);
     expect(namesOf(({ name, text }) => !isProtocol(name) && named.test(text))).toEqual([]);
   });
 });

@@ -182,9 +182,8 @@ const protocols = readdirSync("src/protocols").filter((name) => !name.includes("
 it.each(isFull ? protocols : ["zab"])("runs a copy of the folder %s", async (name) => {
   const folder = folderWith({});
   for (const one of ["models", "spec"]) symlinkSync(path.join(project, home, one), path.join(folder, one));
-  // `NAME-more` builds on `NAME`.
-  for (const one of protocols.filter((other) => `${name}-`.startsWith(`${other}-`)))
-    cpSync(path.join("src/protocols", one), path.join(folder, one), { recursive: true });
+  // A protocol may build on others.
+  for (const one of protocols) cpSync(path.join("src/protocols", one), path.join(folder, one), { recursive: true });
   const { code, text } = await program.run(folder, ["simulate", `./${name}`, "--seeds", "1"]);
   expect(code, text).toBe(0);
 });
