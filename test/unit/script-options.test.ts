@@ -1,6 +1,7 @@
 /** Tests that the `npm run` scripts handle `--help` and invalid options. */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
+import { isFull } from "../sample.ts";
 import { readOptions } from "../script-options.ts";
 
 const options = {
@@ -17,12 +18,9 @@ it("lists the options, and reports an unknown one", () => {
   expect(readOptions("tries", options, ["--runs", "3"])).toEqual({ values: { runs: "3" } });
 });
 
-it.runIf(process.env.LOCKSTEP_FULL).each(["soundness", "histories", "mutation", "oracle", "bench"])(
-  "npm run %s -- --help",
-  (script) => {
-    const { status, stdout, stderr } = spawnSync("npm", ["run", "--silent", script, "--", "--help"], {
-      encoding: "utf8",
-    });
-    expect([status, stdout, stderr]).toEqual([0, expect.stringMatching(`^usage: npm run ${script} -- .*\n$`), ""]);
-  },
-);
+it.runIf(isFull).each(["soundness", "histories", "mutation", "oracle", "bench"])("npm run %s -- --help", (script) => {
+  const { status, stdout, stderr } = spawnSync("npm", ["run", "--silent", script, "--", "--help"], {
+    encoding: "utf8",
+  });
+  expect([status, stdout, stderr]).toEqual([0, expect.stringMatching(`^usage: npm run ${script} -- .*\n$`), ""]);
+});

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkExpectation } from "../../../src/checker/checker/expectation.ts";
 import { expectationText } from "../../../src/output/report/index.ts";
+import { isFull } from "../../sample.ts";
 import { configurationsOf, membersOf, modelOfUnit, quickCheckOf, root, settingsOf, unitOf } from "./model.ts";
 import { type Reduced, reductions } from "./necessity.ts";
 import { verdictOf } from "./verdicts.ts";
@@ -47,7 +48,7 @@ let position = 0;
 describe.each(models)("%s", (path) => {
   for (const reduced of reductions(unitOf(path))) {
     position += 1;
-    it.runIf(process.env.LOCKSTEP_FULL || position % stride === 0)(`${reduced.what}: changes a verdict`, async () =>
+    it.runIf(isFull || position % stride === 0)(`${reduced.what}: changes a verdict`, async () =>
       expect(await difference(path, reduced)).toBeDefined(),
     );
   }

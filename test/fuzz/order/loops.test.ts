@@ -4,13 +4,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createMachine } from "../../../src/checker/interpreter/index.ts";
+import { isFull } from "../../sample.ts";
 import { compare } from "../soundness/compare.ts";
 import { evaluators } from "../soundness/evaluators.ts";
 import { modelIn } from "../soundness/examine.ts";
 import { bodies, globalsWith, modelWith, networks, roundWith } from "./bodies.ts";
 import { judgements } from "./judgements.ts";
 
-const runs = process.env.LOCKSTEP_FULL ? 300 : 60;
+const runs = isFull ? 300 : 60;
 
 describe("random loops", () => {
   it.each([3, 4, 5])("over %i members are rejected exactly when the order matters", (members) => {

@@ -3,6 +3,7 @@
  * `npm run soundness` has no limit), and that all planted bugs still apply to the sources.
  */
 import { expect, it } from "vitest";
+import { isFull } from "../../sample.ts";
 import { checkRandomFormulas } from "../../unit/checker/explore/liveness/random-graphs.ts";
 import { planted } from "../soundness/planted.ts";
 import { edited } from "../soundness/planted-run.ts";
@@ -12,17 +13,16 @@ import { fuzzSums } from "../sum-types/sums.ts";
 import { fuzzWalk } from "../walks/walk.ts";
 import { fuzzMaze, fuzzTwin } from "./examine.ts";
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
 const seed = 7;
 
 it.each([
-  ["twins", fuzzTwin, full ? 80 : 4],
-  ["walks", fuzzWalk, full ? 30 : 2],
-  ["mazes", fuzzMaze, full ? 40 : 2],
-  ["sums", fuzzSums, full ? 30 : 2],
-  ["stores", fuzzStores, full ? 25 : 1],
-  ["values", fuzzEachValue, full ? 15 : 1],
-  ["formulas", checkRandomFormulas, full ? 300 : 10],
+  ["twins", fuzzTwin, isFull ? 80 : 4],
+  ["walks", fuzzWalk, isFull ? 30 : 2],
+  ["mazes", fuzzMaze, isFull ? 40 : 2],
+  ["sums", fuzzSums, isFull ? 30 : 2],
+  ["stores", fuzzStores, isFull ? 25 : 1],
+  ["values", fuzzEachValue, isFull ? 15 : 1],
+  ["formulas", checkRandomFormulas, isFull ? 300 : 10],
 ])("the checker agrees with the oracle on random %s", async (name, look, runs) => {
   for (let run = 0; run < runs; run++) {
     const finding = await look(seed, run);

@@ -4,6 +4,7 @@
  * faults, and sometimes violated.
  */
 import { describe, expect, it } from "vitest";
+import { isFull } from "../../sample.ts";
 import { compare, type Examiner } from "./compare.ts";
 import { evaluators, exact, withWorkers } from "./evaluators.ts";
 import { limitsOf, modelIn } from "./examine.ts";
@@ -11,8 +12,7 @@ import { shrink } from "./shrink.ts";
 import { type Sample, showStatistics, statisticsOf } from "./statistics.ts";
 import { modelOf } from "./whole-model.ts";
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
-const runs = full ? 150 : 5;
+const runs = isFull ? 150 : 5;
 const limits = { maxStates: 1_000, maxTime: 4 };
 const seed = 104;
 /** Comparing the formatted text needs a second interpreter run, which dominates the time. */
@@ -30,7 +30,7 @@ describe("random models", () => {
       samples.push(sample);
     }
     // The short run has too few models for meaningful statistics.
-    if (!full) return;
+    if (!isFull) return;
     const statistics = statisticsOf(samples);
     console.log(showStatistics(statistics));
     expect(statistics.medianStates).toBeGreaterThanOrEqual(500);
@@ -40,7 +40,7 @@ describe("random models", () => {
   });
 
   it("lower without a diagnostic, and are the same for the same seed", () => {
-    for (let run = 0; run < (full ? 300 : 8); run++) {
+    for (let run = 0; run < (isFull ? 300 : 8); run++) {
       const text = modelOf(7, run);
       modelIn(text);
       expect(modelOf(7, run)).toBe(text);
@@ -51,7 +51,7 @@ describe("random models", () => {
 describe("other engine configurations", () => {
   it("agree too: exact states, another fingerprint seed, and several workers", async () => {
     const { workers, end } = await withWorkers();
-    for (let run = 0; run < (full ? 20 : 2); run++) {
+    for (let run = 0; run < (isFull ? 20 : 2); run++) {
       const { disagreements } = await compare(modelOf(seed + 1, run), limitsOf(run, limits), {
         ...exact,
         ...workers,

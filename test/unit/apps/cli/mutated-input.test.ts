@@ -7,10 +7,11 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { main } from "../../../../src/apps/cli/main.ts";
+import { isFull } from "../../../sample.ts";
 import { createFakeHost } from "./fake-host.ts";
 
 const root = join(import.meta.dirname, "../../../..");
-const runs = { numRuns: process.env.LOCKSTEP_FULL ? 1500 : 60, seed: 20261121 };
+const runs = { numRuns: isFull ? 1500 : 60, seed: 20261121 };
 const fine = [0, 1, 3, 10, 11, 12, 13, 14, 75, 150, 151];
 
 async function check(

@@ -8,11 +8,12 @@ import { dirname, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
 import type { Site } from "../../../../src/output/view/index.ts";
+import { isFull } from "../../../sample.ts";
 
 const command = [resolve("dist/cli.js"), "view"];
 const view = (cwd: string, ...args: readonly string[]) =>
   spawnSync(process.execPath, [...command, ...args], { cwd, encoding: "utf8" });
-const inFull = it.runIf(process.env.LOCKSTEP_FULL);
+const inFull = it.runIf(isFull);
 
 function projectWith(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(join(tmpdir(), "view-"));

@@ -12,7 +12,7 @@ import { asSearchable, createMachine, type Machine } from "../../../../src/check
 import type { Model } from "../../../../src/language/ir/index.ts";
 import { modelOf, root, type Variation } from "../../../e2e/models/model.ts";
 import { type Found, findingsOf } from "../../../fuzz/soundness/examine.ts";
-import { isSampled } from "../../../sample.ts";
+import { isFull, isSampled } from "../../../sample.ts";
 import { bundleWorker, type WorkerBundle } from "../explore/worker-bundle.ts";
 
 interface Case {
@@ -142,7 +142,7 @@ async function expectSame(model: Model, maxStates?: number) {
   return expected;
 }
 
-const chosen = cases.filter(({ slow }) => !slow || process.env.LOCKSTEP_FULL);
+const chosen = cases.filter(({ slow }) => !slow || isFull);
 const named = chosen
   .filter((_, at) => isSampled(at, 4))
   .map((each) => [each.path, each.config ?? each.settings ?? "default", each] as const);
@@ -156,7 +156,7 @@ test.each(named)("%s, %s", async (path, _, { config, settings, least = 1000 }) =
   expect(states).toBeLessThanOrEqual(200_000);
 });
 
-const trapped = cases.flatMap((each) => (each.trap && (!each.slow || process.env.LOCKSTEP_FULL) ? [each] : []));
+const trapped = cases.flatMap((each) => (each.trap && (!each.slow || isFull) ? [each] : []));
 const namedTraps = trapped
   .filter((_, at) => isSampled(at, 6))
   .map((each) => [each.path, each.config ?? each.settings ?? "default", each] as const);
@@ -178,5 +178,5 @@ const sample = others.filter((_, at) => isSampled(at, 12));
 
 // The remaining models are compared up to a small state limit.
 test.each(sample)("%s, its first states", async (path) => {
-  await expectSame(modelOf(path), process.env.LOCKSTEP_FULL ? 4_000 : 500);
+  await expectSame(modelOf(path), isFull ? 4_000 : 500);
 });

@@ -11,11 +11,12 @@ import {
   type Operation,
   prefixOf,
 } from "../../../../src/conformance/histories/index.ts";
+import { isFull } from "../../../sample.ts";
 import { explainable } from "./history-oracle.ts";
 import { type ObjectName, objectNames, objectOf, specified } from "./objects.ts";
 import { createHistory, type Shape, smallShape } from "./random-history.ts";
 
-const runs = process.env.LOCKSTEP_FULL ? 20_000 : 600;
+const runs = isFull ? 20_000 : 600;
 
 describe("a random history", () => {
   for (const object of objectNames) {

@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { readLines } from "../../../../src/conformance/input/index.ts";
 import { conform } from "../../../../src/conformance/logs/index.ts";
+import { isFull } from "../../../sample.ts";
 import { checkLog, requestOf, verdictOf } from "./logs.ts";
 
 const model = `model Counter
@@ -199,7 +200,7 @@ describe("reading in chunks", () => {
     expect(() => [...readLines(pieces)]).toThrow("line 2 is longer than the limit of 256 MB");
   });
 
-  it.runIf(process.env.LOCKSTEP_FULL)("handles a log of one gigabyte", () => {
+  it.runIf(isFull)("handles a log of one gigabyte", () => {
     const filler = " ".repeat(2000);
     const events = 500_000;
     const encoder = new TextEncoder();

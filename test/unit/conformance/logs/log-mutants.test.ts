@@ -7,12 +7,13 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { EventLine, TraceLine, VectorClock } from "../../../../src/base/log/index.ts";
 import { createRandom, type Random } from "../../../../src/conformance/simulation/random.ts";
+import { isFull } from "../../../sample.ts";
 import { bundleProgram } from "../cluster/program.ts";
 import { couldHaveBeen, type Mutant, mutantKinds, mutate } from "./log-mutants.ts";
 import { checkLog, isEvent, textOf, verdictOf } from "./logs.ts";
 import { collectLogs, type ProcessLog } from "./process-logs.ts";
 
-const count = process.env.LOCKSTEP_FULL ? 40 : 2;
+const count = isFull ? 40 : 2;
 let logs: readonly ProcessLog[] = [];
 let remove = () => {};
 

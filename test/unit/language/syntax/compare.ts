@@ -2,11 +2,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { positionAt, type Source } from "../../../../src/base/source/index.ts";
 import { type File, parse } from "../../../../src/language/syntax/index.ts";
+import { isFull } from "../../../sample.ts";
 
 export const source = (text: string): Source => ({ path: "test.spec", text });
 
 /** Random tests run a few times by default and often in the full run; the seed is fixed so that failures repeat. */
-export const runs = (few: number) => ({ numRuns: process.env.LOCKSTEP_FULL ? few * 8 : few, seed: 20260711 });
+export const runs = (few: number) => ({ numRuns: isFull ? few * 8 : few, seed: 20260711 });
 
 const folder = new URL("../../../fixtures/models/", import.meta.url);
 export const examples = readdirSync(folder)

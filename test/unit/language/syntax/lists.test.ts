@@ -8,10 +8,11 @@ import { describe, expect, it } from "vitest";
 import { positionAt } from "../../../../src/base/source/index.ts";
 import { type File, parse, print } from "../../../../src/language/syntax/index.ts";
 import type { Expression } from "../../../../src/language/syntax/tree.ts";
+import { isFull } from "../../../sample.ts";
 import { parseCleanly, source, syntaxErrorsOf, withoutSpans } from "./compare.ts";
 import { formula, layOut, seeded } from "./layouts.ts";
 
-const count = process.env.LOCKSTEP_FULL ? 6_000 : 150;
+const count = isFull ? 6_000 : 150;
 
 const formulaIn = (file: File | undefined): Expression | undefined => {
   const [property] = file?.units[0]?.declarations ?? [];

@@ -5,10 +5,11 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createGenerator } from "../../../../../src/checker/explore/simulation/generator.ts";
+import { isFull } from "../../../../sample.ts";
 import { bundleWorker, type WorkerBundle } from "../../explore/worker-bundle.ts";
 import { compiled, interpreted } from "./compare.ts";
 
-const runs = process.env.LOCKSTEP_FULL ? 400 : 40;
+const runs = isFull ? 400 : 40;
 
 /** A state machine in which `steps[s]` lists the successors of state `s`. */
 interface Machine {

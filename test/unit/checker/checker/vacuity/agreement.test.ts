@@ -9,11 +9,11 @@ import type { Model } from "../../../../../src/language/ir/index.ts";
 import { modelOf } from "../../../../e2e/models/model.ts";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf as randomModel } from "../../../../fuzz/soundness/whole-model.ts";
+import { isFull } from "../../../../sample.ts";
 import { livenessModel } from "../../explore/liveness/random.ts";
 import { bundleWorker, type WorkerBundle } from "../../explore/worker-bundle.ts";
 import { examine } from "./examine.ts";
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
 let bundle: WorkerBundle;
 beforeAll(async () => {
   bundle = await bundleWorker();
@@ -71,7 +71,7 @@ const models: readonly Case[] = [
 ];
 
 describe("the bundled models", () => {
-  it.each(models.filter(({ slow }) => full || !slow))(
+  it.each(models.filter(({ slow }) => isFull || !slow))(
     "$path: both engines produce the same marks and no unexpected warnings",
     async ({ path, slow, warns }) => {
       const model = modelOf(path);
@@ -89,7 +89,7 @@ describe("the bundled models", () => {
 });
 
 describe("random models", () => {
-  const runs = full ? 100 : 5;
+  const runs = isFull ? 100 : 5;
 
   it("produce the same marks with both engines and with a worker pool", async () => {
     let [compared, warned] = [0, 0];
@@ -107,7 +107,7 @@ describe("random models", () => {
       expect(interpreted.warnings, text).toEqual(compiled.warnings);
       if (compared % 5 === 0) expect(await marksWithWorkers(model), text).toEqual(marks);
     }
-    if (full) expect(warned).toBeGreaterThan(0);
+    if (isFull) expect(warned).toBeGreaterThan(0);
     expect(warned).toBeLessThan(compared);
   });
 });

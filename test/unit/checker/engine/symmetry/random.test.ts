@@ -6,10 +6,10 @@
 import { expect, it } from "vitest";
 import { modelIn } from "../../../../fuzz/soundness/examine.ts";
 import { modelOf } from "../../../../fuzz/soundness/whole-model.ts";
+import { isFull } from "../../../../sample.ts";
 import { compareReduced } from "./comparison.ts";
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
-const runs = full ? 100 : 24;
+const runs = isFull ? 100 : 24;
 const seed = 31;
 
 it("random models get the same verdicts with and without symmetry reduction", async () => {

@@ -1,6 +1,7 @@
 /** Tests formulas that a finite prefix refutes at the boundary of the explored states, regardless of fairness. */
 import { describe, expect, it } from "vitest";
 import { warningsOf } from "../../../../../src/checker/counterexample/index.ts";
+import { isFull } from "../../../../sample.ts";
 import { check, summary } from "./check.ts";
 import { compare, type Sample } from "./compare.ts";
 import { edgeModel } from "./random-edges.ts";
@@ -55,8 +56,7 @@ it("a refinement that holds only because of a bound is reported like any other p
   expect(warningsOf(machine, verdict).map(({ rule }) => rule)).toEqual(["held-up"]);
 });
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
-const runs = full ? 1000 : 40;
+const runs = isFull ? 1000 : 40;
 
 it("random formulas at random boundaries agree with the reference procedure", async () => {
   const samples: Sample[] = [];

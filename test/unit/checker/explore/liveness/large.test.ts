@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Formula, findBehaviour } from "../../../../../src/checker/explore/index.ts";
 import { type Dice, madeWithDice } from "../../../../fuzz/soundness/dice.ts";
+import { isFull } from "../../../../sample.ts";
 import { always, and, eventually, graphOf, type Line, not, or, state, until, valuesOn } from "./lines.ts";
 
 const implies = (left: Formula, right: Formula): Formula => or(not(left), right);
@@ -61,7 +62,7 @@ async function answers(line: Line, members: number, formula: Formula): Promise<r
   return [(await ask(false)).kind, (await ask(true)).kind];
 }
 
-const numRuns = process.env.LOCKSTEP_FULL === undefined ? 2 : 40;
+const numRuns = isFull ? 40 : 2;
 
 async function compare(name: string, members: number, few: boolean): Promise<void> {
   const chosen = madeWithDice((dice) => ({ line: randomLine(dice, members, few), other: dice.one(names) }));

@@ -3,12 +3,12 @@
  * `LOCKSTEP_FULL` raises the number of models, and `npm run soundness` runs any number.
  */
 import { describe, expect, it } from "vitest";
+import { isFull } from "../../../../sample.ts";
 import { check } from "./check.ts";
 import { compare, type Sample } from "./compare.ts";
 import { livenessModel } from "./random.ts";
 
-const full = process.env.LOCKSTEP_FULL !== undefined;
-const runs = full ? 150 : 6;
+const runs = isFull ? 150 : 6;
 const seed = 2026;
 
 describe("random temporal properties", () => {
@@ -22,7 +22,7 @@ describe("random temporal properties", () => {
       samples.push(result.sample);
     }
     // The distribution is only meaningful for a large sample.
-    if (!full) return;
+    if (!isFull) return;
     const violated = samples.filter((sample) => sample.violated).length / samples.length;
     expect(violated).toBeGreaterThanOrEqual(0.3);
     expect(violated).toBeLessThanOrEqual(0.7);
@@ -36,7 +36,7 @@ describe("random temporal properties", () => {
 
   it("never hold together with their negation", async () => {
     let compared = 0;
-    for (let run = 0; compared < (full ? 30 : 3); run++) {
+    for (let run = 0; compared < (isFull ? 30 : 3); run++) {
       const text = livenessModel(seed + 1, run);
       // If bounds cut every fair behaviour, every property holds vacuously.
       if (/\b(constraint|bound)\b/.test(text)) continue;
