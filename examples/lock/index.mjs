@@ -114,6 +114,29 @@ export default {
   //   "the holder has a name": (states) => (states.get("server")?.holder === "" ? "the name is empty" : undefined),
   // }),
 
+  // Additional commands for the shell of `check cluster`. Each yields requests as a workload does, and returns the text to print.
+  // commands: {
+  //   try: {
+  //     usage: "try",
+  //     help: "ask for the lock once",
+  //     *run() {
+  //       const answer = yield { to: "server", request: { type: "Request" }, within: 1000 };
+  //       return answer?.type;
+  //     },
+  //   },
+  // },
+
+  // What the shell commands `join NODE` and `leave NODE` do, and which nodes start. By default, the membership is fixed.
+  // membership: {
+  //   initial: (nodes) => nodes.Server,
+  //   *join(node) {
+  //     return `${node} is the only server`;
+  //   },
+  //   *leave(node, client) {
+  //     return client.fail(`${node} is the only server, so it cannot leave`);
+  //   },
+  // },
+
   // How a cluster encodes messages and stored data. The default is JSON.
   // encoding: {
   //   encode: (value) => new TextEncoder().encode(JSON.stringify(value)),

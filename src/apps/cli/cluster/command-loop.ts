@@ -26,6 +26,8 @@ interface Session {
 
 const generalCommands: readonly (readonly [string, string])[] = [
   ["wait SECONDS", "sleep for this long"],
+  ["COMMAND &", "run the command in the background"],
+  ["wait", "wait for the commands in the background"],
   ["quit", "stop the cluster and exit"],
 ];
 const nodeCommands: readonly (readonly [string, string])[] = [
@@ -55,25 +57,41 @@ export async function runCommandLoop(session: Session): Promise<readonly Command
     signal.addEventListener("abort", () => resolve());
   });
   const results: CommandResult[] = [];
+  /** The commands that were started with `&` and have not ended. */
+  const background = new Set<Promise<void>>();
   /** Whether an interrupt at this point would leave commands unfinished. */
   let isBusy = script.length > 0;
   await Promise.race([script.length > 0 ? readScript() : readInput(), ended]);
   if (isTerminal) return [];
   const late = signal.aborted ? undefined : await Promise.race([finish(), ended]);
   if (late) return [...results, ...late];
-  if (!isBusy && !shell.hasUnanswered()) return results;
+  if (!isBusy && background.size === 0 && !shell.hasUnanswered()) return results;
   return [
     ...results,
     { name: "the remaining commands", verdict: "undecided", cause: "interrupt", reason: "interrupted" },
   ];
 
   async function run(line: string): Promise<void> {
-    const name = line.trim();
-    if (name !== "") results.push({ name, ...(await executeCommand(name, session)) });
+    const words = line.trim().split(/\s+/);
+    const at = words.indexOf("&");
+    if (at < 1 || shell.isRequest(words)) return execute(line.trim());
+    const job = execute(words.slice(0, at).join(" ")).then(() => void background.delete(job));
+    background.add(job);
+    // The error of a job is thrown where the job is awaited.
+    job.catch(() => {});
+    await run(words.slice(at + 1).join(" "));
+  }
+
+  async function execute(name: string): Promise<void> {
+    // Without background commands, `wait` may be a command of an earlier release.
+    const isLegacy = background.size === 0 && session.legacy?.commandOf?.([name], session.names);
+    if (name === "wait" && !isLegacy) await Promise.all(background);
+    else if (name !== "") results.push({ name, ...(await executeCommand(name, session)) });
   }
 
   async function finish(): Promise<readonly CommandResult[]> {
     isBusy = true;
+    await Promise.all(background);
     const failed = await shell.finish();
     if (signal.aborted) return [];
     for (const { command, reason } of failed) context.printLine(`\`${command}\`: ${reason}`);

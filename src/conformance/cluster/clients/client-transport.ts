@@ -5,6 +5,7 @@
 
 import type { Json, VectorClock } from "../../../base/log/index.ts";
 import { isRecord, type Outgoing, type TypedData, viewOf } from "../../protocol/runtime/index.ts";
+import { maxValueSize } from "../network/channel.ts";
 import type { RequestProgress } from "../node/request-tracker.ts";
 import type { System } from "../node/system.ts";
 import type { Shape } from "../outside/shape.ts";
@@ -39,6 +40,9 @@ export interface ClientTransportSettings {
 /** In milliseconds: how long a node has to confirm a request, and the polling interval. */
 const timing = { taking: 10_000, looking: 20 };
 
+/** In bytes. The rest of a frame is left for the client's name and clock. */
+const maxRequestSize = maxValueSize.client - 1024;
+
 export class ClientTransport {
   readonly links: NodeLinks<object, NodeAnswer>;
   readonly #settings: ClientTransportSettings;
@@ -57,7 +61,11 @@ export class ClientTransport {
   /** Validates a request as the node would, so that an invalid one is never sent. */
   validate({ to, message }: Outgoing): string | undefined {
     const { system } = this.#settings;
-    const read = system.codec.read(system.codec.send(message));
+    const packed = system.codec.send(message);
+    const size = Buffer.byteLength(JSON.stringify(packed));
+    if (size > maxRequestSize)
+      return `it has ${size} bytes, and the limit is ${maxRequestSize}; send the data in pieces`;
+    const read = system.codec.read(packed);
     const { kinds = [] } = system.nodeCalled(to) ?? {};
     return isRecord(read) ? system.outside.validateRequest(kinds, { ...read, type: message.type }) : undefined;
   }

@@ -25,6 +25,7 @@ export async function runLoad(
   let [left, done, unknown, skipped, isUnresponsive] = [operations, 0, 0, 0, false];
   const work = async (first: Worker) => {
     for (let worker: Worker | undefined = first; worker && left > 0 && !isUnresponsive; ) {
+      worker.isReserved = true;
       left--;
       const before = done;
       if ((await worker.perform()) !== undefined) done++;
@@ -32,6 +33,7 @@ export async function runLoad(
         unknown++;
         isUnresponsive ||= done === before;
       } else skipped++;
+      worker.isReserved = false;
       if (worker.isRetired && left > 0 && !isUnresponsive) worker = addWorker();
     }
   };

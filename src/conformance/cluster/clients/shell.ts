@@ -9,6 +9,13 @@ export interface Shell {
   readonly commands: readonly (readonly [string, string])[];
   /** Runs a command. Returns undefined if the words are not one of this shell's commands. */
   perform(words: readonly string[]): Promise<Feedback> | undefined;
+  /**
+   * Whether the words are an operation of the object or a complete request. These take precedence over shell syntax
+   * that was added later, so that a model may have an action called `heal`.
+   */
+  isRequest(words: readonly string[]): boolean;
+  /** Runs the protocol's `join` or `leave`. Undefined if its membership is fixed. */
+  readonly changeMembership: ((change: "join" | "leave", node: string) => Promise<Feedback>) | undefined;
   /** Sends a request without fields to a node, and returns the answer that comes at once, without printing it. */
   query(node: string, type: string): Promise<TypedData | undefined>;
   /** Waits for the answers that may still come, and returns the requests that have failed after `perform` had returned. */

@@ -1,6 +1,6 @@
 /**
- * The shell for any protocol. It accepts every message or request that the model has and, with a workload, the object's
- * operations. Answers are printed as they arrive.
+ * The shell for any protocol. It accepts every message or request that the model has, the protocol's own commands and,
+ * with a workload, the object's operations. Answers are printed as they arrive.
  */
 
 import type { Json } from "../../../base/log/index.ts";
@@ -18,6 +18,7 @@ import { ClientTransport } from "./client-transport.ts";
 import { runLoad } from "./load.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
+import { acceptsCount, type CommandCall, ProtocolCommands } from "./protocol-commands.ts";
 import { requestOf } from "./requests.ts";
 import type { FailedRequest, Feedback, Shell, ShellSettings } from "./shell.ts";
 import { Worker } from "./worker.ts";
@@ -43,6 +44,7 @@ export function createSystemShell(protocol: Protocol, system: System, settings: 
 
 class SystemShell implements Shell {
   readonly commands: Shell["commands"];
+  readonly changeMembership: Shell["changeMembership"];
   readonly #protocol: Protocol;
   readonly #system: System;
   readonly #settings: SystemShellSettings;
@@ -51,7 +53,10 @@ class SystemShell implements Shell {
   readonly #names: ClientNames;
   /** The senders of typed requests. Their answers are printed. */
   readonly #typedSenders = new Set<string>();
-  readonly #workers = new WorkerPool(() => this.#worker());
+  readonly #workers = new WorkerPool(() => this.#worker(this.#names.next()));
+  readonly #commands: ProtocolCommands;
+  /** The clients outside the pool, which run commands under a name that the user gave, or anonymously. */
+  #commandWorkers: readonly Worker[] = [];
   /** For each node that `query` has asked: the client used, and the last answer. */
   readonly #queries = new Map<string, { readonly client: string; answer?: TypedData | undefined }>();
   #written = 0;
@@ -66,15 +71,27 @@ class SystemShell implements Shell {
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
     this.#transport = new ClientTransport({ system, reach, traceOf, hear, answerTimeout });
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
-    const { workload } = protocol;
+    this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line));
+    const { workload, commands = {}, membership } = protocol;
     const { object } = system;
+    this.changeMembership =
+      membership &&
+      ((change, node) =>
+        this.#run({ line: `${change} ${node}`, user: undefined, start: (client) => membership[change](node, client) }));
+    const own = Object.values(commands).map(({ usage, help }) => [usage, help] as const);
+    const isKept = ([usage]: readonly [string, string]) => !Object.hasOwn(commands, usage.split(" ")[0] ?? "");
     this.commands = [
-      ...(workload && object ? commandsOf(object) : []),
+      ...own,
+      ...(own.length > 0 ? [["stop", "ends the commands that keep running, such as a watch"] as const] : []),
+      ...(workload && object ? commandsOf(object).filter(isKept) : []),
       ...(workload && object
         ? [["load OPERATIONS [CLIENTS]", "runs OPERATIONS random operations with CLIENTS concurrent clients"] as const]
         : []),
       ...(workload && !object ? [["run", "runs one client's workload from start to finish"] as const] : []),
-      ...system.outside.examples().map((line) => [line, "sends this request to a node"] as const),
+      ...system.outside
+        .examples()
+        .map((line) => [line, "sends this request to a node"] as const)
+        .filter(isKept),
     ];
   }
 
@@ -82,6 +99,8 @@ class SystemShell implements Shell {
     const { workload } = this.#protocol;
     const { object } = this.#system;
     const [verb, ...numbers] = words;
+    const command = this.#performCommand(words);
+    if (command) return command;
     const operation = workload && object && operationOf(words, object);
     if (operation) return this.#guarded(() => this.#operate(operation));
     if (workload && object && verb === "load" && numbers.length > 0) {
@@ -93,10 +112,16 @@ class SystemShell implements Shell {
       return this.#guarded(() => this.#operate(undefined));
     const request = requestOf(words, this.#system, this.#names.anonymous());
     if (request === undefined) return undefined;
-    const refuse = async (problem: string): Promise<Feedback> => ({ lines: [problem], mistaken: true });
     if (typeof request === "string") return refuse(request);
-    const problem = this.#transport.validate(request);
+    const { from } = request.message;
+    const problem = this.#workers.isBusy(from) ? this.#problemWithSender(from) : this.#transport.validate(request);
     return problem === undefined ? this.#ask(words.join(" "), request) : refuse(problem);
+  }
+
+  isRequest(words: readonly string[]): boolean {
+    const { object } = this.#system;
+    if (this.#protocol.workload && object && operationOf(words, object)) return true;
+    return typeof requestOf(words, this.#system, "") === "object";
   }
 
   async query(node: string, type: string): Promise<TypedData | undefined> {
@@ -106,8 +131,9 @@ class SystemShell implements Shell {
     return query.answer;
   }
 
-  finish(): Promise<readonly FailedRequest[]> {
-    return this.#requests.finish();
+  async finish(): Promise<readonly FailedRequest[]> {
+    const failed = await this.#requests.finish();
+    return [...failed, ...this.#commands.failures];
   }
 
   hasUnanswered(): boolean {
@@ -115,14 +141,57 @@ class SystemShell implements Shell {
   }
 
   close(): void {
+    for (const worker of [...this.#workers.workers, ...this.#commandWorkers]) worker.cancel();
     this.#transport.close();
+  }
+
+  /** Runs one of the protocol's own commands. Returns undefined if the words do not name one. */
+  #performCommand(words: readonly string[]): Promise<Feedback> | undefined {
+    const { commands } = this.#protocol;
+    if (!commands) return undefined;
+    const line = words.join(" ");
+    if (line === "stop") {
+      this.#commands.stopDetached();
+      return Promise.resolve({ lines: [] });
+    }
+    const user = /^(.+):$/.exec(words[0] ?? "")?.[1];
+    const [name = "", ...rest] = user === undefined ? words : words.slice(1);
+    const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+    if (!command) return undefined;
+    if (!acceptsCount(command, rest.length))
+      return refuse(`invalid arguments in \`${line}\``, `\`${command.usage}\`: ${command.help}`);
+    const problem = user === undefined ? undefined : this.#problemWithSender(user);
+    if (problem !== undefined) return refuse(problem);
+    return this.#run({ line, user, start: (client) => command.run(rest, client) }, command.anonymous);
+  }
+
+  #problemWithSender(name: string): string | undefined {
+    if (this.#system.nodeCalled(name)) return `\`${name}\` is the name of a node, so a client cannot use it`;
+    return this.#workers.isBusy(name) ? `\`${name}\` is in use by a command in the background` : undefined;
+  }
+
+  async #run(call: CommandCall, isAnonymous = false): Promise<Feedback> {
+    const { user } = call;
+    const worker = user !== undefined || isAnonymous ? this.#commandWorker(user) : this.#workers.take(1)[0];
+    return worker ? this.#commands.run(call, worker) : this.#refuse(1, 0);
+  }
+
+  #commandWorker(user: string | undefined): Worker | undefined {
+    const isWanted = (name: string) => (user === undefined ? this.#names.isAnonymous(name) : name === user);
+    const known = this.#commandWorkers.find(({ name, isFree }) => isFree && isWanted(name));
+    if (known) return known;
+    if (user !== undefined) this.#names.take(user);
+    const name = user ?? this.#names.anonymous();
+    const worker = this.#workers.remove(name) ?? this.#worker(name);
+    if (worker) this.#commandWorkers = [...this.#commandWorkers.filter(({ isRetired }) => !isRetired), worker];
+    return worker;
   }
 
   async #ask(command: string, request: Outgoing): Promise<Feedback> {
     const { from } = request.message;
     this.#typedSenders.add(from);
     this.#names.take(from);
-    this.#workers.retire(from);
+    this.#workers.remove(from);
     const failure = await this.#requests.send(command, request);
     return failure === undefined ? { lines: [] } : { lines: [failure], unknown: true };
   }
@@ -169,8 +238,7 @@ class SystemShell implements Shell {
     };
   }
 
-  #worker(): Worker | undefined {
-    const name = this.#names.next();
+  #worker(name: string | undefined): Worker | undefined {
     if (name === undefined) return undefined;
     const { workload } = this.#protocol;
     const { object } = this.#system;
@@ -193,6 +261,7 @@ class SystemShell implements Shell {
   #hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
     for (const worker of this.#workers.workers) worker.hear(outgoing);
+    for (const worker of this.#commandWorkers) if (!worker.isRetired) worker.hear(outgoing);
     for (const query of this.#queries.values()) if (query.client === to) query.answer = message;
     if (!this.#typedSenders.has(to)) return;
     this.#requests.noteAnswer(to);
@@ -212,6 +281,12 @@ class SystemShell implements Shell {
     }
   }
 }
+
+const refuse = async (problem: string, hint?: string): Promise<Feedback> => ({
+  lines: [problem],
+  hint,
+  mistaken: true,
+});
 
 /**
  * Formats a result: `{ kind: "value", value: 3 }` as `3`, `{ kind: "written" }` as `written`, and

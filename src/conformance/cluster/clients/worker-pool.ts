@@ -27,16 +27,21 @@ export class WorkerPool {
     return worker;
   }
 
-  /** Retires a client whose name is now used for typed requests, since its state is no longer known. */
-  retire(name: string): void {
-    this.#all = this.workers.filter((worker) => worker.name !== name);
+  /** Removes and returns the client of this name, because the user now acts under that name. */
+  remove(name: string): Worker | undefined {
+    const found = this.workers.find((worker) => worker.name === name);
+    this.#all = this.workers.filter((worker) => worker !== found);
+    return found;
   }
+
+  /** Whether the client of this name is in use by a command in the background. */
+  isBusy = (name: string): boolean => this.workers.some((worker) => worker.name === name && !worker.isFree);
 
   /** Chooses a client for an operation. A lock is released by its holder, and acquired by a different client. */
   workerFor({ kind }: ObjectOperation): Worker | undefined {
-    const sorted = [...this.workers].sort(
-      (one, other) => Number(other === this.#chosen) - Number(one === this.#chosen),
-    );
+    const sorted = this.workers
+      .filter(({ isFree }) => isFree)
+      .sort((one, other) => Number(other === this.#chosen) - Number(one === this.#chosen));
     const holder = sorted.find(({ holds }) => holds);
     const idle = sorted.find(({ holds }) => !holds);
     const worker = (kind === "acquire" ? idle : (holder ?? idle)) ?? this.add();
@@ -46,7 +51,7 @@ export class WorkerPool {
 
   /** The clients available for random operations. This excludes one that holds a lock for the user. */
   get free(): readonly Worker[] {
-    return this.workers.filter((worker) => worker !== this.#chosen || !worker.holds);
+    return this.workers.filter((worker) => worker.isFree && (worker !== this.#chosen || !worker.holds));
   }
 
   /** Returns `count` clients, or fewer if no more can be created. */

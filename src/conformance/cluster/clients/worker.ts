@@ -1,4 +1,5 @@
-/** A client that runs the protocol's workload in real time, one operation at a time. */
+/** A client that runs the protocol's workload or its commands in real time, one at a time. */
+import { randomBytes } from "node:crypto";
 import type { Json, OperationLine } from "../../../base/log/index.ts";
 import {
   type ClientAction,
@@ -21,6 +22,10 @@ export class Worker {
   readonly name: string;
   /** The outcome of its last operation is unknown, so it performs no more. */
   isRetired = false;
+  /** A `load` is using it, also between its operations. */
+  isReserved = false;
+  /** Identifies this client among all clients of all runs. */
+  readonly session: string;
   readonly #client: WorkloadClient;
   readonly #draw: OperationGenerator | undefined;
   #wanted: ObjectOperation | undefined;
@@ -28,7 +33,7 @@ export class Worker {
   readonly #log: (line: OperationLine) => void;
   #timeoutTimer: NodeJS.Timeout | undefined;
   #retryTimer: NodeJS.Timeout | undefined;
-  #finish: (result: Json | undefined) => void = () => {};
+  #finish: (result: unknown) => void = () => {};
   #fail: (problem: unknown) => void = () => {};
 
   constructor(
@@ -38,6 +43,7 @@ export class Worker {
   ) {
     const { name, object, random, fresh } = settings;
     this.name = name;
+    this.session = `${name}-${randomBytes(4).toString("hex")}`;
     const draw = object && new OperationGenerator(object, random, fresh);
     this.#draw = draw;
     const wishes = draw && {
@@ -60,10 +66,30 @@ export class Worker {
    */
   perform(wanted?: ObjectOperation): Promise<Json | undefined> {
     this.#wanted = wanted;
+    return this.#run(() => this.#client.begin()) as Promise<Json | undefined>;
+  }
+
+  /** Runs a command's generator, and resolves with its return value. */
+  runCommand(start: Parameters<WorkloadClient["beginCommand"]>[0]): Promise<unknown> {
+    return this.#run(() => this.#client.beginCommand(start));
+  }
+
+  get isFree(): boolean {
+    return !this.isRetired && !this.isReserved && !this.#client.isBusy;
+  }
+
+  /** Abandons what it is doing, and retires. */
+  cancel(): void {
+    clearTimeout(this.#timeoutTimer);
+    clearTimeout(this.#retryTimer);
+    this.isRetired = true;
+  }
+
+  #run(begin: () => ClientAction): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#finish = resolve;
       this.#fail = reject;
-      this.#act(() => this.#client.begin());
+      this.#act(begin);
     });
   }
 
@@ -76,9 +102,7 @@ export class Worker {
       const next = move();
       if (next) this.#execute(next);
     } catch (problem) {
-      clearTimeout(this.#timeoutTimer);
-      clearTimeout(this.#retryTimer);
-      this.isRetired = true;
+      this.cancel();
       this.#fail(problem);
     }
   }
@@ -96,22 +120,23 @@ export class Worker {
 
   #wait(within: number | undefined): void {
     if (this.#timeoutTimer !== undefined || within === undefined) return;
-    // If no node is running, give up immediately.
-    const isHopeless = this.#transport.links.living.length === 0;
+    // If no node is running, an operation gives up immediately. A command may loop until a node is back.
+    const isHopeless = !this.#client.isInCommand && this.#transport.links.living.length === 0;
     this.#timeoutTimer = setTimeout(() => this.#act(() => this.#client.timeOut()), isHopeless ? 0 : within);
   }
 
-  #execute({ historyLines, ask, within }: ClientAction): void {
+  #execute({ historyLines, ask, within, returned }: ClientAction): void {
     clearTimeout(this.#timeoutTimer);
     clearTimeout(this.#retryTimer);
     this.#timeoutTimer = undefined;
     const problem = ask && this.#transport.validate(ask);
     if (problem !== undefined)
-      throw new ImplementationError(`the workload sent ${ask?.to} an invalid request: ${problem}`);
+      throw new ImplementationError(`${this.#client.subject} sent ${ask?.to} an invalid request: ${problem}`);
     for (const line of historyLines) this.#log(line);
     this.isRetired ||= historyLines.some(({ operation }) => operation === "info");
     if (ask) this.#deliver(ask, within);
     else this.#wait(within);
-    if (within === undefined) this.#finish(historyLines.find(({ operation }) => operation === "ok")?.result);
+    if (within === undefined)
+      this.#finish(returned ?? historyLines.find(({ operation }) => operation === "ok")?.result);
   }
 }

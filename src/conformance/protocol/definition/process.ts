@@ -46,6 +46,11 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    * The model's global variables that the nodes use as shared memory (default: none). Other globals are not compared.
    */
   readonly uses?: readonly string[];
+  /**
+   * Returns the fields that `status` prints for this node in a cluster, such as `{ role: "leader", term: 3 }`. By
+   * default, these are the model's variables.
+   */
+  status?(state: StateOf<K, O>, me: NodeContext<K>): object;
 };
 
 /**
@@ -223,6 +228,7 @@ interface AnyProcess {
   readonly inputs?: (me: any) => readonly object[];
   readonly detector?: (failed: any) => Typed;
   readonly uses?: readonly string[];
+  status?(state: any, me: any): object;
   readonly shows?: { readonly [variable: string]: ((state: any) => unknown) | undefined };
 }
 

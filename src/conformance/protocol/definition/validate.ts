@@ -2,6 +2,7 @@
 
 import { closest } from "../../../base/source/index.ts";
 import { isRecord } from "../runtime/index.ts";
+import { builtInCommands, type Command } from "./commands.ts";
 import type { Protocol, Search } from "./protocol.ts";
 import { allSearches } from "./searches.ts";
 
@@ -18,7 +19,7 @@ interface PropertyRule {
 }
 
 /** The properties that a process may have in addition to `recover` and `step`. */
-export const optionalProcessProperties: readonly string[] = ["also", "detector", "inputs", "shows", "uses"];
+export const optionalProcessProperties: readonly string[] = ["also", "detector", "inputs", "shows", "status", "uses"];
 
 /** Every property that a definition may have. */
 export const protocolProperties: { readonly [name in keyof Required<Protocol>]: PropertyRule } = {
@@ -68,6 +69,14 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
   clockDrift: { isValid: (value) => typeof value === "number" && value > 0, what: "a number above 0, such as 0.1" },
   timing: { isValid: isFunction, what: "a function" },
   properties: { isValid: isFunction, what: "a function" },
+  commands: { isValid: isRecord, what: "an object with `usage`, `help` and `run` for each command" },
+  membership: {
+    isValid: (value) =>
+      isRecord(value) &&
+      [value.join, value.leave].every(isFunction) &&
+      (value.initial === undefined || isFunction(value.initial)),
+    what: "an object with the generator functions `join` and `leave` and, optionally, a function `initial`",
+  },
   encoding: {
     isValid: (value) => isRecord(value) && isFunction(value.encode) && isFunction(value.decode),
     what: "an object with `encode` and `decode`",
@@ -82,6 +91,13 @@ const searchProperties: { readonly [name in keyof Required<Search>]: PropertyRul
   partial: protocolProperties.partial,
 };
 
+const commandProperties: { readonly [name in keyof Required<Command>]: PropertyRule } = {
+  usage: { isValid: isText, what: "the command's name and arguments, such as `where KEY`" },
+  help: { isValid: isText, what: "a description of the command" },
+  anonymous: protocolProperties.partial,
+  run: { isValid: isFunction, what: "a generator function" },
+};
+
 /** Returns why `value` is not a valid definition, or `undefined` if it is. */
 export function validateDefinition(value: unknown): string | undefined {
   if (!isRecord(value)) return "expected an object with `model` and `processes`";
@@ -92,6 +108,10 @@ export function validateDefinition(value: unknown): string | undefined {
   for (const [name, search] of Object.entries(value.searches ?? {})) {
     const problem = validateSearch(name, search);
     if (problem !== undefined) return `in the search \`${name}\`: ${problem}`;
+  }
+  for (const [name, command] of Object.entries(value.commands ?? {})) {
+    const problem = validateCommand(name, command);
+    if (problem !== undefined) return `in the command \`${name}\`: ${problem}`;
   }
   const missing = (["model", "processes"] as const).find((name) => value[name] === undefined);
   return missing && `\`${missing}\` is missing; it must be ${protocolProperties[missing].what}`;
@@ -104,6 +124,16 @@ function validateSearch(name: string, search: unknown): string | undefined {
     return "a name must start with a letter, and have only letters, digits, `-` and `_`";
   if (!isRecord(search)) return "expected an object, such as `{ set: { Clients: 3 } }`";
   return validateProperties(search, searchProperties);
+}
+
+function validateCommand(name: string, command: unknown): string | undefined {
+  if (builtInCommands.includes(name)) return "the shell has a built-in command of this name; choose another";
+  if (!isRecord(command)) return "expected an object with `usage`, `help` and `run`";
+  const problem = validateProperties(command, commandProperties);
+  if (problem !== undefined) return problem;
+  const missing = (["usage", "help", "run"] as const).find((property) => command[property] === undefined);
+  if (missing) return `\`${missing}\` is missing; it must be ${commandProperties[missing].what}`;
+  return String(command.usage).split(" ")[0] === name ? undefined : "`usage` must start with the command's name";
 }
 
 function validateProperties(value: object, rules: { readonly [name: string]: PropertyRule }): string | undefined {

@@ -11,6 +11,7 @@ export interface Code {
   recover(disk: never, me: never): unknown;
   step(state: never, input: never, me: never): unknown;
   readonly detector?: (failed: string) => TypedData;
+  status?(state: never, me: never): unknown;
   readonly shows?: { readonly [variable: string]: ((state: never) => unknown) | undefined };
 }
 

@@ -12,6 +12,13 @@ import { traceValue } from "./trace-values.ts";
 /** The `workload` of a protocol. */
 type ClientCode = (operation: never, client: never) => Iterator<unknown, unknown, never>;
 
+/** The part of a command's `client` that it has in common with a workload's, and its source of sequence numbers. */
+export interface WorkloadContext extends Pick<ClientSettings, "name" | "nodes" | "random"> {
+  readonly operation: number;
+  readonly memory: { [name: string]: unknown };
+  nextOperation(): number;
+}
+
 export interface ClientSettings {
   readonly name: string;
   readonly workload: ClientCode;
@@ -36,6 +43,8 @@ export interface ClientAction {
   readonly ask?: Outgoing;
   /** How long to wait for a response, in milliseconds. If absent, the client is idle until `begin` is called. */
   readonly within?: number;
+  /** The return value of a command that has ended. */
+  readonly returned?: unknown;
 }
 
 /** Supplies a client's operations and receives their results. */
@@ -44,6 +53,8 @@ export type OperationSource = Pick<OperationGenerator, "next" | "ended">;
 interface Running {
   readonly code: Iterator<unknown, unknown, never>;
   readonly operation: ObjectOperation | undefined;
+  /** A shell command is not part of the history. */
+  readonly isCommand: boolean;
   /** Whether a request has been sent. Until then, the operation does not appear in the history. */
   hasBegun: boolean;
 }
@@ -57,6 +68,7 @@ export class WorkloadClient {
   #incarnation = 1;
   #ownName: string;
   #count = 0;
+  readonly #memory: WorkloadContext["memory"] = {};
 
   constructor(settings: ClientSettings) {
     const { object, operationSource, operations, random, fresh } = settings;
@@ -91,10 +103,28 @@ export class WorkloadClient {
     this.#count++;
     const { workload, nodes, random } = this.#settings;
     const operation = this.#draw?.next();
-    const client = { name: this.name, operation: this.#count, nodes, random };
+    const client = { name: this.name, operation: this.#count, nodes, random, memory: this.#memory };
     const code = this.#guarded(() => workload(operation as never, client as never));
-    this.#running = { code, operation, hasBegun: false };
+    this.#running = { code, operation, isCommand: false, hasBegun: false };
     return this.#resume(undefined);
+  }
+
+  /** Starts a shell command instead of an operation. It shares the client's name, sequence numbers and memory. */
+  beginCommand(start: (context: WorkloadContext) => Running["code"]): ClientAction {
+    const { nodes, random } = this.#settings;
+    const nextOperation = () => ++this.#count;
+    const context = { name: this.name, operation: nextOperation(), nodes, random, memory: this.#memory, nextOperation };
+    this.#running = { code: start(context), operation: undefined, isCommand: true, hasBegun: false };
+    return this.#resume(undefined);
+  }
+
+  get isInCommand(): boolean {
+    return this.#running?.isCommand === true;
+  }
+
+  /** What is running, for error messages. */
+  get subject(): string {
+    return this.isInCommand ? "the command" : "the workload";
   }
 
   /** Delivers a response. Responses addressed to an earlier name of the client are ignored. */
@@ -112,11 +142,15 @@ export class WorkloadClient {
     const { name: client } = this;
     const id = this.#count;
     const { done, value } = this.#guarded(() => running.code.next(answer as never));
+    if (done && running.isCommand) {
+      this.#running = undefined;
+      return { historyLines: [], returned: value };
+    }
     if (done) return { historyLines: this.#end(running, value) };
     const { to, request, within } = this.#validateRequest(value);
     if (!request) return { historyLines: [], within };
     const ask = { to, message: Object.assign({}, request, { from: client }) };
-    if (running.hasBegun) return { historyLines: [], ask, within };
+    if (running.hasBegun || running.isCommand) return { historyLines: [], ask, within };
     running.hasBegun = true;
     const { type: kind, ...fields } = request;
     const call = running.operation ?? { kind, ...fields };
@@ -140,7 +174,7 @@ export class WorkloadClient {
   #validateRequest(ask: unknown) {
     const { recipients, nodes, random } = this.#settings;
     const problem = (what: string) =>
-      new ImplementationError(`the workload yields ${canonicalText(ask, "the yielded value")}, ${what}`);
+      new ImplementationError(`${this.subject} yields ${canonicalText(ask, "the yielded value")}, ${what}`);
     if (!isRecord(ask) || typeof ask.within !== "number")
       throw problem("which has no `within` (a timeout in milliseconds)");
     const { to = recipients[Math.floor(random() * recipients.length)], request, within } = ask;
@@ -158,7 +192,7 @@ export class WorkloadClient {
     } catch (problem) {
       throw problem instanceof ImplementationError
         ? problem
-        : new ImplementationError(`the workload throws ${String(problem)}`);
+        : new ImplementationError(`${this.subject} throws ${String(problem)}`);
     }
   }
 }

@@ -1,0 +1,77 @@
+/** The types with which a protocol extends the shell of `check cluster`: its own commands, and membership changes. */
+// biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { Ask, Client } from "./client.ts";
+import type { NodeContext } from "./process.ts";
+
+/**
+ * A shell command that a protocol defines.
+ *
+ * @example
+ * const where: Command = {
+ *   usage: "where KEY",
+ *   help: "print the node that owns a key",
+ *   *run([key]) {
+ *     const response = yield { to: "controller", request: { type: "locate", key }, within: 2000 };
+ *     return response?.owner;
+ *   },
+ * };
+ */
+export interface Command {
+  /**
+   * The command's name and arguments, such as `submit JOB FILE [OUTPUT]` or `send NODE TEXT...`. The shell rejects a
+   * call with the wrong number of words.
+   */
+  readonly usage: string;
+  /** The description that `help` prints. */
+  readonly help: string;
+  /** Runs without using one of the model's client processes. The command can then send no message of the model. */
+  readonly anonymous?: boolean;
+  /** Runs the command. `words` are its arguments. */
+  run(words: readonly string[], client: CommandClient): CommandRun;
+}
+
+/**
+ * A running command. Like a workload, it yields requests, and each `yield` evaluates to the next message for the
+ * client, or to `undefined` after a timeout. It returns the lines to print, or `undefined` if it got no answer.
+ */
+export type CommandRun = Generator<Ask, string | readonly string[] | undefined, any>;
+
+/** The client that runs a {@link Command}. */
+export interface CommandClient extends Client {
+  /** The name before the command, as in `ann: set limit 5`. If given, it is also the client's `name`. */
+  readonly user: string | undefined;
+  /** An identifier that no other client has, even in another run of the shell. `operation` counts within it. */
+  readonly session: string;
+  /** The values of the model's parameters. */
+  readonly parameters: NodeContext["parameters"];
+  /** Returns a new sequence number, for a command that performs more than one operation. */
+  nextOperation(): number;
+  /** The time in milliseconds, on a monotonic clock. */
+  now(): number;
+  /** Prints a line immediately. */
+  print(line: string): void;
+  /** Lets the shell continue, while this command runs until it returns, until `stop`, or until the shell exits. */
+  detach(): void;
+  /** Reads a UTF-8 file. If that fails, the command ends with a usage error. */
+  readFile(path: string): string;
+  /** Creates or replaces a file. If that fails, the command ends with a usage error. */
+  writeFile(path: string, text: string): void;
+  /** Ends the command with a usage error. */
+  reject(message: string, hint?: string): never;
+  /** Ends the command as refused or not carried out. */
+  fail(message: string): never;
+}
+
+/** How a protocol adds and removes nodes, for the shell commands `join NODE` and `leave NODE`. */
+export interface Membership {
+  /** The nodes that start with a new cluster (default: all). The others have no process until they join. */
+  initial?(nodes: Client["nodes"], parameters: NodeContext["parameters"]): readonly string[];
+  /** Adds a node. The shell first starts the node's process, unless it is running. */
+  join(node: string, client: CommandClient): CommandRun;
+  /** Removes a node. If that succeeds, the shell stops the node's process. */
+  leave(node: string, client: CommandClient): CommandRun;
+}
+
+/** The shell's own commands, whose names a protocol cannot use. */
+export const builtInCommands: readonly string[] =
+  "cut exit heal help join kill leave load mend nodes pause quit resume start status stop wait wipe".split(" ");
