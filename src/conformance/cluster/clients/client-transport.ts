@@ -82,7 +82,7 @@ export class ClientTransport {
     if (!this.links.reaches(node)) return false;
     const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace && system.outside.isMessage(message.type))
-      trace.write(trace.stamp([{ action: null, msg: { sent: [viewOf({ to, message })] } }], undefined));
+      trace.write(trace.stamp([{ action: null, msg: { sent: [this.#viewOf({ to, message })] } }], undefined));
     const clock = trace ? { clock: trace.clock } : {};
     return this.links.ask(node, client, {
       message: system.codec.send(message),
@@ -132,6 +132,8 @@ export class ClientTransport {
     this.links.close();
   }
 
+  #viewOf = (outgoing: Outgoing) => viewOf(outgoing, this.#settings.system.nodes[0]?.names.views);
+
   #isModelProcess = (name: string): boolean =>
     [...this.#settings.system.clients.values()].some((members) => members.includes(name));
 
@@ -164,7 +166,7 @@ export class ClientTransport {
     const trace = this.#isModelProcess(client) ? traceOf(client) : undefined;
     if (trace) {
       const isOfModel = system.outside.isMessage(message.type);
-      const events = isOfModel ? [{ action: null, msg: { received: viewOf({ to: client, message }) } }] : [];
+      const events = isOfModel ? [{ action: null, msg: { received: this.#viewOf({ to: client, message }) } }] : [];
       trace.write(trace.stamp(events, clock));
     }
     hear({ to: client, message });
