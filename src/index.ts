@@ -21,6 +21,7 @@ export {
   type Effects,
   type Extensions,
   effectsOf,
+  type FinishedRun,
   type Goal,
   type Kind,
   type Me,

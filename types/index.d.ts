@@ -438,6 +438,23 @@ export interface Extensions {
  * };
  */
 export declare function effectsOf({ steps }: Pick<Call, "steps">): Effects;
+/** The end of a finished run, as passed to the checks in a definition's `output`. */
+export interface FinishedRun {
+  /** The final states of the running, non-Byzantine nodes, by name. */
+  readonly states: ReadonlyMap<string, any>;
+  /** The shared memory, if the model has any. */
+  readonly shared?: any;
+  readonly parameters: NodeContext["parameters"];
+  /** The messages that clients sent, in order and including retries, each as `{ type, from, to, ...fields }`. */
+  readonly requests: readonly any[];
+  /** The messages that clients received, in order and including duplicates, in the same form. */
+  readonly responses: readonly any[];
+  /**
+   * Whether `requests` and `responses` cover the whole run. In lock-step they do not, because a product state has no
+   * history: they hold only the goal's `requests`, and the answer to each that needs one.
+   */
+  readonly hasAllMessages: boolean;
+}
 /** A progress requirement: what the nodes must achieve during a fault-free phase. */
 export interface Goal {
   /**
@@ -694,6 +711,14 @@ export interface Protocol<Kinds = UntypedKinds> extends Omit<Options, "replay" |
   };
   /** The progress that the protocol must make once faults stop. It catches code that waits forever. */
   readonly goal?: Goal;
+  /**
+   * Named checks of a finished run's output, such as "equals the sequential answer". Each returns an error message, or
+   * `undefined` if it holds. A run has finished when faults have stopped, the `goal` is reached, and every client of the
+   * `workload` has returned. At least one of those two properties is required, and lock-step needs the `goal`.
+   */
+  readonly output?: {
+    readonly [name: string]: (run: FinishedRun) => string | undefined;
+  };
   /** The behaviour of clients in simulations and clusters. It catches bugs that appear only in long runs. */
   readonly workload?: Workload;
   /**

@@ -73,6 +73,11 @@ export default {
   //   missing: (states) => (states.get("server").holder ? undefined : "no client holds the lock"),
   // },
 
+  // Checks of a finished run, given its final states and the clients' messages. Finds results that are wrong as a whole.
+  // output: {
+  //   "the lock is held in the end": ({ states }) => (states.get("server").holder ? undefined : "the lock is free"),
+  // },
+
   // Performs one client operation in simulation and clusters, instead of the model's clients. Finds bugs that need long runs.
   // *workload({ kind }, { nodes: { Server: [to] } }) {
   //   const answer = yield { to, request: { type: kind === "acquire" ? "Request" : "Release" }, within: 100 };

@@ -136,6 +136,7 @@ async function compare(
     asked: {
       contractRules: Object.keys(contract).length,
       hasGoal: goal !== undefined,
+      outputChecks: Object.keys(protocol.output ?? {}),
       isPartial: Boolean(partial),
       isReplay: replay !== undefined,
       progress: legacy?.progress,

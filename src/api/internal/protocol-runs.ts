@@ -88,7 +88,7 @@ export function prepareRuns(
   if (!simulator.isModelDriven && !isTraced && !hasRules(definition.protocol))
     return usageError(
       "these runs would check nothing: the definition has a `workload` but no properties",
-      "add `object` (linearizability), `properties` (invariants) or `goal` (progress), or remove `workload` to check the code against the model",
+      "add `object` (linearizability), `properties` (invariants), `output` (the final result) or `goal` (progress), or remove `workload` to check the code against the model",
     );
   return { simulator, model, models };
 }

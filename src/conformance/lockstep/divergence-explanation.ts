@@ -3,6 +3,7 @@
  * done instead, and how to change either one. It also explains contract violations and failures to reach the goal.
  */
 import type { Attempt, Machine, Step } from "../../checker/interpreter/index.ts";
+import type { OutputViolation } from "../protocol/definition/index.ts";
 import { writersOf } from "./blame.ts";
 import type { ContractViolation } from "./code/calls.ts";
 import type { CodeNode } from "./code/node.ts";
@@ -35,9 +36,11 @@ export interface Note {
 export interface DivergenceExplanation {
   /**
    * `model`: the model does not allow the step. `contract`: a postcondition fails. `goal`: the code does not reach its
-   * goal. `call`: a call into the code failed or was not pure.
+   * goal. `output`: it reaches the goal with a wrong output. `call`: a call into the code failed or was not pure.
    */
-  readonly kind: "model" | "contract" | "goal" | "call";
+  readonly kind: "model" | "contract" | "goal" | "output" | "call";
+  /** The name of the `output` check that fails. */
+  readonly check?: string;
   readonly title: string;
   /** The last row is the divergence, unless a fault-free phase follows. */
   readonly rows: readonly StepRow[];
@@ -131,9 +134,10 @@ function describeDivergence(
   const { pair, event, implementationError, breach, livelock, lost, overdue } = divergence;
   const rows = rowsTo(pair, model.machine);
   if (livelock) {
-    const { missing, breach: broken, implementationError: failed } = livelock;
+    const { missing, breach: broken, wrongOutput, implementationError: failed } = livelock;
     const calm = formatFaultFreeRun(livelock, rows.length);
     if (broken) return { ...explainContractViolation(broken), rows, calm };
+    if (wrongOutput) return { ...explainWrongOutput(wrongOutput), rows, calm };
     const goalFailure = livelock.ending === "endless" ? "has not reached its goal yet" : "does not reach its goal";
     const title = failed?.message ?? `the code ${goalFailure}${missing === "" ? "" : `: ${missing}`}`;
     return { kind: failed ? "call" : "goal", title, rows, calm, notes: [], details: failed?.details, differences: [] };
@@ -208,6 +212,14 @@ function explainMissedUrgentAction(
 const explainContractViolation = ({ rule, why }: ContractViolation): Omit<DivergenceExplanation, "rows"> => ({
   kind: "contract",
   title: `the code violates its contract: ${why}`,
+  notes: [{ label: "rule", text: rule }],
+  differences: [],
+});
+
+const explainWrongOutput = ({ rule, why }: OutputViolation): Omit<DivergenceExplanation, "rows"> => ({
+  kind: "output",
+  check: rule,
+  title: `the final output is wrong: ${why}`,
   notes: [{ label: "rule", text: rule }],
   differences: [],
 });

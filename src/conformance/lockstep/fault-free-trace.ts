@@ -27,6 +27,7 @@ const endings: Readonly<Record<Livelock["ending"], string>> = {
   endless: "the run was abandoned; raise the goal's `maxSteps` to allow more",
   breach: "the last step violates the contract",
   complaint: "the code fails in the next step",
+  output: "the goal is reached",
 };
 
 /** `before` is the number of steps that led to the product state where the run starts. */

@@ -2,10 +2,10 @@
  * Checks that the code reaches its goal from each explored product state, by following its single fault-free
  * continuation. States known to reach the goal are cached, so a run stops as soon as it meets one. A run that cycles,
  * or becomes quiescent before the goal, is a livelock. A run that exceeds `Goal.maxSteps` is abandoned and is
- * inconclusive.
+ * inconclusive. The `output` checks are evaluated wherever a run reaches the goal.
  */
 
-import type { Goal } from "../protocol/definition/index.ts";
+import type { Goal, Protocol } from "../protocol/definition/index.ts";
 import { ImplementationError } from "../protocol/runtime/index.ts";
 import { FaultFreeCalls } from "./goal/fault-free-calls.ts";
 import { FaultFreeRun, type FaultFreeStart, type Livelock } from "./goal/fault-free-run.ts";
@@ -21,7 +21,7 @@ const defaultMaxSteps = 3000;
 const lossyTurns = 2;
 
 /** How a run failed, and after how many steps. */
-interface Failure extends Pick<Livelock, "ending" | "breach" | "implementationError"> {
+interface Failure extends Pick<Livelock, "ending" | "breach" | "wrongOutput" | "implementationError"> {
   readonly steps: number;
 }
 
@@ -42,12 +42,18 @@ export class GoalChecker {
   /** Pairs of a checkpoint of the current run and the number of steps before it. */
   readonly #passed: number[] = [];
 
-  constructor(sides: Sides, successors: Successors, timerEffects: TimerEffects, goal: Goal) {
+  constructor(
+    sides: Sides,
+    successors: Successors,
+    timerEffects: TimerEffects,
+    goal: Goal,
+    output: Protocol["output"],
+  ) {
     const { nodes, model, waits } = sides;
     const calls = new FaultFreeCalls(nodes, sides.calls, waits);
     const timed = new TimedNodes(calls);
     this.starts = new FaultFreeStarts(sides, successors, timerEffects, calls, timed);
-    this.#run = new FaultFreeRun(nodes, calls, timed, goal);
+    this.#run = new FaultFreeRun(nodes, calls, timed, goal, output);
     this.#maxSteps = goal.maxSteps ?? defaultMaxSteps;
     this.#checkpoints = new TupleSet(this.#run.keyLength);
     // A lossless network delivers everything.
@@ -90,8 +96,11 @@ export class GoalChecker {
           steps++;
           if (step.call.breach) failure = { ending: "breach", steps, breach: step.call.breach };
           else if (steps > this.#maxSteps) failure = { ending: "endless", steps };
-        } else if (run.isFinished()) break;
-        else if (run.isWaiting) {
+        } else if (run.isFinished()) {
+          const wrongOutput = run.wrongOutput();
+          if (!wrongOutput) break;
+          failure = { ending: "output", steps, wrongOutput };
+        } else if (run.isWaiting) {
           run.wait();
           isCheckpoint = true;
         } else failure = { ending: "rest", steps };

@@ -28,7 +28,7 @@ import { TableExplorer } from "./tables/table-explorer.ts";
 
 export interface Exploration extends Omit<Sides, "calls"> {
   readonly recorder: ReadRecorder;
-  readonly protocol: Pick<Protocol, "contract" | "goal" | "waits">;
+  readonly protocol: Pick<Protocol, "contract" | "goal" | "output" | "waits">;
   /** The model with its ghosts and properties. */
   readonly wholeModel: Model;
   /** The limit on product states. By default, `defaultLimits` apply. */
@@ -248,13 +248,13 @@ class ProductSearch {
     found.isComplete = true;
   }
 
-  /** Finds the first product state from which the code does not reach its goal. */
+  /** Finds the first product state from which the code does not reach its goal, or has a wrong output there. */
   *#checkGoal(): Pausable<void> {
     const { protocol, legacy } = this.#search;
     const { found, explorer, sides, successors, timerEffects } = this.#pass;
     const stride = legacy?.progress ?? 1;
     if (!protocol.goal || stride === 0) return;
-    const livelocks = new GoalChecker(sides, successors, timerEffects, protocol.goal);
+    const livelocks = new GoalChecker(sides, successors, timerEffects, protocol.goal, protocol.output);
     const startOf = explorer.faultFreeStarts(livelocks.starts);
     let givenUp = 0;
     for (let at = 0; at < explorer.size; at += stride) {

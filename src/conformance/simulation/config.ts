@@ -59,8 +59,8 @@ export interface Models {
 const [ampleBounds, hugeBounds] = [12, 1000];
 
 /** Whether the definition has any rules that runs must satisfy. */
-export const hasRules = ({ contract, goal, object, properties, timing }: Protocol): boolean =>
-  [contract, goal, object, properties, timing].some((rules) => rules !== undefined);
+export const hasRules = ({ contract, goal, object, output = {}, properties, timing }: Protocol): boolean =>
+  [contract, goal, object, properties, timing].some((rules) => rules !== undefined) || Object.keys(output).length > 0;
 
 /**
  * Whether runs must be driven by the model. This is the case if the model has shared memory, or Byzantine processes

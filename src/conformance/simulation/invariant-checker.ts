@@ -6,7 +6,7 @@ import type { Call, NodeContext, Protocol } from "../protocol/definition/index.t
 import { ImplementationError, type Self, type StepCall } from "../protocol/runtime/index.ts";
 
 export interface RuleViolation {
-  readonly kind: "contract" | "timing" | "property" | "goal" | "history" | "model" | "code";
+  readonly kind: "contract" | "timing" | "property" | "goal" | "output" | "history" | "model" | "code";
   /** The rule's name in the protocol. */
   readonly rule: string;
   readonly why: string;

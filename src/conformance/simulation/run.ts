@@ -7,7 +7,13 @@
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
 import type { Specification } from "../histories/index.ts";
 import { type Pausable, processesOf, runToEnd, withByzantineImplementation } from "../lockstep/index.ts";
-import { clientObjectOf, type NodeContext, type Protocol } from "../protocol/definition/index.ts";
+import {
+  clientMessageOf,
+  clientObjectOf,
+  type NodeContext,
+  outputViolationOf,
+  type Protocol,
+} from "../protocol/definition/index.ts";
 import {
   ImplementationError,
   isSame,
@@ -71,6 +77,8 @@ export interface SimulatedRun {
   readonly isUndecided?: boolean;
   /** Whether the run was abandoned at `maxRunSteps`. */
   readonly isCutShort: boolean;
+  /** Whether the `output` checks were skipped because a client was still waiting, or a node had not restarted. */
+  readonly isUnfinished: boolean;
   /** Whether an honest node has changed its state, written or sent anything. */
   readonly isActive: boolean;
   /** Whether a client of the workload waited for an answer, and whether one got an answer that it could use. */
@@ -123,6 +131,8 @@ class Simulation implements NodeEnvironment {
   readonly #checker: InvariantChecker;
   readonly #eventLog = new EventLog();
   readonly #operations: TimedOperation[] = [];
+  /** What clients have sent and received. Recorded only for `output` checks. */
+  readonly #clientMessages: { readonly requests: object[]; readonly responses: object[] } | undefined;
   /** The node that most recently sent a message on its own initiative. */
   #driver: string | undefined;
   /** The number of the event that sent the reply being delivered to a client. */
@@ -138,6 +148,7 @@ class Simulation implements NodeEnvironment {
     this.#config = config;
     this.#plan = plan;
     this.#maxEvents = maxEvents;
+    this.#clientMessages = protocol.output && { requests: [], responses: [] };
     const random = createRandom(seed + plan.variant * 2 ** 40);
     const [networkRandom, clientRandom, otherRandom] = [random.fork(), random.fork(), random.fork()];
     this.#random = otherRandom;
@@ -198,6 +209,7 @@ class Simulation implements NodeEnvironment {
     const checker = this.#checker;
     const isPrefix = this.#maxEvents !== undefined;
     let isCutShort = false;
+    let isUnfinished = false;
     try {
       for (const node of this.#nodes) this.#begin(node, "start");
       this.#scheduleAllFaults();
@@ -220,6 +232,10 @@ class Simulation implements NodeEnvironment {
       }
       const missing = checker.violation || isCutShort || isPrefix ? undefined : this.#goal.missing(checker.states);
       if (missing !== undefined) checker.recordViolation("goal", "goal", missing, []);
+      if (config.protocol.output && !checker.violation && !isCutShort && !isPrefix) {
+        isUnfinished = !this.#isSettled;
+        if (!isUnfinished) this.#checkOutput();
+      }
     } catch (problem) {
       if (!(problem instanceof ImplementationError)) throw problem;
       checker.recordViolation("code", problem.message, problem.details.join("\n"), [this.#eventLog.last]);
@@ -228,12 +244,13 @@ class Simulation implements NodeEnvironment {
     const history = isPrefix ? {} : this.#checkHistory();
     const { violation } = checker;
     // These violations involve all nodes.
-    const isOfAll = violation?.kind === "goal" || violation?.kind === "property";
+    const isOfAll = violation?.kind === "goal" || violation?.kind === "output" || violation?.kind === "property";
     const last = isOfAll ? this.#nodes.flatMap(({ name }) => this.#eventLog.lastOf(name) ?? []) : [];
     return {
       ...(violation ? { violation: { ...violation, about: [...violation.about, ...last] } } : {}),
       ...history,
       isCutShort,
+      isUnfinished,
       isActive: this.#isActive,
       expectsAnswer: this.#clients.expectsAnswer,
       isAnswered: this.#clients.isAnswered,
@@ -254,7 +271,22 @@ class Simulation implements NodeEnvironment {
   /** Whether the run can stop because it is long enough, or because no later event could reveal anything. */
   get #isDone(): boolean {
     if (this.#maxEvents !== undefined && this.#eventLog.last >= this.#maxEvents) return true;
-    return !this.#isFaultPhase && this.#clients.areDone && this.#goal.isReached(this.#checker.states);
+    return !this.#isFaultPhase && this.#isSettled && this.#goal.isReached(this.#checker.states);
+  }
+
+  /** Whether all clients are done. `output` checks also need the final state of every node that will restart. */
+  get #isSettled(): boolean {
+    const { protocol, enabledFaults } = this.#config;
+    const willRestart = ({ name, condition }: SimulatedNode) => condition === "down" && enabledFaults.restart.has(name);
+    return this.#clients.areDone && !(protocol.output && this.#nodes.some(willRestart));
+  }
+
+  #checkOutput(): void {
+    const { protocol, parameters } = this.#config;
+    const run = { states: this.#checker.states, parameters, ...this.#clientMessages!, hasAllMessages: true };
+    const wrong = outputViolationOf(protocol.output, run);
+    const lastOperation = this.#operations.slice(-1).map(({ eventNumber }) => eventNumber);
+    if (wrong) this.#checker.recordViolation("output", wrong.rule, wrong.why, lastOperation);
   }
 
   #checkHistory(): Pick<SimulatedRun, "history" | "isUndecided"> {
@@ -304,6 +336,7 @@ class Simulation implements NodeEnvironment {
     const clock = this.log?.clockOf(who) ?? {};
     this.#connect(outgoing, () => {
       this.#clientTracer?.traceReceive(outgoing, clock, this.#eventQueue.now);
+      this.#clientMessages?.responses.push(clientMessageOf(outgoing));
       this.#replyCause = cause;
       if (!this.#clients.receive(outgoing) && !this.#isByzantine(who)) this.#goal.receive(outgoing);
       this.#replyCause = undefined;
@@ -352,6 +385,7 @@ class Simulation implements NodeEnvironment {
   // ----------------------------------------------------------------------------------------------------- clients
 
   #ask(outgoing: Outgoing): void {
+    this.#clientMessages?.requests.push(clientMessageOf(outgoing));
     const cause = this.#eventLog.lastOf(outgoing.message.from);
     const clock = this.#clientTracer?.traceSend(outgoing, this.#eventQueue.now);
     const flight = clock && { ...outgoing, clock, cause: cause ?? 0 };
@@ -398,7 +432,11 @@ class Simulation implements NodeEnvironment {
     this.#eventQueue.after(this.#random.between(from, to * this.#config.scale), () => {
       if (!this.#isFaultPhase) return;
       const inputs = this.#config.inputs(node.name).filter(({ type }) => !node.timed.has(type));
-      if (node.condition === "up" && inputs.length > 0) node.take(this.#random.pick(inputs));
+      if (node.condition === "up" && inputs.length > 0) {
+        const message = this.#random.pick(inputs);
+        this.#clientMessages?.requests.push({ from: "client", ...message, to: node.name });
+        node.take(message);
+      }
       this.#scheduleInputs(node);
     });
   }

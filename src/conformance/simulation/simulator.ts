@@ -40,7 +40,7 @@ export interface SimulatedFailure {
 /** The result of one seed. */
 export interface Attempt
   extends Pick<SimulatedRun, "steps" | "operations" | "violation" | "isActive">,
-    Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "expectsAnswer" | "isAnswered">> {
+    Partial<Pick<SimulatedRun, "isUndecided" | "isCutShort" | "isUnfinished" | "expectsAnswer" | "isAnswered">> {
   /** Describes the limit on matching, if that ended a model-driven run. */
   readonly matchLimit?: string | undefined;
   /** Describes the run for choosing a sample to validate. Absent for a model-driven run. */
@@ -58,6 +58,8 @@ export interface Attempt
 export interface SimulationScope {
   readonly hasGoal: boolean;
   readonly hasWorkload: boolean;
+  /** The names of the `output` checks. */
+  readonly outputChecks: readonly string[];
   /** The `object`, and whether `linearizable` promises it with these parameters. */
   readonly object?: { readonly name: string; readonly isPromised: boolean } | undefined;
 }
@@ -106,6 +108,7 @@ export function simulatorOf(definition: Protocol, models: Models): Simulator {
   const scope = {
     hasGoal: protocol.goal !== undefined,
     hasWorkload: protocol.workload !== undefined,
+    outputChecks: Object.keys(protocol.output ?? {}),
     object: specification && { name: specification.name, isPromised },
   };
   return { ...runs, scope, warnings, hasFailedLate, run: (seed, write) => runToEnd(runs.start(seed, write)) };

@@ -18,6 +18,8 @@ export interface RunTotals {
   undecidedSeeds: number[];
   /** Seeds whose runs were abandoned at `maxRunSteps`, or at `matchLimit`. */
   cutShortSeeds: number[];
+  /** Seeds whose output was not checked, because a client was still waiting at the end of the run. */
+  unfinishedSeeds: number[];
   /** Describes the limit on matching, if that ended a model-driven run. */
   matchLimit?: string | undefined;
   /** This flag and the next two are true if they are true for any run. */
@@ -44,7 +46,7 @@ export interface SeedWithReason {
 }
 
 export const emptyTotals = (): RunTotals => ({
-  ...{ runs: 0, steps: 0, operations: 0, undecidedSeeds: [], cutShortSeeds: [] },
+  ...{ runs: 0, steps: 0, operations: 0, undecidedSeeds: [], cutShortSeeds: [], unfinishedSeeds: [] },
   ...{ isActive: false, expectsAnswer: false, isAnswered: false },
   validated: { seeds: [], events: 0, undecided: [], inapplicable: [] },
 });
@@ -96,6 +98,7 @@ export class SizeRuns {
       this.#stepsLeft -= attempt.steps;
       if (attempt.isUndecided) totals.undecidedSeeds.push(seed);
       if (attempt.isCutShort) totals.cutShortSeeds.push(seed);
+      if (attempt.isUnfinished) totals.unfinishedSeeds.push(seed);
       totals.matchLimit ??= attempt.matchLimit;
       this.#addActivity(attempt);
       if (attempt.failure) return attempt.failure;

@@ -3,10 +3,11 @@
  * arrive, expired timers fire, clients send requests, and time passes. Each state thus has exactly one continuation.
  */
 
-import type { Goal } from "../../protocol/definition/index.ts";
+import { cached } from "../../../base/source/index.ts";
+import { type Goal, type OutputViolation, outputViolationOf, type Protocol } from "../../protocol/definition/index.ts";
 import { type ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { ContractViolation } from "../code/calls.ts";
-import type { CodeNode } from "../code/node.ts";
+import type { CodeNode, Input } from "../code/node.ts";
 import type { FaultFreeCall, FaultFreeCalls, InFlightMessage } from "./fault-free-calls.ts";
 import type { FaultFreeStep, SharedMemory, TimedNode, TimedNodes } from "./timed-nodes.ts";
 
@@ -28,7 +29,7 @@ export interface FaultFreeStart {
   readonly environment: Environment;
 }
 
-/** A fault-free run that fails to reach the goal. */
+/** A fault-free run that fails to reach the goal, or reaches it with a wrong output. */
 export interface Livelock {
   /** `losesMessages` is true if the messages that the step sends are still lost. */
   readonly steps: readonly (FaultFreeStep & { readonly losesMessages: boolean })[];
@@ -38,12 +39,22 @@ export interface Livelock {
   readonly missing: string;
   /**
    * How the run ends: it becomes quiescent (`rest`), cycles (`round`), exceeds `Goal.maxSteps` (`endless`), or its last
-   * step violates the contract (`breach`) or throws (`complaint`).
+   * step violates the contract (`breach`) or throws (`complaint`), or it reaches the goal and fails an `output` check.
    */
-  readonly ending: "rest" | "round" | "endless" | "breach" | "complaint";
+  readonly ending: "rest" | "round" | "endless" | "breach" | "complaint" | "output";
   readonly breach?: ContractViolation;
+  readonly wrongOutput?: OutputViolation;
   readonly implementationError?: ImplementationError;
 }
+
+/** The goal's requests that a run has completed, and their answers. Equal exchanges are the same object. */
+interface Exchange {
+  readonly id: number;
+  readonly requests: readonly object[];
+  readonly responses: readonly object[];
+}
+
+const noExchange: Exchange = { id: 0, requests: [], responses: [] };
 
 /** One run at a time. `reset` starts the next one. */
 export class FaultFreeRun {
@@ -51,10 +62,14 @@ export class FaultFreeRun {
   readonly keyLength: number;
   readonly #timed: TimedNodes;
   readonly #goal: Goal;
+  readonly #output: Protocol["output"];
   /** By request and by node: the input, or undefined if the request is not addressed to the node. */
   readonly #requests: readonly (readonly (InFlightMessage | undefined)[])[];
-  /** For each request, whether a call has answered it. */
-  readonly #answered: readonly Map<FaultFreeCall, boolean>[];
+  /** For each request, the answer that a call has given to it, or null. */
+  readonly #answers: readonly Map<FaultFreeCall, Input | null>[];
+  readonly #exchanges = new Map<string, Exchange>();
+  /** Recorded only for `output` checks, because runs with different exchanges cannot share a result. */
+  #exchange = noExchange;
   readonly #key: Int32Array;
   readonly #nodes: TimedNode[] = [];
   /** The inputs to deliver are those from `#head` up to `#tail`, in the order sent. */
@@ -68,16 +83,23 @@ export class FaultFreeRun {
   #request = 0;
   #asked = 0;
 
-  constructor(nodes: readonly CodeNode[], calls: FaultFreeCalls, timed: TimedNodes, goal: Goal) {
+  constructor(
+    nodes: readonly CodeNode[],
+    calls: FaultFreeCalls,
+    timed: TimedNodes,
+    goal: Goal,
+    output: Protocol["output"],
+  ) {
     this.#timed = timed;
     this.#goal = goal;
+    this.#output = output;
     this.#requests = (goal.requests ?? []).map(({ to, once: _once, ...input }) =>
       nodes.map((node, at) =>
         to === undefined || isCalled(node, to) ? calls.internMessage(at, { from: "client", ...input }) : undefined,
       ),
     );
-    this.#answered = this.#requests.map(() => new Map());
-    this.keyLength = nodes.length + 3;
+    this.#answers = this.#requests.map(() => new Map());
+    this.keyLength = nodes.length + 4;
     this.#key = new Int32Array(this.keyLength);
   }
 
@@ -87,6 +109,7 @@ export class FaultFreeRun {
     this.#environment = environment;
     this.#shared = environment.shared;
     this.#silence = silence;
+    this.#exchange = noExchange;
     this.#head = this.#tail = this.#request = this.#asked = 0;
     this.#enqueue(first);
     if (silence === 0) this.#enqueue(messages);
@@ -114,6 +137,7 @@ export class FaultFreeRun {
     key[length] = this.#shared.id;
     key[length + 1] = this.#environment.silentId * 16 + this.#silence;
     key[length + 2] = this.#request * (length + 1) + this.#asked;
+    key[length + 3] = this.#exchange.id;
     return key;
   }
 
@@ -136,12 +160,18 @@ export class FaultFreeRun {
 
   /** Describes the part of the goal that is not reached. */
   missing(): string | undefined {
-    const states = new Map<string, unknown>();
-    for (const { at, state } of this.#nodes)
-      if (!this.#environment.isSilent[at]) states.set(state.node.name, state.memory);
-    const lack = guarded("missing", () => this.#goal.missing(states, this.#shared.data));
+    const lack = guarded("missing", () => this.#goal.missing(this.#states(), this.#shared.data));
     const request = this.#goal.requests?.[this.#request];
     return lack ?? (request && `no node answered ${request.type}`);
+  }
+
+  /** Returns the first `output` check that fails. Call it only when the goal is reached. */
+  wrongOutput(): OutputViolation | undefined {
+    if (!this.#output) return undefined;
+    const { requests, responses } = this.#exchange;
+    const parameters = this.#nodes[0]?.state.node.me.parameters ?? {};
+    const run = { states: this.#states(), shared: this.#shared.data, parameters, requests, responses };
+    return outputViolationOf(this.#output, { ...run, hasAllMessages: false });
   }
 
   /** Advances time until the next timer expires. */
@@ -152,6 +182,13 @@ export class FaultFreeRun {
     for (let at = 0; at < nodes.length; at++) nodes[at] = this.#timed.waited(nodes[at]!, duration);
     if (this.#silence > 0) this.#silence--;
     this.#asked = 0;
+  }
+
+  #states(): ReadonlyMap<string, unknown> {
+    const states = new Map<string, unknown>();
+    for (const { at, state } of this.#nodes)
+      if (!this.#environment.isSilent[at]) states.set(state.node.name, state.memory);
+    return states;
   }
 
   #enqueue(messages: readonly InFlightMessage[]): void {
@@ -176,6 +213,7 @@ export class FaultFreeRun {
       const isLast = this.#asked === inputs.length;
       const input = this.#environment.isSilent[at] ? undefined : inputs[at];
       const step = input && this.#deliver(this.#nodes[at]!, input);
+      if (once && input) this.#record(input);
       if (once && isLast) {
         this.#nextRequest();
         return step ?? this.#ask();
@@ -191,22 +229,39 @@ export class FaultFreeRun {
     this.#nodes[node.at] = step.after;
     this.#shared = step.shared;
     if (this.#silence === 0) this.#enqueue(call.sent);
-    if (call.answers.length > 0 && this.#isAnswer(call)) this.#nextRequest();
+    const answer = call.answers.length > 0 && this.#answerIn(call);
+    if (answer) {
+      const inputs = this.#requests[this.#request]!;
+      this.#record(inputs[node.at] ?? inputs.find((input) => input !== undefined), call, answer);
+      this.#nextRequest();
+    }
     return step;
   }
 
-  #isAnswer(call: FaultFreeCall): boolean {
+  /** Returns the message of a call that answers the current request, or null. */
+  #answerIn(call: FaultFreeCall): Input | null {
     const request = this.#goal.requests?.[this.#request];
-    if (!request || request.once) return false;
-    const known = this.#answered[this.#request]!;
-    let isAnswer = known.get(call);
-    if (isAnswer === undefined) {
-      isAnswer = call.answers.some((answer) =>
-        guarded("isAnswer", () => this.#goal.isAnswer?.(answer, request) ?? true),
-      );
-      known.set(call, isAnswer);
+    if (!request || request.once) return null;
+    const known = this.#answers[this.#request]!;
+    let answer = known.get(call);
+    if (answer === undefined) {
+      const isAnswer = (one: Input) => guarded("isAnswer", () => this.#goal.isAnswer?.(one, request) ?? true);
+      answer = call.answers.find(isAnswer) ?? null;
+      known.set(call, answer);
     }
-    return isAnswer;
+    return answer;
+  }
+
+  /** Adds a request to the exchange, with the answer that it got in `call`, if it needs one. */
+  #record(request: InFlightMessage | undefined, call?: FaultFreeCall, answer?: Input): void {
+    if (!this.#output) return;
+    const { id, requests, responses } = this.#exchange;
+    const key = `${id} ${request?.id} ${answer ? call?.after.node.keyOf(answer) : ""}`;
+    this.#exchange = cached(this.#exchanges, key, () => ({
+      id: this.#exchanges.size + 1,
+      requests: request ? [...requests, { ...request.input, to: request.receiver }] : requests,
+      responses: answer ? [...responses, answer] : responses,
+    }));
   }
 
   #nextRequest(): void {

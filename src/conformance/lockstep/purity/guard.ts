@@ -154,7 +154,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
     ...members(protocol, ["within", "linearizable"], pure),
     ...members(protocol, ["forgery"], watched),
     ...members(protocol, ["properties", "timing"], factory),
-    ...tables(protocol, ["contract", "messages", "values"]),
+    ...tables(protocol, ["contract", "messages", "output", "values"]),
     processes: code(processes),
     ...(liars && { liars: code(liars) }),
     ...(goal && { goal: inheriting(goal, members(goal, ["missing", "isAnswer"], pure, "goal.")) }),

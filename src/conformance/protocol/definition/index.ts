@@ -4,6 +4,7 @@ export type { Command, CommandClient, CommandRun, Membership } from "./commands.
 export type * from "./deprecated.ts";
 export { type Effects, effectsOf } from "./effects.ts";
 export { clientObjectOf } from "./object.ts";
+export { clientMessageOf, type OutputViolation, outputViolationOf } from "./output.ts";
 export type * from "./process.ts";
 export type * from "./protocol.ts";
 export { isLateUse, type Rules, rules, type Turn } from "./rules.ts";

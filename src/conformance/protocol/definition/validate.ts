@@ -58,6 +58,7 @@ export const protocolProperties: { readonly [name in keyof Required<Protocol>]: 
       isRecord(value) && isFunction(value.missing) && (value.maxSteps === undefined || isCount(value.maxSteps)),
     what: "an object with a function `missing` and, optionally, a positive integer `maxSteps`",
   },
+  output: { isValid: functions, what: "an object with one function per check" },
   workload: { isValid: isFunction, what: "a generator function" },
   object: {
     isValid: (value) => isText(value) || isUrl(value),
@@ -113,6 +114,8 @@ export function validateDefinition(value: unknown): string | undefined {
     const problem = validateCommand(name, command);
     if (problem !== undefined) return `in the command \`${name}\`: ${problem}`;
   }
+  if (Object.keys(value.output ?? {}).length > 0 && !value.goal && !value.workload)
+    return "`output` needs a `goal` or a `workload`, which determine when a run has finished";
   const missing = (["model", "processes"] as const).find((name) => value[name] === undefined);
   return missing && `\`${missing}\` is missing; it must be ${protocolProperties[missing].what}`;
 }

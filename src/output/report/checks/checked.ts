@@ -136,6 +136,12 @@ const verdictRules = {
     explanation:
       "From a reachable state, a run without further faults never reaches the protocol's `goal`. Look for a missing retry or timer.",
   },
+  "wrong-output": {
+    exit: exitCodes.safety,
+    title: "The final output of a run is wrong",
+    explanation:
+      "A run finishes, but a check in the protocol's `output` fails. Look for work that was lost or repeated after a fault.",
+  },
   "broken-rule": {
     exit: exitCodes.safety,
     title: "A simulated run violates the protocol's requirements",

@@ -1,8 +1,9 @@
-/** Builds the list of checks for a lock-step run: conformance to the model, the contract and the goal. */
+/** Builds the list of checks for a lock-step run: conformance to the model, the contract, the goal and the output. */
 import type { ComparisonOutcome, DivergenceExplanation } from "../../../conformance/lockstep/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { count, plural } from "../text/numbers.ts";
 import { legacyGoalOmission } from "./legacy-comparison.ts";
+import { outputCheckName } from "./output-checks.ts";
 import { type EmptySearch, emptySearchReason } from "./search-extent.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
 
@@ -28,6 +29,8 @@ export interface ComparisonReportInput {
   readonly asked: {
     readonly contractRules: number;
     readonly hasGoal: boolean;
+    /** The names of the `output` checks. */
+    readonly outputChecks: readonly string[];
     /** Whether the user accepts a search that stops at the limit on product states. */
     readonly isPartial: boolean;
     readonly isReplay: boolean;
@@ -47,6 +50,7 @@ const ruleByKind = {
   call: "rejected-code",
   contract: "neglected-duty",
   goal: "standstill",
+  output: "wrong-output",
 } as const;
 
 export const suiteOf = (code: string, search: NamedSearch | undefined): string =>
@@ -71,6 +75,10 @@ export function comparisonChecks(facts: ComparisonReportInput): readonly Checked
     checks.push(item("reaches its goal", violation("goal") ?? goalOutcome(facts)));
   const omission = requested.hasGoal ? legacyGoalOmission(requested.progress) : undefined;
   if (omission) checks.push(item(omission.name, { verdict: "not requested", reason: omission.reason }));
+  for (const check of requested.outputChecks) {
+    const wrong = explanation?.check === check ? violation("output") : undefined;
+    checks.push(item(outputCheckName(check), wrong ?? outputOutcome(facts)));
+  }
   if (requested.isPartial && statistics.isSearched && !statistics.isComplete)
     checks.push(
       item(`product states beyond the first ${count(statistics.pairs)}`, {
@@ -98,6 +106,14 @@ function searchOutcome({ statistics, explanation, empty, asked: requested }: Com
       ? "every step of the code exceeds the model's bounds; raise the bounds"
       : "the code does not react to any event";
   return { verdict: "undecided", reason };
+}
+
+/** The output is checked wherever the goal is reached, so a check that did not fail is decided as far as the goal is. */
+function outputOutcome(facts: ComparisonReportInput): CheckOutcome {
+  const { hasGoal, progress } = facts.asked;
+  if (!hasGoal)
+    return { verdict: "not requested", reason: "only a `goal` defines the end of a run here; use `simulate`" };
+  return progress === 0 ? { verdict: "not requested", reason: "`--progress 0` skips it" } : goalOutcome(facts);
 }
 
 function goalOutcome(facts: ComparisonReportInput): CheckOutcome {

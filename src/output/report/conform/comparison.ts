@@ -16,6 +16,7 @@ import { codeWarningLines } from "./code-warnings.ts";
 import { type ComparisonReportInput, comparisonChecks } from "./comparison-checks.ts";
 import { formatDivergence } from "./divergence.ts";
 import { legacyFields, legacyNotes, legacyViolationFields } from "./legacy-comparison.ts";
+import { outputNotes } from "./output-checks.ts";
 import { claimNotes, cutNotes, extentOf, raiseFieldOf } from "./search-extent.ts";
 import { firstUndecidedReason } from "./stopped-checks.ts";
 
@@ -85,6 +86,7 @@ export const failurePhrases: Readonly<Record<DivergenceExplanation["kind"], stri
   model: "does not conform to",
   contract: "violates its contract when checked against",
   goal: "does not reach its goal when checked against",
+  output: "has a wrong final output when checked against",
   call: "cannot be checked against",
 };
 
@@ -115,7 +117,7 @@ const memoryAdvice = ({ isHeapFull }: Stop, option: string): string =>
     : `use \`${option}\` to raise the memory limit of the search`;
 
 /** With several searches, what the code never does is judged across all of them, and reported with the total. */
-function notesOf({ kind, statistics, seconds, model, search, asked }: ComparisonResult): readonly string[] {
+function notesOf({ kind, statistics, seconds, model, search, asked, checks }: ComparisonResult): readonly string[] {
   const { unsent, never, stop } = statistics;
   const compared = sizeText(statistics, seconds);
   if (kind === "violated") return [compared];
@@ -131,6 +133,7 @@ function notesOf({ kind, statistics, seconds, model, search, asked }: Comparison
     ...(statistics.isSearched && !search?.isOneOfSeveral ? neverTakenNotes(never) : []),
     ...(search?.isOneOfSeveral ? [] : claimNotes(extent, statistics.isComplete)),
     ...(stop?.limit === "memory" ? [memoryAdvice(stop, asked.memoryOption)] : []),
+    ...outputNotes(checks),
     ...legacyNotes(statistics),
   ];
 }

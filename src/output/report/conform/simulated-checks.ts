@@ -1,6 +1,6 @@
 /**
- * Builds the list of checks for simulated runs: safety rules, linearizability, the goal, responses to clients,
- * conformance to the model, and the other cluster sizes.
+ * Builds the list of checks for simulated runs: safety rules, linearizability, the goal, the final output, responses to
+ * clients, conformance to the model, and the other cluster sizes.
  */
 import {
   type CampaignResult,
@@ -12,6 +12,7 @@ import type { Model } from "../../../language/ir/index.ts";
 import type { Checked, CheckOutcome } from "../checks/checked.ts";
 import { exitCodes } from "../checks/exit-codes.ts";
 import { count, plural } from "../text/numbers.ts";
+import { outputCheckName } from "./output-checks.ts";
 import { failureTitle } from "./simulated-failure.ts";
 import { runName, sizeText, sumOverSizes, totalsBySize, validatedRuns } from "./simulated-sizes.ts";
 import { afterViolation, undecidedByStop } from "./stopped-checks.ts";
@@ -57,11 +58,13 @@ export function simulatedChecks(facts: SimulationReportInput): readonly Checked[
       : notRequested("the definition's `linearizable` does not claim it for these parameters");
     checks.push(item(`is linearizable as ${scope.object.name}`, outcome));
   }
-  if (scope.hasGoal) {
-    const outcome = isModelDriven
-      ? notRequested("not checked when the model stands in for some processes; use `compare`")
-      : (violation("goal") ?? unfinished ?? holds);
-    checks.push(item("reaches its goal", outcome));
+  const endless = isModelDriven
+    ? notRequested("not checked when the model stands in for some processes; use `compare`")
+    : undefined;
+  if (scope.hasGoal) checks.push(item("reaches its goal", endless ?? violation("goal") ?? unfinished ?? holds));
+  for (const name of scope.outputChecks) {
+    const wrong = failure?.violation.rule === name ? violation("output") : undefined;
+    checks.push(item(outputCheckName(name), endless ?? wrong ?? unfinished ?? waitingOutcome(result) ?? holds));
   }
   if (scope.hasWorkload) checks.push(item("responds to its clients", unfinished ?? unanswered ?? holds));
   if (missing.includes("fault drift"))
@@ -108,14 +111,14 @@ function runsWith(result: CampaignResult, kind: "undecided" | "inapplicable"): s
   return `${runs} could not be validated: ${first.reason}`;
 }
 
-type Claim = "rules" | "history" | "goal" | "model";
+type Claim = "rules" | "history" | "goal" | "output" | "model";
 
 const claimOf = ({ violation: { kind }, conformance }: SimulatedFailure): Claim =>
-  conformance ? "model" : kind === "history" || kind === "goal" ? kind : "rules";
+  conformance ? "model" : kind === "history" || kind === "goal" || kind === "output" ? kind : "rules";
 
 const violationOf = (failure: NonNullable<CampaignResult["failure"]>): CheckOutcome => ({
   verdict: "violated",
-  rule: failure.conformance ? "rejected-trace" : "broken-rule",
+  rule: failure.conformance ? "rejected-trace" : failure.violation.kind === "output" ? "wrong-output" : "broken-rule",
   reason: `${failureTitle(failure)}${failure.size ? ` (${runName(failure.seed, failure.size)})` : ""}`,
   exit: failure.violation.kind === "goal" ? exitCodes.liveness : exitCodes.safety,
 });
@@ -142,6 +145,16 @@ function cutShortOutcome({ cutShortSeeds, matchLimit }: Readonly<RunTotals>): Ch
   if (cutShortSeeds.length === 0) return undefined;
   if (matchLimit !== undefined) return undecided(`${matchLimit} (${seedsText(cutShortSeeds)})`);
   return undecided(`a run was cut short after ${count(maxRunSteps)} steps (${seedsText(cutShortSeeds)})`);
+}
+
+/** Undecided if a run at any size ended while a client was still waiting. */
+function waitingOutcome(result: CampaignResult): CheckOutcome | undefined {
+  const [first, ...others] = totalsBySize(result).flatMap(({ size, totals }) =>
+    totals.unfinishedSeeds.map((seed) => runName(seed, size)),
+  );
+  if (first === undefined) return undefined;
+  const runs = `${first}${others.length > 0 ? ` and ${plural(others.length, "other run")}` : ""}`;
+  return undecided(`${runs} did not finish: a client's \`workload\` had not returned long after faults stopped`);
 }
 
 function historyOutcome(result: CampaignResult): CheckOutcome | undefined {

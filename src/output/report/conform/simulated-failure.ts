@@ -66,7 +66,7 @@ export function failedRunContent(run: RunExplanation, seed: number, size?: Clust
   return { title, extent: `${runName(seed, size)}, after ${count(Math.round(run.violation.at))} ms`, remarks };
 }
 
-/** Describes the violation in one sentence. Also returns the name of the violated contract or timing rule. */
+/** Describes the violation in one sentence. Also returns the name of the violated rule, if the sentence lacks it. */
 function titleOf({ violation: { kind, rule, why } }: RunExplanation): {
   readonly title: string;
   readonly rule?: string;
@@ -80,6 +80,8 @@ function titleOf({ violation: { kind, rule, why } }: RunExplanation): {
       return { title: `${rule} does not hold: ${why}` };
     case "goal":
       return { title: `the code does not reach its goal after faults have stopped: ${why}` };
+    case "output":
+      return { title: `the final output is wrong: ${why}`, rule };
     case "history":
       return {
         title: `the client history is not linearizable as a ${rule === "kv" ? "key–value store" : rule}: ${why}`,

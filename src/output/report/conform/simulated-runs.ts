@@ -8,6 +8,7 @@ import { wrap } from "../text/width.ts";
 import { jsonDocument } from "../verdict/json.ts";
 import { codeWarningLines } from "./code-warnings.ts";
 import { codeSubject } from "./comparison.ts";
+import { outputNotes } from "./output-checks.ts";
 import { type SimulationReportInput, simulatedChecks } from "./simulated-checks.ts";
 import { failureLines, failureTitle, modelReasons } from "./simulated-failure.ts";
 import { sizeStatistics, sizeText, sumOverSizes, validatedRuns } from "./simulated-sizes.ts";
@@ -25,7 +26,8 @@ export interface SimulatedRuns extends SimulationReportInput {
 export function simulatedRunsContent(runs: SimulatedRuns) {
   const { code, result, isModelDriven, model, from, seconds } = runs;
   const { failure, stop } = result;
-  const open = firstUndecidedReason(simulatedChecks(runs));
+  const checks = simulatedChecks(runs);
+  const open = firstUndecidedReason(checks);
   const allRuns = sumOverSizes(result, (totals) => totals.runs);
   const operations = sumOverSizes(result, (totals) => totals.operations);
   const others = result.sizes.filter((size) => size.runs > 0);
@@ -59,6 +61,7 @@ export function simulatedRunsContent(runs: SimulatedRuns) {
     ...(isFollowed
       ? [`every step of the code conformed to ${model.name}, which also stood in for the processes without code`]
       : []),
+    ...outputNotes(checks),
     ...(failure && stop ? [`the failing run was not minimized: ${stopText(stop)}`] : []),
   ];
   return { verdict, notes };

@@ -63,7 +63,7 @@ function runOf(failure: NonNullable<CampaignResult["failure"]>, { again }: Simul
   const kindOf = (node: string) =>
     Object.entries(config.nodes[0]?.me.nodes ?? {}).find(([, members]) => members.includes(node))?.[0] ?? "nodes";
   const { title, extent, remarks } = failedRunContent(explanation.run, seed, size);
-  const failing = violation.kind === "goal" ? undefined : shown.at(-1);
+  const failing = violation.kind === "goal" || violation.kind === "output" ? undefined : shown.at(-1);
   return withLanes({
     ...emptyRun,
     title,
