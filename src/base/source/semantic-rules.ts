@@ -263,7 +263,7 @@ export const semanticRules = {
   },
   "unknown-fault": {
     title: "Unknown fault",
-    explanation: "The faults are crash, restart, loss, duplication, partition, pause, drift and byzantine.",
+    explanation: "The faults are crash, restart, loss, duplication, disconnect, partition, pause, drift and byzantine.",
   },
   "unknown-field": {
     title: "A record, message or process has no such field",

@@ -55,6 +55,7 @@ function stepText(label: Label, write: Show): string {
     case "pause":
     case "resume":
     case "drift":
+    case "disconnect":
     case "partition":
       return `${action.kind}${subject === undefined ? "" : ` ${subject}`}${withPicks}`;
     case "heal":

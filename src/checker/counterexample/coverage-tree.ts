@@ -122,6 +122,8 @@ class PointCollector {
         ];
       case "send":
         return of(...statement.fields, statement.to);
+      case "discard":
+        return [];
       case "require":
         return of(statement.condition);
       case "assert":

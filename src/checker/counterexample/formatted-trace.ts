@@ -69,7 +69,7 @@ export function formatTrace(trace: Trace, machine: Machine): FormattedTrace {
       process: actor(step.label),
       action: actionText(step.label, show),
       changes: stateChanges(trace.model, before, step.target, step.label.self, show),
-      messages: dispatches(step.label, step.sent, show),
+      messages: dispatches(step, show),
       history: events.filter((event) => event.step === index + 1).map(({ text }) => text),
       state: snapshot(step.target, machine),
     });
@@ -85,7 +85,7 @@ export function failedRow(number: number, label: Label, state: State, machine: M
     process: actor(label),
     action: actionText(label, show),
     changes: [],
-    messages: dispatches(label, [], show),
+    messages: dispatches({ label, sent: [] }, show),
     state: snapshot(state, machine),
   };
 }

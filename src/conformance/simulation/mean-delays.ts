@@ -15,6 +15,7 @@ export interface MeanDelays {
   readonly interruption: number | undefined;
   readonly loss: number | undefined;
   readonly duplication: number | undefined;
+  /** A partition or a connection reset. */
   readonly partition: number | undefined;
   readonly pause: number | undefined;
   /** The recovery of a node that is down, partitioned or paused. */
@@ -67,6 +68,8 @@ export function meanDelayOf(kind: Action["kind"], delays: MeanDelays): number | 
     case "heal":
     case "resume":
       return delays.recovery;
+    case "disconnect":
+      return delays.partition;
     default:
       return delays[kind];
   }

@@ -92,6 +92,7 @@ export const builtIn = {
     restart # Crash and restart in one step.
     loss # A message in flight is lost.
     duplication # A message in flight is duplicated.
+    disconnect # The messages in flight between two processes are lost, and each of the two then runs \`on disconnect\`.
     partition # The processes split into two groups, and no message is delivered between them.
     pause # A process takes no steps until it resumes.
     drift # A clock tick that some processes miss.

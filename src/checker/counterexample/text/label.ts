@@ -4,7 +4,7 @@
  */
 
 import { unreachable } from "../../../base/source/index.ts";
-import type { Envelope, Label } from "../../interpreter/index.ts";
+import type { Envelope, Label, Step } from "../../interpreter/index.ts";
 import type { Show } from "./show.ts";
 
 /** Returns the actor of a step: a process, or a part of the environment such as `network`. */
@@ -13,6 +13,7 @@ export function actor(label: Label): string {
   switch (label.action.kind) {
     case "loss":
     case "duplication":
+    case "disconnect":
     case "partition":
     case "heal":
       return "network";
@@ -66,13 +67,9 @@ export interface Dispatch {
   readonly text: string;
 }
 
-/** Lists the messages of a step: first the one that it received, lost or duplicated, then those that it sent. */
-export function dispatches(
-  label: Label,
-  sent: readonly { readonly envelope: Envelope; readonly dropped: boolean }[],
-  show: Show,
-): readonly Dispatch[] {
-  const list: Dispatch[] = [];
+/** Lists the messages of a step: first those that it received, lost or duplicated, then those that it sent. */
+export function dispatches({ label, sent, discarded = [] }: Omit<Step, "target">, show: Show): readonly Dispatch[] {
+  const list = discarded.map((lost): Dispatch => ({ kind: "lost", text: `lost ${arrow(lost, [lost.to], show)}` }));
   const envelope = label.envelope;
   if (envelope) {
     const text = messageText(envelope, show);

@@ -1,4 +1,4 @@
-/** Compiles `send`: one envelope per receiver, subject to the network's capacity. */
+/** Compiles the statements that change a network: `send`, subject to the network's capacity, and `discard`. */
 
 import { assert } from "../../../base/source/index.ts";
 import type { Expr, Message, Stmt } from "../../../language/ir/index.ts";
@@ -12,6 +12,7 @@ import { contentType } from "../layout/plan.ts";
 import {
   containsEnvelope,
   type EncodedEnvelope,
+  emptyChannel,
   encodeEnvelope,
   hasCapacity,
   inFlight,
@@ -66,6 +67,16 @@ export function sendAll(statement: Send, scope: Scope, flow: Flow): Code {
       return [item.before, when(i32.eqz(available), full), put];
     }),
   ];
+}
+
+export function discardAll(statement: Extract<Stmt, { kind: "discard" }>, scope: Scope): Code {
+  const { routine } = scope;
+  const plan = routine.unit.plan.networks[statement.network];
+  assert(plan?.kind === "slots", "`fifo` and `unordered` networks are stored in slots");
+  touchNetwork(routine, plan.network);
+  const from = hold(routine, evaluate(statement.from, scope));
+  const to = hold(routine, evaluate(statement.to, scope));
+  return [from.before, to.before, emptyChannel(scope, plan, cellOf(from.value), cellOf(to.value))];
 }
 
 /**

@@ -62,6 +62,8 @@ function sizeOfStatement(statement: Stmt): number {
       );
     case "send":
       return 15 + all([...statement.fields, statement.from, statement.to]);
+    case "discard":
+      return 15 + all([statement.from, statement.to]);
     case "require":
     case "assert":
       return all([statement.condition]);

@@ -23,7 +23,7 @@ import { setMark } from "./coverage-marks.ts";
 import type { Flow } from "./flow.ts";
 import type { RowAt } from "./orders.ts";
 import { rowsOf } from "./rows.ts";
-import { sendAll } from "./sending.ts";
+import { discardAll, sendAll } from "./sending.ts";
 
 export const execute = (statements: readonly Stmt[], scope: Scope, flow: Flow): Code =>
   statements.map((statement) => executeOne(statement, scope, flow));
@@ -55,6 +55,8 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
       return pick(statement, scope, flow);
     case "send":
       return sendAll(statement, scope, flow);
+    case "discard":
+      return discardAll(statement, scope);
     case "require":
       return jumpIf(i32.eqz(holds(statement.condition, scope)), flow.blocked);
     case "assert":

@@ -17,6 +17,7 @@ import {
   eachSlot,
   encode,
   endOrdinal,
+  fieldOfCode,
   maskOfFields,
   planOf,
   testBit,
@@ -280,6 +281,30 @@ export function takeFromSlot({ routine, state }: Scope, plan: SlotsPlan, positio
         )
       : memory.copy(addressCode(at), addressCode(offsetBy(at, width)), i32.sub(end, local.get(base)));
   return [local.set(base, i32.add(state, i32.mul(position, i32.const(width)))), move, clear];
+}
+
+/** Removes every envelope from `from` to `to`. Both must be repeatable. */
+export function emptyChannel(scope: Scope, plan: SlotsPlan, from: Code, to: Code): Code {
+  const [position, code] = [scope.routine.local(), scope.routine.local()];
+  const again = new Label("slots");
+  const slot = i32.add(scope.state, i32.mul(local.get(position), i32.const(4 * plan.width)));
+  const isOnChannel = i32.and(
+    i32.eq(fieldOfCode(local.get(code), plan.from), from),
+    i32.eq(fieldOfCode(local.get(code), plan.to), to),
+  );
+  // Scan backwards, because a removal moves the later slots.
+  return [
+    local.set(position, i32.const(plan.slots)),
+    loop(again, [
+      local.set(position, i32.sub(local.get(position), i32.const(1))),
+      local.set(code, i32.load(slot, 4 * plan.cell)),
+      when(
+        i32.and(i32.ne(local.get(code), i32.const(plan.empty)), isOnChannel),
+        takeFromSlot(scope, plan, local.get(position)),
+      ),
+      jumpIf(i32.gtS(local.get(position), i32.const(0)), again),
+    ]),
+  ];
 }
 
 /** Inserts a copy of a slot's envelope directly after it. */

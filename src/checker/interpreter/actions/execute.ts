@@ -13,7 +13,7 @@ import { matchArm } from "../expressions/match.ts";
 import { change } from "../expressions/paths.ts";
 import { evaluate, holds, type Scope } from "../expressions/scope.ts";
 import { ModelFailure } from "../states/failure.ts";
-import { send } from "../states/network.ts";
+import { discard, send } from "../states/network.ts";
 import type { Branch, Flow } from "../states/state.ts";
 import type { CaseValue, Value } from "../values/values.ts";
 import { checkCommutes } from "./commute.ts";
@@ -46,6 +46,9 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
       return pick(statement, scope, branch);
     case "send":
       return sendAll(statement, scope, branch);
+    case "discard":
+      discard(branch, statement.network, evaluate(statement.from, scope), evaluate(statement.to, scope));
+      return "next";
     case "require":
       if (holds(statement.condition, scope)) return "next";
       branch.blocked = { reason: `${spanText(statement.condition.span)} is false`, span: statement.condition.span };

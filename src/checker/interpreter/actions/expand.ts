@@ -55,7 +55,8 @@ export function labelOf({ action, self, parameters, envelope, forged }: Instance
 
 export function stepOf(universe: Universe, instance: Instance, branch: Branch): Step {
   const target = new StoredState(universe, branch.slots, branch.networks);
-  return { label: labelOf(instance, branch), target, sent: branch.sent };
+  const step = { label: labelOf(instance, branch), target, sent: branch.sent };
+  return branch.discarded ? { ...step, discarded: branch.discarded } : step;
 }
 
 const progressActionKinds = new Set<Action["kind"]>(["action", "step", "handler", "round", "resume", "tick"]);

@@ -215,6 +215,16 @@ export function takeOut(network: Network, branch: Pick<Branch, "networks">, posi
     count > 1 ? parcels.with(position, { ...rest, count: count - 1 }) : parcels.toSpliced(position, 1);
 }
 
+/** Removes every envelope of one channel from the network with this index. */
+export function discard(branch: Branch, network: number, from: Value, to: Value): void {
+  const parcels = branch.networks[network]!;
+  const isOnChannel = ({ envelope }: Parcel) => envelope.from === from && envelope.to === to;
+  const copies = parcels.filter(isOnChannel).flatMap(({ envelope, count }) => Array<Envelope>(count).fill(envelope));
+  if (copies.length === 0) return;
+  branch.networks[network] = parcels.filter((item) => !isOnChannel(item));
+  branch.discarded = [...(branch.discarded ?? []), ...copies];
+}
+
 /**
  * Duplicates an envelope. In a FIFO network, the copy goes directly behind the original. Returns false if the capacity
  * and its slack are used up.

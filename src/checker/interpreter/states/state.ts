@@ -69,6 +69,7 @@ export class Branch implements View {
   readonly choices: Choices;
   readonly picks: Named[] = [];
   readonly sent: Step["sent"][number][] = [];
+  discarded?: Step["discarded"];
   handshake?: Step["label"]["handshake"];
   /** Set when the branch is blocked. */
   blocked?: { readonly reason: string; readonly span: Span };

@@ -64,6 +64,8 @@ export interface Step {
   readonly target: State;
   /** The messages that the step sent, in order. `dropped` marks those that a full network discarded. */
   readonly sent: readonly { readonly envelope: Envelope; readonly dropped: boolean }[];
+  /** The messages that a connection reset removed from the network, with one entry per copy. */
+  readonly discarded?: readonly Envelope[];
 }
 
 /** A model error or a failed assertion. */

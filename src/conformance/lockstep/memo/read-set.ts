@@ -6,7 +6,7 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Envelope } from "../../../checker/interpreter/index.ts";
-import type { Action, Expr, Message, Model, Network, Variable } from "../../../language/ir/index.ts";
+import type { Action, Expr, Message, Model, Network, Stmt, Variable } from "../../../language/ir/index.ts";
 import { eachRead, eachStatement } from "../../logs/index.ts";
 import type { Actor } from "../model/adversary.ts";
 
@@ -128,10 +128,15 @@ export class ReadAnalysis {
         const { root, path } = statement.place;
         reads |= this.variable(root.variable, isOwn && root.owner?.kind === "self");
         reads |= this.#ofCode([root.owner, path], isOwn);
-      } else if (statement.kind === "send")
-        reads |= statement.from.kind === "self" ? this.#ofSend(statement.message, isOwn) : this.total;
+      } else if (statement.kind === "send") reads |= this.#ofSendStatement(statement, isOwn);
+      else if (statement.kind === "discard") reads |= this.#ofNetwork(statement, false);
     });
     return reads;
+  }
+
+  #ofSendStatement({ message, from }: Extract<Stmt, { kind: "send" }>, isOwn: boolean): Reads {
+    if (message.isNotice) return this.#ofNetwork(message, false);
+    return from.kind === "self" ? this.#ofSend(message, isOwn) : this.total;
   }
 
   #ofSend(message: Message, isOwn: boolean): Reads {
@@ -144,7 +149,7 @@ export class ReadAnalysis {
     return count | (readsOwn ? this.#ofNetwork(message, isOwn) : 0n);
   }
 
-  #ofNetwork({ network }: Message, isOwn: boolean): Reads {
+  #ofNetwork({ network }: Pick<Message, "network">, isOwn: boolean): Reads {
     const types = this.#model.messages.filter((message) => message.network === network);
     return types.reduce((reads, message) => reads | this.messages(message, isOwn), 0n);
   }

@@ -126,8 +126,10 @@ export class Adversary {
   actionsOf = (kind: { readonly name: string }, what: Action["kind"]): readonly Action[] =>
     this.#machine.model.actions.filter((action) => action.process?.name === kind.name && action.kind === what);
 
-  /** Whether a fault would split a node. Its processes share one clock and are never partitioned from each other. */
+  /** Whether a fault would split a node. Its processes share one clock and do not communicate over the network. */
   #splitsNode(state: State, { label: { action, parameters } }: Step, { parts }: Actor): boolean {
+    if (action.kind === "disconnect")
+      return parts.filter(({ name }) => (parameters[0]!.value as ImmutableSet<Value>).has(name)).length === 2;
     if (parts.length < 2 || (action.kind !== "partition" && action.kind !== "drift")) return false;
     const fault = this.#machine.model.faults.find(({ kind }) => kind === action.kind);
     const concerned = parts.filter(

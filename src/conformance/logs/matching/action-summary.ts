@@ -207,6 +207,8 @@ function countersIfPartitioned(
       }
       case "send":
         return isKey(statement.to) && areFine(statement.fields);
+      case "discard":
+        return false;
       case "let":
         return isFine(statement.value);
       case "if":

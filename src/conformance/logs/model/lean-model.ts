@@ -79,7 +79,16 @@ function dropping(model: Model, dropped: ReadonlySet<Variable>): Model {
   };
 }
 
-const faults = new Set<Action["kind"]>(["crash", "restart", "pause", "loss", "duplication", "partition", "drift"]);
+const faults = new Set<Action["kind"]>([
+  "crash",
+  "restart",
+  "pause",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "drift",
+]);
 
 /**
  * Whether a condition limits a fault's total or concurrent count. These are the only comparisons among a fault's

@@ -108,6 +108,8 @@ class IterationEffects {
       case "send":
         read(...statement.fields, statement.from, statement.to);
         return this.#send(statement, names);
+      case "discard":
+        return false;
       case "require":
         read(statement.condition);
         this.#earlyExits.add("blocked");

@@ -202,7 +202,8 @@ function connected(
   node: HandlerDeclaration,
 ): Action["conditions"][number][] {
   const { side } = names.hidden;
-  if (!side) return [];
+  // Each end detects a reset locally, so its notice does not cross the partition.
+  if (!side || receives.message.isNotice) return [];
   const { span } = node;
   const cutOff = readOf(side.variable, undefined, span);
   const separated = domainOf(side.of, span);

@@ -202,7 +202,11 @@ function send(context: Context, code: BlockContext, scope: Scope, node: Sending,
     context.report("no-self", span, "only a process can send messages", { hint: "move the action into a process" });
     return [];
   }
-  if (!message.from.kinds.includes(self)) {
+  if (message.isNotice) {
+    context.report("type-mismatch", span, "`disconnect` is a built-in message that only `fault disconnect` sends", {
+      hint: "declare a message with another name",
+    });
+  } else if (!message.from.kinds.includes(self)) {
     context.report("type-mismatch", span, `${self.name} is not a declared sender of ${message.name}`, {
       expected: message.from.kinds.map((kind) => kind.name).join(" or "),
     });

@@ -1,6 +1,7 @@
 /** Declares networks and message types, with each message's senders, receivers and network. */
 import { closest, didYouMean } from "../../../base/source/index.ts";
 import type { MessageDeclaration, Name, NetworkDeclaration, Unit } from "../../syntax/tree.ts";
+import { areConnected, isResettable, noticeName } from "../model/connections.ts";
 import type { Message, Network } from "../model/model.ts";
 import type { ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
@@ -28,6 +29,7 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
     });
   }
   for (const node of declared) names.networks.push(network(context, names, node));
+  const handlers = handlersIn(unit);
   const rest = declared.findIndex((node) => node.carries.length === 0);
   for (const [at, node] of declared.entries()) {
     if (node.carries.length === 0 && at !== rest)
@@ -35,7 +37,10 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
         hint: "list each network's messages with `carries`",
       });
     for (const name of node.carries) {
-      if (!nodes.some((message) => message.name.text === name.text)) {
+      if (
+        !nodes.some((message) => message.name.text === name.text) &&
+        !(name.text === noticeName && handlers.has(noticeName))
+      ) {
         const near = closest(
           name.text,
           nodes.map((message) => message.name.text),
@@ -44,7 +49,6 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
       }
     }
   }
-  const handlers = handlersIn(unit);
   for (const node of nodes) {
     const carriers = declared.flatMap((candidate, at) =>
       candidate.carries.some((name) => name.text === node.name.text) ? [at] : [],
@@ -62,6 +66,50 @@ export function declareMessages(context: Context, unit: Unit, names: Names): voi
       message(context, handlers.get(node.name.text) ?? new Set(), names, node, Math.max(0, at)),
     );
   }
+  const notified = handlers.get(noticeName);
+  if (notified && !names.messages.has(noticeName)) declareNotice(context, unit, names, declared, notified);
+}
+
+/**
+ * Declares the built-in message that `on disconnect` handles. It travels on the network that lists it in `carries`, or
+ * else on the first `fifo` network, where it has a defined position among the other messages.
+ */
+function declareNotice(
+  context: Context,
+  unit: Unit,
+  names: Names,
+  declared: readonly NetworkDeclaration[],
+  notified: ReadonlySet<string>,
+): void {
+  const { networks } = names;
+  const { span } = unit.declarations
+    .flatMap((node) => (node.kind === "process" ? node.body : []))
+    .flatMap((code) => (code.kind === "handler" && code.event.kind === "message" ? code.event.message : []))
+    .find(({ text }) => text === noticeName)!;
+  const carrier =
+    networks[declared.findIndex(({ carries }) => carries.some(({ text }) => text === noticeName))] ??
+    networks.find(({ discipline }) => discipline === "fifo") ??
+    networks.find(isResettable);
+  if (!carrier || !isResettable(carrier)) {
+    context.report("network-carries", span, "`on disconnect` needs a `fifo` or `unordered` network for its notices", {
+      hint: "a `set` network, a synchronous network and handshakes have no connections to reset",
+    });
+    return;
+  }
+  const everyone = names.everyone().kinds;
+  const receivers = everyone.filter(({ name }) => notified.has(name));
+  const traffic = { messages: [...names.messages.values()], networks };
+  const peers = everyone.filter((kind) => receivers.some((receiver) => areConnected(traffic, kind, receiver)));
+  names.messages.set(noticeName, {
+    id: names.messages.size,
+    name: noticeName,
+    fields: [],
+    from: { kind: "process", kinds: peers.length > 0 ? peers : everyone },
+    to: { kind: "process", kinds: receivers },
+    network: carrier.id,
+    isNotice: true,
+    span,
+  });
 }
 
 function network(context: Context, names: Names, node: NetworkDeclaration): Network {

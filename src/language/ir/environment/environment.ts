@@ -147,7 +147,11 @@ function planFault(context: Context, names: Names, kind: FaultKind, given: Fault
   const messageNode = onMessages ? of : given.values.get("forges");
   const messages = messageNode
     ? nameList(messageNode).flatMap((name) => named(context, names.messages, name, "message"))
-    : [...names.messages.values()];
+    : [...names.messages.values()].filter(({ isNotice }) => !isNotice);
+  if (messageNode && messages.some(({ isNotice }) => isNotice))
+    context.report("type-mismatch", messageNode.span, `\`fault ${kind}\` cannot apply to \`disconnect\``, {
+      hint: "the notice of a reset is not sent over the connection; list only declared messages",
+    });
   const kinds =
     of && !onMessages
       ? nameList(of).flatMap((name) => named(context, names.kinds, name, "process"))

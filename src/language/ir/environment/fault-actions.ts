@@ -1,6 +1,6 @@
 /**
- * Builds the environment's actions: crash, restart, pause, partition, loss, duplication and clock ticks. They are
- * ordinary IR actions on the hidden variables.
+ * Builds the environment's actions: crash, restart, pause, partition, loss, duplication, disconnect and clock ticks.
+ * They are ordinary IR actions on the hidden variables.
  */
 import type { Span } from "../../../base/source/index.ts";
 import {
@@ -22,6 +22,7 @@ import type { Binder, Expr, Stmt, Variable } from "../model/model.ts";
 import { bool, integer, type ProcessKind, type ProcessType } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Names } from "../names/names.ts";
+import { disconnect } from "./disconnect.ts";
 import type { FaultPlan } from "./environment.ts";
 import { ticks } from "./ticks.ts";
 
@@ -196,6 +197,8 @@ function faultActions(context: Context, parts: EnvironmentParts, plan: FaultPlan
       });
     case "partition":
       return partition(context, parts, plan, conditions, uses);
+    case "disconnect":
+      return disconnect(context, parts.names, plan, conditions, uses);
     case "loss":
     case "duplication":
       return [

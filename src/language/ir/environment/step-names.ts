@@ -18,6 +18,7 @@ const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
   restart: ["restart"],
   loss: ["lose"],
   duplication: ["duplicate"],
+  disconnect: ["disconnect"],
   partition: ["partition", "heal"],
   pause: ["pause", "resume"],
   drift: ["drift"],
@@ -40,7 +41,7 @@ export function checkEnvironmentStepNames(context: Context, unit: Unit, names: N
     if (cause === undefined) continue;
     const message = `\`${name}\` is already the name of an environment step, because ${cause}`;
     const declared = nameDeclaredAt(unit, span);
-    const hasProcess = !/^(?:tick|round|partition|heal|drift)$/.test(name);
+    const hasProcess = !/^(?:tick|round|disconnect|partition|heal|drift)$/.test(name);
     if (declared && !usesAmbiguously(unit, name, hasProcess))
       context.deprecate(collidingName(declared, `the action \`${name}\` has the same name as an environment step`));
     else

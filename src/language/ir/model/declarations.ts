@@ -57,6 +57,8 @@ export interface Message {
   readonly to: ProcessType;
   /** Index into `networks`. */
   readonly network: number;
+  /** Set for the built-in message `disconnect`, which reports a connection reset. Only that fault sends it. */
+  readonly isNotice?: true;
   readonly span: Span;
 }
 
@@ -78,6 +80,7 @@ export interface Action {
     | "restart"
     | "loss"
     | "duplication"
+    | "disconnect" // resets the connection between two processes
     | "partition"
     | "heal"
     | "pause"

@@ -134,7 +134,16 @@ export interface Network {
 }
 
 export interface Fault {
-  readonly kind: "crash" | "restart" | "loss" | "duplication" | "partition" | "pause" | "drift" | "byzantine";
+  readonly kind:
+    | "crash"
+    | "restart"
+    | "loss"
+    | "duplication"
+    | "disconnect"
+    | "partition"
+    | "pause"
+    | "drift"
+    | "byzantine";
   /** The names of the process types or messages that it can affect. */
   readonly of: readonly string[];
   readonly atOnce?: number;

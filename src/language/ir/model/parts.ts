@@ -97,6 +97,7 @@ export function blocksOf(statement: Stmt): readonly (readonly Stmt[])[] {
     case "assign":
     case "let":
     case "send":
+    case "discard":
     case "require":
     case "assert":
     case "leave":

@@ -3,7 +3,17 @@ import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
 import type { Declaration, Expression, Setting } from "../../syntax/tree.ts";
 import type { Reporter } from "./reporter.ts";
 
-const faultKinds = ["crash", "restart", "loss", "duplication", "partition", "pause", "drift", "byzantine"] as const;
+const faultKinds = [
+  "crash",
+  "restart",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "pause",
+  "drift",
+  "byzantine",
+] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 /** The names of a fault's settings. */

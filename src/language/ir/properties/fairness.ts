@@ -24,7 +24,15 @@ const environmentKinds: Readonly<Record<string, Action["kind"]>> = {
   round: "round",
 };
 /** Fault actions, which are never required to happen. */
-const faultActionKinds = new Set<Action["kind"]>(["crash", "loss", "duplication", "partition", "pause", "drift"]);
+const faultActionKinds = new Set<Action["kind"]>([
+  "crash",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "pause",
+  "drift",
+]);
 /**
  * Whether an action can be fair. A restart after a crash can. The `restart` fault cannot, since it includes the crash;
  * naming it is not an error, because the crash fault may be disabled in this configuration.

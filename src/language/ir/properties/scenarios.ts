@@ -140,6 +140,7 @@ const faultOfVerb = {
   pause: "pause",
   resume: "pause",
   drift: "drift",
+  disconnect: "disconnect",
   partition: "partition",
   heal: "partition",
 } as const;
@@ -161,7 +162,7 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
     return { actions: [], arguments: [] };
   }
   if (!node.subject) return { actions, arguments: [] };
-  const aboutSets = verb === "drift" || verb === "partition";
+  const aboutSets = verb === "drift" || verb === "partition" || verb === "disconnect";
   const subject = expression(context, scope, node.subject);
   if (!aboutSets)
     return {

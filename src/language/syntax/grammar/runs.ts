@@ -36,7 +36,15 @@ type MessageVerb = Extract<RunTarget, { kind: "message" }>["verb"];
 type EnvironmentVerb = Extract<RunTarget, { kind: "environment" }>["verb"];
 
 const messageVerbs: readonly MessageVerb[] = ["deliver", "lose", "duplicate", "forge"];
-const subjectVerbs: readonly EnvironmentVerb[] = ["crash", "restart", "pause", "resume", "drift", "partition"];
+const subjectVerbs: readonly EnvironmentVerb[] = [
+  "crash",
+  "restart",
+  "pause",
+  "resume",
+  "drift",
+  "disconnect",
+  "partition",
+];
 const loneVerbs: readonly EnvironmentVerb[] = ["heal", "tick", "round"];
 
 export class RunGrammar extends CodeGrammar {
@@ -287,7 +295,8 @@ export class RunGrammar extends CodeGrammar {
 
   readonly #runTarget = this.RULE("runTarget", (): RunTarget => {
     // An action may have the same name as a verb. It is then qualified by a process or followed by arguments.
-    const isVerb = () => !this.sees(2, Dot, LeftParen);
+    // `disconnect` became a verb later, so it remains an action unless a set follows.
+    const isVerb = () => (this.sees(1, keywords.disconnect) ? this.sees(2, LeftBrace) : !this.sees(2, Dot, LeftParen));
     return this.OR<RunTarget>({
       ERR_MSG: "a step",
       DEF: [

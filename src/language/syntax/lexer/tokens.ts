@@ -98,6 +98,7 @@ const contextualWords = [
   "pause",
   "resume",
   "drift",
+  "disconnect",
   "partition",
   "heal",
   "tick",

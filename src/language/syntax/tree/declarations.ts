@@ -284,7 +284,17 @@ export type RunTarget =
     }
   | {
       readonly kind: "environment"; // crash s1, restart s1, pause s1, resume s1, drift {s1}, partition {s1, s2}, heal, tick, round
-      readonly verb: "crash" | "restart" | "pause" | "resume" | "drift" | "partition" | "heal" | "tick" | "round";
+      readonly verb:
+        | "crash"
+        | "restart"
+        | "pause"
+        | "resume"
+        | "drift"
+        | "disconnect"
+        | "partition"
+        | "heal"
+        | "tick"
+        | "round";
       readonly subject?: Expression;
       readonly picks: readonly Setting[];
       readonly span: Span;

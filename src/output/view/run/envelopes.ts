@@ -35,7 +35,7 @@ export class ModelTraffic extends Traffic {
     this.#machine = machine;
   }
 
-  follow({ label, sent, target }: Step, before: State, step: number): void {
+  follow({ label, sent, discarded = [], target }: Step, before: State, step: number): void {
     const { model } = this.#machine;
     const { envelope, action } = label;
     if (action.kind === "round") {
@@ -48,6 +48,7 @@ export class ModelTraffic extends Traffic {
       if (action.kind === "loss") this.#remove(envelope, step, "lost", skipped);
       else if (!this.#holdsOnce(envelope)) this.double(this.#addressed(envelope), step, skipped);
     }
+    for (const lost of discarded) this.#remove(lost, step, "lost");
     for (const { envelope, dropped } of sent) this.post(envelope, step, dropped);
   }
 
