@@ -3,7 +3,15 @@ import { type Model, settingName } from "../../language/ir/index.ts";
 import { readSettings, type Setting, type Unit } from "../../language/syntax/index.ts";
 
 /** The faults whose number a trace records, so that validation takes their budgets from it. */
-const countedFaults: readonly string[] = ["crash", "restart", "loss", "duplication", "partition", "pause"];
+const countedFaults: readonly string[] = [
+  "crash",
+  "restart",
+  "loss",
+  "duplication",
+  "disconnect",
+  "partition",
+  "pause",
+];
 const ampleBudget = 1_000_000;
 
 /** Returns the fault settings among `settings`, without the budgets, which simulated runs exceed. */

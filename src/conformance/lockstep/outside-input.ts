@@ -17,7 +17,7 @@ export interface OwnInputs {
 
 /** Returns the process types that have no code and send messages to types that do. */
 export function clientTypesOf({ messages }: Model, hasCode: (kind: ProcessKind) => boolean): readonly ProcessKind[] {
-  const sent = messages.filter(({ to }) => to.kinds.some(hasCode));
+  const sent = messages.filter(({ to, isNotice }) => !isNotice && to.kinds.some(hasCode));
   const senders = new Set(sent.flatMap(({ from }) => from.kinds));
   return [...senders].filter((kind) => !hasCode(kind));
 }
@@ -65,7 +65,7 @@ export class OutsideInputs {
     const membersOf = (kinds: readonly ProcessKind[]) => kinds.flatMap(({ members }) => members);
     const message = messages.find(({ name }) => name === type);
     if (message) {
-      const senders = message.from.kinds.filter((kind) => !this.#hasCode(kind));
+      const senders = message.from.kinds.filter((kind) => !message.isNotice && !this.#hasCode(kind));
       const receivers = senders.length > 0 ? message.to.kinds.filter(this.#hasCode) : [];
       return { senders: membersOf(senders), receivers: membersOf(receivers) };
     }
@@ -112,6 +112,7 @@ export class OutsideInputs {
   validateRequest(kinds: readonly string[], { type, from: _, ...fields }: TypedData): string | undefined {
     if (type === "start" || type === "restart") return `a client cannot request a ${type}`;
     const message = this.#model.messages.find(({ name }) => name === type);
+    if (message?.isNotice) return `a client cannot request a ${type}`;
     if (message) {
       if (message.from.kinds.every(this.#hasCode)) return `${type} is sent by nodes, not by clients`;
       if (!message.to.kinds.some(({ name }) => kinds.includes(name)))

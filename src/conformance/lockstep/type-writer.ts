@@ -71,7 +71,7 @@ class KindWriter {
       .filter(({ role, process }) => role === "timer" && process?.name === name)
       .map((one) => this.#typed(one.name, "from: string", [], false));
     const sent = model.messages
-      .filter(({ from }) => from.kinds.some(isThis))
+      .filter(({ from, isNotice }) => !isNotice && from.kinds.some(isThis))
       .map((one) => this.#typed(one.name, `to: ${this.#oneOrMany}<${nameOf(one.to.kinds)}>`, one.fields, true));
     const actions = own.filter((action) => implemented.has(action.kind)).map((action) => quoted(action.name));
     const nodes = model.processes.map((other) =>

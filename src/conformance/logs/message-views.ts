@@ -74,6 +74,16 @@ export class MessageViews {
     };
   }
 
+  /** Like `pattern`, but returns undefined if the logged message does not fit the model. */
+  patternIfValid(view: MessageView): LoggedMessage | undefined {
+    try {
+      return this.pattern(view);
+    } catch (problem) {
+      if (problem instanceof ConversionError) return undefined;
+      throw problem;
+    }
+  }
+
   /** Returns the in-flight messages of the same type, addressed to `to`, that differ least from the pattern. */
   nearest(pattern: LoggedMessage, to: string, state: State): readonly Envelope[] {
     const { message } = pattern;

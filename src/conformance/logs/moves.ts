@@ -15,6 +15,7 @@ import { type Item, isTimedBefore, isWrittenBefore, type LogItems } from "./log/
 import { type Matcher, type Matches, nodeActionKinds } from "./matcher.ts";
 import type { MessageTracker } from "./message-tracker.ts";
 import { checkBounds } from "./model/out-of-bounds.ts";
+import { ObservedResets } from "./observed-resets.ts";
 import { blockingMessage, canDeferLosses } from "./queue-losses.ts";
 import type { Move, SearchNode } from "./search-node.ts";
 import { messagesOf, type SendLookahead } from "./send-lookahead.ts";
@@ -73,6 +74,7 @@ export class Moves {
   /** Whether a silent step can send a message that another node may be waiting for. */
   readonly #silentSends: boolean;
   readonly #defersLosses: boolean;
+  readonly #resets: ObservedResets;
   /** For each node, the limit that cut off explanations of its last interrupted step, until the node has restarted. */
   readonly #interruptedLimits = new Map<number, string>();
   /** For each node, the position of the last restart that was explained. */
@@ -86,6 +88,7 @@ export class Moves {
     );
     this.#machine = context.matcher.machine;
     this.#defersLosses = faults.has("loss") && canDeferLosses(this.#machine.model, context.header, actions);
+    this.#resets = new ObservedResets(this.#machine, context.matcher.views);
     this.#nodes = context.header.nodes;
     this.#nodeOf = new Map(this.#nodes.map((node) => [context.matcher.member(node), node]));
   }
@@ -156,8 +159,9 @@ export class Moves {
     if (item.kind === "event" && this.context.assumptions.ignored?.has(eventName(item.event.node, item.event.i)))
       return [this.#after(searchNode, { kind: "event", node, item, steps: [] }, searchNode.state, item.event.i, true)];
     // Even a message that has no effect must leave its queue, or it would count as an extra loss.
-    if (this.#defersLosses && typeof blockingMessage(item, searchNode.state, this.context.matcher.views) === "object")
-      return [];
+    const reset = this.#resets.before(item, searchNode);
+    const { views } = this.context.matcher;
+    if (this.#defersLosses && !reset && typeof blockingMessage(item, searchNode.state, views) === "object") return [];
     const { explanations, limit } = this.match(searchNode, item, false);
     this.#recordLimit(node, searchNode.positions[node] ?? 0, item, explanations.length > 0, limit);
     const number = item.kind === "event" ? item.event.i : item.fault.i;
@@ -170,7 +174,14 @@ export class Moves {
       const others =
         ordered.length > 1 ? ordered.filter((_one, other) => other !== at).map((one) => one.target) : undefined;
       const kind = item.kind === "event" ? "event" : "fault";
-      return this.#after(searchNode, { kind, node, item, steps, ...(others ? { others } : {}) }, target, number, true);
+      const after = this.#after(
+        searchNode,
+        { kind, node, item, steps, ...(others ? { others } : {}) },
+        target,
+        number,
+        true,
+      );
+      return reset ? { ...after, resets: reset.resets } : after;
     });
   }
 
@@ -179,9 +190,12 @@ export class Moves {
     item: Extract<Item, { readonly kind: "event" | "fault" }>,
     explained: boolean,
   ): Matches {
+    const reset = this.#resets.before(item, searchNode)?.steps ?? [];
+    const state = reset.at(-1)?.target ?? searchNode.state;
     const clock = this.context.header.order.includes("vc") && item.kind === "event" ? item.event.vc : undefined;
     const received = (envelope: Envelope) =>
       clock === undefined ||
+      (reset.length > 0 && envelope.message.isNotice === true) ||
       byzantineNodes(this.#machine.model, searchNode.state).has(envelope.from) ||
       this.context.messages.canReceive(envelope, searchNode.sends, this.#nodeOf, clock);
     const ignoredVariables =
@@ -189,11 +203,13 @@ export class Moves {
         ? this.context.assumptions.ignoredVariables?.get(eventName(item.event.node, item.event.i))
         : undefined;
     const matches = this.#withinLimit<Matches>(
-      () => this.context.matcher.match(item, searchNode.state, received, explained, ignoredVariables),
+      () => this.context.matcher.match(item, state, received, explained, ignoredVariables),
       (problem) => ({ explanations: [], mismatches: [], refusals: [], problem }),
     );
     checkBounds(matches.refusals, this.context.genuineErrors);
-    return matches;
+    if (reset.length === 0) return matches;
+    const explanations = matches.explanations.map((one) => ({ ...one, steps: [...reset, ...one.steps] }));
+    return { ...matches, explanations };
   }
 
   /**
@@ -433,6 +449,7 @@ export class Moves {
       silent: passes ? 0 : searchNode.silent,
       faults: searchNode.faults,
       sends: followed.sends,
+      resets: searchNode.resets,
       depth: searchNode.depth + 1,
       explained: searchNode.explained + (passes && item?.kind === "event" ? 1 : 0),
       via: { ...move, steps },

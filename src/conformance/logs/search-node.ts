@@ -1,7 +1,7 @@
 /**
  * The nodes of the log search. Each records how much of every node's log has been matched, and the model state reached.
  */
-import type { ImmutableMap, List, State, Step } from "../../checker/interpreter/index.ts";
+import type { ImmutableMap, ImmutableSet, List, State, Step } from "../../checker/interpreter/index.ts";
 import type { Item } from "./log/items.ts";
 
 /**
@@ -32,6 +32,8 @@ export interface SearchNode {
   readonly faults: ImmutableMap<string, number>;
   /** For each in-flight message, the sequence numbers of the sender's events that sent it. */
   readonly sends: ImmutableMap<string, List<number>>;
+  /** The FIFO channels whose first messages a connection reset may have discarded (see `ObservedResets`). */
+  readonly resets?: ImmutableSet<string> | undefined;
   /** The number of moves from the initial state. */
   readonly depth: number;
   /** The number of events matched so far, excluding gaps. */

@@ -234,8 +234,8 @@ export class Search {
 
   /** Marks a search node as visited, and returns whether an equal one was visited before. */
   #seen(searchNode: SearchNode): boolean {
-    const { state, positions, within, silent, faults, sends } = searchNode;
-    const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} `;
+    const { state, positions, within, silent, faults, sends, resets } = searchNode;
+    const text = `${positions.join()} ${within.join()} ${silent} ${faults.hashCode()} ${sends.hashCode()} ${resets?.hashCode()} `;
     const hash = fingerprint(text + this.#moves.context.matcher.machine.key(state));
     if (this.#visited.has(hash)) return true;
     this.#visited.add(hash);

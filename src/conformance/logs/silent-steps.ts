@@ -5,7 +5,7 @@
  */
 import { type Action, type Model, maxTicks } from "../../language/ir/index.ts";
 import { byzantineNodes } from "./byzantine.ts";
-import { isAlwaysLogged, isLoggedOutsideGaps } from "./log/logged.ts";
+import { isAlwaysLogged, isLoggedOutsideGaps, observesResets } from "./log/logged.ts";
 import type { Survey } from "./log/survey.ts";
 import type { Matcher } from "./matcher.ts";
 import { countEnvelopes, envelopeKey, isUnordered } from "./message-tracker.ts";
@@ -31,7 +31,8 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
   if (inOrder && isAlwaysLogged("loss", survey) && losses.length > 0) faults.set("loss", losses.length);
   for (const [kind, total] of budgets) {
     if (kind === "partition" || kind === "pause" || kind === "byzantine" || kind === "drift") continue;
-    if (isAlwaysLogged(kind, survey) || (kind === "loss" && !inOrder)) continue;
+    const isShown = kind === "disconnect" ? observesResets(survey) : isAlwaysLogged(kind, survey);
+    if (isShown || (kind === "loss" && !inOrder)) continue;
     faults.set(kind, total);
     // Restarting a crashed node does not count as another fault.
     if (kind === "crash" && !faults.has("restart")) faults.set("restart", undefined);
@@ -50,6 +51,7 @@ const isFault = (kind: Action["kind"]): boolean =>
   kind === "restart" ||
   kind === "loss" ||
   kind === "duplication" ||
+  kind === "disconnect" ||
   kind === "partition" ||
   kind === "pause";
 

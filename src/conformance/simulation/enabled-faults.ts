@@ -3,7 +3,7 @@
  * Undeclared faults are excluded because code written for a lossless network is not wrong if a lost message stalls it.
  * Messages may always be delayed.
  */
-import type { Fault, Model } from "../../language/ir/index.ts";
+import { type Fault, type Model, notifiedOfResets, resettableConnections } from "../../language/ir/index.ts";
 
 export interface EnabledFaults {
   /** The nodes that may crash. */
@@ -21,13 +21,19 @@ export interface EnabledFaults {
   readonly pause: boolean;
   /** Whether a partition does more than delay messages: failure detectors report unreachable nodes as failed. */
   readonly partition: boolean;
+  /** The pairs of processes whose connection may be reset. */
+  readonly connections: readonly (readonly [string, string])[];
+  /** The processes that are notified of a reset. */
+  readonly notified: ReadonlySet<string>;
   /** The nodes whose clocks may run slow. */
   readonly drift: readonly string[];
 }
 
 const all = Number.POSITIVE_INFINITY;
 
-export function enabledFaultsOf({ faults, actions, processes, networks, messages }: Model): EnabledFaults {
+export function enabledFaultsOf(model: Model): EnabledFaults {
+  const { faults, actions, processes, networks } = model;
+  const messages = model.messages.filter(({ isNotice }) => !isNotice);
   const declared = faults.filter(({ total, atOnce }) => total !== 0 && atOnce !== 0);
   const has = (kind: Fault["kind"]) => declared.some((fault) => fault.kind === kind);
   const membersOf = (kinds: readonly (typeof actions)[number]["kind"][]) =>
@@ -42,7 +48,7 @@ export function enabledFaultsOf({ faults, actions, processes, networks, messages
   const limits = crashes.map(({ atOnce, total }) => Math.min(atOnce ?? all, restart.size === 0 ? (total ?? all) : all));
   /** On a `set` network, any message may be lost or delivered again. */
   const appliesTo = (kind: Fault["kind"]) => (name: string) => {
-    const message = messages.find((one) => one.name === name);
+    const message = model.messages.find((one) => one.name === name);
     if (message && networks[message.network]?.discipline === "set") return true;
     // Messages that the model does not have, such as replies to clients, get the faults that apply to all messages.
     return declared.some(
@@ -59,6 +65,8 @@ export function enabledFaultsOf({ faults, actions, processes, networks, messages
     duplicates: appliesTo("duplication"),
     pause: has("pause") || !actions.some(({ kind }) => kind === "tick"),
     partition: has("partition"),
+    connections: resettableConnections(model),
+    notified: notifiedOfResets(model),
     drift: processes
       .filter(({ name }) => declared.some(({ kind, of }) => kind === "drift" && of.includes(name)))
       .flatMap(({ members }) => members),

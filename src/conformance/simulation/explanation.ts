@@ -49,7 +49,12 @@ export function explainRun(
 }
 
 function neededFor({ faults, loss, duplication, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
-  const names = { crash: ["crash", "crashes"], partition: ["partition", "partitions"], pause: ["pause", "pauses"] };
+  const names = {
+    crash: ["crash", "crashes"],
+    partition: ["partition", "partitions"],
+    pause: ["pause", "pauses"],
+    disconnect: ["connection reset", "connection resets"],
+  };
   const faultCounts = Object.entries(names).flatMap(([kind, [one, several]]) => {
     const count = faults.filter((fault) => fault.kind === kind).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? one : several}`];

@@ -14,6 +14,8 @@ export interface FaultInjector {
   resume(node: string): void;
   partition(side: readonly string[]): void;
   heal(): void;
+  /** Resets the connection between two processes. */
+  disconnect(one: string, other: string): void;
 }
 
 export function scheduleFaults(faults: readonly PlannedFault[], eventQueue: EventQueue, injector: FaultInjector): void {
@@ -26,7 +28,8 @@ export function scheduleFaults(faults: readonly PlannedFault[], eventQueue: Even
     if (kind === "crash") {
       if (amidst === undefined) for (const node of all) injector.crash(node, lasts);
       else injector.crashMidStep(first, amidst, lasts);
-    } else if (kind === "pause") {
+    } else if (kind === "disconnect") injector.disconnect(first, all[1]!);
+    else if (kind === "pause") {
       injector.pause(first);
       eventQueue.after(lasts, () => injector.resume(first));
     } else if (all.length < names.length) {

@@ -8,12 +8,12 @@ import type { Random } from "./random.ts";
 
 /** A node fault, with its start and duration in virtual milliseconds. */
 export interface PlannedFault {
-  readonly kind: "crash" | "partition" | "pause";
+  readonly kind: "crash" | "partition" | "pause" | "disconnect";
   readonly at: number;
   readonly lasts: number;
   /**
    * The affected nodes. `driver` means the node that drives the protocol at that time (often the leader), which is not
-   * known in advance.
+   * known in advance. For a connection reset, these are the processes at its two ends.
    */
   readonly whom: readonly string[] | "driver";
   /** For a crash: it happens during the node's next step, after this many of the step's effects. */
@@ -88,6 +88,7 @@ export function drawPlan(
       // Often place faults close together, because bugs hide where two faults overlap.
       const at = random.chance(0.5) ? Math.min(calm, last + random.between(1, 200 * scale)) : random.between(1, calm);
       last = at;
+      if (kind === "disconnect") return { kind, at, lasts: 0, whom: random.pick(enabledFaults.connections) };
       const [from, to] = faultDurations[kind];
       // Sometimes affect several nodes at once, as in a power failure or the loss of a network segment.
       const several = kind !== "pause" && random.chance(kind === "crash" ? 0.2 : 0.5) ? random.chance(0.5) : undefined;
@@ -113,6 +114,7 @@ export function drawPlan(
       ),
       ...drawFaults("partition", nodes.length > 1 ? nodes : []),
       ...drawFaults("pause", enabledFaults.pause ? nodes : []),
+      ...(enabledFaults.connections.length > 0 ? drawFaults("disconnect", nodes) : []),
     ],
     loss: rate(enabledFaults.loss),
     duplication: rate(enabledFaults.duplication),

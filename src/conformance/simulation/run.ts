@@ -5,6 +5,7 @@
  */
 
 import { createTraceLog, type HeaderLine, type OperationLine, type TraceLog } from "../../base/log/index.ts";
+import { noticeName } from "../../language/ir/index.ts";
 import type { Specification } from "../histories/index.ts";
 import { type Pausable, processesOf, runToEnd, withByzantineImplementation } from "../lockstep/index.ts";
 import {
@@ -362,7 +363,11 @@ class Simulation implements NodeEnvironment {
   now = (): number => this.#eventQueue.now;
 
   lost(message: Outgoing): void {
-    if (this.#nodesByName.has(message.to))
+    const { type, from } = message.message;
+    // A crash cannot lose the notice of a reset: the node gets it after its restart.
+    if (type === noticeName && this.#config.enabledFaults.notified.has(message.to))
+      this.#network.notify(from, message.to);
+    else if (this.#nodesByName.has(message.to))
       this.log?.fault({ fault: "loss", msg: viewOf(message, this.#config.protocol.messages) });
     else this.#clientTracer?.traceFault("loss", message);
   }
@@ -490,6 +495,11 @@ class Simulation implements NodeEnvironment {
         const side = names.flatMap((name) => this.#node(name).processes);
         network.partition(side);
         log?.fault({ fault: "partition", side });
+      },
+      disconnect: (one, other) => {
+        const ends = [one, other].map((name) => this.#nodesByName.get(name));
+        if (ends[0] !== ends[1] && ends.every((node) => node && !this.#isByzantine(node.name)))
+          network.reset(one, other);
       },
       heal: () => {
         network.partition([]);

@@ -3,6 +3,7 @@
  * or paused node waits; a message to a crashed node either waits or is lost.
  */
 import type { VectorClock } from "../../base/log/index.ts";
+import { noticeName } from "../../language/ir/index.ts";
 import type { Outgoing } from "../protocol/runtime/index.ts";
 import type { EnabledFaults } from "./enabled-faults.ts";
 import type { EventLog } from "./event-log.ts";
@@ -24,7 +25,7 @@ interface NetworkContext {
   readonly eventLog: EventLog;
   readonly random: Random;
   readonly plan: RunPlan;
-  readonly enabledFaults: Pick<EnabledFaults, "loses" | "duplicates">;
+  readonly enabledFaults: Pick<EnabledFaults, "loses" | "duplicates" | "notified">;
   /** Whether faults may still happen. */
   isFaultPhase(): boolean;
   condition(node: string): "up" | "down" | "paused";
@@ -41,6 +42,8 @@ export class SimulatedNetwork {
   #side: ReadonlySet<string> = new Set();
   /** The in-flight messages of each order-preserving channel, oldest first. */
   readonly #queues = new Map<string, InFlight[]>();
+  /** The number of resets of each channel that has had one. A message arrives only if none followed its sending. */
+  readonly #resets = new Map<string, number>();
   readonly #context: NetworkContext;
 
   constructor(context: NetworkContext) {
@@ -69,8 +72,33 @@ export class SimulatedNetwork {
     this.#side = new Set(side);
   }
 
+  /** Resets a connection: loses the messages in flight in both directions, and sends each end a notice. */
+  reset(one: string, other: string): void {
+    this.#resetChannel(one, other);
+    this.#resetChannel(other, one);
+  }
+
+  /** Sends the notice of a reset, if the receiver handles it. No fault applies to it. */
+  notify(from: string, to: string): void {
+    if (this.#context.enabledFaults.notified.has(to))
+      this.#scheduleArrival({ to, message: { type: noticeName, from }, cause: 0 });
+  }
+
   separates(one: string, other: string): boolean {
     return this.#side.has(one) !== this.#side.has(other);
+  }
+
+  #resetChannel(from: string, to: string): void {
+    const channel = `${from} ${to}`;
+    this.#resets.set(channel, (this.#resets.get(channel) ?? 0) + 1);
+    for (const [name, queue] of this.#queues)
+      if (name.endsWith(` ${channel}`))
+        for (const lost of queue.splice(0)) this.#context.eventLog.lose(lost, lost.cause);
+    this.notify(from, to);
+  }
+
+  #resetsOf({ to, message }: InFlight): number {
+    return this.#resets.size === 0 ? 0 : (this.#resets.get(`${message.from} ${to}`) ?? 0);
   }
 
   #lose(message: InFlight): void {
@@ -82,10 +110,15 @@ export class SimulatedNetwork {
     const { eventQueue, random, plan } = this.#context;
     const isLate = this.#context.isFaultPhase() && plan.lateness > plan.latency && random.chance(plan.late);
     this.#queueOf(message)?.push(message);
-    eventQueue.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.#arrive(message));
+    const resets = this.#resetsOf(message);
+    eventQueue.after(random.between(1, isLate ? plan.lateness : plan.latency), () => this.#arrive(message, resets));
   }
 
-  #arrive(message: InFlight): void {
+  #arrive(message: InFlight, resets: number): void {
+    if (resets !== this.#resetsOf(message)) {
+      if (!this.#queueOf(message)) this.#context.eventLog.lose(message, message.cause);
+      return;
+    }
     const { eventQueue, random, enabledFaults } = this.#context;
     const { to } = message;
     const { from, type } = message.message;
@@ -95,7 +128,7 @@ export class SimulatedNetwork {
       condition === "paused" ||
       (condition === "down" && !(enabledFaults.loses(type) && random.chance(0.5)))
     ) {
-      eventQueue.after(random.between(...retryDelay), () => this.#arrive(message));
+      eventQueue.after(random.between(...retryDelay), () => this.#arrive(message, resets));
       return;
     }
     // On an ordered channel, each arrival delivers the oldest message.

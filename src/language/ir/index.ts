@@ -32,7 +32,7 @@ export { type DeclaredObject, lowerObject, objectsIn } from "./histories/instanc
 export { propertyUsesHistory } from "./histories/usage.ts";
 export { lower } from "./lower.ts";
 export { type BitFunction, bitwise, bitwiseBounds } from "./model/bits.ts";
-export { isResettable, noticeName, resettableConnections } from "./model/connections.ts";
+export { noticeName, notifiedOfResets, resettableConnections } from "./model/connections.ts";
 export { endsFault } from "./model/declarations.ts";
 export { declaredSizeOf } from "./model/declared-sizes.ts";
 export { canFail } from "./model/failing.ts";

@@ -11,6 +11,7 @@ import { checkBounded } from "./declarations/bounded.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
 import { initializers } from "./declarations/initial-values.ts";
 import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
+import { observeResets } from "./environment/disconnect.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
 import { environmentActions } from "./environment/fault-actions.ts";
 import { checkEnvironmentStepNames } from "./environment/step-names.ts";
@@ -47,6 +48,8 @@ interface Options {
    */
   readonly looksAt?: (property: string) => boolean;
   readonly listener?: LoweringListener;
+  /** Lowers `fault disconnect` for a log that records what each node receives (see `observedDisconnect`). */
+  readonly observesResets?: boolean;
 }
 
 /** Lowers `unit` under `settings`. Returns either a complete model or diagnostics, never a partial model. */
@@ -60,7 +63,7 @@ function lowerUnit(
   program: Program,
   unit: Unit,
   settings: readonly Setting[],
-  { largeSets = false, given, listener }: Options,
+  { largeSets = false, given, listener, observesResets }: Options,
   unmonitored: readonly string[],
 ): Phase<Model> {
   const context = new Context(lowerExpression, largeSets, listener);
@@ -68,6 +71,7 @@ function lowerUnit(
   const adjustableSettings = adjustable(context, unit.declarations);
   const chosen = applySettings(context, adjustableSettings, settings);
   const declared = declare(context, unit, chosen, given);
+  if (observesResets) observeResets(declared.names);
   lowerStructured(context, declared.names, declared.structured);
   if (unit.kind === "model") {
     const stored = declared.variables.map(({ variable }) => variable);

@@ -46,6 +46,7 @@ export type StepKind =
   | "restart"
   | "loss"
   | "duplication"
+  | "disconnect"
   | "partition"
   | "heal"
   | "pause"
@@ -256,7 +257,7 @@ function deliveries(
   const isThrough = ({ from, to }: Envelope) =>
     owner.sort.members.includes(to) &&
     isActive(state, to) &&
-    !(partition && separated(partition.of, at["!side"]!, from, to));
+    !(partition && message !== world.notice && separated(partition.of, at["!side"]!, from, to));
   const sent = heads(world.networks[message.network]!, networks[message.network]!).filter(
     ({ message: name }) => name === message.name,
   );

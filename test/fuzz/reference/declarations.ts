@@ -2,6 +2,7 @@
  * Generates the declarations of a reference model: sorts, types, processes (with fields, timers and tasks), messages,
  * networks and faults.
  */
+import { declareNotice, isAnyConnected } from "./connections.ts";
 import { bool, int, type Sort, type Type, valuesOf, write } from "./types.ts";
 import {
   allMembers,
@@ -290,6 +291,7 @@ export function declareFaults(gen: GenContext, { faults }: Profile): void {
     ...(travelling.length > 0
       ? (["loss", "loss", "duplication", "duplication", "partition", "partition"] as const)
       : []),
+    ...(isAnyConnected(world, world.kinds) ? (["disconnect", "disconnect", "disconnect"] as const) : []),
     ...(world.messages.length > 0 ? (["byzantine", "byzantine", "byzantine"] as const) : []),
     ...(world.rounds !== undefined ? (["byzantine", "byzantine", "byzantine"] as const) : []),
     ...(timed ? (["drift", "drift", "drift", "drift"] as const) : []),
@@ -303,6 +305,8 @@ export function declareFaults(gen: GenContext, { faults }: Profile): void {
     const lasting = world.messages.filter(({ network }) => world.networks[network]!.discipline !== "set");
     if (onMessages && lasting.length < world.messages.length && (gen.isLarge || !dice.chance(40))) continue;
     const of = dice.chance(55) ? someKinds(gen) : [...world.kinds];
+    if (kind === "disconnect" && !isAnyConnected(world, of)) continue;
+    if (kind === "disconnect") declareNotice(gen);
     const known = allMembers(of.filter(({ sort }) => sort.ordered || sort.single));
     world.faults.push({
       kind,
@@ -313,7 +317,9 @@ export function declareFaults(gen: GenContext, { faults }: Profile): void {
           ? [dice.one(travelling.length > 0 ? travelling : world.messages)]
           : [...world.messages],
       atOnce:
-        !onMessages && kind !== "partition" && kind !== "restart" && dice.chance(40) ? dice.between(1, 2) : undefined,
+        !onMessages && !["partition", "restart", "disconnect"].includes(kind) && dice.chance(40)
+          ? dice.between(1, 2)
+          : undefined,
       total: kind === "byzantine" || dice.chance(25) ? undefined : dice.between(1, gen.isLarge ? 3 : 2),
       restarts: kind !== "crash" || dice.chance(75),
       isSet: dice.chance(25),

@@ -1,5 +1,6 @@
 /** Reference semantics of the environment, following docs/language.md: faults, recovery and time. */
 import type { Act, Label, Step, StepKind } from "./actions.ts";
+import { resetSteps } from "./connections.ts";
 import { distinctPositions, duplicated, without } from "./networks.ts";
 import {
   envIn,
@@ -111,6 +112,8 @@ function stepsOfFault(environment: Environment, fault: Fault, state: State, note
       const sides = next ? subsetsOf(others).filter(({ length }) => length > 0) : [];
       return sides.map((side) => step("partition", "partition", having(next!, "!side", setOf(side))));
     }
+    case "disconnect":
+      return next ? resetSteps(world, fault, next, notes) : [];
     case "loss":
     case "duplication":
       return next ? messageFaultSteps(world, fault, next) : [];

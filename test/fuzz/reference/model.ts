@@ -210,7 +210,7 @@ function ownCode(gen: GenContext, kind: Kind, { rounds, timers, lean }: Profile)
     ...(lean || gen.isLarge ? driverActions(gen, kind) : []),
     ...(gen.isLarge && dice.chance(6) ? stateMachine(gen, kind) : []),
   ];
-  const received = world.messages
+  const received = [...world.messages, ...(world.notice ? [world.notice] : [])]
     .filter(({ to, network }) => to.includes(kind) && world.networks[network]!.discipline !== "synchronous")
     .flatMap((message) => handlers(gen, message, kind));
   const tasks = kind.tasks.map((one) => task(gen, kind, one));

@@ -38,7 +38,16 @@ export interface Network {
   readonly overflow: "error" | "drop" | "block" | "bound";
 }
 
-export type FaultKind = "crash" | "restart" | "loss" | "duplication" | "partition" | "pause" | "drift" | "byzantine";
+export type FaultKind =
+  | "crash"
+  | "restart"
+  | "loss"
+  | "duplication"
+  | "disconnect"
+  | "partition"
+  | "pause"
+  | "drift"
+  | "byzantine";
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -92,6 +101,8 @@ export interface World {
   readonly messages: Message[];
   readonly networks: Network[];
   readonly faults: Fault[];
+  /** The built-in message of `fault disconnect`, if some process handles it. Code cannot send it. */
+  notice?: Message;
   readonly defines: Define[];
   readonly procedures: Procedure[];
   readonly actions: Askable[];

@@ -60,6 +60,29 @@ function writeMessage({ name, fields, from, to }: Message): string {
 /** A forged message can have any contents, so only messages with few values may be forged. */
 const isForgeable = ({ fields }: Message): boolean => fields.reduce((all, { shape }) => all * count(shape), 1) <= 24;
 
+const hasConnections = ({ network }: Message): boolean => ["fifo", "unordered"].includes(network.discipline);
+
+/** The process types to which processes of this type have connections. */
+function peersOf({ world }: GenContext, kind: Kind): readonly Kind[] {
+  const links = (one: Kind, other: Kind) =>
+    world.messages.some(
+      (message) => hasConnections(message) && message.from.includes(one) && message.to.includes(other),
+    );
+  return world.kinds.filter(
+    (other) => (other !== kind || kind.members.names.length > 1) && (links(kind, other) || links(other, kind)),
+  );
+}
+
+/** The built-in message that `on disconnect` handles, if processes of this type can get it. */
+export function noticeFor(gen: GenContext, kind: Kind): readonly Message[] {
+  const { faults, kinds, messages } = gen.world;
+  const peers = peersOf(gen, kind);
+  if (!faults.has("disconnect") || peers.length === 0) return [];
+  // The sender's type also includes the peers of the other types that have the handler.
+  const from = kinds.filter((other) => peersOf(gen, other).length > 0);
+  return [{ name: "disconnect", fields: [], from, to: [kind], network: messages.find(hasConnections)!.network }];
+}
+
 export function declareFaults(gen: GenContext, profile: Profile): string[] {
   const { dice, world } = gen;
   if (!profile.faults) return [];
@@ -68,6 +91,7 @@ export function declareFaults(gen: GenContext, profile: Profile): string[] {
   const possible = [
     ...["crash", "crash", "pause"],
     ...(travelling ? ["loss", "duplication", "partition", "loss"] : []),
+    ...(world.kinds.some((kind) => peersOf(gen, kind).length > 0) ? ["disconnect", "disconnect"] : []),
     ...(world.messages.length > 0 && world.messages.every(isForgeable) ? ["byzantine"] : []),
     ...(timed ? ["drift", "drift"] : []),
     "restart",
@@ -79,6 +103,7 @@ export function declareFaults(gen: GenContext, profile: Profile): string[] {
 
 function settings(gen: GenContext, fault: string): string {
   const { dice, world } = gen;
+  if (fault === "disconnect") return dice.chance(80) ? ` { total: ${dice.between(1, 2)} }` : "";
   const given: string[] = [];
   const kind = dice.one(world.kinds).members;
   if (fault === "loss" || fault === "duplication") {

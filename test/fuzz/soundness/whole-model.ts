@@ -13,7 +13,7 @@ import {
 import { declareFields, declareKinds, declareTypes, type Profile } from "./declarations.ts";
 import { type Dice, rolled } from "./dice.ts";
 import { declareDrivers } from "./drivers.ts";
-import { declareFaults, declareMessages } from "./environment.ts";
+import { declareFaults, declareMessages, noticeFor } from "./environment.ts";
 import { declareClaims, declareTheory, mostStates } from "./formulas.ts";
 import type { GenContext } from "./reads.ts";
 import { braced } from "./statements.ts";
@@ -94,7 +94,7 @@ function writeProcess(gen: GenContext, kind: Kind, profile: Profile, budget: { c
   const { dice, world } = gen;
   const { members, alias } = kind;
   const range = members.single ? "" : `[${members.first}..${members.first + members.names.length - 1}]`;
-  const received = world.messages.filter(({ to }) => to.includes(kind));
+  const received = [...world.messages.filter(({ to }) => to.includes(kind)), ...noticeFor(gen, kind)];
   const lines = [
     ...kind.fields.map((field) => writeField(gen, field, kind, budget)),
     ...kind.timers.map(({ name, most, storage }) => `${storage} timer ${name}: 0..${most}`),

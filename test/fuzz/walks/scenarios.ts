@@ -18,7 +18,7 @@ function linesFor({ name, kind, self, envelope, forged, values }: Label): readon
     );
     return ["", ` from ${from}`, ` to ${to}`, ` from ${from} to ${to}`, ...contents].map((more) => head + more);
   }
-  if (kind === "drift" || kind === "partition") return [];
+  if (kind === "drift" || kind === "partition" || kind === "disconnect") return [];
   if (kind !== "action" && kind !== "step") return [`${name} ${self ?? ""}`];
   const head = self ? `${self}.${name.split(".")[1]}` : name;
   return Object.keys(values).length > 0 ? [head, `${head}(${Object.values(values)})`] : [head];

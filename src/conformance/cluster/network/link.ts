@@ -68,6 +68,11 @@ export class Link {
     this.#dial();
   }
 
+  /** Closes the current connection, and then reconnects as usual. Nothing more is sent on it. */
+  reset(): void {
+    this.#channel?.socket.destroy();
+  }
+
   close(): void {
     this.#closed = true;
     clearTimeout(this.#retry);

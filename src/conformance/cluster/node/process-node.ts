@@ -23,6 +23,7 @@ import { type Answer, NodeServer } from "../network/node-server.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
 import { ClientRegistry } from "./client-registry.ts";
+import { ConnectionResets, isResetFrame } from "./connection-resets.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
 import { InputValidator, type ReceivedInput } from "./input-validator.ts";
@@ -60,6 +61,8 @@ export class ProcessNode implements NodeBackend {
   readonly #timerInputs = new Map<string, TypedData>();
   readonly #entrance: NodeServer;
   readonly #links = new Map<string, Link>();
+  /** By peer, for the connections to which the model's `fault disconnect` applies. */
+  readonly #resets = new Map<string, ConnectionResets>();
   readonly #clients = new ClientRegistry();
   readonly #requests = new RequestTracker();
   readonly #reported = new Set<string>();
@@ -115,6 +118,11 @@ export class ProcessNode implements NodeBackend {
       for (const { me } of system.nodes) {
         const other = addresses.get(me.name);
         if (me.name !== this.#name && other) this.#links.set(me.name, this.#call(me.name, other));
+        const notices = me.name === this.#name ? undefined : system.resetNotices(this.#resources.own.me, me);
+        const notify = () => {
+          for (const input of notices ?? []) this.#take({ input }, true);
+        };
+        if (notices) this.#resets.set(me.name, new ConnectionResets(type === "restart", notify));
       }
       this.#hasBegun = true;
       this.#live.apply(this.#live.computeStep({ type, from: this.#name }));
@@ -155,9 +163,13 @@ export class ProcessNode implements NodeBackend {
     const { protocol, nodes } = identity;
     const hello = { protocol, nodes, from: this.#name, to: peer };
     return new Link(address, key, hello, {
-      up: () => printLine(`is connected to ${peer}`),
+      up: () => {
+        printLine(`is connected to ${peer}`);
+        this.#resets.get(peer)?.opened(this.#links.get(peer)!);
+      },
       down: () => {
         printLine(`has lost its connection to ${peer}`);
+        this.#resets.get(peer)?.closed();
         this.#reportFailure(peer);
       },
       refused: (reason) => printLine(`was rejected by ${peer}: ${reason}`),
@@ -167,6 +179,10 @@ export class ProcessNode implements NodeBackend {
   // ------------------------------------------------------------------------------------------------------ inputs
 
   #onPeerMessage(from: string, value: unknown): boolean {
+    if (this.#resets.has(from) && isResetFrame(value)) {
+      this.#resets.get(from)!.notify();
+      return true;
+    }
     const received = this.#validator.message(value, from);
     if (typeof received === "string") this.#reportOnce(`rejects a message from ${from}: ${received}`);
     else this.#take(received, true);
@@ -280,7 +296,10 @@ export class ProcessNode implements NodeBackend {
     if (node) this.#requests.noteMessageToNode();
     if (receiver === undefined) this.#clients.answer(to, packed);
     else if (receiver === this.#name) setImmediate(() => this.#onPeerMessage(receiver, packed));
-    else this.#links.get(receiver)?.send(packed);
+    else {
+      const link = this.#links.get(receiver);
+      if (link && !link.send(packed)) this.#resets.get(receiver)?.dropped(link);
+    }
   }
 
   later({ key, input }: Timer, after: unknown): void {

@@ -13,6 +13,7 @@ import {
 } from "../../lockstep/index.ts";
 import { clientObjectOf, type NodeContext, type Protocol } from "../../protocol/definition/index.ts";
 import type { ClientObject, Code, ModelNames, TypedData, Wait } from "../../protocol/runtime/index.ts";
+import { resetNoticesOf } from "./connection-resets.ts";
 import { type Codec, codecOf } from "./encoding.ts";
 
 export interface SystemNode {
@@ -39,6 +40,8 @@ export interface System {
   readonly outside: OutsideInputs;
   /** Returns the header line of a trace. `about` names the owner of the file. */
   header(about: string): HeaderLine;
+  /** Returns the inputs for a node whose connection to a peer is reset, if the model has that fault for them. */
+  resetNotices(me: NodeContext, peer: NodeContext): readonly TypedData[] | undefined;
   /** Returns the node that implements the process with this name. */
   nodeCalled(name: string): SystemNode | undefined;
 }
@@ -90,6 +93,7 @@ export function systemOf(
     object: clientObjectOf(protocol, specification),
     codec: codecOf(encoding),
     outside: new OutsideInputs(model, codeKinds, ownInputs, protocol.messages),
+    resetNotices: (me, peer) => resetNoticesOf(model, me, peer),
     nodeCalled: (name) => called.get(name),
     header(about) {
       // Message loss cannot be observed, so it is not listed. Duplication is listed because the network never

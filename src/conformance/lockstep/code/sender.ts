@@ -37,7 +37,7 @@ export class Sender {
     const receivers = (Array.isArray(to) ? to : [to]).filter((name) =>
       this.#model.processes.some(({ members }) => members.includes(name as string)),
     ) as readonly string[];
-    const message = this.#model.messages.find(({ name }) => name === type);
+    const message = this.#model.messages.find(({ name, isNotice }) => name === type && !isNotice);
     const { from, fields } = this.sent(message, given);
     const what = `${from} sends ${type} ${to === undefined ? "without `to`" : `to ${(receivers.length > 0 ? receivers : [to]).map(String).join(", ")}`}`;
     if (!message) {

@@ -21,3 +21,9 @@ export const isLoggedOutsideGaps = (kind: string, { header }: Pick<Survey, "head
   (kind === "crash" || kind === "restart") &&
   typeof header.logged.faults !== "boolean" &&
   header.logged.faults.includes(kind);
+
+/**
+ * Whether the log shows the effects of every connection reset, because it records each received message. No log has a
+ * line for the reset itself.
+ */
+export const observesResets = ({ header }: Pick<Survey, "header">): boolean => header.logged.msg;

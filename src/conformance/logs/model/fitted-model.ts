@@ -16,7 +16,7 @@ import {
   type TemporalProperty,
 } from "../../../language/ir/index.ts";
 import { type Declaration, nodesIn, readSettings, type Setting, type Unit } from "../../../language/syntax/index.ts";
-import { isAlwaysLogged } from "../log/logged.ts";
+import { isAlwaysLogged, observesResets } from "../log/logged.ts";
 import type { Survey } from "../log/survey.ts";
 import { boundingParameters } from "./bounds.ts";
 import { leanModel, withoutBounds } from "./lean-model.ts";
@@ -49,12 +49,14 @@ export class ModelFitter {
   readonly #before = new Map<string, number>();
   readonly #bounds = new Map<string, number>();
   readonly #declaredFaults: Model["faults"];
+  readonly #observesResets: boolean;
   /** Mismatches between the header and the model. */
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(program: Program, unit: Unit, given: readonly Setting[], survey: Survey) {
     this.#program = program;
     this.#unit = unit;
+    this.#observesResets = observesResets(survey);
     const { settings, diagnostics } = constants(unit, survey);
     this.diagnostics = diagnostics;
     this.#fixed = [...settings, ...faultSettings(unit, given, survey), ...given];
@@ -83,6 +85,7 @@ export class ModelFitter {
     const { value, diagnostics } = lower(this.#program, this.#unit, settings, {
       largeSets: true,
       looksAt: () => false,
+      observesResets: this.#observesResets && this.#declaredFaults.some(({ kind }) => kind === "disconnect"),
     });
     if (!value) return { diagnostics };
     const span = value.networks.find(({ handshake }) => handshake)?.span;

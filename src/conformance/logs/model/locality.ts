@@ -31,6 +31,8 @@ function reasonOf(action: Action, written: ReadonlySet<Variable>): string | unde
   let reason: string | undefined;
   // Losses and duplications are applied only as logged, and each affects a single message.
   if (action.kind === "loss" || action.kind === "duplication") return undefined;
+  // The same holds for the two actions into which a reset is split if the log shows its effects.
+  if (action.kind === "disconnect" && action.body.every(({ kind }) => kind === "send")) return undefined;
   if (!action.process) return "does not belong to a process";
   const reader = {
     read: (variable: Variable, own: boolean) => {

@@ -58,6 +58,7 @@ export function disconnect(
     });
     return [];
   }
+  if (names.hidden.observesResets) return observedDisconnect(context, names, plan);
   const type = setType(plan.of);
   const local = context.local("ends", type);
   const ends = localOf(local, span);
@@ -93,6 +94,37 @@ export function disconnect(
       body: [...uses, ...discards, ...notices],
     }),
   ];
+}
+
+/** Prepares for `observedDisconnect`. The notices get a network of their own, so that no message is ahead of them. */
+export function observeResets({ hidden, messages, networks }: Names): void {
+  hidden.observesResets = true;
+  const notice = messages.get(noticeName);
+  if (!notice?.isNotice) return;
+  const id = networks.length;
+  networks.push({ id, discipline: "fifo", each: false, overflow: "error", slack: 0, span: notice.span });
+  messages.set(noticeName, { ...notice, network: id });
+}
+
+/**
+ * The effects of a reset as separate actions: one discards a single message, and the other sends a single notice. A log
+ * shows these effects at each end but not the moment of the reset, so log validation takes the actions where the log
+ * requires them.
+ */
+function observedDisconnect(context: Context, { messages }: Names, { span }: FaultPlan): ActionDraft[] {
+  const affectedMessages = [...messages.values()].filter(({ isNotice }) => !isNotice);
+  const discard = draft("disconnect", "disconnect", span, { affectedMessages });
+  const message = messages.get(noticeName);
+  if (!message) return [discard];
+  const [from, to] = [context.local("from", message.from), context.local("to", message.to)];
+  const notify = draft("disconnect", "disconnect", span, {
+    parameters: [
+      { local: from, domain: domainOf(message.from, span) },
+      { local: to, domain: domainOf(message.to, span) },
+    ],
+    body: [{ kind: "send", message, fields: [], from: localOf(from, span), to: localOf(to, span), span }],
+  });
+  return [discard, notify];
 }
 
 function directionsOf(context: Context, { messages, networks }: Names, { of, span }: FaultPlan): readonly Direction[] {

@@ -44,3 +44,7 @@ export function resettableConnections(model: Model): readonly (readonly [string,
       .map((other) => [one.name, other.name] as const),
   );
 }
+
+/** Returns the processes that have an `on disconnect` handler. */
+export const notifiedOfResets = ({ messages }: Model): ReadonlySet<string> =>
+  new Set(messages.flatMap(({ isNotice, to }) => (isNotice ? to.kinds.flatMap(({ members }) => members) : [])));

@@ -75,6 +75,8 @@ interface Hidden {
   over?: Variable;
   /** Whether any process can crash, in which case `correct(p)` is not a state predicate. */
   crashes: boolean;
+  /** Whether `fault disconnect` is lowered for log validation. */
+  observesResets?: boolean;
 }
 
 export class Names implements ConstantNames {

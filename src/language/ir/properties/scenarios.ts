@@ -1,6 +1,6 @@
 /** Lowers `run` scenarios, resolving each step to its actions, member and argument values. */
 import { closest, didYouMean, type Span } from "../../../base/source/index.ts";
-import type { RunDeclaration, RunTarget as TargetNode } from "../../syntax/tree.ts";
+import type { Expression, RunDeclaration, RunTarget as TargetNode } from "../../syntax/tree.ts";
 import { condition, expression, typed } from "../expressions/expected.ts";
 import { findMessage, messageFields } from "../expressions/messages.ts";
 import type { Action, Expr, Run, RunStep, RunTarget } from "../model/model.ts";
@@ -163,7 +163,10 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
   }
   if (!node.subject) return { actions, arguments: [] };
   const aboutSets = verb === "drift" || verb === "partition" || verb === "disconnect";
-  const subject = expression(context, scope, node.subject);
+  const subject =
+    aboutSets && node.subject.kind === "set"
+      ? processSet(context, scope, node.subject)
+      : expression(context, scope, node.subject);
   if (!aboutSets)
     return {
       actions: actions.filter(
@@ -177,4 +180,11 @@ function environmentTarget(context: Context, scope: Scope, node: Extract<TargetN
       ? subject
       : { kind: "set", items: [subject], type: { kind: "set", item: subject.type }, span: subject.span };
   return { actions, arguments: [set] };
+}
+
+/** Lowers a set literal whose processes may be of different types. */
+function processSet(context: Context, scope: Scope, { items, span }: Extract<Expression, { kind: "set" }>): Expr {
+  const item = scope.names.everyone();
+  const members = items.map((member) => typed(context, scope, member, item, "this set element"));
+  return { kind: "set", items: members, type: { kind: "set", item }, span };
 }

@@ -67,6 +67,7 @@ const faultActionKinds = new Set<Action["kind"]>([
   "restart",
   "loss",
   "duplication",
+  "disconnect",
   "partition",
   "heal",
   "pause",
