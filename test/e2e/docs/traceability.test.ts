@@ -35,7 +35,7 @@ describe.each(["as-written", "known-bugs"])("the table of models/%s", (folder) =
       const row = rows.find((line) => line.includes(`](${folder}/${name})`));
       const steps = stepsOf(name);
       if (steps === undefined) expect(row).toContain("Safe within the bounds");
-      else expect(row).toContain(`${steps} steps`);
+      else expect(row).toContain(steps === 1 ? "1 step " : `${steps} steps`);
     },
   );
 });

@@ -100,6 +100,10 @@ brokenRules("as-written/paxos-propose-value", [
   ["one promise is enough", "¬isQuorum(promising)", "promising = {}", "Agreement", "twin"],
   ["one acceptor decides", "¬isQuorum(accepting)", "accepting = {}", "Agreement", "twin"],
 ]);
+brokenRules("as-written/paxos-phases-succeed", [
+  ["one promise is enough", "¬isQuorum(promising)", "promising = {}", "Agreement", "twin"],
+  ["one acceptor decides", "¬isQuorum(accepting)", "accepting = {}", "Agreement", "twin"],
+]);
 brokenRules("as-written/raft-start-election", [
   ["a candidate elects itself", ...accepts(1, "isQuorum(votes ∪ {self})"), "ElectionSafety", "twin"],
   ["one vote is enough", "> (Servers - 1) div 2", "> 0", "ElectionSafety", "othersVotes"],
