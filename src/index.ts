@@ -43,5 +43,12 @@ export {
   type Turn,
   type Workload,
 } from "./conformance/protocol/definition/index.ts";
-export { isSame, type PersistentMap, persistentMap } from "./conformance/protocol/runtime/index.ts";
+export {
+  isSame,
+  type PersistentMap,
+  persistentMap,
+  type Reading,
+  type ReadingDomain,
+  type Readings,
+} from "./conformance/protocol/runtime/index.ts";
 export type { CheckItem } from "./output/report/index.ts";

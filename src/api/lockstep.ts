@@ -1,7 +1,7 @@
 /** The `lockstep` function: checks an implementation against its model in every reachable state. */
 
 import { memoryFor } from "../checker/checker/index.ts";
-import { validateReplayFormat } from "../conformance/lockstep/index.ts";
+import { validateReplayFormat, withReplacedCode } from "../conformance/lockstep/index.ts";
 import {
   type Model,
   type Options,
@@ -11,6 +11,7 @@ import {
   selectSearches,
   type UntypedKinds,
 } from "../conformance/protocol/definition/index.ts";
+import type { ReadingDomain } from "../conformance/protocol/runtime/index.ts";
 import {
   comparisonText,
   extentOf,
@@ -51,6 +52,8 @@ const optionNames = [
  * `checks`, `cutBy` and `reachable` are not enumerable.
  */
 export interface LockstepResult extends Report, SearchExtent, WithChecks {
+  /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
+  readonly readings?: readonly ReadingDomain[];
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: { readonly [name: string]: Report & SearchExtent };
 }
@@ -105,7 +108,7 @@ async function compare(
     protocol: {
       ...given,
       ...(search === undefined ? options : others),
-      processes: { ...given.processes, ...processes },
+      processes: withReplacedCode(given.processes, processes),
     },
     overrides: search === undefined ? {} : { config, set, pairs, partial },
     maxMemory: memoryFor({ memory: maxMemory }, libraryEnvironment(signal)),
@@ -135,8 +138,15 @@ async function compare(
     search ? [[search.name, withExtent(countsOf(statistics), extentOf([statistics]))]] : [],
   );
   const searches = each.length > 0 ? { searches: Object.fromEntries(each) } : {};
+  const domains = new Map(
+    results.flatMap(({ statistics }) => statistics.readings.map((one) => [JSON.stringify(one), one])),
+  );
+  const readings = domains.size > 0 ? { readings: [...domains.values()] } : {};
   return withChecks(
-    withExtent({ ...countsOf(total.totals), ...emittedWarnings(total.totals.warnings), ...searches }, total.extent),
+    withExtent(
+      { ...countsOf(total.totals), ...readings, ...emittedWarnings(total.totals.warnings), ...searches },
+      total.extent,
+    ),
     total.checks,
   );
 }

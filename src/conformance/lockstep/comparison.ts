@@ -7,9 +7,11 @@ import { createMachine } from "../../checker/interpreter/index.ts";
 import type { Model } from "../../language/ir/index.ts";
 import { withoutBounds, withoutGhosts } from "../logs/index.ts";
 import type { Protocol } from "../protocol/definition/index.ts";
+import type { ReadingDomain } from "../protocol/runtime/index.ts";
 import { Forgeries } from "./code/forgeries.ts";
 import { nodesOf } from "./code/membership.ts";
 import { CodeNode } from "./code/node.ts";
+import { readingDomainsOf } from "./code/node-readings.ts";
 import { abandonPrograms } from "./code/program.ts";
 import { Values } from "./code/values.ts";
 import { type DivergenceContext, divergenceContextOf } from "./divergence-context.ts";
@@ -40,6 +42,8 @@ export interface ComparisonInput extends Pick<Exploration, "runner" | "legacy" |
 export interface ComparisonOutcome extends Compared {
   /** Whether `within` pruned part of the search. */
   readonly isNarrowed: boolean;
+  /** The values that were tried for the time and for random choices. */
+  readonly readings: readonly ReadingDomain[];
   /** The explanation of the divergence, if there is one. */
   readonly explanation?: DivergenceExplanation;
   readonly divergenceContext?: DivergenceContext;
@@ -131,7 +135,7 @@ async function compare(
     engine,
     onCalls,
   });
-  const compared = { ...searched, isNarrowed };
+  const compared = { ...searched, isNarrowed, readings: readingDomainsOf(model, processes) };
   const { divergence, goal } = compared;
   if (!divergence)
     return goal.givenUp

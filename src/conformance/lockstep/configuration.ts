@@ -7,6 +7,7 @@ import { closest } from "../../base/source/index.ts";
 import type { Fault, Model } from "../../language/ir/index.ts";
 import type { Goal, Processes, Protocol } from "../protocol/definition/index.ts";
 import { optionalProcessProperties } from "../protocol/definition/index.ts";
+import { validateReadings } from "./code/validate-readings.ts";
 
 /** The faults that affect a whole node, and so all of its processes at once. */
 const nodeFaults: ReadonlySet<Fault["kind"]> = new Set(["crash", "restart", "pause", "byzantine"]);
@@ -75,7 +76,7 @@ export function validateCode(model: Model, processes: Processes): string | undef
     );
     if (unsupported !== undefined) return `the code of ${name} has \`${unsupported}\`, which is not supported`;
   }
-  return undefined;
+  return validateReadings(model, processes);
 }
 
 /**

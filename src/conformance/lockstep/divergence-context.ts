@@ -66,9 +66,9 @@ function* callsTo(
   for (let at: Pick<Divergence, "pair" | "event"> | undefined = divergence; at; at = at.pair.from) {
     const { pair, event } = at;
     const steps = event?.kind === "round" ? event.shares : event?.kind === "code" ? [event] : [];
-    for (const { node, input, effects } of steps) {
+    for (const { node, input, readings, effects } of steps) {
       const index = nodes.indexOf(node);
-      const given = [pair.nodes[index]?.memory ?? pair.nodes[index]?.disk, input, node.me];
+      const given = [pair.nodes[index]?.memory ?? pair.nodes[index]?.disk, { ...input, ...readings }, node.me];
       yield { role: `step ${pair.depth + 1}`, code: codes[index]!, name: "step", given };
       if (effects) yield recovery(node, effects.after.disk);
     }

@@ -6,7 +6,7 @@ import { canonicalText, isRecord } from "../protocol/runtime/index.ts";
 import { answerText } from "./code/node.ts";
 import type { Livelock } from "./goal/fault-free-run.ts";
 import type { FaultFreeStep } from "./goal/timed-nodes.ts";
-import { inputText, type StepRow } from "./trace-rows.ts";
+import { inputText, readingsText, type StepRow } from "./trace-rows.ts";
 
 export interface FaultFreeTrace {
   /** The line that marks the start of the fault-free phase. */
@@ -47,7 +47,7 @@ export function formatFaultFreeRun(
   };
 }
 
-function rowOf(number: number, { before: { node, memory }, input, call }: FaultFreeStep): StepRow {
+function rowOf(number: number, { before: { node, memory }, input, readings, call }: FaultFreeStep): StepRow {
   const { after, sent, answers, timers } = call;
   const what = {
     [node.name]:
@@ -61,7 +61,7 @@ function rowOf(number: number, { before: { node, memory }, input, call }: FaultF
   return {
     number,
     who: node.name,
-    what: what[input.from] ?? `receives ${input.type} from ${input.from}`,
+    what: (what[input.from] ?? `receives ${input.type} from ${input.from}`) + readingsText(readings),
     actions: [],
     changes: [
       ...changes(memory, after.memory),

@@ -21,6 +21,7 @@ export {
   type ProgramConnection,
   programProcess,
   type Reply,
+  withReplacedCode,
 } from "./code/program.ts";
 export { Values } from "./code/values.ts";
 export { type ComparisonInput, type ComparisonOutcome, compareWithModel } from "./comparison.ts";

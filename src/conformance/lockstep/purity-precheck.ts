@@ -7,6 +7,7 @@ import { ImplementationError, ImpureCodeError } from "../protocol/runtime/index.
 import type { Implementation } from "./code/implementation.ts";
 import { actionInputs } from "./code/inputs.ts";
 import type { CodeNode, Input } from "./code/node.ts";
+import { nothingRead } from "./code/node-readings.ts";
 import type { Sides } from "./product/outcome.ts";
 
 const maxCalls = 100;
@@ -19,7 +20,7 @@ export function runPurityPrecheck(node: CodeNode, { model, values }: Pick<Sides,
   const inputs = [
     ...((node.ownInputs() ?? actionInputs(model, state!, node, values)) as readonly Input[]),
     ...model.inFlightMessages.examples(state!, names).map((envelope) => node.inputOf(envelope)),
-  ];
+  ].map((input) => ({ ...input, ...node.readings.choices(input.type, nothingRead, state!)[0] }));
   const implementation = node.separateImplementation();
   const memories = [implementation.recover({})];
   let calls = 0;

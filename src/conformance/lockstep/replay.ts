@@ -10,6 +10,7 @@ import { canonicalText } from "../protocol/runtime/index.ts";
 import type { Successor } from "./product/outcome.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product/product-state.ts";
 import type { Successors } from "./product/successors.ts";
+import { readingsText, roundReadingsText } from "./trace-rows.ts";
 
 /**
  * Returns the path to a divergence, including its last event. Undefined if the problem shows only across many calls.
@@ -28,11 +29,11 @@ export function pathTo(
 function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): string {
   if (event.kind === "crash") return `${event.node.name}: crash`;
   if (event.kind === "code") {
-    const { node, input, effects } = event;
+    const { node, input, readings, effects } = event;
     const { type, from, ...fields } = input;
     const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
     const part = effects?.interrupted ? `, crash after ${effects.interrupted.performed}` : "";
-    return `${node.name}: ${type}${content}${from === node.name ? "" : ` from ${from}`}${part}`;
+    return `${node.name}: ${type}${content}${from === node.name ? "" : ` from ${from}`}${readingsText(readings)}${part}`;
   }
   if (event.kind === "round") {
     const received = event.received.map(
@@ -41,7 +42,7 @@ function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): 
     const failed = event.shares.flatMap(({ node, effects }) =>
       effects.interrupted ? [`${node.name} crash after ${effects.interrupted.performed}`] : [],
     );
-    return `all: round${[...received.sort(), ...failed].map((part) => `, ${part}`).join("")}`;
+    return `all: round${[...received.sort(), ...failed].map((part) => `, ${part}`).join("")}${roundReadingsText(event.shares)}`;
   }
   const { action, self, envelope, parameters } = steps[0]!.label;
   const values = parameters.map(({ value }) => machine.show(value)).join(", ");

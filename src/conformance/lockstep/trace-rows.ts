@@ -5,10 +5,10 @@
 
 import { arrow, differences, messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Envelope, Machine, State, Step } from "../../checker/interpreter/index.ts";
-import { canonicalText } from "../protocol/runtime/index.ts";
+import { canonicalText, type ReadingValues } from "../protocol/runtime/index.ts";
 import { comparedFields } from "./code/compared-fields.ts";
 import type { CodeNode, NodeState, StepEffects } from "./code/node.ts";
-import type { ProductEvent, ProductState } from "./product/product-state.ts";
+import type { ProductEvent, ProductState, RoundPart } from "./product/product-state.ts";
 
 export interface StepRow {
   /** The step number, starting at 1. */
@@ -50,7 +50,12 @@ export function rowOf(
       failed.length === 0
         ? "run a round"
         : `run a round, and ${failed.join(", ")} ${failed.length === 1 ? "crashes" : "crash"} during it`;
-    return { ...row, who: "all", what, sent: event.shares.flatMap(({ effects }) => sentByCode(effects, machine)) };
+    return {
+      ...row,
+      who: "all",
+      what: `${what}${roundReadingsText(event.shares)}`,
+      sent: event.shares.flatMap(({ effects }) => sentByCode(effects, machine)),
+    };
   }
   if (event.kind === "crash") return { ...row, who: event.node.name, what: "crashes", sent: [] };
   if (event.kind === "code") {
@@ -92,13 +97,21 @@ export function actionTexts(steps: readonly Step[], machine: Machine): readonly 
 
 function codeText(event: CodeEvent, steps: readonly Step[], machine: Machine): string {
   const part = event.effects?.interrupted;
-  const end = part ? `, crashes after ${part.performed} of ${part.of} writes and messages` : "";
+  const crash = part ? `, crashes after ${part.performed} of ${part.of} writes and messages` : "";
+  const end = `${readingsText(event.readings)}${crash}`;
   const { received, opening, input } = event;
   const forged = steps[0]?.label.forged === true ? "forged " : "";
   if (received)
     return `receives ${forged}${messageText(received, valueFormatter(machine))} from ${received.from}${end}`;
   return `${opening === "restart" ? "restarts" : inputText(input)}${end}`;
 }
+
+/** Formats the readings of a step as a suffix, such as `, reads { now: 1000 }`. Saved replays contain this text. */
+export const readingsText = (readings: ReadingValues | undefined, reader = ""): string =>
+  readings ? `, ${reader}reads ${canonicalText(readings, "the readings")}` : "";
+
+export const roundReadingsText = (shares: readonly RoundPart[]): string =>
+  shares.map(({ node, readings }) => readingsText(readings, `${node.name} `)).join("");
 
 /** Formats an input, such as `input write { value: "v1" }`. */
 export function inputText({ type, from: _sender, ...rest }: CodeEvent["input"]): string {

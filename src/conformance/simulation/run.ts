@@ -117,6 +117,7 @@ const hasEffect = ({ before, after, steps }: StepCall): boolean =>
 
 class Simulation implements NodeEnvironment {
   log: TraceLog | undefined;
+  readonly sources: NodeEnvironment["sources"];
   #clientTracer: ClientTracer | undefined;
   readonly #config: SimulationConfig;
   readonly #plan: RunPlan;
@@ -153,6 +154,7 @@ class Simulation implements NodeEnvironment {
     const random = createRandom(seed + plan.variant * 2 ** 40);
     const [networkRandom, clientRandom, otherRandom] = [random.fork(), random.fork(), random.fork()];
     this.#random = otherRandom;
+    this.sources = { now: () => Math.floor(this.now()), random: random.fork().fraction };
     const { liars } = plan;
     const byzantine = config.nodes.flatMap(({ me }) => (this.#isByzantine(me.name) ? processesOf(me) : []));
     const nodePlans = config.nodes.map((node) =>

@@ -8,6 +8,7 @@ import {
   type NodeBackend,
   type Outgoing,
   type Self,
+  type Sources,
   type Timer,
   type TraceNote,
   type TypedData,
@@ -27,6 +28,8 @@ export interface NodePlan {
 export interface NodeEnvironment {
   readonly log: TraceLog | undefined;
   now(): number;
+  /** The virtual clock and the seeded random source, for the readings of the code. */
+  readonly sources: Sources;
   send(outgoing: Outgoing, runEvent: RunEvent): void;
   /**
    * Calls `runOut` when the timer expires, and retries shortly afterwards as long as it returns true (the node cannot
@@ -44,6 +47,7 @@ export interface NodeEnvironment {
 
 export class SimulatedNode implements NodeBackend {
   readonly plan: NodePlan;
+  readonly sources: Sources;
   isPaused = false;
   /** If set, the node crashes during its next step, after this many effects. */
   crashAfter: number | undefined;
@@ -61,6 +65,7 @@ export class SimulatedNode implements NodeBackend {
 
   constructor(plan: NodePlan, environment: NodeEnvironment) {
     this.plan = plan;
+    this.sources = environment.sources;
     this.#environment = environment;
   }
 

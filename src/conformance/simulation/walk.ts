@@ -221,7 +221,7 @@ export class ModelWalk {
     if (event.kind === "round") for (const share of event.shares) this.#checkCall(pair, share, random);
   }
 
-  #checkCall(pair: ProductState, { node, input, effects }: RoundPart, random: Random): void {
+  #checkCall(pair: ProductState, { node, input: delivered, readings, effects }: RoundPart, random: Random): void {
     this.#steps++;
     const state = pair.nodes[this.#setup.sides.nodes.indexOf(node)]!;
     const before = state.up ? state : node.recovered(state);
@@ -231,6 +231,7 @@ export class ModelWalk {
       return;
     }
     const { steps, after } = effects;
+    const input = { ...delivered, ...readings };
     const call = { me: node.me, before: before.memory, input, steps, after: after.memory };
     this.#checker.stepped(call, 0);
     this.#startTimers(node, call, random);
@@ -251,8 +252,8 @@ export class ModelWalk {
 
   #textOf({ event, ways }: Reached): string {
     if (event.kind === "crash") return `${event.node.name} crashes`;
-    const shareText = ({ node, input, effects }: Pick<RoundPart, "node" | "input"> & Partial<RoundPart>) =>
-      `${node.name} ${canonicalText(input, "an input")} ${effects?.interrupted?.performed ?? ""}`;
+    const shareText = ({ node, input, readings, effects }: Pick<RoundPart, "node" | "input"> & Partial<RoundPart>) =>
+      `${node.name} ${canonicalText({ ...input, ...readings }, "an input")} ${effects?.interrupted?.performed ?? ""}`;
     if (event.kind === "code") return shareText(event);
     if (event.kind === "round") return event.shares.map(shareText).join("\n");
     const { action, self, envelope, parameters } = ways[0]!.steps[0]!.label;

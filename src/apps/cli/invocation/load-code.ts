@@ -2,7 +2,7 @@
 
 import { type Definition, loadDefinition } from "../../../api/internal/definition.ts";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Stop } from "../../../conformance/lockstep/index.ts";
+import { type Stop, withReplacedCode } from "../../../conformance/lockstep/index.ts";
 import type { Processes, Protocol } from "../../../conformance/protocol/definition/index.ts";
 import type { Host } from "../../../node/host.ts";
 import { programIn } from "../../../node/program.ts";
@@ -75,6 +75,6 @@ async function codeOf(wanted: string, request: CodeRequest, host: Host): Promise
   }
   const found = await loadDefinition(host, wanted);
   if ("diagnostic" in found) return found;
-  const protocol: Protocol = { ...found.protocol, processes: { ...found.protocol.processes, ...programs } };
+  const protocol: Protocol = { ...found.protocol, processes: withReplacedCode(found.protocol.processes, programs) };
   return { ...found, protocol, model: request.model ?? found.model };
 }

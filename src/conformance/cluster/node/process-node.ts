@@ -29,6 +29,7 @@ import { DurableData, type Written } from "./durable-data.ts";
 import { InputValidator, type ReceivedInput } from "./input-validator.ts";
 import { RequestTracker } from "./request-tracker.ts";
 import type { System, SystemNode } from "./system.ts";
+import { systemSources } from "./system-sources.ts";
 import { Timers } from "./timers.ts";
 
 /** The resources and settings that a node runs with. */
@@ -51,6 +52,7 @@ export interface NodeResources {
 export class ProcessNode implements NodeBackend {
   /** Resolves when the node has stopped, with the failure that stopped it, if any. Rejects on an internal error. */
   readonly ended: Promise<Failure | undefined>;
+  readonly sources = systemSources();
   readonly #resources: NodeResources;
   readonly #name: string;
   readonly #live: LiveNode;

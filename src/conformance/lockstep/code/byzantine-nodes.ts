@@ -38,6 +38,7 @@ export function withByzantineImplementation<
   const isOwn = (kind: string) => [kind, ...(processes[kind]?.also ?? [])].some((one) => one in node.me.names);
   const byzantineCode = liars[Object.keys(liars).find(isOwn)!]!;
   const code: Code = {
+    readings: byzantineCode.readings,
     recover: (disk, me) => byzantineCode.recover(disk, me),
     step: (state, input: TypedData, me) =>
       byzantineCode.step(state, input.type === "start" || input.type === "restart" ? { ...input, seed } : input, me),

@@ -6,7 +6,9 @@
 
 import { cached } from "../../../base/source/index.ts";
 import type { Call, Protocol } from "../../protocol/definition/index.ts";
-import { canonicalText, ImplementationError } from "../../protocol/runtime/index.ts";
+import { canonicalText, ImplementationError, type ReadingValues } from "../../protocol/runtime/index.ts";
+import type { Bound } from "../model/bound.ts";
+import { exactText } from "../purity/exact-text.ts";
 import type { CodeNode, Input, NodeState, StepEffects } from "./node.ts";
 
 /** A contract rule that a call violates. */
@@ -22,13 +24,15 @@ export interface CallResult {
   /** The step had no observable effect. */
   readonly isIdle: boolean;
   readonly breach?: ContractViolation;
+  /** Set if the step uses more nonces than the search allows. */
+  readonly exceeded?: Bound | undefined;
 }
 
 export class Calls {
   readonly #contract: readonly (readonly [rule: string, check: (call: Call) => string | undefined])[];
   readonly #known = new Map<NodeState, Map<string, CallResult>>();
   /** Caches the keys of inputs, which recur often. */
-  readonly #texts = new WeakMap<Input, string>();
+  readonly #texts = new WeakMap<object, string>();
 
   constructor(contract: Protocol["contract"] = {}) {
     this.#contract = Object.entries(contract);
@@ -36,13 +40,14 @@ export class Calls {
 
   /**
    * Applies an input; a node that is down recovers first. `shared` is the current shared memory, which is passed along
-   * with the input.
+   * with the input, as are the `readings`.
    */
-  take(node: CodeNode, state: NodeState, input: Input, shared?: object): CallResult {
-    const ownText = cached(this.#texts, input, () => node.keyOf(input));
+  take(node: CodeNode, state: NodeState, input: Input, shared?: object, readings?: ReadingValues): CallResult {
+    let ownText = cached(this.#texts, input, () => node.keyOf(input));
+    if (readings) ownText += cached(this.#texts, readings, () => exactText(readings));
     const text = shared ? `${ownText} ${canonicalText(shared, "shared memory")}` : ownText;
     const known = cached(this.#known, state, () => new Map<string, CallResult>());
-    return cached(known, text, () => this.#call(node, state, input, shared));
+    return cached(known, text, () => this.#call(node, state, input, shared, readings));
   }
 
   /** Returns the first contract rule that a call violates. */
@@ -81,16 +86,18 @@ export class Calls {
     return breach;
   }
 
-  #call(node: CodeNode, state: NodeState, plain: Input, shared: object | undefined): CallResult {
-    const before = stateForInput(node, state, plain);
-    const input = shared ? { ...plain, shared } : plain;
+  #call(node: CodeNode, state: NodeState, plain: Input, shared?: object, readings?: ReadingValues): CallResult {
+    let before = stateForInput(node, state, plain);
+    const input = shared || readings ? { ...plain, ...readings, ...(shared && { shared }) } : plain;
+    if (readings) before = node.withHistory(before, node.historyAfter(before.memory, before.history, input, readings));
+    const exceeded = node.readings.exceededBound(input.type, state.history, before.history);
     const { whole, parts } = node.step(before, input);
     const { steps, after, sent, writes } = whole;
     const breach =
       (state.up ? undefined : this.recovery(node, before)) ??
       this.violationOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
     const isIdle = node.isUnchanged(before, after) && sent.length + writes.size === 0;
-    return { whole, parts, isIdle, ...(breach ? { breach } : {}) };
+    return { whole, parts, isIdle, exceeded, ...(breach ? { breach } : {}) };
   }
 }
 

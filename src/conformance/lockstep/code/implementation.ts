@@ -252,7 +252,7 @@ export class Implementation {
     const resultSnapshot = new DataSnapshot(answer, what);
     const isEquivalent = (other: unknown) =>
       name === "step" ? this.isEquivalent(answer, other) : this.idOf(answer, what) === this.idOf(other, what);
-    const again = (why = "it reads a clock or a random number, or keeps data outside its state") => {
+    const again = (why = "it reads a clock or a random number without `readings`, or keeps data outside its state") => {
       const other = ask();
       if (resultSnapshot.matches(other)) return;
       const text = canonicalText(other, what);

@@ -13,6 +13,7 @@ import {
   ImplementationError,
   modelValueOf,
   projectFields,
+  type ReadingValues,
   type StepPart,
   type TypedData,
 } from "../../protocol/runtime/index.ts";
@@ -22,6 +23,7 @@ import { type ComparedFields, comparedFields } from "./compared-fields.ts";
 import { Implementation, type ModelView } from "./implementation.ts";
 import { isAlwaysAvailable, requestedActionOf } from "./inputs.ts";
 import type { Membership } from "./membership.ts";
+import { NodeReadings, nothingRead, type ReadingHistory } from "./node-readings.ts";
 import { isProgram } from "./program.ts";
 import { RedundantTimers } from "./redundant-timers.ts";
 import { Sender, type SentEnvelope } from "./sender.ts";
@@ -40,6 +42,7 @@ export interface NodeState {
    * the code does not know about.
    */
   readonly selfSent: readonly Envelope[];
+  readonly history: ReadingHistory;
   /** Identifies the state within its node. States are interned, so equal states are one object. */
   readonly id: number;
   /**
@@ -52,6 +55,9 @@ export interface NodeState {
    */
   readonly kept: readonly (Value | undefined)[];
 }
+
+/** The part of a node's state that survives a crash. */
+type SurvivingState = Pick<NodeState, "disk" | "selfSent" | "history">;
 
 /** A message, a timer or any other input to a node. */
 export interface Input {
@@ -101,6 +107,7 @@ export class CodeNode {
   readonly name: string;
   /** The node's processes: one, or several with `also`. The first has the node's name. */
   readonly parts: readonly Part[];
+  readonly readings: NodeReadings;
   readonly #implementation: Implementation;
   readonly #model: Model;
   readonly #values: Values;
@@ -111,6 +118,8 @@ export class CodeNode {
   readonly #sender: Sender;
   /** Interns the node's states. */
   readonly #known = new Map<string, NodeState>();
+  /** For each state of a node that has taken readings: the same state without that history. */
+  readonly #plainStates = new Map<NodeState, NodeState>();
   /** Caches the model's variables for each class of memory. */
   readonly #abstractions = new Map<number, NodeState["shown"]>();
   #isWalked = false;
@@ -128,6 +137,7 @@ export class CodeNode {
       name: name as string,
       kind: model.processes.find((one) => one.name === kind)!,
     }));
+    this.readings = new NodeReadings(process, me, model);
     this.#model = model;
     this.#values = values;
     this.#memory = new SharedVariables(model, this.uses);
@@ -219,14 +229,37 @@ export class CodeNode {
     return this.#state(this.#implementation.recover({}), {}, [], []);
   }
 
-  recovered({ disk, selfSent }: Pick<NodeState, "disk" | "selfSent">): NodeState {
-    return this.#state(this.#implementation.recover(disk), disk, [], selfSent);
+  recovered({ disk, selfSent, history }: SurvivingState): NodeState {
+    return this.withHistory(this.#state(this.#implementation.recover(disk), disk, [], selfSent), history);
   }
 
-  crashed({ disk, selfSent }: Pick<NodeState, "disk" | "selfSent">): NodeState {
-    return this.#intern(`down ${this.#implementation.idOf(disk, "the disk")}${this.#selfSentText(selfSent)}`, () => {
-      const { shown } = this.recovered({ disk, selfSent });
-      return { up: false, memory: undefined, disk, timers: [], selfSent, shown, kept: shown };
+  crashed({ disk, selfSent, history }: SurvivingState): NodeState {
+    const down = this.#intern(
+      `down ${this.#implementation.idOf(disk, "the disk")}${this.#selfSentText(selfSent)}`,
+      () => {
+        const { shown } = this.recovered({ disk, selfSent, history: nothingRead });
+        return { up: false, memory: undefined, disk, timers: [], selfSent, history: nothingRead, shown, kept: shown };
+      },
+    );
+    return this.withHistory(down, history);
+  }
+
+  /** Returns the state with another history of readings. */
+  withHistory(state: NodeState, history: ReadingHistory): NodeState {
+    const { time, nonces } = history;
+    if (time === state.history.time && nonces === state.history.nonces) return state;
+    const plain = this.#plainStates.get(state) ?? state;
+    if (time === 0 && nonces === 0) return plain;
+    const other = this.#intern(`read ${plain.id} ${time} ${nonces}`, () => ({ ...plain, history }));
+    this.#plainStates.set(other, plain);
+    return other;
+  }
+
+  /** Returns the history after a step whose `input` includes these readings. */
+  historyAfter(memory: unknown, history: ReadingHistory, input: Input, readings: ReadingValues): ReadingHistory {
+    return this.readings.historyAfter(input.type, history, readings, (others) => {
+      const result = canonicalText(this.#implementation.steps(memory, input), "a step");
+      return result !== canonicalText(this.#implementation.steps(memory, { ...input, ...others }), "a step");
     });
   }
 
@@ -262,6 +295,7 @@ export class CodeNode {
     if (input.from !== this.name) this.#redundantTimers.record(before.memory, input);
     const effects = this.#implementation.partsOf(steps).flatMap(splitMulticast);
     const lasting = effects.filter(({ kind }) => kind !== "state" && kind !== "later").length;
+    const { history } = before;
     let { memory, disk, timers, selfSent } = before;
     const sent: SentEnvelope[] = [];
     const answers: string[] = [];
@@ -283,7 +317,7 @@ export class CodeNode {
         performed++;
         if (performed < lasting)
           parts.push({
-            after: this.crashed({ disk, selfSent }),
+            after: this.crashed({ disk, selfSent, history }),
             steps,
             sent: [...sent],
             intendedSends: sent,
@@ -300,7 +334,8 @@ export class CodeNode {
       ),
     );
     const asked = requestedActionOf(input, this.#actions, this.#values);
-    const after = effects.length === 0 ? before : this.#state(memory, disk, timers, selfSent);
+    const after =
+      effects.length === 0 ? before : this.withHistory(this.#state(memory, disk, timers, selfSent), history);
     const call = { node: this, before, input };
     return { whole: { after, steps, sent, answers, writes, started, asked, call }, parts };
   }
@@ -350,8 +385,8 @@ export class CodeNode {
   }
 
   /** Returns the state with only these timers. */
-  withTimers({ memory, disk, selfSent }: NodeState, timers: readonly object[]): NodeState {
-    return this.#state(memory, disk, timers, selfSent);
+  withTimers({ memory, disk, selfSent, history }: NodeState, timers: readonly object[]): NodeState {
+    return this.withHistory(this.#state(memory, disk, timers, selfSent), history);
   }
 
   /** Converts a model message to an input. A node that implements several processes also gets the recipient in `to`. */
@@ -386,7 +421,16 @@ export class CodeNode {
     const text = `${own} ${timers.map((timer) => this.keyOf(timer)).join()}${this.#selfSentText(selfSent)}`;
     return this.#intern(text, () => {
       const kept = this.#abstractionOf(this.#implementation.recover(disk));
-      return { up: true, memory, disk, timers, selfSent, shown: this.#abstractionOf(memory), kept };
+      return {
+        up: true,
+        memory,
+        disk,
+        timers,
+        selfSent,
+        history: nothingRead,
+        shown: this.#abstractionOf(memory),
+        kept,
+      };
     });
   }
 

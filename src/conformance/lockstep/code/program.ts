@@ -3,7 +3,7 @@
  * with one line. The state is part of every request, so the program can be stateless.
  */
 
-import type { Process } from "../../protocol/definition/index.ts";
+import type { Process, Processes } from "../../protocol/definition/index.ts";
 import { ImplementationError, isRecord, partsOfStep, stepsOf } from "../../protocol/runtime/index.ts";
 import { asProgramCall } from "../purity/interception.ts";
 import { parseAnswer, questionText } from "./program-json.ts";
@@ -33,6 +33,17 @@ export interface Reply {
 export const endProgram = (process: object): void => (process as Partial<Disposable>)[Symbol.dispose]?.();
 
 export const isProgram = (process: object): boolean => Symbol.dispose in process;
+
+/** Replaces the code of some process types. A program cannot declare `readings`, so it keeps those of the code it replaces. */
+export const withReplacedCode = (own: Processes, others: Processes): Processes => ({
+  ...own,
+  ...Object.fromEntries(
+    Object.entries(others).map(([kind, code]) => {
+      const readings = own[kind]?.readings;
+      return [kind, readings && isRecord(code) && isProgram(code) ? { readings, ...code } : code];
+    }),
+  ),
+});
 
 /** The definition may come from another copy of this package, so the symbol is a global one. */
 const control = Symbol.for("lockstep.program");

@@ -14,7 +14,7 @@ export interface FaultFreeNode {
   readonly node: CodeNode;
   readonly memory: unknown;
   /** Memoized calls, by the key of their input. */
-  readonly calls: Map<number, FaultFreeCall>;
+  readonly calls: Map<number | string, FaultFreeCall>;
 }
 
 /** An input for one node: a message, a timer or a request. */
@@ -83,7 +83,7 @@ export class FaultFreeCalls {
   }
 
   /** Applies an input. `key` must be equal for equal inputs. */
-  take({ node, memory, calls }: FaultFreeNode, input: Input, key: number): FaultFreeCall {
+  take({ node, memory, calls }: FaultFreeNode, input: Input, key: number | string): FaultFreeCall {
     return cached(calls, key, () => this.#call(node, memory, input));
   }
 

@@ -17,6 +17,8 @@ export interface Environment {
   readonly isSilent: readonly boolean[];
   /** Identifies `isSilent`. */
   readonly silentId: number;
+  /** The latest time on a clock of the model that the code reads, or 0. */
+  readonly time: number;
   readonly shared: SharedMemory;
 }
 
@@ -55,6 +57,9 @@ interface Exchange {
 }
 
 const noExchange: Exchange = { id: 0, requests: [], responses: [] };
+/** Code that reads a clock may answer a request later without any timer. Clients retry it with back-off until this time. */
+const lastRetryTime = 2 ** 42;
+const minRetryDelay = 1000;
 
 /** One run at a time. `reset` starts the next one. */
 export class FaultFreeRun {
@@ -63,6 +68,7 @@ export class FaultFreeRun {
   readonly #timed: TimedNodes;
   readonly #goal: Goal;
   readonly #output: Protocol["output"];
+  readonly #hasClock: boolean;
   /** By request and by node: the input, or undefined if the request is not addressed to the node. */
   readonly #requests: readonly (readonly (InFlightMessage | undefined)[])[];
   /** For each request, the answer that a call has given to it, or null. */
@@ -93,6 +99,7 @@ export class FaultFreeRun {
     this.#timed = timed;
     this.#goal = goal;
     this.#output = output;
+    this.#hasClock = nodes.some(({ readings }) => readings.hasClock);
     this.#requests = (goal.requests ?? []).map(({ to, once: _once, ...input }) =>
       nodes.map((node, at) =>
         to === undefined || isCalled(node, to) ? calls.internMessage(at, { from: "client", ...input }) : undefined,
@@ -106,6 +113,11 @@ export class FaultFreeRun {
   /** Starts a run. Until time has advanced `silence` times, all messages are lost, including those in flight. */
   reset({ nodes, first, messages, environment }: FaultFreeStart, silence: number): void {
     for (let at = 0; at < nodes.length; at++) this.#nodes[at] = nodes[at]!;
+    if (this.#hasClock) {
+      // Clock skew ends with the other faults.
+      const time = Math.max(environment.time, this.#time);
+      for (let at = 0; at < nodes.length; at++) this.#nodes[at] = this.#timed.withTime(nodes[at]!, time);
+    }
     this.#environment = environment;
     this.#shared = environment.shared;
     this.#silence = silence;
@@ -119,9 +131,14 @@ export class FaultFreeRun {
     return this.#silence > 0;
   }
 
-  /** Whether any timer is running. */
+  /** Whether the passing of time can change anything. */
   get isWaiting(): boolean {
-    return this.#nodes.some(({ timers }) => timers.length > 0);
+    if (this.#nodes.some(({ timers }) => timers.length > 0)) return true;
+    return this.#hasClock && this.#request < this.#requests.length && this.#time < lastRetryTime;
+  }
+
+  get #time(): number {
+    return Math.max(...this.#nodes.map(({ history }) => history?.time ?? 0));
   }
 
   /** Whether no message is in flight. */
@@ -174,11 +191,12 @@ export class FaultFreeRun {
     return outputViolationOf(this.#output, { ...run, hasAllMessages: false });
   }
 
-  /** Advances time until the next timer expires. */
+  /** Advances time until the next timer expires, or else until the client retries. */
   wait(): void {
     const nodes = this.#nodes;
     let duration = Number.POSITIVE_INFINITY;
     for (const { left } of nodes) duration = Math.min(duration, left);
+    if (duration === Number.POSITIVE_INFINITY) duration = Math.max(minRetryDelay, this.#time);
     for (let at = 0; at < nodes.length; at++) nodes[at] = this.#timed.waited(nodes[at]!, duration);
     if (this.#silence > 0) this.#silence--;
     this.#asked = 0;

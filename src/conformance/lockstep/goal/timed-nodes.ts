@@ -3,11 +3,13 @@
  * and each remembers its steps, so that a run mostly follows pointers.
  */
 
-import { canonicalText } from "../../protocol/runtime/index.ts";
+import { canonicalText, type ReadingValues } from "../../protocol/runtime/index.ts";
 import type { Input } from "../code/node.ts";
+import type { ReadingHistory } from "../code/node-readings.ts";
 import type { RunningTimer } from "../code/timers.ts";
 import { Interner } from "../memo/int-tables.ts";
 import type { FaultFreeCall, FaultFreeCalls, FaultFreeNode, InFlightMessage } from "./fault-free-calls.ts";
+import { drawReadings, type RunHistory } from "./fault-free-readings.ts";
 
 interface Countdown {
   /** The input that the timer delivers. */
@@ -23,6 +25,8 @@ export interface TimedNode {
   readonly state: FaultFreeNode;
   /** Sorted by text. */
   readonly timers: readonly Countdown[];
+  /** Undefined if the node has no readings. */
+  readonly history: RunHistory | undefined;
   /** The time until the next timer expires. Infinite if none is running. */
   readonly left: number;
   /** Memoized steps, by the ids of the message and the shared memory. */
@@ -43,6 +47,7 @@ export interface SharedMemory {
 export interface FaultFreeStep {
   readonly before: FaultFreeNode;
   readonly input: Input;
+  readonly readings: ReadingValues | undefined;
   readonly call: FaultFreeCall;
   readonly after: TimedNode;
   readonly shared: SharedMemory;
@@ -61,8 +66,16 @@ export class TimedNodes {
   }
 
   /** Returns the state of a node whose timers have all just been started. */
-  started(at: number, state: FaultFreeNode, timers: readonly RunningTimer[]): TimedNode {
-    return this.#intern(at, state, this.#restarted(at, state, [], timers));
+  started(at: number, state: FaultFreeNode, timers: readonly RunningTimer[], read: ReadingHistory): TimedNode {
+    const history = state.node.readings.isEmpty ? undefined : { ...read, draws: 0 };
+    return this.#intern(at, state, this.#restarted(at, state, [], timers), history);
+  }
+
+  /** Returns the state with its clock set to `time`, if it reads one. */
+  withTime(node: TimedNode, time: number): TimedNode {
+    const { at, state, timers, history } = node;
+    if (!history || !state.node.readings.hasClock || history.time === time) return node;
+    return this.#intern(at, state, timers, { ...history, time });
   }
 
   sharedMemory(data: object | undefined): SharedMemory {
@@ -76,11 +89,17 @@ export class TimedNodes {
     if (!step) {
       const { at, state } = node;
       const { input } = message;
-      const call = this.#calls.take(state, shared.data ? { ...input, shared: shared.data } : input, key);
-      const after = this.#intern(at, call.after, this.#restarted(at, state, node.timers, call.timers));
+      const plain = shared.data ? { ...input, shared: shared.data } : input;
+      const drawn = node.history && drawReadings(state, at, node.history, plain);
+      const readings = drawn?.readings;
+      const call = readings
+        ? this.#calls.take(state, { ...plain, ...readings }, `${key} ${canonicalText(readings, "the readings")}`)
+        : this.#calls.take(state, plain, key);
+      const timers = this.#restarted(at, state, node.timers, call.timers);
+      const after = this.#intern(at, call.after, timers, drawn?.history ?? node.history);
       const written =
         call.shared.length > 0 ? this.sharedMemory(Object.assign({}, shared.data, ...call.shared)) : shared;
-      step = { before: state, input, call, after, shared: written };
+      step = { before: state, input, readings, call, after, shared: written };
       node.steps.set(key, step);
     }
     return step;
@@ -90,7 +109,7 @@ export class TimedNodes {
   expired(node: TimedNode): NonNullable<TimedNode["expired"]> {
     if (!node.expired) {
       const due = node.timers.findIndex(({ left }) => left <= 0);
-      const rest = this.#intern(node.at, node.state, node.timers.toSpliced(due, 1));
+      const rest = this.#intern(node.at, node.state, node.timers.toSpliced(due, 1), node.history);
       node.expired = { message: node.timers[due]!.message, rest };
     }
     return node.expired;
@@ -98,12 +117,13 @@ export class TimedNodes {
 
   /** Returns the state after time has passed. */
   waited(node: TimedNode, duration: number): TimedNode {
-    if (node.timers.length === 0) return node;
+    if (node.timers.length === 0 && !node.history) return node;
     node.waited ??= new Map();
     let later = node.waited.get(duration);
     if (!later) {
       const timers = node.timers.map(({ message, text, left }) => ({ message, text, left: left - duration }));
-      later = this.#intern(node.at, node.state, timers);
+      later = this.#intern(node.at, node.state, timers, node.history);
+      if (node.history) later = this.withTime(later, node.history.time + duration);
       node.waited.set(duration, later);
     }
     return later;
@@ -130,12 +150,13 @@ export class TimedNodes {
     return [...timers.values()].sort((one, other) => (one.text < other.text ? -1 : 1));
   }
 
-  #intern(at: number, state: FaultFreeNode, timers: readonly Countdown[]): TimedNode {
+  #intern(at: number, state: FaultFreeNode, timers: readonly Countdown[], history: RunHistory | undefined): TimedNode {
     let key = `${at} ${state.id}`;
+    if (history) key += ` ${history.time}/${history.nonces}/${history.draws}`;
     for (const { message, left } of timers) key += ` ${message.id}:${left}`;
     return this.#nodes.intern(key, (id) => {
       const left = Math.min(...timers.map((timer) => timer.left));
-      return { id, at, state, timers, left, steps: new Map(), waited: undefined, expired: undefined };
+      return { id, at, state, timers, history, left, steps: new Map(), waited: undefined, expired: undefined };
     });
   }
 }

@@ -23,9 +23,11 @@ interface Difference {
 
 export class SharedVariables {
   readonly locations: readonly SharedLocation[];
+  readonly #clocks: readonly string[];
 
-  /** `uses` names the global variables to include. */
-  constructor({ variables }: Model, uses: readonly string[]) {
+  /** `uses` names the global variables to include, and `clocks` those that the code reads only as the time. */
+  constructor({ variables }: Model, uses: readonly string[], clocks: readonly string[] = []) {
+    this.#clocks = clocks;
     this.locations = variables.flatMap((variable): readonly SharedLocation[] => {
       const { name, process, role, storage } = variable;
       if (role !== "field") return [];
@@ -36,7 +38,10 @@ export class SharedVariables {
     });
   }
 
-  has = (variable: Variable): boolean => this.locations.some((location) => location.variable.id === variable.id);
+  /** Whether any step of the code may read this variable. */
+  has = (variable: Variable): boolean =>
+    (!variable.process && this.#clocks.includes(variable.name)) ||
+    this.locations.some((location) => location.variable.id === variable.id);
 
   /**
    * Returns the shared memory as the code sees it, such as `{ r1: { vote: "Prepared" }, turn: "r1" }`, or undefined if

@@ -3,9 +3,9 @@
  * The search itself also calls the code for other reasons, such as the purity pre-check and the goal.
  */
 import type { NodeCall } from "../code/node.ts";
-import { type Sides, type Successor, sharedIn } from "./outcome.ts";
+import { firstStartsOf, type Sides, type Successor } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
-import { type Successors, startOf } from "./successors.ts";
+import type { Successors } from "./successors.ts";
 
 /** Each function repeats one distinct call of the implementation. */
 export interface ExploredCalls {
@@ -38,11 +38,11 @@ export function exploredCalls(
   successors: Successors,
   initial: ProductState,
 ): ExploredCalls {
-  const { nodes, calls } = sides;
+  const { nodes } = sides;
   // A start without any effect is not a successor, but every node takes it.
   const idleStarts = nodes
     .filter((node, at) => !successors.isStarting(at) && !node.startsLater)
-    .flatMap((node) => calls.take(node, node.first(), startOf(node), sharedIn(sides, initial)).whole.call ?? []);
+    .flatMap((node) => firstStartsOf(sides, node, initial.states[0]!).flatMap(({ whole }) => whole.call ?? []));
   const callsIf = (wanted: boolean) => steps.flatMap((step) => (step.isCompared === wanted ? step.calls : []));
   const compared = new Set([...idleStarts, ...callsIf(true)]);
   const cut = new Set(callsIf(false).filter((call) => !compared.has(call)));

@@ -8,10 +8,10 @@ import type { FaultFreeCalls, InFlightMessage } from "../goal/fault-free-calls.t
 import type { Environment, FaultFreeStart } from "../goal/fault-free-run.ts";
 import type { TimedNode, TimedNodes } from "../goal/timed-nodes.ts";
 import { Interner } from "../memo/int-tables.ts";
-import { type Sides, sharedIn } from "./outcome.ts";
+import { firstStartsOf, type Sides, sharedIn, startOf } from "./outcome.ts";
 import type { ProductState } from "./product-state.ts";
 import { noTimers, RunningTimers, type TimerEffects } from "./running-timers.ts";
-import { restartOf, type Successors, startOf } from "./successors.ts";
+import { restartOf, type Successors } from "./successors.ts";
 
 export class FaultFreeStarts {
   readonly running: RunningTimers;
@@ -27,8 +27,9 @@ export class FaultFreeStarts {
 
   constructor(sides: Sides, successors: Successors, effects: TimerEffects, calls: FaultFreeCalls, timed: TimedNodes) {
     const { nodes, model } = sides;
+    const [initial] = model.machine.initialStates().states;
     const first = nodes.map((node, at) =>
-      successors.isStarting(at) ? [] : timersOf(node, sides.calls.take(node, node.first(), startOf(node)).whole.steps),
+      successors.isStarting(at) ? [] : timersOf(node, firstStartsOf(sides, node, initial!)[0]!.whole.steps),
     );
     this.running = new RunningTimers(effects, first);
     this.deliversMessages = !model.machine.model.networks.some(({ discipline }) => discipline === "set");
@@ -57,7 +58,12 @@ export class FaultFreeStarts {
 
   /** Returns a node's state at the start. `timers` is the id of a list from `RunningTimers`. */
   nodeOf(at: number, state: NodeState, timers: number): TimedNode {
-    return this.#timed.started(at, this.#calls.nodeOf(this.#sides.nodes[at]!, state), this.running.list(timers));
+    return this.#timed.started(
+      at,
+      this.#calls.nodeOf(this.#sides.nodes[at]!, state),
+      this.running.list(timers),
+      state.history,
+    );
   }
 
   /** Returns the inputs for the nodes that must start or restart. */
@@ -71,7 +77,8 @@ export class FaultFreeStarts {
     const { nodes, model } = this.#sides;
     const isSilent = nodes.map((node) => model.isByzantine(state.states[0]!, node));
     const silentId = this.#silent.idOf(isSilent.join(), () => undefined);
-    return { isSilent, silentId, shared: this.#timed.sharedMemory(sharedIn(this.#sides, state)) };
+    const time = Math.max(...nodes.map(({ readings }) => readings.modelTime(state.states[0]!)));
+    return { isSilent, silentId, time, shared: this.#timed.sharedMemory(sharedIn(this.#sides, state)) };
   }
 
   messageOf(envelope: Envelope, { payload }: ProductState): InFlightMessage {

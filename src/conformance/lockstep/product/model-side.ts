@@ -93,6 +93,7 @@ export class ModelSide {
     this.memory = new SharedVariables(
       machine.model,
       nodes.flatMap(({ uses = [] }) => uses),
+      nodes.flatMap(({ readings }) => readings?.clockVariables ?? []),
     );
     this.projection = new ObservableProjection(machine, this.inFlightMessages, this.memory, kinds);
     const hidden = new Set(machine.model.variables.filter(this.projection.isHidden));

@@ -39,14 +39,22 @@ export class NodeSteps {
     this.cache = this.#cacheFor(sides.model);
   }
 
-  /** Returns the successors for an input: the complete step, and a crash at each point in it. */
+  /** Returns the successors for an input: for each choice of readings, the complete step and a crash at each point in it. */
   take(pair: ProductState, at: number, input: Input, opening: Opening): readonly Successor[] {
     const node = this.#sides.nodes[at]!;
     const received = typeof opening === "object" ? opening.envelope : undefined;
-    const event: CodeEvent = { kind: "code", node, input, opening, received };
+    const choices = node.readings.choices(input.type, pair.nodes[at]!.history, pair.states[0]!);
+    const take = (readings: CodeEvent["readings"]) =>
+      this.#take(pair, at, { kind: "code", node, input, readings, opening, received });
+    return choices.length === 1 ? take(choices[0]) : choices.flatMap(take);
+  }
+
+  #take(pair: ProductState, at: number, event: CodeEvent): readonly Successor[] {
+    const { node, input, readings } = event;
     const found: Successor[] = [];
     try {
-      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair));
+      const taken = this.#sides.calls.take(node, pair.nodes[at]!, input, sharedIn(this.#sides, pair), readings);
+      if (taken.exceeded) return [unfollowedSuccessor(pair, { ...event, effects: taken.whole }, taken.exceeded)];
       const whole = this.#whole(pair, at, event, taken);
       // An input without any effect cannot be interrupted.
       const isNothing = whole.every(({ kind }) => kind === "nothing");
@@ -89,9 +97,9 @@ export class NodeSteps {
     { whole, isIdle: isSame }: CallResult,
   ): readonly Successor[] {
     const { model } = this.#sides;
-    const { kind, node, input, opening, received } = plain;
+    const { kind, node, input, readings, opening, received } = plain;
     // Avoid spreading: this runs for every message in every product state.
-    const event = { effects: whole, kind, node, input, opening, received };
+    const event = { effects: whole, kind, node, input, readings, opening, received };
     const isIdle = isSame && opening !== "restart";
     if (isIdle && (!received || model.leavesNetworkUnchanged(pair.states[0]!, received)))
       return [{ kind: "nothing", event }];

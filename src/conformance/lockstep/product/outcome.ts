@@ -3,10 +3,10 @@ import type { State } from "../../../checker/interpreter/index.ts";
 import type { Protocol } from "../../protocol/definition/index.ts";
 import { ImplementationError, wrapThrown } from "../../protocol/runtime/index.ts";
 import type { Bound } from "../bounds/bound-names.ts";
-import type { Calls } from "../code/calls.ts";
+import type { CallResult, Calls } from "../code/calls.ts";
 import { extraPayloadsAfter } from "../code/extra-payloads.ts";
 import type { Forgeries } from "../code/forgeries.ts";
-import type { CodeNode, NodeState } from "../code/node.ts";
+import type { CodeNode, Input, NodeState } from "../code/node.ts";
 import type { Values } from "../code/values.ts";
 import type { ReadRecorder } from "../memo/read-recorder.ts";
 import type { Explained } from "../model/adversary.ts";
@@ -53,6 +53,16 @@ export const sharedIn = (
   { model, values }: Sides,
   { states: [state] }: Pick<ProductState, "states">,
 ): object | undefined => model.memory.shown(state!, (type, value) => values.write(type, value));
+
+export const startOf = ({ name }: CodeNode): Input => ({ type: "start", from: name });
+
+/** Returns the results of a node's first start in this state of the model, one for each choice of readings. */
+export function firstStartsOf(sides: Sides, node: CodeNode, state: State): readonly CallResult[] {
+  const [first, shared] = [node.first(), sharedIn(sides, { states: [state] })];
+  return node.readings
+    .choices("start", first.history, state)
+    .map((readings) => sides.calls.take(node, first, startOf(node), shared, readings));
+}
 
 export type Successor =
   /** A successor state, with every way in which the model can follow. */

@@ -4,7 +4,7 @@
  */
 import type { Envelope, Machine, State, Step } from "../../../checker/interpreter/index.ts";
 import type { Action, Expr } from "../../../language/ir/index.ts";
-import type { ImplementationError } from "../../protocol/runtime/index.ts";
+import type { ImplementationError, ReadingValues } from "../../protocol/runtime/index.ts";
 import type { ContractViolation } from "../code/calls.ts";
 import type { ExtraPayloads } from "../code/extra-payloads.ts";
 import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
@@ -35,6 +35,7 @@ export type ProductEvent =
       readonly kind: "code";
       readonly node: CodeNode;
       readonly input: Input;
+      readonly readings?: ReadingValues | undefined;
       readonly received?: Envelope;
       readonly opening: Opening;
       readonly effects?: StepEffects;
@@ -44,6 +45,7 @@ export type ProductEvent =
 export interface RoundPart {
   readonly node: CodeNode;
   readonly input: Input;
+  readonly readings?: ReadingValues | undefined;
   readonly effects: StepEffects;
   readonly failure?: Outage;
 }

@@ -34,27 +34,39 @@ export function* roundsOf(sides: Sides, pair: ProductState): Generator<Successor
     const taken: (readonly RoundPart[])[] = [];
     for (const node of active) {
       const input = inputOf(sides, pair, node, received);
-      try {
-        const { whole, parts, breach } = sides.calls.take(
-          node,
-          pair.nodes[nodes.indexOf(node)]!,
-          input,
-          sharedIn(sides, pair),
-        );
-        if (breach) {
-          const event: ProductEvent = { kind: "code", node, input, opening: undefined, effects: whole };
-          yield { kind: "divergence", divergence: { pair, event, breach } };
+      const own = pair.nodes[nodes.indexOf(node)]!;
+      const alternatives: RoundPart[] = [];
+      for (const readings of node.readings.choices(input.type, own.history, state!)) {
+        const event = { kind: "code", node, input, readings, opening: undefined } as const;
+        try {
+          const { whole, parts, breach, exceeded } = sides.calls.take(
+            node,
+            own,
+            input,
+            sharedIn(sides, pair),
+            readings,
+          );
+          if (exceeded) {
+            yield unfollowedSuccessor(pair, { ...event, effects: whole }, exceeded);
+            continue;
+          }
+          if (breach) {
+            yield { kind: "divergence", divergence: { pair, event: { ...event, effects: whole }, breach } };
+            return;
+          }
+          const failed = (parts.length > 0 ? model.failuresOf(pair.states, node) : []).flatMap((failure) =>
+            parts.map((effects): RoundPart => ({ node, input, readings, effects, failure })),
+          );
+          alternatives.push({ node, input, readings, effects: whole }, ...failed);
+        } catch (problem) {
+          yield {
+            kind: "divergence",
+            divergence: { pair, event, implementationError: asImplementationError(problem) },
+          };
           return;
         }
-        const failed = (parts.length > 0 ? model.failuresOf(pair.states, node) : []).flatMap((failure) =>
-          parts.map((effects): RoundPart => ({ node, input, effects, failure })),
-        );
-        taken.push([{ node, input, effects: whole }, ...failed]);
-      } catch (problem) {
-        const event: ProductEvent = { kind: "code", node, input, opening: undefined };
-        yield { kind: "divergence", divergence: { pair, event, implementationError: asImplementationError(problem) } };
-        return;
       }
+      taken.push(alternatives);
     }
     for (const shares of combinations(taken))
       yield* matchRound(sides, pair, possible, { kind: "round", shares, received });

@@ -13,10 +13,11 @@ import { NodeSteps } from "./node-steps.ts";
 import {
   asImplementationError,
   cutSuccessors,
+  firstStartsOf,
   reachedBy,
   type Sides,
   type Successor,
-  sharedIn,
+  startOf,
   withoutSteps,
 } from "./outcome.ts";
 import type { Divergence, ProductState } from "./product-state.ts";
@@ -229,25 +230,18 @@ export class Successors {
     if (found.length === 0) yield* this.of(after);
   }
 
-  /** Whether a node's start has an effect, given the shared memory of this state. */
+  /** Whether a node's start has an effect, given the shared memory and the clocks of this state. */
   #doesStart(at: number, state: State): boolean {
-    const { nodes, calls } = this.#sides;
-    const node = nodes[at]!;
-    const { isIdle, breach } = calls.take(
-      node,
-      node.first(),
-      startOf(node),
-      sharedIn(this.#sides, { states: [state] }),
-    );
-    return !isIdle || breach !== undefined;
+    const starts = firstStartsOf(this.#sides, this.#sides.nodes[at]!, state);
+    return starts.some(({ isIdle, breach }) => !isIdle || breach !== undefined);
   }
 
-  /** Detects nodes whose start has an effect only after others have written to shared memory. */
+  /** Detects nodes whose start has an effect only after others have written to shared memory, or time has passed. */
   detectLateStarts(state: State): void {
     const { nodes, model } = this.#sides;
-    if (model.memory.locations.length === 0) return;
     for (const [at, node] of nodes.entries())
-      node.startsLater ||= !this.#starting.includes(at) && this.#doesStart(at, state);
+      if (model.memory.locations.length + node.readings.clockVariables.length > 0)
+        node.startsLater ||= !this.#starting.includes(at) && this.#doesStart(at, state);
   }
 
   /**
@@ -282,7 +276,5 @@ const startedIn = (pair: ProductState, at: number): ProductState => ({
   ...pair,
   waiting: pair.waiting.filter((other) => other !== at),
 });
-
-export const startOf = ({ name }: CodeNode): Input => ({ type: "start", from: name });
 
 export const restartOf = ({ name }: CodeNode): Input => ({ type: "restart", from: name });

@@ -17,7 +17,7 @@ export function hookCaptured(
   for (const { source, holder, name, isVariable } of captures)
     if (!isVariable) observer.captured.push({ ...source, owner: holder, key: name });
   for (const [holder, { name, kind }] of unreplaceable) {
-    const message = `\`${holder}\` holds \`${name}\`, a ${kind}, where its calls cannot be checked: pass its values in as part of an input`;
+    const message = `\`${holder}\` holds \`${name}\`, a ${kind}, where its calls cannot be checked: declare its values in \`readings\`, and take them from the input`;
     observer.warnings.set(`${name} ${holder}`, { message, call: name });
   }
   // Variables that are imports already refer to a hook while the hooks are installed, so filter them out.

@@ -142,7 +142,7 @@ function wrapped<Definition extends Omit<Protocol, "model">>(protocol: Definitio
       Object.entries(all).map(([kind, process]) => {
         const own = {
           ...members(process, ["step", "recover"], watched),
-          ...members(process, ["inputs", "detector"], pure),
+          ...members(process, ["inputs", "detector", "readings"], pure),
         };
         return [kind, inheriting(process, { ...own, ...tables(process, ["shows"]) })];
       }),

@@ -238,8 +238,9 @@ function record(
 }
 
 const advices = {
-  clock: "a clock, and only some of its values are tried: pass the time in as part of an input",
-  "random source": "a random source, and only some of its values are tried: pass the value in as part of an input",
+  clock: "a clock, and only some of its values are tried: declare the time in `readings`, and take it from the input",
+  "random source":
+    "a random source, and only some of its values are tried: declare the value in `readings`, and take it from the input",
   timer: "whose callback is not run or checked: return a timer with `later`",
   promise: "and what happens after it settles is not checked: a step must do everything before it returns",
 } as const;

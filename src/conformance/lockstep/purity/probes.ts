@@ -104,7 +104,7 @@ export class Prober {
         `then   ${other}`,
         `with   ${valuesText(probe, calls)}`,
         ...calls.map(({ call: name, file = "?", line = "?" }) => `at     ${file}:${line}, ${name}()`),
-        "fix    pass the value in as part of an input",
+        `fix    declare it in the process's \`readings\`, as in \`{ "*": { ${calls.some(isRandomCall) ? "chance: { fraction: [0, 0.5, 0.99] }" : "now: { clock: [0, 1000] }"} } }\`, and take it from the input`,
       ]);
     }
     return result;
@@ -121,8 +121,10 @@ export class Prober {
 
 const resultText = (result: unknown): string => exactText(result, { aliases: false });
 
+const isRandomCall = ({ call }: { readonly call: string }): boolean => /random/i.test(call);
+
 function valuesText({ time, stride, random }: Probe, calls: readonly { readonly call: string }[]): string {
-  const isRandom = calls.map(({ call }) => /random/i.test(call));
+  const isRandom = calls.map(isRandomCall);
   const pace = stride === 0 ? "" : `, and ${stride} ms later at each reading`;
   return [
     ...(isRandom.includes(false) ? [`the clock at ${time} ms (${new Date(time).toISOString()})${pace}`] : []),

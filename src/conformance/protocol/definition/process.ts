@@ -3,6 +3,7 @@
  * model supplies the network, faults, time, and every process type that has no code.
  */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { Readings } from "../runtime/index.ts";
 
 /**
  * The implementation of a process type, as a deterministic state machine. Its functions must be pure and synchronous:
@@ -29,7 +30,12 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    * Handles one input: a message, a timer, a client request, `start` or `restart`. Returns the effects, or `undefined`
    * to ignore the input. An array of steps is applied in order.
    */
-  step(state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
+  step(state: StateOf<K, O>, input: StepInputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
+  /**
+   * The time and the random values that `step` receives as further fields of its inputs. Lock-step tries every value of
+   * their domains, simulation supplies virtual time and seeded values, and a cluster the real clock and secure ones.
+   */
+  readonly readings?: Readings | ((me: NodeContext<K>) => Readings);
   /**
    * Additional roles of this node: the n-th node is also the n-th process of each listed type, as when a proposer is
    * also an acceptor and a learner.
@@ -190,12 +196,14 @@ export interface Kind {
   readonly nodes: object;
 }
 
-/** What an implementation adds to its model's types (`inputs`, `sends`) or uses instead of them (`state`, `disk`). */
+/** What an implementation adds to its model's types (`inputs`, `sends`, `readings`) or replaces (`state`, `disk`). */
 export interface Extensions {
   readonly state?: unknown;
   readonly disk?: object;
   readonly inputs?: Typed;
   readonly sends?: Typed & { readonly to: OneOrMany<string> };
+  /** The types of the fields that `readings` adds, by input type or `"*"`: `{ retry: { jitter: number } }`. */
+  readonly readings?: object;
 }
 
 /** A single value, or an ordered list of values. */
@@ -226,6 +234,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
   readonly uses?: readonly string[];
   status?(state: any, me: any): object;
@@ -248,6 +257,18 @@ export type InputOf<K extends Kind, O extends Extensions> = InputContext &
     | { readonly type: "start" | "restart"; readonly from: string }
     | (O extends { readonly inputs: infer I extends Typed } ? From<I> : never)
   );
+/** An input as `step` receives it: with its readings. */
+export type StepInputOf<K extends Kind, O extends Extensions> = O extends { readonly readings: infer R }
+  ? unknown extends InputOf<K, O>
+    ? any
+    : WithReadings<InputOf<K, O>, R>
+  : InputOf<K, O>;
+type WithReadings<I, R> = I extends { readonly type: infer T }
+  ? T extends unknown
+    ? I & { readonly type: T } & FieldsAt<R, T> & FieldsAt<R, "*">
+    : never
+  : never;
+type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 interface InputContext {
   /** For a node with several roles (`also`): the process that the message is addressed to. */
   readonly to?: string;

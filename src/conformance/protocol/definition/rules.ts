@@ -12,13 +12,14 @@ import type {
   SendOf,
   StateOf,
   Step,
+  StepInputOf,
   TimerOf,
   Untyped,
 } from "./process.ts";
 
 /** A handler for each input type. An input that has no handler is ignored. */
 export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
-  readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<InputOf<K, O>, T>) => void;
+  readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<StepInputOf<K, O>, T>) => void;
 };
 
 /**
@@ -51,7 +52,7 @@ type OfType<I, T> = I extends { readonly type: infer N } ? (T extends N ? I & { 
 /** The type of a `Process`'s `step` function. */
 type StepOf<K extends Kind, O extends Extensions> = (
   state: StateOf<K, O>,
-  input: InputOf<K, O>,
+  input: StepInputOf<K, O>,
   me: NodeContext<K>,
 ) => OneOrMany<Step<K, O>> | undefined;
 
@@ -70,11 +71,12 @@ type StepOf<K extends Kind, O extends Extensions> = (
 export function rules<K extends Kind = Untyped, O extends Extensions = object>(table: Rules<K, O>): StepOf<K, O> {
   const known = new Map<string, unknown>(Object.entries(table));
   return (state, input, me) => {
-    const rule = known.get(input.type) as ((turn: Turn<K, O>, input: InputOf<K, O>) => void) | undefined;
+    const { type } = input as InputOf<K, O>;
+    const rule = known.get(type) as ((turn: Turn<K, O>, input: StepInputOf<K, O>) => void) | undefined;
     if (!rule) return undefined;
     // An async rule is not started, because nothing could stop what it does after its first `await`.
-    if (Symbol.toStringTag in Object(rule)) throw notSynchronous(input.type, rule);
-    const collector = new EffectCollector<K, O>(state, input.type);
+    if (Symbol.toStringTag in Object(rule)) throw notSynchronous(type, rule);
+    const collector = new EffectCollector<K, O>(state, type);
     let result: unknown;
     try {
       result = rule(turnOf(collector, me), input);
@@ -82,7 +84,7 @@ export function rules<K extends Kind = Untyped, O extends Extensions = object>(t
       collector.isClosed = true;
     }
     if (isDeferred(result)) {
-      collector.asyncError = notSynchronous(input.type, result);
+      collector.asyncError = notSynchronous(type, result);
       throw collector.asyncError;
     }
     return collector.steps();

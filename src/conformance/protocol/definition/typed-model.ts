@@ -1,5 +1,6 @@
 /** Types for models whose names are known at compile time. */
 // biome-ignore-all lint/suspicious/noExplicitAny: without generated types, users must be able to access any field of their data
+import type { Readings } from "../runtime/index.ts";
 import type { Kind, OneOrMany, Processes } from "./process.ts";
 
 /**
@@ -33,6 +34,7 @@ interface ProcessFor<K extends Kind> {
   step(state: any, input: K["inputs"], me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly readings?: Readings | ((me: any) => Readings);
   readonly uses?: readonly string[];
   readonly shows?: { readonly [variable: string]: ((state: any) => unknown) | undefined };
 }

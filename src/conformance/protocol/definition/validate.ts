@@ -19,7 +19,15 @@ interface PropertyRule {
 }
 
 /** The properties that a process may have in addition to `recover` and `step`. */
-export const optionalProcessProperties: readonly string[] = ["also", "detector", "inputs", "shows", "status", "uses"];
+export const optionalProcessProperties: readonly string[] = [
+  "also",
+  "detector",
+  "inputs",
+  "readings",
+  "shows",
+  "status",
+  "uses",
+];
 
 /** Every property that a definition may have. */
 export const protocolProperties: { readonly [name in keyof Required<Protocol>]: PropertyRule } = {

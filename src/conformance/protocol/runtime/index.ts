@@ -7,6 +7,8 @@ export * from "./operations.ts";
 export { type PersistentMap, persistentMap } from "./persistent-map.ts";
 export * from "./plain-data.ts";
 export { type Projections, projectFields } from "./projections.ts";
+export type * from "./reading-types.ts";
+export * from "./readings.ts";
 export { isSame } from "./same-data.ts";
 export * from "./step-parts.ts";
 export * from "./trace-note.ts";

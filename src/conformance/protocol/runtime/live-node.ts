@@ -3,6 +3,14 @@
  * step in order. Disk, network and clock are supplied by its environment, which is a simulation or an OS process.
  */
 import { assertSynchronous, canonicalText, ImplementationError, isRecord, wrapThrown } from "./plain-data.ts";
+import {
+  type DeclaredReadings,
+  type FieldReadings,
+  readingsByInput,
+  resolveReadings,
+  type Sources,
+  takeReadings,
+} from "./readings.ts";
 import { diskAfter, partsOfStep, type StepPart, stepsOf, type TypedData } from "./step-parts.ts";
 import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./trace-note.ts";
 
@@ -10,6 +18,7 @@ import { type ModelNames, notesOfStep, type Outgoing, type TraceNote } from "./t
 export interface Code {
   recover(disk: never, me: never): unknown;
   step(state: never, input: never, me: never): unknown;
+  readonly readings?: DeclaredReadings | undefined;
   readonly detector?: (failed: string) => TypedData;
   status?(state: never, me: never): unknown;
   readonly shows?: { readonly [variable: string]: ((state: never) => unknown) | undefined };
@@ -33,7 +42,10 @@ export interface DiskData {
 export interface StepCall {
   readonly me: Self;
   readonly before: unknown;
+  /** The input with its readings. */
   readonly input: TypedData;
+  /** The input as it was delivered, if readings were added to it. */
+  readonly delivered?: TypedData;
   readonly steps: readonly object[];
   readonly after: unknown;
 }
@@ -47,6 +59,7 @@ export interface Timer {
 
 /** The environment that a node runs in. */
 export interface NodeBackend {
+  readonly sources: Sources;
   /** Whether the node is still running. Checked before each effect. */
   isUp(): boolean;
   /**
@@ -85,6 +98,7 @@ export class LiveNode {
   readonly #names: ModelNames | undefined;
   /** For a node with several roles: the process that sends each message type. */
   readonly #senders: ReadonlyMap<string, string>;
+  readonly #readingsOf: (type: string) => FieldReadings;
   #memory: unknown;
   #disk: DiskData = {};
   /** The parsed steps of the last call, which is usually applied next. */
@@ -102,6 +116,7 @@ export class LiveNode {
     this.#backend = backend;
     this.#names = names;
     this.#senders = senders;
+    this.#readingsOf = readingsByInput(resolveReadings(code.readings, me));
   }
 
   get state(): unknown {
@@ -116,7 +131,13 @@ export class LiveNode {
   }
 
   /** Calls the code's `step` and returns its effects without applying them. */
-  computeStep(input: TypedData): StepCall {
+  computeStep(delivered: TypedData): StepCall {
+    const fields = this.#readingsOf(delivered.type);
+    if (fields.length === 0) return this.#call(delivered);
+    return { ...this.#call({ ...delivered, ...takeReadings(fields, this.#backend.sources) }), delivered };
+  }
+
+  #call(input: TypedData): StepCall {
     const { me } = this;
     const before = this.#memory;
     const answer = this.#guarded("step", input, () => this.#code.step(before as never, input as never, me as never));
@@ -156,7 +177,7 @@ export class LiveNode {
   /**
    * Prepares the steps of a call with their trace events. All events of a process but its last are marked `continues`.
    */
-  #prepare({ input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
+  #prepare({ input, delivered = input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
     const names = this.#names;
     const all = this.#partsOf(steps);
     let memory = before;
@@ -167,7 +188,7 @@ export class LiveNode {
       for (const part of parts) if (part.kind === "send") outgoing.push(...this.#outgoing(part.message));
       const was = memory;
       for (const part of parts) if (part.kind === "state") memory = part.state;
-      const cause = at === 0 ? { input, isMessage } : undefined;
+      const cause = at === 0 ? { input: delivered, isMessage } : undefined;
       const happened = { shows: this.#code.shows, cause, step, before: was, after: memory, outgoing };
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });

@@ -5,9 +5,11 @@
 
 import type { DivergenceExplanation, Stop } from "../../../conformance/lockstep/index.ts";
 import type { Report } from "../../../conformance/protocol/definition/index.ts";
+import type { ReadingDomain } from "../../../conformance/protocol/runtime/index.ts";
 import type { Model } from "../../../language/ir/index.ts";
 import type { Checked } from "../checks/checked.ts";
 import { conclusionOf, undecidedCheckLines, verdictMark } from "../checks/conclusion.ts";
+import { printable } from "../text/escape.ts";
 import { duration, plural } from "../text/numbers.ts";
 import type { Paint } from "../text/paint.ts";
 import { wrap } from "../text/width.ts";
@@ -111,6 +113,11 @@ export const sizeText = ({ pairs, steps }: Report, seconds: number | undefined):
 export const neverTakenNotes = (never: readonly string[]): readonly string[] =>
   never.length === 0 ? [] : [`never taken by the code: ${never.join(", ")}`];
 
+function readingNotes(readings: readonly ReadingDomain[]): readonly string[] {
+  const texts = readings.map(({ process, field, values }) => `${process}.${field}: ${printable(values)}`);
+  return texts.length === 0 ? [] : [`readings tried: ${texts.join(" · ")}`];
+}
+
 const memoryAdvice = ({ isHeapFull }: Stop, option: string): string =>
   isHeapFull
     ? "the JavaScript heap is full; enlarge it with `NODE_OPTIONS=--max-old-space-size=MEGABYTES`"
@@ -127,6 +134,7 @@ function notesOf({ kind, statistics, seconds, model, search, asked, checks }: Co
   const extent = extentOf([statistics]);
   return [
     compared,
+    ...readingNotes(statistics.readings),
     ...cutNotes(extent),
     ...(statistics.isNarrowed ? ["not compared: states excluded by the definition's `within`"] : []),
     ...(unsent === 0 ? [] : [`not compared: ${crashes}`]),
@@ -155,6 +163,7 @@ export function comparisonFields(result: ComparisonResult): Readonly<Record<stri
     ...extentOf([statistics]),
     raise: raiseFieldOf(result.empty),
     ...(statistics.isNarrowed ? { narrowed: true } : {}),
+    ...(statistics.readings.length > 0 ? { readings: statistics.readings } : {}),
     seconds: roundedSeconds(seconds),
     within: boundsText(model, { cut }),
     warnings: statistics.warnings ?? [],
