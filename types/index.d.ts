@@ -153,6 +153,8 @@ export declare function load(model: string | URL | ModelText, options?: LoadOpti
  * `checks`, `cutBy` and `reachable` are not enumerable.
  */
 export interface LockstepResult extends Report, SearchExtent, WithChecks {
+  /** The values that the searches tried for each of the code's `readings`. Absent if it has none. */
+  readonly readings?: readonly ReadingDomain[];
   /** The statistics of each named search, if the `search` option selected any. */
   readonly searches?: {
     readonly [name: string]: Report & SearchExtent;
@@ -419,7 +421,7 @@ export interface Effects {
     readonly [field: string]: any;
   }[];
 }
-/** What an implementation adds to its model's types (`inputs`, `sends`) or uses instead of them (`state`, `disk`). */
+/** What an implementation adds to its model's types (`inputs`, `sends`, `readings`) or replaces (`state`, `disk`). */
 export interface Extensions {
   readonly state?: unknown;
   readonly disk?: object;
@@ -427,6 +429,8 @@ export interface Extensions {
   readonly sends?: Typed & {
     readonly to: OneOrMany<string>;
   };
+  /** The types of the fields that `readings` adds, by input type or `"*"`: `{ retry: { jitter: number } }`. */
+  readonly readings?: object;
 }
 /**
  * Returns the messages, disk writes and timers of a call, for use in the rules of a `contract`.
@@ -623,7 +627,12 @@ export type Process<K extends Kind = Untyped, O extends Extensions = object> = W
    * Handles one input: a message, a timer, a client request, `start` or `restart`. Returns the effects, or `undefined`
    * to ignore the input. An array of steps is applied in order.
    */
-  step(state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
+  step(state: StateOf<K, O>, input: StepInputOf<K, O>, me: NodeContext<K>): OneOrMany<Step<K, O>> | undefined;
+  /**
+   * The time and the random values that `step` receives as further fields of its inputs. Lock-step tries every value of
+   * their domains, simulation supplies virtual time and seeded values, and a cluster the real clock and secure ones.
+   */
+  readonly readings?: Readings | ((me: NodeContext<K>) => Readings);
   /**
    * Additional roles of this node: the n-th node is also the n-th process of each listed type, as when a proposer is
    * also an acceptor and a learner.
@@ -788,7 +797,7 @@ export interface Report {
 }
 /** A handler for each input type. An input that has no handler is ignored. */
 export type Rules<K extends Kind = Untyped, O extends Extensions = object> = {
-  readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<InputOf<K, O>, T>) => void;
+  readonly [T in InputOf<K, O>["type"]]?: (turn: Turn<K, O>, input: OfType<StepInputOf<K, O>, T>) => void;
 };
 /**
  * Builds a `step` function from one handler per input type. Each handler receives a {@link Turn}, on which it records
@@ -914,6 +923,57 @@ export interface PersistentMap<Key, Item> extends Iterable<[Key, Item]> {
  * store.get("y", 0); // 0
  */
 export declare const persistentMap: <Key, Item>(entries?: Iterable<readonly [Key, Item]>) => PersistentMap<Key, Item>;
+/** The source of one field of an input, together with the finite domain that lock-step explores for it. */
+export type Reading = 
+/** The time in milliseconds. Lock-step tries these instants, and never goes backwards on one node. */
+{
+  readonly clock: readonly number[];
+}
+/**
+ * The time in milliseconds. Lock-step multiplies this global variable of the model by `unit` (default 1). The
+ * variable is an integer, or a map from processes to integers.
+ */
+ | {
+  readonly clock: string;
+  readonly unit?: number;
+}
+/** One of these values. Lock-step tries them all. */
+ | {
+  readonly oneOf: readonly unknown[];
+}
+/** An integer in this inclusive range. Lock-step tries `samples`, or else the range, of at most 32 values. */
+ | {
+  readonly integer: readonly number[];
+  readonly samples?: readonly number[];
+}
+/** A number in [0, 1). Lock-step tries these values. */
+ | {
+  readonly fraction: readonly number[];
+}
+/** A string that was never used before. In lock-step, a node uses at most this many; further steps are cut. */
+ | {
+  readonly nonce: number;
+};
+/** The values that a lock-step search tried for one reading. */
+export interface ReadingDomain {
+  /** The process type whose code declares the reading. */
+  readonly process: string;
+  readonly field: string;
+  /** The values in words, such as `0, 100 of 0..100`. */
+  readonly values: string;
+}
+/**
+ * The readings of a process, by input type and then by the name of the field that receives the value. Those under
+ * `"*"` are added to every input.
+ *
+ * @example
+ * const readings = { Hello: { now: { clock: [0, 1000] }, challenge: { nonce: 2 } } };
+ */
+export interface Readings {
+  readonly [input: string]: {
+    readonly [field: string]: Reading;
+  };
+}
 /** One thing that a run was asked to decide, and its verdict. */
 export interface CheckItem {
   /** The group that the item belongs to: a configuration of a model, a log, a protocol. */
@@ -984,6 +1044,10 @@ type DiskOf<K extends Kind, O extends Extensions> = O extends {
 type StateOf<K extends Kind, O extends Extensions> = O extends {
   readonly state: infer S;
 } ? S : Intersection<K["state"]>;
+/** An input as `step` receives it: with its readings. */
+type StepInputOf<K extends Kind, O extends Extensions> = O extends {
+  readonly readings: infer R;
+} ? unknown extends InputOf<K, O> ? any : WithReadings<InputOf<K, O>, R> : InputOf<K, O>;
 type InputOf<K extends Kind, O extends Extensions> = InputContext & (K["inputs"] | {
   readonly type: "start" | "restart";
   readonly from: string;
@@ -996,6 +1060,7 @@ interface AnyProcess {
   step(state: any, input: any, me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly readings?: Readings | ((me: any) => Readings);
   readonly detector?: (failed: any) => Typed;
   readonly uses?: readonly string[];
   status?(state: any, me: any): object;
@@ -1010,7 +1075,7 @@ type OfType<I, T> = I extends {
   readonly type: T;
 } : never) : never;
 /** The type of a `Process`'s `step` function. */
-type StepOf<K extends Kind, O extends Extensions> = (state: StateOf<K, O>, input: InputOf<K, O>, me: NodeContext<K>) => OneOrMany<Step<K, O>> | undefined;
+type StepOf<K extends Kind, O extends Extensions> = (state: StateOf<K, O>, input: StepInputOf<K, O>, me: NodeContext<K>) => OneOrMany<Step<K, O>> | undefined;
 type SendOf<K extends Kind, O extends Extensions> = K["sends"] | (O extends {
   readonly sends: infer S;
 } ? S : never);
@@ -1023,6 +1088,7 @@ interface ProcessFor<K extends Kind> {
   step(state: any, input: K["inputs"], me: any): OneOrMany<object> | undefined;
   readonly also?: readonly string[];
   readonly inputs?: (me: any) => readonly object[];
+  readonly readings?: Readings | ((me: any) => Readings);
   readonly uses?: readonly string[];
   readonly shows?: {
     readonly [variable: string]: ((state: any) => unknown) | undefined;
@@ -1047,6 +1113,11 @@ type Abstraction<K extends Kind, O extends Extensions> = {
 };
 /** Turns a union into an intersection: a node with several roles has the variables of all of them. */
 type Intersection<U> = (U extends unknown ? (one: U) => void : never) extends (all: infer I) => void ? I : never;
+type WithReadings<I, R> = I extends {
+  readonly type: infer T;
+} ? T extends unknown ? I & {
+  readonly type: T;
+} & FieldsAt<R, T> & FieldsAt<R, "*"> : never : never;
 interface InputContext {
   /** For a node with several roles (`also`): the process that the message is addressed to. */
   readonly to?: string;
@@ -1056,4 +1127,5 @@ interface InputContext {
 type From<I> = I extends unknown ? I & {
   readonly from: string;
 } : never;
+type FieldsAt<R, T> = T extends keyof R ? R[T] : unknown;
 export {};

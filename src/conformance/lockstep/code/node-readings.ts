@@ -3,7 +3,7 @@
  * node's `ReadingHistory`, which is part of its state, and on the model's clock.
  */
 import { cached } from "../../../base/source/index.ts";
-import type { ImmutableMap, State, Value } from "../../../checker/interpreter/index.ts";
+import type { MapValue, State } from "../../../checker/interpreter/index.ts";
 import type { Model, Variable } from "../../../language/ir/index.ts";
 import type { NodeContext, Processes } from "../../protocol/definition/index.ts";
 import {
@@ -125,7 +125,7 @@ export class NodeReadings {
 
   #timeOf({ clock, unit = 1 }: ModelClock, state: State): number {
     const value = state.get(globalVariable(this.#model, clock)!);
-    return unit * Number(typeof value === "number" ? value : (value as ImmutableMap<Value, Value>).get(this.#me.name));
+    return unit * Number(typeof value === "number" ? value : (value as MapValue).entries.get(this.#me.name));
   }
 }
 

@@ -1,0 +1,10 @@
+/// Allows the node to do anything with its own state, so that only a contract or a goal can fail.
+model Poke
+message Poke from Node to Node
+network unordered capacity 1
+process Node as node {
+  action go { send Poke to self }
+  on Poke { }
+}
+fault crash { total: 1 }
+terminal when True
