@@ -79,7 +79,12 @@ describe("the model's clock", () => {
 
   it("may differ between nodes", async () => {
     const seen = new Set<string>();
-    const processes = { Server: { ...limiter({ now: { clock: "skewed", unit: 5 } }), step: () => undefined } };
+    const processes = {
+      Server: {
+        ...limiter({ now: { clock: "skewed", unit: 5 } }),
+        step: () => ({ state: { next: 0, isAsked: true } }),
+      },
+    };
     const record = ({ me, input }: Call) => void (input?.type === "admit" && seen.add(`${me.name} ${input.now}`));
     await compared({ model: "limiter.spec", processes, contract: { record } });
     expect([...seen].sort()).toEqual(["s1 0", "s1 5", "s2 0", "s2 5"]);
@@ -141,7 +146,9 @@ describe("a goal", () => {
   const answer = { state: { isDone: true }, send: { type: "done", to: "client" } };
 
   it("is reached by code that answers only after time has passed", async () => {
-    await compared(looking({ now: { clock: [0, 70_000] } }, (_, { now }) => (now > 60_000 ? answer : undefined), { goal }));
+    await compared(
+      looking({ now: { clock: [0, 70_000] } }, (_, { now }) => (now > 60_000 ? answer : undefined), { goal }),
+    );
     const { message } = await errorOf(lockstep(looking({ now: { clock: [0] } }, () => undefined, { goal })));
     expect(message).toContain("does not reach its goal");
   });
