@@ -51,6 +51,16 @@ export const semanticRules = {
     explanation:
       "A range such as 1..N is empty when N = 0, so a variable of that type could not hold any value. The usual cause is a wrong parameter value.",
   },
+  attacker: {
+    title: "The network attacker is declared or used incorrectly",
+    explanation:
+      "`fault attacker` overhears messages and forges any that it can derive. `secrets` lists the types whose values it cannot guess, and `hashes` the types that it can compute from all their fields but not take apart. Both must be variants or named values. It needs a network with a buffer, has no budget, and cannot be combined with `fault byzantine` or `sent(…)`.\n\n    fault attacker { secrets: {Key, Nonce}, hashes: {Tag}, knows: {k2} }",
+  },
+  fresh: {
+    title: "`fresh` is used outside a `pick`",
+    explanation:
+      "Drawing a fresh value changes the state, so it is a statement. The argument is the name of a declared type. The step is cut if all its values have been drawn.\n\n    pick n in fresh(Nonce)",
+  },
   "fault-on-set": {
     title: "A loss or duplication fault applies to a `network set`",
     explanation:
@@ -263,7 +273,7 @@ export const semanticRules = {
   },
   "unknown-fault": {
     title: "Unknown fault",
-    explanation: "The faults are crash, restart, loss, duplication, disconnect, partition, pause, drift and byzantine.",
+    explanation: "The faults are crash, restart, loss, duplication, disconnect, partition, pause, drift, byzantine and attacker.",
   },
   "unknown-field": {
     title: "A record, message or process has no such field",
@@ -282,7 +292,7 @@ export const semanticRules = {
   "unknown-parameter": {
     title: "Unknown parameter or fault setting",
     explanation:
-      "`--set N=5` sets a `param` of the model, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart.",
+      "`--set N=5` sets a `param` of the model, and `--fault crash.total=1` changes a fault budget. The fault settings are of, atOnce, total, who, forges and restart; the attacker has of, secrets, hashes, knows, memory and active.",
   },
   unordered: {
     title: "An expression breaks the symmetry of interchangeable members",

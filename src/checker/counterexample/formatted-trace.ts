@@ -151,7 +151,10 @@ function shownValue(variable: Variable, value: Value, machine: Machine): ShownVa
     case "budget":
     case "over":
     case "monitor":
+    case "drawn":
       return undefined;
+    case "known":
+      return members(variable.name.replace(".", " knows "), value);
     case "pending":
       // A Boolean if the client is a process; otherwise a map over all clients.
       if (typeof value === "boolean") return value ? flag("awaiting response") : undefined;

@@ -110,6 +110,7 @@ function neverEnabled(model: Model, seen: SeenMarks): readonly Diagnostic[] {
 function unusedFaults(model: Model, seen: SeenMarks): readonly Diagnostic[] {
   const { byzantine, actions, networks, faults } = model;
   const isUsed = (kind: (typeof faults)[number]["kind"]): boolean => {
+    if (kind === "attacker") return seen.mark(coverageMarksOf(model).forged);
     if (kind === "byzantine") {
       const forges = byzantine?.forges ?? [];
       const isAsked =
@@ -124,7 +125,10 @@ function unusedFaults(model: Model, seen: SeenMarks): readonly Diagnostic[] {
     .map(({ kind, span }) => ({
       rule: "unused-fault",
       span,
-      message: kind === "byzantine" ? "no forged message is ever received" : `the ${kind} budget is never used`,
+      message:
+        kind === "byzantine" || kind === "attacker"
+          ? "no forged message is ever received"
+          : `the ${kind} budget is never used`,
     }));
 }
 

@@ -7,6 +7,7 @@
 import { messageText, valueFormatter } from "../../checker/counterexample/index.ts";
 import type { Machine, Step } from "../../checker/interpreter/index.ts";
 import { canonicalText } from "../protocol/runtime/index.ts";
+import { isInjected } from "./model/in-flight-messages.ts";
 import type { Successor } from "./product/outcome.ts";
 import type { Divergence, ProductEvent, ProductState } from "./product/product-state.ts";
 import type { Successors } from "./product/successors.ts";
@@ -33,7 +34,8 @@ function textOf(event: ProductEvent, steps: readonly Step[], machine: Machine): 
     const { type, from, ...fields } = input;
     const content = Object.keys(fields).length === 0 ? "" : ` ${canonicalText(fields, type)}`;
     const part = effects?.interrupted ? `, crash after ${effects.interrupted.performed}` : "";
-    return `${node.name}: ${type}${content}${from === node.name ? "" : ` from ${from}`}${readingsText(readings)}${part}`;
+    const forged = event.received && isInjected(event.received) ? "forged " : "";
+    return `${node.name}: ${forged}${type}${content}${from === node.name ? "" : ` from ${from}`}${readingsText(readings)}${part}`;
   }
   if (event.kind === "round") {
     const received = event.received.map(

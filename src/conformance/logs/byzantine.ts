@@ -10,8 +10,10 @@ import { NoInitialState } from "./model/out-of-bounds.ts";
 export const byzantineNodes = ({ byzantine }: Model, state: State): ImmutableSet<string> =>
   byzantine ? (state.get(byzantine.variable) as ImmutableSet<string>) : ImmutableSet();
 
+/** Whether the message may be forged, by its Byzantine sender or by the attacker. */
 export const isForged = (model: Model, state: State, { message, from }: LoggedMessage): boolean =>
-  byzantineNodes(model, state).has(from) && model.byzantine?.forges.includes(message) === true;
+  model.attacker?.forgeries.has(message.id) ||
+  (byzantineNodes(model, state).has(from) && model.byzantine?.forges.includes(message) === true);
 
 /**
  * Filters the initial states to those whose Byzantine set is the one named in the header. Keeps all of them if the

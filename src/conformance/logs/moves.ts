@@ -197,6 +197,7 @@ export class Moves {
       clock === undefined ||
       (reset.length > 0 && envelope.message.isNotice === true) ||
       byzantineNodes(this.#machine.model, searchNode.state).has(envelope.from) ||
+      this.#machine.model.attacker?.forgeries.has(envelope.message.id) ||
       this.context.messages.canReceive(envelope, searchNode.sends, this.#nodeOf, clock);
     const ignoredVariables =
       item.kind === "event"

@@ -30,7 +30,7 @@ export function silentSteps({ lean: model, budgets }: FittedModel, survey: Surve
   const inOrder = model.networks.some(({ discipline }) => discipline === "fifo");
   if (inOrder && isAlwaysLogged("loss", survey) && losses.length > 0) faults.set("loss", losses.length);
   for (const [kind, total] of budgets) {
-    if (kind === "partition" || kind === "pause" || kind === "byzantine" || kind === "drift") continue;
+    if (["partition", "pause", "byzantine", "attacker", "drift"].includes(kind)) continue;
     const isShown = kind === "disconnect" ? observesResets(survey) : isAlwaysLogged(kind, survey);
     if (isShown || (kind === "loss" && !inOrder)) continue;
     faults.set(kind, total);

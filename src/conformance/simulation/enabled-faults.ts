@@ -3,7 +3,7 @@
  * Undeclared faults are excluded because code written for a lossless network is not wrong if a lost message stalls it.
  * Messages may always be delayed.
  */
-import { type Fault, type Model, notifiedOfResets, resettableConnections } from "../../language/ir/index.ts";
+import { type Fault, type Model, type ProcessType, notifiedOfResets, resettableConnections } from "../../language/ir/index.ts";
 
 export interface EnabledFaults {
   /** The nodes that may crash. */
@@ -17,6 +17,8 @@ export interface EnabledFaults {
   /** Whether messages of this type may be lost, or duplicated. */
   loses(message: string): boolean;
   duplicates(message: string): boolean;
+  /** The message types that the attacker may replay, each with its possible senders and receivers. */
+  readonly attacked: ReadonlyMap<string, Readonly<Record<"from" | "to", readonly string[]>>>;
   /** Whether nodes may be paused. If the model counts ticks, it must declare this fault. */
   readonly pause: boolean;
   /** Whether a partition does more than delay messages: failure detectors report unreachable nodes as failed. */
@@ -29,10 +31,12 @@ export interface EnabledFaults {
   readonly drift: readonly string[];
 }
 
+const namesOf = ({ kinds }: ProcessType): readonly string[] => kinds.flatMap(({ members }) => members);
+
 const all = Number.POSITIVE_INFINITY;
 
 export function enabledFaultsOf(model: Model): EnabledFaults {
-  const { faults, actions, processes, networks } = model;
+  const { faults, actions, processes, networks, attacker } = model;
   const messages = model.messages.filter(({ isNotice }) => !isNotice);
   const declared = faults.filter(({ total, atOnce }) => total !== 0 && atOnce !== 0);
   const has = (kind: Fault["kind"]) => declared.some((fault) => fault.kind === kind);
@@ -63,6 +67,11 @@ export function enabledFaultsOf(model: Model): EnabledFaults {
     duplication: has("duplication") || networks.some(({ discipline }) => discipline === "set"),
     loses: appliesTo("loss"),
     duplicates: appliesTo("duplication"),
+    attacked: new Map(
+      messages
+        .filter(({ id }) => attacker?.forgeries.has(id))
+        .map(({ name, from, to }) => [name, { from: namesOf(from), to: namesOf(to) }]),
+    ),
     pause: has("pause") || !actions.some(({ kind }) => kind === "tick"),
     partition: has("partition"),
     connections: resettableConnections(model),

@@ -12,7 +12,7 @@ export interface RunEvent {
   /** A node, a client, or `network`. */
   readonly who: string;
   readonly what:
-    | { readonly kind: "step"; readonly call: StepCall; readonly isMessage: boolean }
+    | { readonly kind: "step"; readonly call: StepCall; readonly isMessage: boolean; readonly isForged?: boolean }
     | { readonly kind: "client"; readonly line: OperationLine }
     | { readonly kind: "fault"; readonly fault: "crash" | "pause" | "resume" };
   /** The messages that left the node. */

@@ -48,7 +48,7 @@ export function explainRun(
   };
 }
 
-function neededFor({ faults, loss, duplication, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
+function neededFor({ faults, loss, duplication, replay, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
   const names = {
     crash: ["crash", "crashes"],
     partition: ["partition", "partitions"],
@@ -65,6 +65,7 @@ function neededFor({ faults, loss, duplication, reordering, clients, liars = {},
     ...(drift ? ["slow clocks"] : []),
     ...(loss > 0 ? ["lost messages"] : []),
     ...(duplication > 0 ? ["duplicated messages"] : []),
+    ...(replay ? ["replayed messages"] : []),
     ...(reordering ? ["reordered messages"] : []),
     ...(clients > 1 ? [`${clients} clients`] : []),
   ];
@@ -94,7 +95,7 @@ export function runRow({ at, who, what, sent, isInterrupted }: RunEvent): RunRow
       : type === "restart" && isOwn
         ? "restarts"
         : what.isMessage
-          ? `receives ${text} from ${from}`
+          ? `receives ${what.isForged ? "forged " : ""}${text} from ${from}`
           : isOwn
             ? `timer ${text}`
             : from === undefined

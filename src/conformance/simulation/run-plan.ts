@@ -31,6 +31,8 @@ export interface RunPlan {
   /** The fractions of messages that are lost and duplicated. */
   readonly loss: number;
   readonly duplication: number;
+  /** The fraction of messages that the attacker replays, if the model has one. */
+  readonly replay?: number;
   /** Whether messages between the same two nodes may be reordered. */
   readonly reordering: boolean;
   /** The maximum latency of a normal message. */
@@ -65,7 +67,7 @@ export const paceOf = (scale: number, longestDelay = Infinity): number =>
 /** Returns the same plan on a reliable network, with nodes that never fail. */
 export const withoutFaults = (plan: RunPlan): RunPlan => ({
   ...plan,
-  ...{ faults: [], drift: undefined, loss: 0, duplication: 0, reordering: false, lateness: 0 },
+  ...{ faults: [], drift: undefined, loss: 0, duplication: 0, replay: 0, reordering: false, lateness: 0 },
 });
 
 /** Draws a random plan. `scale` is the length of the protocol's timers relative to a typical election timeout. */
@@ -128,5 +130,6 @@ export function drawPlan(
     operations: Math.min(maxOperations, Math.ceil(calm / (leisure / 2 + 30))),
     leisure,
     calm,
+    ...(enabledFaults.attacked.size > 0 && { replay: rate(true) }),
   };
 }

@@ -179,6 +179,7 @@ class Simulation implements NodeEnvironment {
       plan,
       enabledFaults,
       isFaultPhase: () => this.#isFaultPhase,
+      hasNode: (name) => this.#nodesByName.has(name),
       condition: (name) => this.#node(name).condition,
       queueOf: (type) => queues.get(type),
       deliver: (message) => this.#deliver(message),

@@ -56,6 +56,7 @@ export function* shrinkRun(
     for (const none of [
       { loss: 0 },
       { duplication: 0 },
+      ...(best.plan.replay ? [{ replay: 0 }] : []),
       { lateness: 0 },
       { reordering: false },
       { drift: undefined },

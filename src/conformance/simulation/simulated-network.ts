@@ -17,6 +17,8 @@ export interface InFlight extends Outgoing {
   readonly clock?: VectorClock | undefined;
   /** The number of the event that sent it. */
   readonly cause: number;
+  /** Whether it is the attacker's copy of an earlier message. */
+  readonly isForged?: true;
 }
 
 /** The network's view of the rest of the simulation. */
@@ -25,9 +27,10 @@ interface NetworkContext {
   readonly eventLog: EventLog;
   readonly random: Random;
   readonly plan: RunPlan;
-  readonly enabledFaults: Pick<EnabledFaults, "loses" | "duplicates" | "notified">;
+  readonly enabledFaults: Pick<EnabledFaults, "loses" | "duplicates" | "notified" | "attacked">;
   /** Whether faults may still happen. */
   isFaultPhase(): boolean;
+  hasNode(name: string): boolean;
   condition(node: string): "up" | "down" | "paused";
   /** Returns the name of the FIFO queue for a message type that is never reordered, regardless of the plan. */
   queueOf(type: string): string | undefined;
@@ -54,6 +57,7 @@ export class SimulatedNetwork {
     const { random, plan, enabledFaults } = this.#context;
     const { type } = message.message;
     const isFaultPhase = this.#context.isFaultPhase();
+    if (isFaultPhase && plan.replay && random.chance(plan.replay)) this.#scheduleReplay(message);
     if (isFaultPhase && random.chance(plan.loss) && enabledFaults.loses(type)) {
       this.#lose(message);
       return;
@@ -99,6 +103,21 @@ export class SimulatedNetwork {
 
   #resetsOf({ to, message }: InFlight): number {
     return this.#resets.size === 0 ? 0 : (this.#resets.get(`${message.from} ${to}`) ?? 0);
+  }
+
+  /** The attacker delivers a copy later: unchanged, reflected to its sender, or between any other two nodes. */
+  #scheduleReplay(original: InFlight): void {
+    const { eventQueue, random, plan, enabledFaults, hasNode } = this.#context;
+    const ends = enabledFaults.attacked.get(original.message.type);
+    if (!ends) return;
+    const isRedirected = random.chance(0.5);
+    const from = isRedirected ? random.pick(ends.from) : original.message.from;
+    const to = isRedirected ? random.pick(ends.to) : original.to;
+    eventQueue.after(random.between(1, random.pick([plan.latency, plan.calm])), () => {
+      const isReachable = hasNode(to) && this.#context.condition(to) === "up" && !this.separates(from, to);
+      if (isReachable && this.#context.isFaultPhase())
+        this.#context.deliver({ ...original, to, message: { ...original.message, from }, isForged: true });
+    });
   }
 
   #lose(message: InFlight): void {

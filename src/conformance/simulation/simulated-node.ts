@@ -91,12 +91,16 @@ export class SimulatedNode implements NodeBackend {
     if (!live) return;
     const call = live.computeStep(input);
     const isMessage = flight !== undefined;
-    const runEvent = environment.recordEvent(this, { kind: "step", call, isMessage }, flight?.cause ?? cause);
+    const runEvent = environment.recordEvent(
+      this,
+      { kind: "step", call, isMessage, isForged: flight?.isForged },
+      flight?.cause ?? cause,
+    );
     this.#runEvent = runEvent;
     // Merge the sender's clock even if the message changes nothing, to preserve happens-before.
     if (flight?.clock) environment.log?.events(name, [], flight.clock);
     const { happened, unsent } = live.apply(call, isMessage);
-    if (flight && !happened) environment.lost(flight);
+    if (flight && !flight.isForged && !happened) environment.lost(flight);
     for (const outgoing of unsent) environment.lost({ ...outgoing, cause: runEvent.number });
     if (happened) environment.stepped(this, runEvent);
     if (!this.#live) {

@@ -11,6 +11,7 @@ import { checkBounded } from "./declarations/bounded.ts";
 import { type Declared, declare, type TypeSubstitution } from "./declarations/declare.ts";
 import { initializers } from "./declarations/initial-values.ts";
 import { checkAssumptions, lowerStructured, shownParameters } from "./declarations/parameters.ts";
+import { attackerOf } from "./environment/attacker.ts";
 import { observeResets } from "./environment/disconnect.ts";
 import { declareEnvironment, type Environment } from "./environment/environment.ts";
 import { environmentActions } from "./environment/fault-actions.ts";
@@ -78,7 +79,7 @@ function lowerUnit(
     checkBounded(context, stored, declared.names.messages.values());
   }
   checkAssumptions(context, unit, declared.names);
-  const environment = declareEnvironment(context, declared, chosen, declared.variables.length);
+  const environment = declareEnvironment(context, unit, declared, chosen, declared.variables.length);
   const firstId = declared.variables.length + environment.hidden.length;
   const hidden = [
     ...environment.hidden,
@@ -117,6 +118,7 @@ function lowerUnit(
     initializationOrder: order,
     actions,
     byzantine: byzantine(declared, environment),
+    attacker: attackerOf(context, declared.names),
     faults: environment.faults,
     properties: claims.properties,
     behaviours: claims.temporal.behaviours(claims.fairness, actions, constraints),

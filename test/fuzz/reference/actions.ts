@@ -1,5 +1,6 @@
 /** Generates actions, message handlers and task steps, each with its text and its successor function. */
 
+import { afterForging, canForge, isAttacked } from "./attacker.ts";
 import { aboutSender, couldHappen, separated } from "./environment-predicates.ts";
 import { domain, truth } from "./expressions.ts";
 import { contentsOf, heads, isHandshake, received } from "./networks.ts";
@@ -223,7 +224,8 @@ export function handlers(gen: GenContext, message: Message, owner: Kind): readon
           if (condition && Boolean(condition.of(env)) !== wanted) return [];
           const label: Label = { name, kind: "handler", self: envelope.to, values: {}, envelope, forged };
           if (!allow(bound, env)) return [{ label, kind: "cut" } as const];
-          const after = forged ? state : received(world, state, message.network, envelope);
+          const left = forged ? state : received(world, state, message.network, envelope);
+          const after = afterForging(world, left, message, envelope.fields);
           return endingsOf(doing(code), { ...env, state: after }, label);
         });
     return piece<Act>(gen, {
@@ -245,7 +247,7 @@ export function handlers(gen: GenContext, message: Message, owner: Kind): readon
   return acts;
 }
 
-/** The messages that can be delivered in a state: those in flight, and any that Byzantine senders can forge. */
+/** The messages that can be delivered in a state: those in flight, and any that can be forged. */
 function deliveries(
   world: World,
   message: Message,
@@ -263,8 +265,10 @@ function deliveries(
   );
   const forges = world.faults.some(({ kind, messages }) => kind === "byzantine" && messages.includes(message));
   const byzantine = forges ? ((at["!byzantine"] ?? []) as readonly string[]) : [];
-  const forgers = byzantine.filter((member) => message.from.some(({ sort }) => sort.members.includes(member)));
-  const forged = combined<string | Envelope["fields"]>([forgers, allMembers(message.to), contentsOf(message)]).map(
+  const isOpen = isAttacked(world, message);
+  const forgers = allMembers(message.from).filter((member) => isOpen || byzantine.includes(member));
+  const contents = contentsOf(message).filter((content) => !isOpen || canForge(world, state, message, content));
+  const forged = combined<string | Envelope["fields"]>([forgers, allMembers(message.to), contents]).map(
     ([from, to, fields]): Envelope => ({
       message: message.name,
       from: from as string,

@@ -3,6 +3,7 @@
  * actions.
  */
 
+import { isAttacked } from "./attacker.ts";
 import { value } from "./expressions.ts";
 import { expr } from "./operations.ts";
 import { kindOf, processesInScope } from "./reads.ts";
@@ -111,7 +112,7 @@ function tasks({ dice, world }: GenContext, scope: Scope, one: Known): Expr | un
 function inNetwork(gen: GenContext, scope: Scope, word: "sent" | "inFlight"): Expr | undefined {
   const { dice, world } = gen;
   const kept = world.messages.filter(
-    ({ network }) => word === "inFlight" || world.networks[network]?.discipline === "set",
+    (one) => word === "inFlight" || (world.networks[one.network]?.discipline === "set" && !isAttacked(world, one)),
   );
   if (kept.length === 0) return undefined;
   const message = dice.one(kept);

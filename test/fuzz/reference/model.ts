@@ -2,6 +2,7 @@
 
 import type { Dice } from "../soundness/dice.ts";
 import { type Act, action, handlers, type Step, task } from "./actions.ts";
+import { attackerText, declareAttacker, drawing } from "./attacker.ts";
 import {
   declareFaults,
   declareFields,
@@ -66,6 +67,7 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
   declareFields(gen, kinds);
   declareMessages(gen, kinds);
   declareFaults(gen, kinds);
+  declareAttacker(gen);
   const starts = declareStarts(gen);
   const initially = Array.from({ length: dice.chance(8) ? dice.between(1, 2) : 0 }, () =>
     piece<Expr & Switch>(gen, truth(gen, everything(gen), 1)),
@@ -119,6 +121,7 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
     ...own.flatMap((code) => code.lines(starts)),
     ...shared.flatMap((act) => (act.on ? act.lines() : [])),
     ...world.faults.map((fault) => faultText(gen, fault)),
+    ...attackerText(world),
     ...settingsText(gen),
   ];
   return {
@@ -178,6 +181,12 @@ function driverActions(gen: GenContext, kind: Kind): readonly Act[] {
   );
 }
 
+/** Draws a fresh value, which the message that follows may then contain. */
+function sendingFresh(gen: GenContext, scope: Scope): readonly Statement[] {
+  const drawn = drawing(gen, scope)!;
+  return [drawn, sending(gen, drawn.scope!)].flatMap((made) => (made ? [piece<Statement>(gen, made)] : []));
+}
+
 /** Many actions that are each guarded by one value of a variable, to trigger the engine's dispatch on that value. */
 function stateMachine(gen: GenContext, kind: Kind): readonly Act[] {
   const { dice } = gen;
@@ -208,6 +217,7 @@ function ownCode(gen: GenContext, kind: Kind, { rounds, timers, lean }: Profile)
   const actions = [
     ...Array.from({ length: dice.one(lean ? [0, 1] : [1, 1, 2]) }, () => action(gen, kind, timers && dice.chance(35))),
     ...(lean || gen.isLarge ? driverActions(gen, kind) : []),
+    ...(world.pool && !rounds ? [action(gen, kind, false, (scope) => sendingFresh(gen, scope))] : []),
     ...(gen.isLarge && dice.chance(6) ? stateMachine(gen, kind) : []),
   ];
   const received = [...world.messages, ...(world.notice ? [world.notice] : [])]

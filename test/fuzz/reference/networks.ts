@@ -1,4 +1,5 @@
 /** Reference semantics of networks: sending, delivery, loss and duplication. */
+import { overheard } from "./attacker.ts";
 import { bagOf, combined, type Env, type Envelope, includes, type State, subsetsOf, type Value } from "./state.ts";
 import { valuesOf } from "./types.ts";
 import type { Message, Network, World } from "./world.ts";
@@ -53,9 +54,10 @@ export function send(
   const isNew = (envelope: Envelope) =>
     network.discipline !== "set" || !inFlight.some((other) => textOf(other) === textOf(envelope));
   const arriving = envelopes.filter(isNew);
+  const heard = to.length > 0 ? overheard(world, env.state, message, fields) : env.state;
   const sending = (kept: readonly Envelope[]): Env => ({
     ...env,
-    state: changed(env.state, message.network, arranged(network, [...inFlight, ...kept])),
+    state: changed(heard, message.network, arranged(network, [...inFlight, ...kept])),
   });
   if (network.capacity === 0)
     return [arriving.length > 0 && offered(world, env.state) ? { ...env, flow: "failed" } : sending(arriving)];

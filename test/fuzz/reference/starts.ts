@@ -2,6 +2,7 @@
  * Generates initial values, and resets volatile state after a crash. An initial value may read variables that are
  * initialized earlier.
  */
+import { attackerStart } from "./attacker.ts";
 import { truth, value } from "./expressions.ts";
 import { hiddenStarts } from "./faults.ts";
 import { type Env, envIn, having, named, type State, same, type Value } from "./state.ts";
@@ -70,6 +71,7 @@ export function allStarts(world: World, starts: Starts): readonly State[] {
   let states: readonly State[] = hiddenStarts(world).map((hidden) => ({
     at: {
       ...hidden,
+      ...attackerStart(world),
       ...Object.fromEntries(timers),
       ...(world.wide && { [world.wide.name]: 0 }),
       ...(world.rounds !== undefined && { round: 0, "!over": false }),

@@ -1,4 +1,5 @@
 /** Generates random statements, each with its text and its semantics. The shrinker can switch off each statement. */
+import { drawing } from "./attacker.ts";
 import { calling } from "./definitions.ts";
 import { domain, number, stored, truth, value } from "./expressions.ts";
 import { loop, nthMemberLoop } from "./loops.ts";
@@ -65,6 +66,7 @@ function statement(gen: GenContext, scope: Scope, depth: number): Made | undefin
       [inRound || gen.isLarge ? 0 : deep * 4, () => nthMemberLoop(gen, scope)],
       [deep * 2, () => matching(gen, scope, depth)],
       [3, () => picking(gen, scope, depth)],
+      [gen.world.pool && scope.offers ? 4 : 0, () => drawing(gen, scope)],
       [2, () => naming(gen, scope)],
       [inRound ? 0 : 2 + deep * 8, () => calling(gen, scope)],
       [

@@ -62,6 +62,14 @@ export interface Fault {
   readonly isSet: boolean;
 }
 
+export interface Attacker {
+  readonly messages: readonly Message[];
+  readonly secrets: readonly Type[];
+  readonly hashes: readonly Type[];
+  /** What it knows from the start: the names of a type and of one of its members. */
+  readonly knows: readonly (readonly [string, string])[];
+}
+
 /** A typed expression that is readable in the current scope. */
 export interface Known extends Expr {
   readonly type: Type;
@@ -103,6 +111,9 @@ export interface World {
   readonly faults: Fault[];
   /** The built-in message of `fault disconnect`, if some process handles it. Code cannot send it. */
   notice?: Message;
+  attacker?: Attacker;
+  /** The type that `fresh` draws from. */
+  pool?: Sort;
   readonly defines: Define[];
   readonly procedures: Procedure[];
   readonly actions: Askable[];

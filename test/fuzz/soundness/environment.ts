@@ -83,6 +83,10 @@ export function noticeFor(gen: GenContext, kind: Kind): readonly Message[] {
   return [{ name: "disconnect", fields: [], from, to: [kind], network: messages.find(hasConnections)!.network }];
 }
 
+/** Random code may ask whether a message on a `set` network was `sent`, which an attacker rules out. */
+const isAttackable = (message: Message): boolean =>
+  isForgeable(message) && !["synchronous", "set"].includes(message.network.discipline);
+
 export function declareFaults(gen: GenContext, profile: Profile): string[] {
   const { dice, world } = gen;
   if (!profile.faults) return [];
@@ -93,10 +97,12 @@ export function declareFaults(gen: GenContext, profile: Profile): string[] {
     ...(travelling ? ["loss", "duplication", "partition", "loss"] : []),
     ...(world.kinds.some((kind) => peersOf(gen, kind).length > 0) ? ["disconnect", "disconnect"] : []),
     ...(world.messages.length > 0 && world.messages.every(isForgeable) ? ["byzantine"] : []),
+    ...(world.messages.some(isAttackable) ? ["attacker"] : []),
     ...(timed ? ["drift", "drift"] : []),
     "restart",
   ];
   const chosen = [...new Set(Array.from({ length: dice.between(1, 2) }, () => dice.one(possible)))];
+  if (chosen.includes("byzantine") && chosen.includes("attacker")) chosen.splice(chosen.indexOf("attacker"), 1);
   for (const fault of chosen) world.faults.add(fault);
   return chosen.map((fault) => `fault ${fault}${settings(gen, fault)}`);
 }
@@ -105,6 +111,12 @@ function settings(gen: GenContext, fault: string): string {
   const { dice, world } = gen;
   if (fault === "disconnect") return dice.chance(80) ? ` { total: ${dice.between(1, 2)} }` : "";
   const given: string[] = [];
+  if (fault === "attacker") {
+    const secrets = world.types.flatMap((shape) =>
+      (shape.kind === "variant" || (shape.kind === "members" && !shape.process)) && dice.chance(60) ? [shape.name] : [],
+    );
+    return ` { of: ${dice.one(world.messages.filter(isAttackable)).name}, secrets: {${secrets.join(", ")}} }`;
+  }
   const kind = dice.one(world.kinds).members;
   if (fault === "loss" || fault === "duplication") {
     // A `set` network cannot lose or duplicate messages.

@@ -151,7 +151,11 @@ function naming(gen: GenContext, scope: Scope): Made | undefined {
 /** A `pick`, scoped to the rest of the block or to its own block. */
 function picking(gen: GenContext, scope: Scope, inner: (scope: Scope) => Lines): Made {
   const { dice, world } = gen;
-  const from = domain(gen, scope, 1, 3, "any");
+  const pool = world.types.find((shape) => shape.kind === "members" && !shape.process);
+  const from =
+    pool?.kind === "members" && dice.chance(20)
+      ? { text: `fresh(${pool.name})`, item: pool }
+      : domain(gen, scope, 1, 3, "any");
   const name = world.fresh("x");
   const inside = withKnown(scope, { text: name, shape: from.item });
   const where = dice.chance(35) ? ` where ${condition(gen, inside, 1)}` : "";

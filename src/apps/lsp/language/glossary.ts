@@ -46,6 +46,8 @@ export const builtIn = {
     taken(action) # Whether the current step is an instance of this action.
     enabled(action) # Whether some branch of the action can complete in this state.
     canReach(P) # Whether some path leads from this state to a state in which P holds.
+    fresh(Type) # In \`pick n in fresh(Type)\`: the values that were never drawn. The step is cut if there are none.
+    known(value) # Whether the attacker can derive the value. Allowed only in properties and ghosts.
     inFlight(Message) # Whether a matching message is in flight. Filter by fields, \`from\` and \`to\`.`,
   ),
   bool: table("type", "Bool # True or False."),
@@ -96,6 +98,7 @@ export const builtIn = {
     partition # The processes split into two groups, and no message is delivered between them.
     pause # A process takes no steps until it resumes.
     drift # A clock tick that some processes miss.
+    attacker # Overhears messages, and forges any that it can derive from them.
     byzantine # Some processes may send arbitrary messages at any time.`,
   ),
   budgets: table(
@@ -106,6 +109,11 @@ export const builtIn = {
     of: P # The processes or messages that the fault can affect.
     restart: False # Whether crashed processes can restart.
     who: {p} # Exactly these processes are Byzantine.
+    secrets: {T} # The types whose values the attacker cannot guess.
+    hashes: {T} # The types that the attacker can compute from all their fields, but not take apart.
+    knows: {v} # The secret values that the attacker knows from the start.
+    memory: N # How many values the attacker can remember of a type with more than 128 values.
+    active: False # Whether there is an attacker.
     forges: {M} # The messages that may be forged.`,
   ),
 };
@@ -180,7 +188,7 @@ const keywords = `
   disabled # expect disabled step # The step must be disabled at this point.
   deliver # deliver M # Delivers a message that is in flight.
   lose duplicate # lose M · duplicate M # Loses or duplicates a message that is in flight.
-  forge # forge M { … } from p to q # A Byzantine process forges a message.
+  forge # forge M { … } from p to q # A Byzantine process or the attacker forges a message.
   replace # replace declaration # In a variant, replaces the base's declaration of the same name.
   remove # remove x from set · remove name because "…" # Removes an item from a collection; in a variant, removes a declaration of the base.
   send # send M { field: e } to p # Sends a message to one process, or to each process in a set.

@@ -141,7 +141,7 @@ export class SpecificationResolver extends StatementResolver {
 
   #budget(fault: Name, name: Name | undefined, value: Expression): void {
     if (name) this.refer(name, builtIn.budgets);
-    const isOfMessages = name?.text === "forges" || fault.text === "loss" || fault.text === "duplication";
+    const isOfMessages = name?.text === "forges" || ["loss", "duplication", "attacker"].includes(fault.text);
     const listed = withRole(this.symbols, isOfMessages ? "message" : "process");
     this.expressions(name?.text === "of" || name?.text === "forges" ? { values: listed } : this.top, value);
   }

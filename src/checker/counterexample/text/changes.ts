@@ -54,7 +54,13 @@ function variableChanges(
     case "over":
     case "pending":
     case "monitor":
+    case "drawn":
       return [];
+    case "known": {
+      const item = variable.type.kind === "set" ? variable.type.item : undefined;
+      const learned = (after as ImmutableSet<Value>).subtract(before as ImmutableSet<Value>);
+      return [...learned].map((value) => `attacker learns ${show(value, item)}`).sort();
+    }
     case "up":
       return [`${whose === "" ? "" : `${whose} `}${after === true ? "comes up" : "goes down"}`];
     case "paused":

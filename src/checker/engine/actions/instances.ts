@@ -5,11 +5,19 @@
  */
 
 import { assert } from "../../../base/source/index.ts";
-import { type Action, canFail, conjunctsOf, type Expr, type Message, mentions } from "../../../language/ir/index.ts";
-import { holds } from "../code/evaluate.ts";
+import {
+  type Action,
+  canFail,
+  conjunctsOf,
+  type Expr,
+  type Forgery,
+  type Message,
+  mentions,
+} from "../../../language/ir/index.ts";
+import { evaluate, holds } from "../code/evaluate.ts";
 import { type Address, offsetBy, type Value } from "../code/representation.ts";
 import type { Scope } from "../code/routine.ts";
-import { cellOf, countedLoop, fromLocal, hold, scalar, stored } from "../code/values.ts";
+import { cellOf, countedLoop, fromLocal, hold, keep, scalar, stored } from "../code/values.ts";
 import { eachAssignment } from "../expressions/comprehensions.ts";
 import { eachForger, isByzantine, mayForge } from "../expressions/sent.ts";
 import { contentType, type NetworkPlan, type SlotsPlan } from "../layout/plan.ts";
@@ -102,6 +110,7 @@ function instancesOf(action: Action, scope: Scope, visitor: Visitor): Code {
 /** Whether enumerating the parameters and messages cannot fail. */
 function isInfallible({ parameters, receives }: Action, scope: Scope): boolean {
   if (parameters.some(({ domain }) => canFail(domain))) return false;
+  if (receives && scope.routine.unit.model.attacker?.forgeries.has(receives.message.id)) return false;
   return !receives || !mayForge(receives.message, scope) || canForgeAll(scope.routine, receives.message);
 }
 
@@ -177,6 +186,14 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
     return checkInstance(action, late, instance, scope, visitor);
   };
   const inFlight = eachEnvelopeTo(message, self, scope, deliver);
+  const forgery = routine.unit.model.attacker?.forgeries.get(message.id);
+  if (forgery) {
+    const forged = () =>
+      eachOf(routine, message.from, (from) =>
+        eachCandidate(message, forgery, scope, (received) => deliver(from, received, { forged: true })),
+      );
+    return [inFlight, routine.trying(forged, visitor.failed({ forged: false }))];
+  }
   if (!mayForge(message, scope)) return inFlight;
   const me = scalar({ kind: "process", kinds: [...message.to.kinds] }, self, true);
   const forged = eachForger(message, scope, (from) =>
@@ -185,6 +202,20 @@ function eachDelivery(action: Action, late: readonly Expr[], scope: Scope, visit
   const byzantine = isByzantine(me, scope);
   const failing = routine.trying(() => forged, visitor.failed({ forged: false }));
   return [inFlight, byzantine ? when(i32.eqz(byzantine), failing) : failing];
+}
+
+/** Visits the contents that the attacker may try for a message. */
+function eachCandidate(
+  message: Message,
+  { binders, content }: Forgery,
+  scope: Scope,
+  body: (content: Value) => Code,
+): Code {
+  if (binders.length === 0) return eachContent(scope.routine, message, body);
+  return eachAssignment(binders, undefined, scope, () => {
+    const { before, value } = keep(scope.routine, evaluate(content, scope));
+    return [before, body(value)];
+  });
 }
 
 /** Visits the envelopes of a message that `self` can receive now. */

@@ -58,7 +58,7 @@ function executeOne(statement: Stmt, scope: Scope, flow: Flow): Code {
     case "discard":
       return discardAll(statement, scope);
     case "require":
-      return jumpIf(i32.eqz(holds(statement.condition, scope)), flow.blocked);
+      return jumpIf(i32.eqz(holds(statement.condition, scope)), statement.cuts ? flow.cut : flow.blocked);
     case "assert":
       return when(i32.eqz(holds(statement.condition, scope)), routine.fail());
     case "call": {

@@ -51,6 +51,10 @@ function executeOne(statement: Stmt, scope: Scope, branch: Branch): Flow {
       return "next";
     case "require":
       if (holds(statement.condition, scope)) return "next";
+      if (statement.cuts) {
+        branch.exhausted = statement.condition;
+        return "cut";
+      }
       branch.blocked = { reason: `${spanText(statement.condition.span)} is false`, span: statement.condition.span };
       return "blocked";
     case "assert":

@@ -13,7 +13,7 @@ import { holds, type Scope } from "../expressions/scope.ts";
 import { attempt } from "../states/failure.ts";
 import { byzantineMembers, deliverable, distinct, forgersOf, networkOf } from "../states/network.ts";
 import type { Envelope, Failure, Named, StepFilter } from "../states/steps.ts";
-import type { Universe } from "../states/universe.ts";
+import { membersOf, type Universe } from "../states/universe.ts";
 import { combinations } from "../values/domains.ts";
 import type { Value } from "../values/values.ts";
 
@@ -119,10 +119,13 @@ function eachDelivery(subject: Instance, plan: Plan, scope: Scope, visit: Visit,
     any = true;
     receive({ ...subject, envelope, position });
   }
-  for (const from of forgersOf(scope.universe, scope.view, message)) {
+  const forgery = scope.universe.model.attacker?.forgeries.get(message.id);
+  const candidates = () =>
+    forgery ? assignments(forgery.binders, undefined, scope) : contentsOf(message, scope.universe);
+  for (const from of forgery ? membersOf(message.from) : forgersOf(scope.universe, scope.view, message)) {
     if (self === undefined || byzantineMembers(scope.universe, scope.view).has(self)) break;
     const given = known.forgeries?.filter((one) => one.message.id === message.id).map(({ fields }) => [...fields]);
-    const contents = attempt(() => given ?? contentsOf(message, scope.universe));
+    const contents = attempt(() => given ?? candidates());
     if ("failure" in contents) {
       visit(subject, { kind: "failed", failure: contents.failure }, scope);
       return;

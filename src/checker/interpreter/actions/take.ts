@@ -49,7 +49,8 @@ export function take(
         } else
           endings(instance, scope, (ending) => {
             if (ending.kind === "completed") steps.push(stepOf(evaluator.universe, instance, ending.branch));
-            else if (ending.kind === "cut") cuts.push({ network: ending.branch.full });
+            else if (ending.kind === "cut")
+              cuts.push({ network: ending.branch.full, formula: ending.branch.exhausted });
             else if (ending.kind === "failed") {
               const { message: reason, span, values } = ending.failure;
               refuse({ reason, span, values, failure: ending.failure }, instance);

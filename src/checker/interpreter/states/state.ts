@@ -5,7 +5,7 @@
  */
 import type { List } from "immutable";
 import type { Span } from "../../../base/source/index.ts";
-import type { Message, Network, Variable } from "../../../language/ir/index.ts";
+import type { Expr, Message, Network, Variable } from "../../../language/ir/index.ts";
 import type { Value } from "../values/values.ts";
 import type { Choices } from "./choices.ts";
 import type { Named, Parcel, State, Step } from "./steps.ts";
@@ -75,6 +75,8 @@ export class Branch implements View {
   blocked?: { readonly reason: string; readonly span: Span };
   /** The network that had no room for a message, if that blocked or cut the branch. */
   full?: Network;
+  /** The condition that cut the branch because no fresh value was left. */
+  exhausted?: Expr;
 
   constructor(from: Pick<View, "slots" | "networks">, choices: Choices) {
     this.slots = from.slots.slice();

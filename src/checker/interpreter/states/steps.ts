@@ -48,7 +48,7 @@ export interface Label {
   readonly envelope?: Envelope;
   /** The message that the step sent on a network with `capacity 0`, and the handler that received it. */
   readonly handshake?: { readonly handler: Action; readonly envelope: Envelope };
-  /** Whether the envelope was forged by a Byzantine sender. */
+  /** Whether the envelope was forged by a Byzantine sender or by the attacker. */
   readonly forged: boolean;
 }
 
@@ -122,7 +122,7 @@ export interface StepFilter {
   /** A filter on the envelope. */
   readonly envelope?: (envelope: Envelope) => boolean;
   /**
-   * If given, Byzantine senders forge only these contents, because enumerating all possible ones may be too expensive.
+   * If given, only these contents are forged, because enumerating all possible ones may be too expensive.
    */
   readonly forgeries?: readonly Envelope[] | undefined;
   /** Whether refusals should include the values involved. */

@@ -2,6 +2,7 @@
  * Computes the in-flight messages of a model state and those that must be in flight after an implementation step. They
  * are compared by their texts.
  */
+import { cached } from "../../../base/source/index.ts";
 import {
   type Envelope,
   ImmutableSet,
@@ -11,9 +12,16 @@ import {
   type Step,
   type Value,
 } from "../../../checker/interpreter/index.ts";
-import type { Expr, Field, Message, Type } from "../../../language/ir/index.ts";
+import { type Attacker, type Expr, type Field, type Message, mentions, type Type } from "../../../language/ir/index.ts";
 
 const noProcesses = ImmutableSet<Value>();
+
+/** A message that the attacker forged. It is delivered independently of any equal message in the network. */
+interface InjectedEnvelope extends Envelope {
+  readonly isInjected: true;
+}
+
+export const isInjected = (envelope: Envelope): boolean => "isInjected" in envelope;
 
 export class InFlightMessages {
   /** Whether every network retains all messages forever. */
@@ -23,6 +31,8 @@ export class InFlightMessages {
   readonly #envelopeTexts = new WeakMap<Envelope, string>();
   /** Caches forged messages by Byzantine set and recipients. */
   readonly #forgeries = new Map<string, readonly Envelope[]>();
+  /** Interns the attacker's messages by their text. */
+  readonly #injected = new Map<string, InjectedEnvelope>();
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -69,7 +79,10 @@ export class InFlightMessages {
 
   /** Whether receiving the message leaves the network unchanged, because it is retained or was forged. */
   leavesNetworkUnchanged = (state: State, envelope: Envelope): boolean =>
-    this.retains(envelope) || this.byzantine(state).has(envelope.from);
+    this.retains(envelope) || this.isForged(state, envelope);
+
+  isForged = (state: State, envelope: Envelope): boolean =>
+    isInjected(envelope) || this.byzantine(state).has(envelope.from);
 
   /** Returns the messages that must be in flight after receiving `taken` and sending `sent`. */
   after(before: State, taken: readonly Envelope[], sent: readonly Envelope[]): readonly string[] {
@@ -154,9 +167,10 @@ export class InFlightMessages {
     return byzantine ? (state.get(byzantine.variable) as ImmutableSet<Value>) : noProcesses;
   }
 
-  /** Returns every message that Byzantine processes may send to these recipients. */
+  /** Returns every message that Byzantine processes or the attacker may send to these recipients. */
   forged(state: State, receivers: readonly string[]): readonly Envelope[] {
-    const { byzantine } = this.#machine.model;
+    const { byzantine, attacker } = this.#machine.model;
+    if (attacker) return this.#injectable(attacker, state, receivers);
     const byzantineSet = this.byzantine(state);
     if (!byzantine || byzantineSet.size === 0) return [];
     const among = (names: readonly string[], { kinds }: Message["to"]) =>
@@ -174,6 +188,34 @@ export class InFlightMessages {
       });
     this.#forgeries.set(key, forgeries);
     return forgeries;
+  }
+
+  #injectable({ forgeries, knowledge }: Attacker, state: State, receivers: readonly string[]): readonly Envelope[] {
+    const machine = this.#machine;
+    const key = [receivers.join(), ...knowledge.map((variable) => machine.show(state.get(variable)))].join(" ");
+    const members = ({ kinds }: Message["to"]) => kinds.flatMap((kind) => kind.members);
+    const ofMessage = (message: Message): readonly Envelope[] => {
+      const forgery = forgeries.get(message.id);
+      const recipients = members(message.to).filter((name) => receivers.includes(name));
+      if (!forgery || recipients.length === 0) return [];
+      // Whether a field is derivable does not depend on the other fields.
+      const rows = forgery.derivable.reduce<readonly (readonly Value[])[]>(
+        (some, domain) => {
+          const items = machine.items(domain, state) ?? [];
+          return some.flatMap((row) => items.map((item) => [...row, item]));
+        },
+        [[]],
+      );
+      return members(message.from).flatMap((from) =>
+        recipients.flatMap((to) =>
+          rows.map((row) => {
+            const envelope: InjectedEnvelope = { message, from, to, fields: List(row), isInjected: true };
+            return cached(this.#injected, this.textOf(envelope), () => envelope);
+          }),
+        ),
+      );
+    };
+    return cached(this.#forgeries, key, () => machine.model.messages.flatMap(ofMessage));
   }
 
   /** Returns one example per sender of each message type that these processes can receive. */
@@ -214,7 +256,10 @@ export class InFlightMessages {
     );
     if (!handler?.receives) return true;
     const sender = new Map([[handler.receives.sender.id, from]]);
-    return handler.conditions.every(({ condition }) => this.#machine.value(condition, state, undefined, sender, to));
+    const content = new Set([handler.receives.content.id]);
+    return handler.conditions.every(
+      ({ condition }) => mentions(condition, content) || this.#machine.value(condition, state, undefined, sender, to),
+    );
   }
 
   #arranged(texts: readonly string[]): readonly string[] {

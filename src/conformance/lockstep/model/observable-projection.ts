@@ -17,6 +17,8 @@ const observableRoles: ReadonlySet<Variable["role"]> = new Set([
   "paused",
   "side",
   "byzantine",
+  "known",
+  "drawn",
   "round",
   "over",
 ]);

@@ -373,7 +373,7 @@ export class ModelSide {
         this.actionsOf(kind, "restart").map((action) => this.machine.take(state, { action, self: name, explained })),
       );
     const text = this.inFlightMessages.textOf(opening.envelope);
-    const forgeries = [opening.envelope];
+    const forgeries = this.inFlightMessages.isForged(state, opening.envelope) ? [opening.envelope] : [];
     const envelope = (other: Envelope) => this.inFlightMessages.textOf(other) === text;
     return actor.parts
       .filter(({ name }) => name === opening.envelope.to)

@@ -6,6 +6,7 @@ import type { CallResult } from "../code/calls.ts";
 import type { CodeNode, Input, NodeState, StepEffects } from "../code/node.ts";
 import { type MatchResult, type Query, TransitionCache } from "../memo/transition-cache.ts";
 import type { Explained } from "../model/adversary.ts";
+import { isInjected } from "../model/in-flight-messages.ts";
 import type { ModelSide, Opening } from "./model-side.ts";
 import {
   asImplementationError,
@@ -228,7 +229,7 @@ export class NodeSteps {
 const queryOf = (node: CodeNode, opening: Opening, isUp: () => boolean): Query =>
   opening === "restart"
     ? { node, text: opening, on: isUp() ? "memory" : "faults" }
-    : { node, text: opening ? "message" : "", on: "steps" };
+    : { node, text: !opening ? "" : isInjected(opening.envelope) ? "forged message" : "message", on: "steps" };
 
 /**
  * If the code names the model actions of its step, checks that they are correct, because they also appear in its logs.

@@ -9,6 +9,7 @@ import { ArrivingInputs } from "../code/extra-payloads.ts";
 import { inputsInAny } from "../code/inputs.ts";
 import { type CodeNode, hasSentToSelf, type Input, type NodeState } from "../code/node.ts";
 import type { MoveSource } from "../model/adversary.ts";
+import { isInjected } from "../model/in-flight-messages.ts";
 import { NodeSteps } from "./node-steps.ts";
 import {
   asImplementationError,
@@ -187,6 +188,7 @@ export class Successors {
         // Skip messages that the node sent to itself only in the model.
         const isModelOnly =
           node.isCalled(envelope.from) &&
+          !isInjected(envelope) &&
           model.leavesNetworkUnchanged(pair.states[0]!, envelope) &&
           !hasSentToSelf(pair.nodes[at]!, envelope);
         return isModelOnly ? [] : this.steps.take(pair, at, this.inputOf(pair, node, envelope), { envelope });
@@ -197,8 +199,7 @@ export class Successors {
   /** Returns the input with which a message arrives. Equal inputs are usually the same object. */
   inputOf({ states, payload }: ProductState, node: CodeNode, envelope: Envelope): Input {
     const { model, values, forgeries } = this.#sides;
-    const isForged =
-      envelope.message.name in values.views && model.inFlightMessages.byzantine(states[0]!).has(envelope.from);
+    const isForged = envelope.message.name in values.views && model.inFlightMessages.isForged(states[0]!, envelope);
     return ((isForged && forgeries) || this.#arrivals).at(node, envelope, payload);
   }
 

@@ -1,8 +1,9 @@
 /**
- * A table of the inputs that Byzantine nodes can send to one node. They depend on which nodes are Byzantine, and on the
- * in-flight messages that the definition's `forgery` function overhears.
+ * A table of the forged messages that one node can receive. They depend on which nodes are Byzantine, on what the attacker
+ * knows, and on the in-flight messages that the definition's `forgery` function overhears.
  */
 import type { Envelope } from "../../../checker/interpreter/index.ts";
+import type { Variable } from "../../../language/ir/index.ts";
 import type { CodeNode, Input } from "../code/node.ts";
 import { Interner } from "../memo/int-tables.ts";
 import { readSetOf } from "../memo/read-set.ts";
@@ -72,6 +73,8 @@ export class ForgedInputs {
   #newTable(): RowTable<ForgedList> {
     const types = this.#overheard;
     const messages = types.size > 0 ? ({ message }: Envelope) => types.has(message.name) : undefined;
-    return new RowTable(this.#cursor.layout, readSetOf(this.#sides.model.machine.model, { messages }));
+    const { model } = this.#sides.model.machine;
+    const variables = (variable: Variable) => model.attacker?.knowledge.includes(variable) ?? false;
+    return new RowTable(this.#cursor.layout, readSetOf(model, { messages, variables }));
   }
 }

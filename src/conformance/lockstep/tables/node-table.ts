@@ -123,7 +123,7 @@ export class NodeTable {
     this.#views = new RowTable(layout, readSetOf(model, this.#dependencies.local), [at]);
     this.#inboxColumn = layout.inboxColumnOf(this.#node.name);
     this.#inbox = layout.columns[this.#inboxColumn] as InboxColumn | undefined;
-    this.#forged = model.byzantine && new ForgedInputs(cursor, sides, successors, this.#node);
+    this.#forged = (model.byzantine ?? model.attacker) && new ForgedInputs(cursor, sides, successors, this.#node);
   }
 
   /** Returns the node's status in the cursor's row. */

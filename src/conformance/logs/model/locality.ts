@@ -9,6 +9,7 @@ import { eachRead, eachStatement } from "./reads.ts";
 /** Returns the first reason why some action is not local, or undefined if all are. */
 export function whyNotLocal(model: Model): string | undefined {
   if (model.byzantine) return "byzantine processes may send anything";
+  if (model.attacker) return "the attacker may forge messages from what any process has sent";
   const network = model.networks.find(({ discipline }) => discipline === "synchronous");
   if (network) return "the processes run in rounds";
   const written = new Set<Variable>();

@@ -112,7 +112,7 @@ class IterationEffects {
         return false;
       case "require":
         read(statement.condition);
-        this.#earlyExits.add("blocked");
+        this.#earlyExits.add(statement.cuts ? "cut" : "blocked");
         return true;
       case "assert":
         read(statement.condition);

@@ -5,6 +5,7 @@
 import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
 import { processConditions } from "../environment/fault-actions.ts";
+import { Deduction } from "../environment/knowledge.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import { receivedType } from "../expressions/messages.ts";
@@ -189,9 +190,30 @@ function lowerHandler(
   const { scope, receives } = handlerScope(context, names, node, kind, message);
   const guard = node.guard && condition(context, scope, node.guard);
   const bound = node.bound && condition(context, scope, node.bound);
-  const body = block(context, { sends }, scope, node.body);
-  const conditions = [...processConditions(names, kind, node.span), ...connected(names, receives, kind, node)];
+  const attack = underAttack(context, names, receives);
+  const body = [...attack.body, ...block(context, { sends }, scope, node.body)];
+  const conditions = [
+    ...processConditions(names, kind, node.span),
+    ...connected(names, receives, kind, node),
+    ...attack.conditions,
+  ];
   return [draft(`on ${text}`, "handler", node.span, { body, process: kind, receives, guard, bound, conditions })];
+}
+
+/** Restricts a handler to the messages that the attacker can derive. These include all that were really sent. */
+function underAttack(
+  context: Context,
+  { hidden: { attacker } }: Names,
+  { message, content }: NonNullable<Action["receives"]>,
+): Pick<Action, "conditions" | "body"> {
+  if (!attacker?.messages.includes(message)) return { conditions: [], body: [] };
+  const deduction = new Deduction(context, attacker.knowledge, attacker.span);
+  const received = localOf(content, attacker.span);
+  const blocked = "no process sent this message, and the attacker cannot derive it";
+  return {
+    conditions: deduction.isProtected(content.type) ? [{ condition: deduction.canDerive(received), blocked }] : [],
+    body: deduction.claimFresh(received),
+  };
 }
 
 /** The condition that no partition separates the sender from the receiver. */

@@ -5,12 +5,14 @@
 
 import { unreachable } from "../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
+import { freshPick } from "../environment/fresh.ts";
+import { Deduction } from "../environment/knowledge.ts";
 import { bindAll } from "../expressions/binders.ts";
 import { argument } from "../expressions/defines.ts";
 import { coerce, condition, expression, typed, typeSkipped } from "../expressions/expected.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";
 import { lowerMatch } from "../expressions/patterns.ts";
-import { assignment } from "../model/builders.ts";
+import { assignment, comparison, countOf, literalOf } from "../model/builders.ts";
 import type { Expr, Message, Stmt, Variable } from "../model/model.ts";
 import { compatible, includes } from "../model/relations.ts";
 import { hasInterchangeable } from "../model/type-facts.ts";
@@ -48,10 +50,7 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
       result.push(...made.statements);
       inner = made.scope;
     } else if (node.kind === "pick" && !node.body) {
-      const { binders, inner: picked } = bindAll(context, inner, node.binders);
-      const where = node.where && condition(context, picked, node.where);
-      result.push({ kind: "pick", binders, where, body: list(context, code, picked, nodes, at + 1), span: node.span });
-      return result;
+      return [...result, ...pick(context, inner, node, (picked) => list(context, code, picked, nodes, at + 1))];
     } else {
       const lowered = statement(context, code, inner, node);
       if (lowered.length === 0) typeSkipped(context, inner, operandsOf(node));
@@ -59,6 +58,19 @@ function list(context: Context, code: BlockContext, scope: Scope, nodes: readonl
     }
   }
   return result;
+}
+
+function pick(
+  context: Context,
+  scope: Scope,
+  node: Extract<Statement, { kind: "pick" }>,
+  body: (inner: Scope) => Stmt[],
+): Stmt[] {
+  const fresh = freshPick(context, scope, node, body);
+  if (fresh) return fresh;
+  const { binders, inner } = bindAll(context, scope, node.binders);
+  const where = node.where && condition(context, inner, node.where);
+  return [{ kind: "pick", binders, where, body: body(inner), span: node.span }];
 }
 
 function operandsOf(node: Statement): readonly Expression[] {
@@ -123,11 +135,8 @@ function statement(context: Context, code: BlockContext, scope: Scope, node: Sta
       );
       return [{ kind: "for", binders, where, body: block(context, code, inner, node.body), unordered, span }];
     }
-    case "pick": {
-      const { binders, inner } = bindAll(context, scope, node.binders);
-      const where = node.where && condition(context, inner, node.where);
-      return [{ kind: "pick", binders, where, body: node.body ? block(context, code, inner, node.body) : [], span }];
-    }
+    case "pick":
+      return pick(context, scope, node, (inner) => (node.body ? block(context, code, inner, node.body) : []));
     case "send": {
       const message = findMessage(context, scope, node.message);
       if (!message) return [];
@@ -213,7 +222,26 @@ function send(context: Context, code: BlockContext, scope: Scope, node: Sending,
   }
   code.sends?.(message);
   const from: Expr = { kind: "self", type: { kind: "process", kinds: [self] }, span };
-  return [{ kind: "send", message, fields: completeFields(context, scope, message, node.message), from, to, span }];
+  const fields = completeFields(context, scope, message, node.message);
+  return [{ kind: "send", message, fields, from, to, span }, ...overheard(context, scope, message, fields, to)];
+}
+
+/** What the attacker learns from a `send`. */
+function overheard(
+  context: Context,
+  { names }: Scope,
+  message: Message,
+  fields: readonly Expr[],
+  to: Expr,
+): readonly Stmt[] {
+  const { attacker } = names.hidden;
+  if (!attacker?.messages.includes(message)) return [];
+  const { knowledge, span } = attacker;
+  const deduction = new Deduction(context, knowledge, span);
+  const then = fields.flatMap((field) => deduction.overhear(field));
+  if (to.type.kind !== "set" || then.length === 0) return then;
+  const hasReceivers = comparison(">", countOf(to, span), literalOf(0, span), span);
+  return [{ kind: "if", condition: hasReceivers, then, otherwise: [], span }];
 }
 
 /** Sends to the given receivers, or by default to all possible receivers except the sender. */

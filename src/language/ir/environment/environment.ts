@@ -4,7 +4,7 @@
  * `fault-actions.ts`.
  */
 import type { Span } from "../../../base/source/index.ts";
-import type { Expression } from "../../syntax/tree.ts";
+import type { Unit } from "../../syntax/tree.ts";
 import type { Declared, MutableVariable } from "../declarations/declare.ts";
 import { expression } from "../expressions/expected.ts";
 import { literalOf } from "../model/builders.ts";
@@ -16,10 +16,13 @@ import { codeScope } from "../names/scope.ts";
 import { type Constant, evaluateConstant } from "../program/constants.ts";
 import { duplicationOnSet } from "../program/legacy.ts";
 import type { FaultKind, FaultSettings, Settings } from "../program/settings.ts";
+import { declareAttacker } from "./attacker.ts";
+import { declarePools } from "./fresh.ts";
+import { named, nameList } from "./name-lists.ts";
 
 /** A fault with its evaluated settings. */
 export interface FaultPlan {
-  readonly kind: FaultKind;
+  readonly kind: Exclude<FaultKind, "attacker">;
   readonly span: Span;
   readonly atOnce?: number;
   readonly total?: number;
@@ -41,6 +44,7 @@ export interface Environment {
 
 export function declareEnvironment(
   context: Context,
+  unit: Unit,
   declared: Declared,
   settings: Settings,
   firstId: number,
@@ -67,6 +71,7 @@ export function declareEnvironment(
   });
   const plans: FaultPlan[] = [];
   for (const [kind, given] of settings.faults) {
+    if (kind === "attacker") continue;
     const plan = planFault(context, names, kind, given);
     if (!plan || plan.total === 0 || plan.atOnce === 0) continue;
     const { span } = plan;
@@ -103,7 +108,18 @@ export function declareEnvironment(
   }
   declareRounds(names, add, value);
   declareProgramCounters(declared, add);
-  return { plans, faults: plans.map(describe), hidden };
+  declarePools(context, unit, names, (name, type, value, span) =>
+    add(name, type, "drawn", { mode: "value", value }, span),
+  );
+  const attack = settings.faults.get("attacker");
+  if (attack)
+    declareAttacker(context, names, attack, (name, type, value) =>
+      add(name, type, "known", { mode: "value", value }, attack.span),
+    );
+  const { attacker } = names.hidden;
+  const faults = plans.map(describe);
+  if (attacker) faults.push({ kind: "attacker", of: attacker.messages.map(({ name }) => name), span: attacker.span });
+  return { plans, faults, hidden };
 }
 
 const describe = (plan: FaultPlan): Fault => ({
@@ -127,7 +143,12 @@ type Add = (
 ) => MutableVariable;
 type ValueOf = (constant: Constant, span: Span) => Variable["initial"];
 
-function planFault(context: Context, names: Names, kind: FaultKind, given: FaultSettings): FaultPlan | undefined {
+function planFault(
+  context: Context,
+  names: Names,
+  kind: FaultPlan["kind"],
+  given: FaultSettings,
+): FaultPlan | undefined {
   const count = (name: "atOnce" | "total") => {
     const node = given.values.get(name);
     if (!node) return undefined;
@@ -206,38 +227,6 @@ function rejectOnSetNetworks(
       hint: `remove \`fault ${kind}\`, since a \`network set\` already allows non-delivery, or carry ${list(kept)} on a \`network unordered\``,
     },
   );
-}
-
-/** The names in `Server`, `{Server, Client}` or `Server ∪ Client`. */
-function nameList(node: Expression): { readonly text: string; readonly span: Span }[] {
-  switch (node.kind) {
-    case "name":
-      return [{ text: node.name, span: node.span }];
-    case "paren":
-      return nameList(node.inner);
-    case "set":
-      return node.items.flatMap(nameList);
-    case "binary":
-      return node.operator === "union"
-        ? [...nameList(node.left), ...nameList(node.right)]
-        : [{ text: "", span: node.span }];
-    default:
-      return [{ text: "", span: node.span }];
-  }
-}
-
-function named<T>(
-  context: Context,
-  table: ReadonlyMap<string, T>,
-  name: { readonly text: string; readonly span: Span },
-  what: string,
-): T[] {
-  const found = table.get(name.text);
-  if (found) return [found];
-  context.report("unknown-name", name.span, `this is not the name of a ${what}`, {
-    expected: [...table.keys()].join(", ") || `a declared ${what}`,
-  });
-  return [];
 }
 
 /**

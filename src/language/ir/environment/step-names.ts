@@ -23,6 +23,7 @@ const stepsOfFaults: Readonly<Record<FaultKind, readonly string[]>> = {
   pause: ["pause", "resume"],
   drift: ["drift"],
   byzantine: [],
+  attacker: [],
 };
 
 /** The kinds of actions that are written in the model, as opposed to generated. */

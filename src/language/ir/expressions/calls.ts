@@ -13,7 +13,7 @@ import type { HistoryEntry } from "../names/names.ts";
 import { findLocal, type Scope } from "../names/scope.ts";
 import { actionReference, rejectEnabledCycle } from "./action-references.ts";
 import { defineExpression } from "./defines.ts";
-import { correct, membership, partitioned, timerState } from "./environment-reads.ts";
+import { correct, isKnown, membership, partitioned, timerState } from "./environment-reads.ts";
 import {
   checkCommonType,
   coerce,
@@ -61,8 +61,15 @@ export function callExpression(context: Context, scope: Scope, node: Call, expec
     });
     return { kind: "construct", caseIndex: found.index, arguments: values, type: found.type, span };
   }
-  // `inFlight` is not in `builtins`, whose names are reserved, so that a model's own `inFlight` takes precedence.
+  // These are not in `builtins`, whose names are reserved, so that a model's own definitions take precedence.
   if (name === "inFlight") return inFlightCall(context, scope, node);
+  if (name === "known") return isKnown(context, scope, node);
+  if (name === "fresh") {
+    context.report("fresh", span, "`fresh` must be the only domain of a `pick`, with a declared type as its argument", {
+      expected: "pick n in fresh(Nonce)",
+    });
+    return context.poison(span);
+  }
   const known = [...scope.names.defines.keys(), ...Object.keys(builtins), "inFlight", ...scope.names.cases.keys()];
   const near = closest(name, known);
   const advice = didYouMean(near, callee.span) ?? foreignWordGuidance(callee.span, "value");

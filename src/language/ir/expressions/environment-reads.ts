@@ -1,15 +1,16 @@
 /**
- * Lowers queries about the environment: whether a process is up, paused, Byzantine or partitioned, and whether a timer
- * is running.
+ * Lowers queries about the environment: whether a process is up, paused, Byzantine or partitioned, whether a timer is
+ * running, and what the attacker knows.
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
+import { Deduction } from "../environment/knowledge.ts";
 import { comparison, conjunctionOf, domainOf, isIn, literalOf, negation, readOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
-import { expression } from "./expected.ts";
+import { expression, wrongCount } from "./expected.ts";
 
 /** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
 export function membership(
@@ -75,6 +76,19 @@ export function partitioned(context: Context, scope: Scope, node: Extract<Expres
   if (!second) return conjunctionOf([isPartitioned, isIn(first, of, span)], span);
   const apart = comparison("!=", isIn(first, cutOff, span), isIn(second, cutOff, span), span);
   return conjunctionOf([isIn(first, of, span), isIn(second, of, span), apart], span);
+}
+
+/** `known(e)`: the attacker can derive the value. False if the attacker is turned off. */
+export function isKnown(context: Context, scope: Scope, node: Extract<Expression, { kind: "call" }>): Expr {
+  const { span } = node;
+  const [only, more] = node.arguments;
+  if (!only || more) return wrongCount(context, node, "known(value)");
+  if (!scope.names.faults.has("attacker")) context.report("attacker", span, "`known` needs a `fault attacker`");
+  if (!scope.ghosts) context.report("ghost-read", span, "`known` can be used only in properties and ghosts");
+  if (scope.usage) scope.usage.ghosts = true;
+  const value = expression(context, scope, only);
+  const { attacker } = scope.names.hidden;
+  return attacker ? new Deduction(context, attacker.knowledge, span).canDerive(value) : literalOf(false, span);
 }
 
 /** `running(t)`: the timer is started and has not reached 0. `expired(t)`: it has reached 0. */

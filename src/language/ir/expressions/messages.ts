@@ -74,6 +74,10 @@ export function sentExpression(context: Context, scope: Scope, node: Extract<Exp
   if (node.inFlight) {
     if (scope.usage) scope.usage.inFlight = true;
     if (!scope.inFlight) reportInFlightOutsideProperty(context, span, "`inFlight`");
+  } else if (scope.names.hidden.attacker?.messages.includes(message)) {
+    context.report("attacker", span, `\`sent\` would miss the ${message.name} messages that the attacker forges`, {
+      hint: "receive the message in a handler; properties can use `inFlight(…)` for messages that were really sent",
+    });
   } else if (scope.names.networks[message.network]?.discipline !== "set") {
     context.report(
       "sent-needs-set",

@@ -24,6 +24,20 @@ export const assignment = (variable: Variable, owner: Expr | undefined, value: E
   return { kind: "assign", place, value, span };
 };
 
+/** `insert item into variable`, for a global set. */
+export function insertion(variable: Variable, item: Expr, span: Span): Stmt {
+  const { type } = variable;
+  const larger: Type = type.kind === "set" && type.max !== undefined ? { ...type, max: type.max + 1 } : type;
+  const operand: Expr = {
+    kind: "builtin",
+    name: "insert",
+    arguments: [readOf(variable, undefined, span), item],
+    type: larger,
+    span,
+  };
+  return assignment(variable, undefined, larger === type ? operand : { kind: "checked", operand, type, span }, span);
+}
+
 export const comparison = (
   operator: "<" | "<=" | ">" | ">=" | "=" | "!=",
   left: Expr,

@@ -70,7 +70,8 @@ export type Stmt =
     }
   /** Removes every message from `from` to `to` on a `fifo` or `unordered` network. Only `fault disconnect` has it. */
   | { readonly kind: "discard"; readonly network: number; readonly from: Expr; readonly to: Expr; readonly span: Span }
-  | { readonly kind: "require"; readonly condition: Expr; readonly span: Span }
+  /** Discards the branch if the condition is false. With `cuts`, the branch counts as cut by a bound instead. */
+  | { readonly kind: "require"; readonly condition: Expr; readonly cuts?: true; readonly span: Span }
   | { readonly kind: "assert"; readonly condition: Expr; readonly why: string; readonly span: Span }
   /** Runs the procedure's body with its parameters bound. A `leave` in the body exits only the procedure. */
   | { readonly kind: "call"; readonly procedure: Procedure; readonly arguments: readonly Expr[]; readonly span: Span }

@@ -21,6 +21,8 @@ export interface Variable {
    * - `control`: a task's program counter, a variant whose last case is `done`
    * - `up`, `paused`: per-process flags
    * - `byzantine`: the set of Byzantine processes
+   * - `known`: the values of one type that the attacker knows
+   * - `drawn`: the values of one type that `fresh` has drawn
    * - `side`: the set of processes on one side of a partition
    * - `budget`: how often a fault has occurred
    * - `round`: the next round to run
@@ -35,6 +37,8 @@ export interface Variable {
     | "up"
     | "paused"
     | "byzantine"
+    | "known"
+    | "drawn"
     | "side"
     | "budget"
     | "round"

@@ -13,7 +13,7 @@ import type { Diagnostic, Phase, Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { Behaviours } from "./behaviours.ts";
 import type { Expr } from "./code.ts";
-import type { Action, Citation, Message, Variable } from "./declarations.ts";
+import type { Action, Binder, Citation, Message, Variable } from "./declarations.ts";
 import type { ModelHistory } from "./histories.ts";
 import type { ProcessKind } from "./types.ts";
 
@@ -43,6 +43,7 @@ export interface Model {
    * may forge.
    */
   readonly byzantine?: { readonly variable: Variable; readonly forges: readonly Message[] };
+  readonly attacker?: Attacker;
   /** The enabled faults and their budgets, which verdicts report as their bounds. */
   readonly faults: readonly Fault[];
   readonly properties: readonly Property[];
@@ -64,6 +65,25 @@ export interface Model {
   readonly deprecations: readonly Deprecation[];
   /** Type-checks an ad hoc expression about a state or step, in the scope of this model. */
   readonly query?: (expression: Expression) => Phase<Expr>;
+}
+
+/**
+ * The network attacker. A handler can receive any candidate in `forgeries` from any declared sender; one of its
+ * `conditions` rejects those that the attacker cannot derive.
+ */
+export interface Attacker {
+  /** By message id, for the messages that it overhears and forges. */
+  readonly forgeries: ReadonlyMap<number, Forgery>;
+  /** The variables that determine what it can derive. */
+  readonly knowledge: readonly Variable[];
+}
+
+/** The candidates for a forged message: one binder per field, and the record of their values. */
+export interface Forgery {
+  readonly binders: readonly Binder[];
+  readonly content: Expr;
+  /** For each field, the set of exactly those candidates that the attacker can derive. */
+  readonly derivable: readonly Expr[];
 }
 
 export interface Deprecation extends Diagnostic {
@@ -143,7 +163,8 @@ export interface Fault {
     | "partition"
     | "pause"
     | "drift"
-    | "byzantine";
+    | "byzantine"
+    | "attacker";
   /** The names of the process types or messages that it can affect. */
   readonly of: readonly string[];
   readonly atOnce?: number;

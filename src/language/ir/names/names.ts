@@ -64,12 +64,28 @@ export interface Monitor extends Record<ClientEvent["kind"], (event: ClientEvent
   readonly ways: Variable;
 }
 
+/** What the attacker knows of each secret type and each hash type. */
+export type Knowledge = ReadonlyMap<
+  Type,
+  {
+    readonly known: Variable;
+    readonly isHash: boolean;
+    /** Whether it knows a value from the start. */
+    readonly isGiven: boolean;
+    /** The values that processes have drawn with `fresh`, if the attacker can draw the others. */
+    readonly pool?: Variable;
+  }
+>;
+
 /** The hidden variables of the environment, which `up(p)` and similar functions read. */
 interface Hidden {
   readonly up: Map<ProcessKind, Variable>;
   readonly paused: Map<ProcessKind, Variable>;
   readonly controls: Map<ProcessKind, Variable[]>;
   byzantine?: Variable;
+  attacker?: { readonly messages: readonly Message[]; readonly knowledge: Knowledge; readonly span: Span };
+  /** The values that `fresh` has drawn, by type. */
+  readonly drawn: Map<Type, Variable>;
   side?: { readonly variable: Variable; readonly of: ProcessType };
   round?: Variable;
   over?: Variable;
@@ -111,7 +127,7 @@ export class Names implements ConstantNames {
   readonly outer?: Names;
   /** The faults that are declared or set, including those with a budget of 0. */
   readonly faults = new Set<string>();
-  readonly hidden: Hidden = { up: new Map(), paused: new Map(), controls: new Map(), crashes: false };
+  readonly hidden: Hidden = { up: new Map(), paused: new Map(), controls: new Map(), drawn: new Map(), crashes: false };
   readonly actions: Action[] = [];
   /** Not a `#` field, because `inObject` makes views of this object with `Object.create`. */
   protected readonly actionsByName = { upTo: 0, lists: new Map<string, Action[]>() };

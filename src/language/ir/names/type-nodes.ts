@@ -13,7 +13,7 @@ const maxSize = 2 ** 31 - 1;
 /** The largest integer that is represented exactly. */
 const maxInteger = Number.MAX_SAFE_INTEGER;
 /** A set over a type with up to this many values is a bit set. Larger ones need a maximum size. */
-const maxBitSetValues = 128;
+export const maxBitSetValues = 128;
 /** Every member's name is allocated, so a mistyped range must not exhaust memory. */
 const maxMembers = 1_000_000;
 

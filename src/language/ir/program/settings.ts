@@ -13,12 +13,14 @@ const faultKinds = [
   "pause",
   "drift",
   "byzantine",
+  "attacker",
 ] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 /** The names of a fault's settings. */
 const faultSettings = ["of", "atOnce", "total", "who", "forges", "restart"] as const;
-type FaultSetting = (typeof faultSettings)[number];
+const attackerSettings = ["of", "secrets", "hashes", "knows", "memory", "active", "total"] as const;
+type FaultSetting = (typeof faultSettings)[number] | (typeof attackerSettings)[number];
 
 export interface FaultSettings {
   readonly span: Span;
@@ -32,7 +34,6 @@ export interface Settings {
 }
 
 const isFault = (name: string): name is FaultKind => (faultKinds as readonly string[]).includes(name);
-const isFaultSetting = (name: string): name is FaultSetting => (faultSettings as readonly string[]).includes(name);
 
 /** `N`, `crash.total`. */
 export const settingName = ({ target }: Setting): string =>
@@ -122,13 +123,15 @@ function setFault(
   const name =
     given ??
     (setting.target.kind === "path" && setting.target.names.length === 1 ? (setting.target.names[0]?.text ?? "") : "");
-  if (isFaultSetting(name)) {
-    values.set(name, setting.value);
+  const allowed: readonly FaultSetting[] = kind === "attacker" ? attackerSettings : faultSettings;
+  const known = allowed.find((one) => one === name);
+  if (known) {
+    values.set(known, setting.value);
     return;
   }
-  const near = closest(name, faultSettings);
+  const near = closest(name, allowed);
   reporter.report("unknown-parameter", setting.span, `\`fault ${kind}\` has no setting \`${name}\``, {
-    expected: faultSettings.join(", "),
+    expected: allowed.join(", "),
     ...didYouMean(near, setting.span, name),
   });
 }

@@ -88,7 +88,7 @@ function rejectUnmappable(context: Context, node: MappingDeclaration, model: Mod
     ? "sends messages"
     : hidden?.role === "control"
       ? "has tasks"
-      : "has faults, rounds or a history, whose hidden variables cannot be mapped";
+      : "has faults, rounds, fresh values or a history, whose hidden variables cannot be mapped";
   context.report("refinement", node.target.span, `${model.name} cannot be refined, because it ${has}`, {
     hint: "an abstract model can have only variables and actions; represent its messages with a `state` or `shared` variable",
   });

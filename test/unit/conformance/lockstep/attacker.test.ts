@@ -1,0 +1,69 @@
+/** Tests code against a model with a network attacker: in lock-step, in simulation, and by validating its logs. */
+import { describe, expect, it } from "vitest";
+import { lockstep, type Process, type Protocol, simulate } from "../../../../src/index.ts";
+import { failureOf } from "./failure.ts";
+
+const tagOf = (nonce: string) => ({ Mac: ["key1", nonce] });
+
+const owner: Process = {
+  recover: () => ({}),
+  step: (_state, { type, from, nonce }) =>
+    type === "Challenge" ? { send: { type: "Response", to: from, tag: tagOf(nonce) } } : undefined,
+};
+
+type Accepts = (nonce: string, pending: string) => boolean;
+
+const lock = (accepts: Accepts = (nonce, pending) => nonce === pending, nonceOf = (count: number) => count): Process => ({
+  recover: (disk) => ({ pending: null, count: 0, ...disk }),
+  step({ pending, count }, { type, tag }, { parameters }) {
+    if (type === "challenge" && pending === null && count < parameters.Nonces) {
+      const state = { pending: `n${nonceOf(count + 1)}`, count: count + 1 };
+      return { state, store: state, send: { type: "Challenge", to: "owner", nonce: state.pending } };
+    }
+    if (type !== "Response" || pending === null || !accepts(tag.Mac[1], pending)) return undefined;
+    return { state: { pending: null, count }, store: { pending: null } };
+  },
+});
+
+const acceptsOldAnswers = lock((nonce, pending) => nonce === pending || nonce === "n1");
+
+describe.each(["tables", "interpreter"] as const)("lock-step with %s", (engine) => {
+  it("accepts correct code, which receives exactly the derivable messages", async () => {
+    const tags = new Set<string>();
+    const contract: Protocol["contract"] = {
+      listens: ({ input, before }) => void (input?.tag && tags.add(`${before.count} ${input.tag.Mac[1]}`)),
+    };
+    const { pairs } = await lockstep({ model: "door.spec", processes: { Lock: lock(), Owner: owner }, contract }, {}, { engine });
+    expect([...tags].sort()).toEqual(["0 n0", "1 n0", "1 n1", "2 n0", "2 n1", "2 n2"]);
+    expect(pairs).toBe(0);
+  });
+
+  it("finds code that accepts a replayed answer", async () => {
+    const report = await failureOf("door.spec", { Lock: acceptsOldAnswers, Owner: owner }, { engine });
+    expect(report).toMatch(/receives forged\s+Response/);
+  });
+
+  it("finds code that reuses a nonce", async () => {
+    const report = await failureOf("door.spec", { Lock: lock(undefined, () => 1), Owner: owner }, { engine });
+    expect(report).toMatch(/lock.pending +Some\(n1\) +Some\(n2\)/);
+  });
+});
+
+describe("simulation", () => {
+  const protocol = (Lock: Process): Protocol => ({
+    model: "door.spec",
+    processes: { Lock, Owner: owner },
+    runs: { Nonces: 12 },
+    properties: () => ({ runs: () => undefined }),
+  });
+
+  it("replays messages, and validation accepts the logs", async () => {
+    const { sizes } = await simulate(protocol(lock()), { seeds: 8, validate: "all" });
+    expect(sizes[0]!.validated).toHaveLength(8);
+  });
+
+  it("finds code that accepts a replayed answer", async () => {
+    const run = simulate(protocol(lock(() => true)), { seeds: 20, validate: "all" });
+    await expect(run).rejects.toThrow(/receives forged\s+Response/);
+  });
+});
