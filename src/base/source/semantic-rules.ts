@@ -273,7 +273,8 @@ export const semanticRules = {
   },
   "unknown-fault": {
     title: "Unknown fault",
-    explanation: "The faults are crash, restart, loss, duplication, disconnect, partition, pause, drift, byzantine and attacker.",
+    explanation:
+      "The faults are crash, restart, loss, duplication, disconnect, partition, pause, drift, byzantine and attacker.",
   },
   "unknown-field": {
     title: "A record, message or process has no such field",

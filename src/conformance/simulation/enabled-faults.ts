@@ -3,7 +3,13 @@
  * Undeclared faults are excluded because code written for a lossless network is not wrong if a lost message stalls it.
  * Messages may always be delayed.
  */
-import { type Fault, type Model, type ProcessType, notifiedOfResets, resettableConnections } from "../../language/ir/index.ts";
+import {
+  type Fault,
+  type Model,
+  notifiedOfResets,
+  type ProcessType,
+  resettableConnections,
+} from "../../language/ir/index.ts";
 
 export interface EnabledFaults {
   /** The nodes that may crash. */

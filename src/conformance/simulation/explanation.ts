@@ -48,7 +48,16 @@ export function explainRun(
   };
 }
 
-function neededFor({ faults, loss, duplication, replay, reordering, clients, liars = {}, drift }: RunPlan): readonly string[] {
+function neededFor({
+  faults,
+  loss,
+  duplication,
+  replay,
+  reordering,
+  clients,
+  liars = {},
+  drift,
+}: RunPlan): readonly string[] {
   const names = {
     crash: ["crash", "crashes"],
     partition: ["partition", "partitions"],

@@ -42,7 +42,8 @@ export function declareAttacker({ dice, world, fresh }: GenContext): void {
   world.messages.push(message);
   // A fault without a list of messages applies to this one too.
   for (const [at, fault] of world.faults.entries())
-    if (fault.messages.length === world.messages.length - 1) world.faults[at] = { ...fault, messages: [...world.messages] };
+    if (fault.messages.length === world.messages.length - 1)
+      world.faults[at] = { ...fault, messages: [...world.messages] };
   if (dice.chance(70)) world.pool = sort;
   if (dice.chance(15)) return;
   const role = dice.one(["secrets", "hashes", "hashes", "neither"]);
@@ -84,7 +85,9 @@ export function drawing({ world: { pool }, fresh }: GenContext, scope: Scope): M
       const drawn = env.state.at["!drawn"] as readonly Value[];
       const left = valuesOf(type).filter((one) => !includes(drawn, one) && !knows(env.state, [type, one]));
       if (left.length === 0) return [{ ...env, flow: "cut" }];
-      return left.map((one) => named({ ...env, state: having(env.state, "!drawn", setOf([...drawn, one])) }, name, one));
+      return left.map((one) =>
+        named({ ...env, state: having(env.state, "!drawn", setOf([...drawn, one])) }, name, one),
+      );
     },
   };
 }
@@ -112,7 +115,11 @@ function componentsOf([type, value]: Part): readonly Part[] {
 const isAmong = (types: readonly Type[], [type]: Part): boolean => types.some((one) => write(one) === write(type));
 const knows = ({ at }: State, [type, value]: Part): boolean => includes(at["!known"] ?? [], [write(type), value]);
 const learning = (state: State, parts: readonly Part[]): State =>
-  having(state, "!known", setOf([...(state.at["!known"] as Value[]), ...parts.map(([type, value]) => [write(type), value])]));
+  having(
+    state,
+    "!known",
+    setOf([...(state.at["!known"] as Value[]), ...parts.map(([type, value]) => [write(type), value])]),
+  );
 
 /** Whether the attacker can draw this value as a nonce of its own. */
 const canDraw = ({ attacker, pool }: World, { at }: State, [type, value]: Part): boolean =>
@@ -124,7 +131,8 @@ function canDerive(world: World, state: State, part: Part): boolean {
   return componentsOf(part).every((inner) => canDerive(world, state, inner));
 }
 
-export const isAttacked = ({ attacker }: World, message: Message): boolean => attacker?.messages.includes(message) ?? false;
+export const isAttacked = ({ attacker }: World, message: Message): boolean =>
+  attacker?.messages.includes(message) ?? false;
 
 export const canForge = (world: World, state: State, { fields }: Message, content: Value): boolean =>
   canDerive(world, state, [{ kind: "record", fields }, content]);
@@ -133,9 +141,15 @@ export const canForge = (world: World, state: State, { fields }: Message, conten
 export function overheard(world: World, state: State, message: Message, content: Value): State {
   if (!isAttacked(world, message)) return state;
   const { secrets, hashes } = world.attacker!;
-  const visible = (part: Part): readonly Part[] => [part, ...(isAmong(hashes, part) ? [] : componentsOf(part).flatMap(visible))];
+  const visible = (part: Part): readonly Part[] => [
+    part,
+    ...(isAmong(hashes, part) ? [] : componentsOf(part).flatMap(visible)),
+  ];
   const parts = visible([{ kind: "record", fields: message.fields }, content]);
-  return learning(state, parts.filter((part) => isAmong([...secrets, ...hashes], part)));
+  return learning(
+    state,
+    parts.filter((part) => isAmong([...secrets, ...hashes], part)),
+  );
 }
 
 /** The state after a forged message has used up the attacker's own nonces in it. */
@@ -143,5 +157,8 @@ export function afterForging(world: World, state: State, message: Message, conte
   if (!isAttacked(world, message)) return state;
   const all = (part: Part): readonly Part[] => [part, ...componentsOf(part).flatMap(all)];
   const parts = all([{ kind: "record", fields: message.fields }, content]);
-  return learning(state, parts.filter((part) => canDraw(world, state, part)));
+  return learning(
+    state,
+    parts.filter((part) => canDraw(world, state, part)),
+  );
 }

@@ -31,7 +31,11 @@ describe.each(["compiled", "interpreter"] as const)("%s", (engine) => {
     ["make a MAC with another key", false, ["tag: Tag", mac, "msg.tag = Mac(k1, False)", ", knows: {k2}"]],
     ["make a MAC with a key that was sent", true, ["tag: Tag, key: Key", `${mac}, key: k1`, "¬msg.tag.text"]],
     ["take the key out of a MAC", false, ["tag: Tag, key: Option<Key>", `${mac}, key: None`, "msg.key ≠ None"]],
-    ["read a secret variant", true, ["s: Signed, key: Option<Key>", "s: Signature(k1, True), key: None", "msg.key ≠ None"]],
+    [
+      "read a secret variant",
+      true,
+      ["s: Signed, key: Option<Key>", "s: Signature(k1, True), key: None", "msg.key ≠ None"],
+    ],
     ["make a secret variant from its fields", false, ["s: Signed", "s: Signature(k1, True)", "¬msg.s.text"]],
     ["regroup nested values", true, ["x: (Seq<Tag, 2>, Set<Key>)", "x: ([Mac(k1, True)], {})", "len(msg.x.0) = 2"]],
     ["guess inside a collection", false, ["x: Set<Key>", "x: {k1}", "k2 ∈ msg.x"]],
@@ -64,7 +68,10 @@ describe.each(["compiled", "interpreter"] as const)("%s", (engine) => {
 
   it.runIf(engine === "compiled")("keeps nonces and processes interchangeable", async () => {
     const model = modelOf(nonces);
-    const [plain, reduced] = [await check(model), await check(model, { renaming: { ...allSymmetry(model), fewStates: 0 } })];
+    const [plain, reduced] = [
+      await check(model),
+      await check(model, { renaming: { ...allSymmetry(model), fewStates: 0 } }),
+    ];
     expect(summary(reduced)).toBe(summary(plain));
     expect(reduced.verdict.statistics.states).toBeLessThan(plain.verdict.statistics.states / 6);
   });

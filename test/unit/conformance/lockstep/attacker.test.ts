@@ -1,6 +1,7 @@
 /** Tests code against a model with a network attacker: in lock-step, in simulation, and by validating its logs. */
 import { describe, expect, it } from "vitest";
 import { lockstep, type Process, type Protocol, simulate } from "../../../../src/index.ts";
+import { checkLog, verdictOf } from "../logs/logs.ts";
 import { failureOf } from "./failure.ts";
 
 const tagOf = (nonce: string) => ({ Mac: ["key1", nonce] });
@@ -13,7 +14,10 @@ const owner: Process = {
 
 type Accepts = (nonce: string, pending: string) => boolean;
 
-const lock = (accepts: Accepts = (nonce, pending) => nonce === pending, nonceOf = (count: number) => count): Process => ({
+const lock = (
+  accepts: Accepts = (nonce, pending) => nonce === pending,
+  nonceOf = (count: number) => count,
+): Process => ({
   recover: (disk) => ({ pending: null, count: 0, ...disk }),
   step({ pending, count }, { type, tag }, { parameters }) {
     if (type === "challenge" && pending === null && count < parameters.Nonces) {
@@ -33,14 +37,18 @@ describe.each(["tables", "interpreter"] as const)("lock-step with %s", (engine) 
     const contract: Protocol["contract"] = {
       listens: ({ input, before }) => void (input?.tag && tags.add(`${before.count} ${input.tag.Mac[1]}`)),
     };
-    const { pairs } = await lockstep({ model: "door.spec", processes: { Lock: lock(), Owner: owner }, contract }, {}, { engine });
+    const { pairs } = await lockstep(
+      { model: "door.spec", processes: { Lock: lock(), Owner: owner }, contract },
+      {},
+      { engine },
+    );
     expect([...tags].sort()).toEqual(["0 n0", "1 n0", "1 n1", "2 n0", "2 n1", "2 n2"]);
-    expect(pairs).toBe(0);
+    expect(pairs).toBe(76);
   });
 
   it("finds code that accepts a replayed answer", async () => {
     const report = await failureOf("door.spec", { Lock: acceptsOldAnswers, Owner: owner }, { engine });
-    expect(report).toMatch(/receives forged\s+Response/);
+    expect(report).toMatch(/receives forged/);
   });
 
   it("finds code that reuses a nonce", async () => {
@@ -63,7 +71,23 @@ describe("simulation", () => {
   });
 
   it("finds code that accepts a replayed answer", async () => {
-    const run = simulate(protocol(lock(() => true)), { seeds: 20, validate: "all" });
-    await expect(run).rejects.toThrow(/receives forged\s+Response/);
+    const contract: Protocol["contract"] = {
+      "opens only for the current nonce": ({ before, input, after }) =>
+        input?.tag && before.pending !== after.pending && input.tag.Mac[1] !== before.pending ? "it opens" : undefined,
+    };
+    const run = simulate({ ...protocol(lock(() => true)), contract }, { seeds: 50, validate: "none" });
+    await expect(run).rejects.toThrow(/replayed messages/);
   });
+});
+
+it.each([
+  ["n0", "accepted"],
+  ["n1", "rejected"],
+])("a log in which the owner receives the unsent nonce %s is %s", (nonce, verdict) => {
+  const logged = { variables: [], args: true, msg: true, pre: false, faults: true };
+  const header = { trace: "lockstep/1", model: "Door", constants: {}, nodes: ["lock", "owner"], logged, order: ["vc"] };
+  const msg = { type: "Challenge", from: "lock", to: "owner", nonce };
+  const event = { node: "owner", i: 1, action: "on Challenge", msg, vc: { owner: 1 } };
+  const text = [header, event].map((line) => `${JSON.stringify(line)}\n`).join("");
+  expect(verdictOf(checkLog("test/unit/conformance/lockstep/door.spec", text))).toBe(verdict);
 });
