@@ -3,6 +3,7 @@
  * are the only ones that access files, the network and the clock.
  */
 
+export type { ControlResult } from "./clients/node-control.ts";
 export { type ConnectionSettings, type Listener, NodeLinks } from "./clients/node-links.ts";
 export type { RequestKind } from "./clients/open-requests.ts";
 export type { Feedback, Shell, ShellSettings } from "./clients/shell.ts";
@@ -23,6 +24,7 @@ export {
 } from "./network/addresses.ts";
 export { Link } from "./network/link.ts";
 export { type Answer, NodeServer } from "./network/node-server.ts";
+export { shorten } from "./node/control.ts";
 export { type CrashPoint, dieAfter, never } from "./node/crash-point.ts";
 export { type NodeFileOptions, type NodeFiles, openNodeFiles, storedIdentity } from "./node/node-files.ts";
 export type { ProcessNode } from "./node/process-node.ts";

@@ -4,8 +4,10 @@
  * input closes.
  */
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { wipeFolder } from "./disk/wipe.ts";
 import { type Address, findFreeAddresses, showAddress } from "./network/addresses.ts";
 import type { Failure } from "./outside/failure.ts";
 
@@ -14,6 +16,8 @@ export interface ClusterSettings {
   readonly program: string;
   readonly protocol: string;
   readonly nodes: readonly string[];
+  /** The nodes that start only if they have run before (default: none). */
+  readonly spare?: readonly string[];
   /** The parent of the nodes' data folders. */
   readonly folder: string;
   /** The path of the shared key file. */
@@ -39,6 +43,10 @@ interface Member {
   /** Whether it was asked to stop. */
   isStopRequested: boolean;
   isPaused: boolean;
+  /** The nodes from which it is cut. */
+  readonly cut: Set<string>;
+  /** Resolves once its latest process is listening or has failed to start. */
+  started?: Promise<Failure | undefined>;
   /** The lines that it has written to standard error since it was last started. */
   errors: string[];
 }
@@ -62,7 +70,7 @@ export class Cluster {
     this.#members = new Map(
       [...addresses].map(([node, address]) => [
         node,
-        { address, process: undefined, isStopRequested: false, isPaused: false, errors: [] },
+        { address, process: undefined, isStopRequested: false, isPaused: false, cut: new Set(), errors: [] },
       ]),
     );
   }
@@ -81,7 +89,8 @@ export class Cluster {
     const cluster = new Cluster(settings, addresses);
     const stop = () => void cluster.stop();
     ended?.addEventListener("abort", stop);
-    const failures = await Promise.all(settings.nodes.map((node) => cluster.start(node)));
+    const wanted = settings.nodes.filter((node) => !settings.spare?.includes(node) || cluster.hasRun(node));
+    const failures = await Promise.all(wanted.map((node) => cluster.start(node)));
     ended?.removeEventListener("abort", stop);
     const failure = failures.find((one) => one !== undefined);
     if (failure) await cluster.stop();
@@ -90,6 +99,32 @@ export class Cluster {
 
   isRunning(node: string): boolean {
     return this.#members.get(node)?.process !== undefined;
+  }
+
+  isPaused(node: string): boolean {
+    return this.isRunning(node) && this.#members.get(node)?.isPaused === true;
+  }
+
+  /** Whether the node has a data folder. */
+  hasRun(node: string): boolean {
+    return existsSync(join(this.#settings.folder, node));
+  }
+
+  cutPeersOf(node: string): readonly string[] {
+    return this.#settings.nodes.filter((peer) => this.#members.get(node)?.cut.has(peer));
+  }
+
+  /** Records a cut or its end, for the next start of either node. Running nodes must be told over the network. */
+  setCut(one: string, other: string, isCut: boolean): void {
+    const change = isCut ? "add" : "delete";
+    this.#members.get(one)?.cut[change](other);
+    this.#members.get(other)?.cut[change](one);
+  }
+
+  /** Erases the stored data of a node that is down. */
+  wipe(node: string): Failure | undefined {
+    if (!this.isRunning(node)) return wipeFolder(join(this.#settings.folder, node));
+    return { about: "usage", failure: `cannot wipe ${node}: it is running`, hint: `run \`kill ${node}\` first` };
   }
 
   /** The process id of a running node. */
@@ -105,7 +140,11 @@ export class Cluster {
   /** Starts or restarts a node, optionally with different options. Resolves once it is listening. */
   start(node: string, options = this.#settings.optionsOf?.(node) ?? []): Promise<Failure | undefined> {
     const member = this.#members.get(node);
-    if (!member || member.process) return Promise.resolve(undefined);
+    if (member && !member.process) member.started = this.#spawn(node, member, options);
+    return member?.started ?? Promise.resolve(undefined);
+  }
+
+  #spawn(node: string, member: Member, options: readonly string[]): Promise<Failure | undefined> {
     const { model } = this.#settings;
     const child = spawn(process.execPath, [this.#settings.program, ...this.#argumentsOf(node), ...options], {
       stdio: ["pipe", "pipe", "pipe", model ? "ipc" : "ignore"],
@@ -186,7 +225,11 @@ export class Cluster {
 
   /** Stops all nodes gracefully. */
   async stop(): Promise<void> {
-    await Promise.all([...this.#members.keys()].map((node) => this.#end(node, "SIGTERM")));
+    await Promise.all([...this.#members.keys()].map((node) => this.stopNode(node)));
+  }
+
+  stopNode(node: string): Promise<void> {
+    return this.#end(node, "SIGTERM");
   }
 
   async #end(node: string, signal: NodeJS.Signals): Promise<void> {
@@ -216,6 +259,7 @@ export class Cluster {
       ...["node", protocol, "--node", node, "--peers", peers.join(","), "--data", join(folder, node)],
       ...["--key", key],
       ...(trace === undefined ? [] : ["--trace-file", trace]),
+      ...this.cutPeersOf(node).flatMap((peer) => ["--cut", peer]),
       ...(model ? ["--model-is-sent"] : []),
       "--until-input-ends",
     ];

@@ -138,6 +138,7 @@ async function startNodes(run: Run): Promise<ExitCode> {
       program: join(context.host.packageFolder, "dist/cli.js"),
       protocol: name,
       nodes,
+      spare: system.spare,
       folder,
       key: keyFile,
       traceFolder: request.traceDir,
@@ -207,7 +208,9 @@ async function runSession(
   }));
   const code = conclusionOf(checks).exit;
   if (!nodes || traceDir === undefined || !records) return code;
-  const files = [...records.files, ...system.processes.flatMap((process) => nodes.traceOf(process) ?? [])];
+  // A spare node that never ran has no log, except perhaps one of an earlier system.
+  const processes = names.filter((node) => nodes.hasRun(node)).flatMap(system.processesOf);
+  const files = [...records.files, ...processes.flatMap((process) => nodes.traceOf(process) ?? [])];
   const merged = await mergeFiles(files, join(traceDir, "trace.jsonl"), context);
   return code === exitCodes.holds ? merged : code;
 }

@@ -1,21 +1,18 @@
 /**
  * The command loop of `cluster`. It reads commands from `--do`, a terminal or a pipe, one per line, and prints their
- * results. In addition to client requests, there are commands to kill, pause and restart nodes.
+ * results. In addition to client requests, there are commands for nodes and links (`node-commands.ts`).
  */
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Diagnostic } from "../../../base/source/index.ts";
-import type { Cluster, LegacyProtocol, Shell } from "../../../conformance/cluster/index.ts";
+import type { LegacyProtocol, Shell } from "../../../conformance/cluster/index.ts";
 import { type CheckOutcome, type ExitCode, exitCodes, pad } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
 import { performLegacy } from "./legacy.ts";
+import { type NodeResult, type NodeSession, nodeCommands } from "./node-commands.ts";
 import { diagnosticOf } from "./options.ts";
 
-interface Session {
-  readonly shell: Shell;
-  /** The node processes, if this command started them. */
-  readonly nodes: Cluster | undefined;
-  readonly names: readonly string[];
+interface Session extends NodeSession {
   readonly legacy: LegacyProtocol | undefined;
   /** The commands from `--do`. If empty, commands are read from stdin. */
   readonly script: readonly string[];
@@ -29,13 +26,6 @@ const generalCommands: readonly (readonly [string, string])[] = [
   ["COMMAND &", "run the command in the background"],
   ["wait", "wait for the commands in the background"],
   ["quit", "stop the cluster and exit"],
-];
-const nodeCommands: readonly (readonly [string, string])[] = [
-  ["kill NODE", "kill the node's process, like kill -9"],
-  ["start NODE", "restart the node with its stored data"],
-  ["pause NODE", "suspend the node"],
-  ["resume NODE", "resume a paused node"],
-  ["nodes", "list the nodes and their status"],
 ];
 
 /** The outcome of one command. */
@@ -59,6 +49,7 @@ export async function runCommandLoop(session: Session): Promise<readonly Command
   const results: CommandResult[] = [];
   /** The commands that were started with `&` and have not ended. */
   const background = new Set<Promise<void>>();
+  let usesBackground = false;
   /** Whether an interrupt at this point would leave commands unfinished. */
   let isBusy = script.length > 0;
   await Promise.race([script.length > 0 ? readScript() : readInput(), ended]);
@@ -77,6 +68,7 @@ export async function runCommandLoop(session: Session): Promise<readonly Command
     if (at < 1 || shell.isRequest(words)) return execute(line.trim());
     const job = execute(words.slice(0, at).join(" ")).then(() => void background.delete(job));
     background.add(job);
+    usesBackground = true;
     // The error of a job is thrown where the job is awaited.
     job.catch(() => {});
     await run(words.slice(at + 1).join(" "));
@@ -84,7 +76,7 @@ export async function runCommandLoop(session: Session): Promise<readonly Command
 
   async function execute(name: string): Promise<void> {
     // Without background commands, `wait` may be a command of an earlier release.
-    const isLegacy = background.size === 0 && session.legacy?.commandOf?.([name], session.names);
+    const isLegacy = !usesBackground && session.legacy?.commandOf?.([name], session.names);
     if (name === "wait" && !isLegacy) await Promise.all(background);
     else if (name !== "") results.push({ name, ...(await executeCommand(name, session)) });
   }
@@ -137,10 +129,23 @@ async function executeCommand(line: string, session: Session): Promise<CheckOutc
     await sleep(1000 * seconds, undefined, { signal: shutdown.signal }).catch(() => {});
     return done;
   }
-  const outcome = await handleNode(words, session);
-  if (outcome !== undefined) return outcome;
-  const reply = await (performLegacy(words, { nodes: names, legacy }, shell, context) ?? shell.perform(words));
+  // Otherwise, the shell would take a faulty command for a misspelt request.
+  const isForNodes =
+    nodeCommandCalled(words[0] ?? "") !== undefined &&
+    !shell.commands.some(([usage]) =>
+      usage
+        .split(" ")
+        .slice(0, 2)
+        .includes(words[0] ?? ""),
+    );
+  const reply = await (performNodeCommand(words, session) ??
+    performLegacy(words, { nodes: names, legacy }, shell, context) ??
+    (isForNodes ? undefined : shell.perform(words)));
   if (!reply) return reject({ rule: "usage", ...describeInvalidCommand(words, session) }, context);
+  if ("notStarted" in reply) {
+    const { notStarted } = reply;
+    return reject(diagnosticOf(notStarted), context, notStarted.isFull ? exitCodes.inconclusive : exitCodes.usage);
+  }
   const { lines, hint } = reply;
   if (reply.mistaken) return reject({ rule: "usage", message: lines.join("; "), hint }, context);
   for (const line of lines) context.printLine(line);
@@ -153,51 +158,55 @@ function reject(diagnostic: Diagnostic, context: CommandContext, exit: FailureCo
   return { verdict: "error", rule: diagnostic.rule, reason: diagnostic.message, exit };
 }
 
-async function handleNode(
-  words: readonly string[],
-  { nodes, names, context }: Session,
-): Promise<CheckOutcome | undefined> {
-  const [verb, node] = words;
-  if (!nodes) return undefined;
-  if (verb === "nodes" && words.length === 1) {
-    for (const name of names)
-      context.print(`${name} ${nodes.isRunning(name) ? `is running (pid ${nodes.pidOf(name)})` : "is down"}`);
-    return done;
-  }
-  if (words.length !== 2 || node === undefined || !names.includes(node)) return undefined;
-  if (verb === "kill") await nodes.kill(node);
-  else if (verb === "pause" || verb === "resume") {
-    const failure = nodes[verb](node);
-    if (failure) return reject(diagnosticOf(failure), context);
-  } else if (verb === "start") {
-    const failure = await nodes.start(node);
-    if (failure)
-      return reject(diagnosticOf(failure), context, failure.isFull ? exitCodes.inconclusive : exitCodes.usage);
-  } else return undefined;
-  return done;
+/** Runs a command about nodes. Returns undefined if the words are not one, or are not valid for it. */
+function performNodeCommand(words: readonly string[], session: Session): NodeResult | Promise<NodeResult> | undefined {
+  const { shell, nodes, names } = session;
+  const [verb = "", ...args] = words;
+  const command = nodeCommandCalled(verb);
+  if (!command?.counts.includes(args.length) || !args.every((name) => names.includes(name))) return undefined;
+  if (yieldsToRequest(verb, args, session) && shell.isRequest(words)) return undefined;
+  return "run" in command ? command.run(session, ...args) : nodes && command.runLocally({ ...session, nodes }, ...args);
 }
+
+/** Whether a model's action of the same name takes precedence, as it did before the shell had this command. */
+function yieldsToRequest(verb: string, [node = ""]: readonly string[], { shell, nodes }: Session): boolean {
+  if (verb === "join" || verb === "leave") return !shell.changeMembership;
+  if (verb === "wipe") return nodes?.isRunning(node) ?? true;
+  return ["status", "cut", "heal", "mend"].includes(verb);
+}
+
+const nodeCommandCalled = (verb: string) => nodeCommands.find(({ usage }) => usage.split(" ")[0] === verb);
 
 /** Explains why `words` is neither a valid command nor a valid client request. */
 function describeInvalidCommand(words: readonly string[], session: Session): { message: string; hint: string } {
   const { nodes, names } = session;
-  const [verb = "", name, ...others] = words;
+  const [verb = "", ...args] = words;
   const line = words.join(" ");
-  const isVerb = ([command]: readonly [string, string]) => command.split(" ")[0] === verb;
-  if (!nodes && nodeCommands.some(isVerb))
+  const command = nodeCommandCalled(verb);
+  if (!nodes && command && "runLocally" in command)
     return {
       message: `\`${line}\` works only on nodes that this command started`,
       hint: "with `--connect`, manage the node processes yourself",
     };
-  const known = commandsOf(session).find(isVerb);
-  if (known?.[0] === `${verb} NODE` && name !== undefined && others.length === 0)
-    return { message: `unknown node \`${name}\``, hint: `the nodes are ${names.join(", ")}` };
+  const unknown = command?.counts.includes(args.length) ? args.find((name) => !names.includes(name)) : undefined;
+  if (unknown !== undefined) {
+    const more = verb === "join" ? "; a node can join only if `--nodes` counts it" : "";
+    return { message: `unknown node \`${unknown}\``, hint: `the nodes are ${names.join(", ")}${more}` };
+  }
+  const known = command
+    ? [command.usage, command.help]
+    : commandsOf(session).find(([usage]) => usage.split(" ")[0] === verb);
   if (known) return { message: `invalid arguments in \`${line}\``, hint: `\`${known[0]}\`: ${known[1]}` };
   return { message: `unknown command \`${line}\``, hint: "type `help` for a list of commands" };
 }
 
 const commandsOf = ({ shell, nodes }: Session): Shell["commands"] => [
   ...shell.commands,
-  ...(nodes ? nodeCommands : []),
+  ...nodeCommands
+    .filter(
+      (command) => (nodes || "run" in command) && (shell.changeMembership || !/^(join|leave) /.test(command.usage)),
+    )
+    .map(({ usage, help }) => [usage, help] as const),
   ...generalCommands,
 ];
 

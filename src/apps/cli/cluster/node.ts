@@ -12,7 +12,7 @@ import {
 } from "../../../conformance/cluster/index.ts";
 import { type ExitCode, exitCodes } from "../../../output/report/index.ts";
 import type { CommandContext } from "../invocation/context.ts";
-import { atLeast, type Subcommand } from "../invocation/subcommand.ts";
+import { atLeast, collect, type Subcommand } from "../invocation/subcommand.ts";
 import { legacyWaits } from "./legacy.ts";
 import { addSystemOptions, exitWith, failWith, onShutdown, waitsOf } from "./options.ts";
 import { loadSystem, type SystemRequest } from "./runnable-system.ts";
@@ -24,6 +24,7 @@ interface NodeRequest extends Pick<SystemRequest, "config" | "set" | "byzantine"
   readonly key?: string;
   readonly traceFile?: string;
   readonly wait: readonly string[];
+  readonly cut: readonly string[];
   readonly untilInputEnds?: boolean;
   readonly modelIsSent?: boolean;
   readonly loseUnsynced?: boolean;
@@ -51,6 +52,9 @@ export const node: Subcommand = {
       .addOption(new Option("--until-input-ends", "exit when stdin is closed"))
       .addOption(
         new Option("--model-is-sent", "receive the model from `cluster` instead of reading its file").hideHelp(),
+      )
+      .addOption(
+        new Option("--cut <peer>", "start with the link to this peer cut").argParser(collect).default([]).hideHelp(),
       )
       .addOption(new Option("--lose-unsynced", "for tests: lose unsynced writes on a crash, as in a power failure"))
       .addOption(
@@ -95,6 +99,7 @@ async function runNode(name: string, request: NodeRequest, context: CommandConte
     trace,
     loseUnsynced,
     dieAfter,
+    cut: request.cut,
     waits,
     printLine: log,
   };

@@ -14,6 +14,7 @@ import {
   type RequestKind,
   type Shell,
   type StartSettings,
+  type System,
   type SystemShellSettings,
   startNode,
   systemOf,
@@ -46,8 +47,10 @@ type SystemModel = Parameters<typeof systemOf>[1] & { readonly usual: Pick<Model
 export interface RunnableSystem {
   readonly name: string;
   readonly nodes: readonly string[];
-  /** The model processes that the nodes implement. A node may host several, and writes one log for each. */
-  readonly processes: readonly string[];
+  /** The nodes that have no process until they join. */
+  readonly spare: readonly string[];
+  /** The model processes that a node implements. It may host several, and writes one log for each. */
+  processesOf(node: string): readonly string[];
   /** Processes of the model that have no implementation. */
   readonly clients: readonly string[];
   readonly waits: { readonly [timer: string]: Range };
@@ -91,6 +94,8 @@ export async function loadSystem(
     ({ name, shown }) => found.usual.parameters.find((usual) => usual.name === name)?.shown !== shown,
   );
   const clients = [...system.clients.values()].flat();
+  const spare = spareNodesOf(protocol, system);
+  if ("diagnostics" in spare) return spare;
   const kinds = new Map<string, RequestKind>();
   const kindOf = (type: string): RequestKind => {
     if (!system.outside.isMessage(type)) return "command";
@@ -101,7 +106,8 @@ export async function loadSystem(
   return {
     name: system.name,
     nodes: system.nodes.map(({ me }) => me.name),
-    processes: system.nodes.flatMap(({ me }) => Object.values<string>(me.names)),
+    processesOf: (node) => Object.values<string>(system.nodeCalled(node)?.me.names ?? {}),
+    spare,
     clients,
     waits: system.waits,
     legacy,
@@ -136,6 +142,28 @@ function sendable({ model, usual: { parameters }, bounding, sizes }: SystemModel
     return structuredClone({ model: bare, usual: { parameters }, bounding, sizes });
   } catch {
     return undefined;
+  }
+}
+
+function spareNodesOf({ membership }: Protocol, { nodes }: System): readonly string[] | SystemErrors {
+  const [first] = nodes;
+  if (!membership?.initial || !first) return [];
+  const names = nodes.map(({ me }): string => me.name);
+  const refuse = (problem: string): SystemErrors => ({
+    diagnostics: [
+      {
+        rule: "protocol",
+        message: `\`membership.initial\` ${problem}`,
+        hint: `it must return some of ${names.join(", ")}`,
+      },
+    ],
+  });
+  try {
+    const initial: unknown = membership.initial(first.me.nodes, first.me.parameters);
+    const isValid = Array.isArray(initial) && initial.length > 0 && initial.every((name) => names.includes(name));
+    return isValid ? names.filter((name) => !initial.includes(name)) : refuse(`returns ${JSON.stringify(initial)}`);
+  } catch (problem) {
+    return refuse(`throws ${String(problem)}`);
   }
 }
 

@@ -24,6 +24,9 @@ export class NodeLinks<Request, Answer> {
   readonly #links = new Map<string, Link>();
   readonly #listeners = new Map<string, Listener<Answer>>();
   readonly #cuts = new Map<string, number>();
+  readonly #refusals = new Map<string, number>();
+  /** For each node, the frames to send when it is next connected. */
+  readonly #posted = new Map<string, readonly object[]>();
   #closed = false;
 
   constructor(protocol: string, reach: ConnectionSettings, answer: Shape<Answer>) {
@@ -42,6 +45,14 @@ export class NodeLinks<Request, Answer> {
   /** The number of times that the connection was lost, along with any in-flight data. */
   cutsOf = (node: string): number => this.#cuts.get(node) ?? 0;
 
+  /** The number of attempts to connect that the operating system refused, because the node is down. */
+  refusalsOf = (node: string): number => this.#refusals.get(node) ?? 0;
+
+  /** Connects immediately if a retry is pending. */
+  reconnectNow(node: string): void {
+    this.#links.get(node)?.reconnectNow();
+  }
+
   reaches(node: string): boolean {
     return this.#links.get(node)?.isUp ?? false;
   }
@@ -49,13 +60,19 @@ export class NodeLinks<Request, Answer> {
   /** Reconnects immediately if the node is known to be running but is not connected. Returns whether it did. */
   seek(node: string): boolean {
     if (this.reaches(node) || !this.#reach.isRunning?.(node)) return false;
-    this.#links.get(node)?.reconnectNow();
+    this.reconnectNow(node);
     return true;
   }
 
   /** Whether the request was handed to the network. */
   ask(node: string, client: string, request: Request): boolean {
     return this.#links.get(node)?.send({ client, request }) ?? false;
+  }
+
+  /** Like `ask`, but without a connection the request waits for one. It is dropped if the node turns out to be down. */
+  askWhenConnected(node: string, client: string, request: Request): void {
+    if (!this.ask(node, client, request))
+      this.#posted.set(node, [...(this.#posted.get(node) ?? []), { client, request }]);
   }
 
   /** Until the returned function is called, answers for `client` go to `listener`. */
@@ -72,6 +89,15 @@ export class NodeLinks<Request, Answer> {
   #connect(node: string, address: Address): Link {
     const hello = { protocol: this.#protocol, client: true } as const;
     return new Link(address, this.#reach.key, hello, {
+      up: () => {
+        for (const frame of this.#posted.get(node) ?? []) this.#links.get(node)?.send(frame);
+        this.#posted.delete(node);
+      },
+      absent: () => {
+        if (this.#reach.isRunning?.(node)) return; // It is still starting.
+        this.#refusals.set(node, this.refusalsOf(node) + 1);
+        this.#posted.delete(node);
+      },
       down: () => this.#cuts.set(node, this.cutsOf(node) + 1),
       refused: (reason) =>
         this.#reach.printLine?.(`${node} at ${showAddress(address)} refused the client connection: ${reason}`),

@@ -2,6 +2,7 @@
 
 import type { OperationLine } from "../../../base/log/index.ts";
 import type { TypedData } from "../../protocol/runtime/index.ts";
+import type { NodeControl } from "./node-control.ts";
 import type { ConnectionSettings } from "./node-links.ts";
 
 export interface Shell {
@@ -14,6 +15,7 @@ export interface Shell {
    * that was added later, so that a model may have an action called `heal`.
    */
   isRequest(words: readonly string[]): boolean;
+  readonly control: NodeControl;
   /** Runs the protocol's `join` or `leave`. Undefined if its membership is fixed. */
   readonly changeMembership: ((change: "join" | "leave", node: string) => Promise<Feedback>) | undefined;
   /** Sends a request without fields to a node, and returns the answer that comes at once, without printing it. */

@@ -16,6 +16,7 @@ import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
 import { ClientTransport } from "./client-transport.ts";
 import { runLoad } from "./load.ts";
+import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
 import { acceptsCount, type CommandCall, ProtocolCommands } from "./protocol-commands.ts";
@@ -37,6 +38,7 @@ export interface SystemShellSettings extends ShellSettings {
 
 const defaultClients = 10;
 const defaultAnswerTimeout = 10_000;
+const minControlTimeout = 1000;
 
 export function createSystemShell(protocol: Protocol, system: System, settings: SystemShellSettings): Shell {
   return new SystemShell(protocol, system, settings);
@@ -44,6 +46,7 @@ export function createSystemShell(protocol: Protocol, system: System, settings: 
 
 class SystemShell implements Shell {
   readonly commands: Shell["commands"];
+  readonly control: NodeControl;
   readonly changeMembership: Shell["changeMembership"];
   readonly #protocol: Protocol;
   readonly #system: System;
@@ -71,6 +74,11 @@ class SystemShell implements Shell {
     const hear = (outgoing: Outgoing) => this.#hear(outgoing);
     this.#transport = new ClientTransport({ system, reach, traceOf, hear, answerTimeout });
     this.#requests = new OpenRequests({ transport: this.#transport, kindOf, answerTimeout });
+    this.control = new NodeControl(
+      this.#transport.links,
+      this.#names.anonymous,
+      Math.max(answerTimeout, minControlTimeout),
+    );
     this.#commands = new ProtocolCommands(system, (line) => settings.printLine?.(line));
     const { workload, commands = {}, membership } = protocol;
     const { object } = system;

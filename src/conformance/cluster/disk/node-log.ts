@@ -48,7 +48,8 @@ export interface NodeLog<R> {
   /** The number of bytes of a torn write that were truncated. */
   readonly torn: number;
   begin(start: Start): void;
-  append(entry: Entry<R>): void;
+  /** Appends entries with a single write. */
+  append(...entries: readonly Entry<R>[]): void;
   sync(): void;
   /** The size of the log in bytes. */
   readonly size: number;
@@ -140,8 +141,8 @@ export function openNodeLog<R>(
   if (isFailure(contents)) return contents;
   const { identity: found, entries, starts, end, torn } = contents;
   let [length, synced] = [end, end];
-  const write = (content: unknown) => {
-    const encoded = encodeRecord(content, synced);
+  const write = (...contents: readonly unknown[]) => {
+    const encoded = Buffer.concat(contents.map((content) => encodeRecord(content, synced)));
     storage.append(encoded);
     length += encoded.length;
   };

@@ -28,6 +28,16 @@ export interface ChannelEvents {
   failed(why: "stranger" | "other-key" | "nonsense"): void;
 }
 
+/** Frames are collected until the current task ends or they reach this many bytes, and then written in one system call. */
+const maxCorkedBytes = 64 * 1024;
+const corked = new Set<Socket>();
+
+/** Hands the collected frames of all channels to the operating system. */
+export function flushChannels(): void {
+  for (const socket of corked) socket.uncork();
+  corked.clear();
+}
+
 export class Channel {
   readonly socket: Socket;
   readonly #events: ChannelEvents;
@@ -66,8 +76,13 @@ export class Channel {
   send(value: unknown, maxSize: number, maxWaiting: number): boolean {
     if (!this.#writer || this.socket.destroyed || this.socket.writableLength > maxWaiting) return false;
     const frame = this.#writer.encode(value, maxSize);
-    if (frame) this.socket.write(frame);
-    return frame !== undefined;
+    if (!frame) return false;
+    if (corked.size === 0) process.nextTick(flushChannels);
+    if (!corked.has(this.socket)) this.socket.cork();
+    corked.add(this.socket);
+    this.socket.write(frame);
+    if (this.socket.writableLength > maxCorkedBytes) flushChannels();
+    return true;
   }
 
   /** Sends a final value and closes. Further input is discarded. */

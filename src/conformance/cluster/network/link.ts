@@ -4,8 +4,9 @@
  */
 import { connect } from "node:net";
 import type { Json } from "../../../base/log/index.ts";
+import { codeOf } from "../outside/failure.ts";
 import type { Address } from "./addresses.ts";
-import { Channel, maxValueSize } from "./channel.ts";
+import { Channel, flushChannels, maxValueSize } from "./channel.ts";
 import { type ClientHello, type PeerHello, welcomeShape } from "./hello.ts";
 
 export interface LinkEvents {
@@ -14,6 +15,8 @@ export interface LinkEvents {
   down?(): void;
   /** Called with the reason for a failed handshake. Consecutive failures with the same reason are reported once. */
   refused?(reason: string): void;
+  /** Called when an attempt to connect fails because nothing listens at the address. */
+  absent?(): void;
   frame?(frame: Json): void;
 }
 
@@ -55,6 +58,11 @@ export class Link {
     return this.#open;
   }
 
+  /** Whether `send` would drop any frame now. */
+  get isBlocked(): boolean {
+    return !this.#open || (this.#channel?.socket.writableLength ?? 0) > maxWaiting;
+  }
+
   /** Returns whether the frame was passed to the socket, which does not guarantee delivery. */
   send(frame: unknown): boolean {
     const maxFrameSize = "client" in this.#hello ? maxValueSize.client : maxValueSize.peer;
@@ -70,18 +78,21 @@ export class Link {
 
   /** Closes the current connection, and then reconnects as usual. Nothing more is sent on it. */
   reset(): void {
+    flushChannels();
     this.#channel?.socket.destroy();
   }
 
   close(): void {
     this.#closed = true;
     clearTimeout(this.#retry);
+    flushChannels();
     this.#channel?.socket.destroy();
   }
 
   #dial(): void {
     this.#retry = undefined;
     const socket = connect({ ...this.#address, noDelay: true });
+    socket.on("error", (error) => codeOf(error) === "ECONNREFUSED" && this.#events.absent?.());
     socket.on("close", () => this.#handleClose());
     const channel = new Channel(socket, "caller", this.#key, {
       proved: () => channel.send(this.#hello, maxValueSize.greeting, maxWaiting),

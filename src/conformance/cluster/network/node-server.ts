@@ -8,7 +8,7 @@ import type { Json } from "../../../base/log/index.ts";
 import type { Identity } from "../disk/node-log.ts";
 import { type Failure, reasonOf } from "../outside/failure.ts";
 import { type Address, showAddress } from "./addresses.ts";
-import { Channel, maxValueSize, type Timeouts, timeouts } from "./channel.ts";
+import { Channel, flushChannels, maxValueSize, type Timeouts, timeouts } from "./channel.ts";
 import { type Greeted, receiveHello } from "./hello.ts";
 
 /** Sends an answer over a client's connection. */
@@ -25,6 +25,8 @@ export interface ConnectionHandlers {
   disconnected(answer: Answer): void;
   /** A peer's connection has closed, and no newer one has replaced it. */
   lost?(peer: string): void;
+  /** Whether to close a peer's connection without an answer, as if the network were cut. */
+  isCut?(peer: string): boolean;
   printLine(text: string): void;
 }
 
@@ -67,8 +69,15 @@ export class NodeServer {
   }
 
   close(): void {
+    flushChannels();
     this.#server.close();
     for (const socket of [...this.#strangers, ...this.#clients, ...this.#peers.values()]) socket.destroy();
+  }
+
+  /** Closes a peer's connection, if it has one. */
+  dropPeer(peer: string): void {
+    const socket = this.#peers.get(peer);
+    if (socket) this.#leave(socket);
   }
 
   /** The current numbers of connections. */
@@ -113,6 +122,10 @@ export class NodeServer {
     const isFull = "kind" in caller && caller.kind === "client" && this.#clients.size >= this.#limits.clients;
     if ("refused" in caller || isFull) {
       channel.end({ refused: "refused" in caller ? caller.refused : `it already has ${this.#clients.size} clients` });
+      return undefined;
+    }
+    if (caller.kind === "peer" && this.#handlers.isCut?.(caller.name)) {
+      this.#leave(socket);
       return undefined;
     }
     this.#strangers.delete(socket);

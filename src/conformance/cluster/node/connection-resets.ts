@@ -42,9 +42,9 @@ export class ConnectionResets {
   }
 
   /** The link has dropped a message. A connection must not go on after a gap, so an open one is closed. */
-  dropped(link: Link): void {
+  dropped(link: Link | undefined): void {
     this.#mayHaveLost = true;
-    if (link.isUp) link.reset();
+    if (link?.isUp) link.reset();
   }
 
   closed(): void {

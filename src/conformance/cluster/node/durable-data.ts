@@ -11,16 +11,20 @@ import {
   isRecord,
   type StepPart,
 } from "../../protocol/runtime/index.ts";
-import type { DurableLine, NodeLog } from "../disk/node-log.ts";
-import { either, record, type Shape } from "../outside/shape.ts";
+import type { DurableLine, Entry, NodeLog } from "../disk/node-log.ts";
+import { either, natural, record, type Shape } from "../outside/shape.ts";
 import type { Codec } from "./encoding.ts";
 
-/** A log record: one change, or a snapshot of all fields. */
-export type Written = { readonly change: Json } | { readonly disk: Json };
+/** A log record: one change, a snapshot of all fields, or the marker that `wipe` leaves with the number of starts before it. */
+export type Written = { readonly change: Json } | { readonly disk: Json } | { readonly wipedAfter: number };
 type Change = StepPart & { readonly kind: "store" };
 
 const json: Shape<Json> = (value) => value as Json | undefined;
-export const writtenShape: Shape<Written> = either(record({ change: json }), record({ disk: json }));
+export const writtenShape: Shape<Written> = either(
+  record({ change: json }),
+  record({ disk: json }),
+  record({ wipedAfter: natural }),
+);
 
 /** A log is compacted once it exceeds both this many bytes and this multiple of the size of its content. */
 const minCompactionBytes = 256 * 1024;
@@ -29,7 +33,10 @@ const maxGrowthFactor = 4;
 export class DurableData {
   readonly #log: NodeLog<Written>;
   readonly #codec: Codec;
+  /** The state that is durable. */
   #disk: DiskData;
+  /** The records that wait for `sync`, and the state after them. */
+  #pending: { readonly entries: Entry<Written>[]; disk: DiskData } | undefined;
   /** The log size that triggers the next compaction. */
   #limit: number;
 
@@ -38,6 +45,7 @@ export class DurableData {
     this.#log = log;
     this.#codec = codec;
     this.#disk = log.entries.reduce<DiskData>((before, { record: written }, at) => {
+      if ("wipedAfter" in written) return {};
       const found = codec.read("disk" in written ? written.disk : written.change);
       if (isRecord(found) && "disk" in written) return found;
       if (isRecord(found) && isRecord(found.store) && isRecord(found.append))
@@ -56,20 +64,35 @@ export class DurableData {
     return this.#disk;
   }
 
-  /**
-   * Appends a change and its trace lines, and returns once both are durable. `disk` is the whole state after the
-   * change.
-   */
+  /** Whether the data was wiped after the node's last start. */
+  get isWiped(): boolean {
+    const { entries, starts } = this.#log;
+    return (
+      starts.length > 0 && entries.some(({ record }) => "wipedAfter" in record && record.wipedAfter === starts.length)
+    );
+  }
+
+  /** Adds a change and its trace lines, which become durable at the next `sync`. `disk` is the whole state after it. */
   write({ fields, items }: Pick<Change, "fields" | "items">, disk: DiskData, lines: readonly DurableLine[]): void {
+    const change = this.#codec.store({ store: fields, append: items });
+    this.#pending ??= { entries: [], disk };
+    this.#pending.entries.push({ record: { change }, events: lines });
+    this.#pending.disk = disk;
+  }
+
+  /** Returns once all changes are durable. */
+  sync(): void {
     const log = this.#log;
-    const codec = this.#codec;
-    // The trace lines of earlier records are already in the trace, so compaction may drop them.
+    const pending = this.#pending;
+    if (!pending) return;
+    this.#pending = undefined;
+    // The trace lines of earlier batches are already in the trace, so compaction may drop them.
     if (log.size > this.#limit) {
-      log.compact({ disk: codec.store(this.#disk) });
+      log.compact({ disk: this.#codec.store(this.#disk) });
       this.#limit = Math.max(minCompactionBytes, maxGrowthFactor * log.size);
     }
-    log.append({ record: { change: codec.store({ store: fields, append: items }) }, events: lines });
+    log.append(...pending.entries);
     log.sync();
-    this.#disk = disk;
+    this.#disk = pending.disk;
   }
 }

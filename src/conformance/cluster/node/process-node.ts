@@ -16,37 +16,29 @@ import {
   type Wait,
   waitOf,
 } from "../../protocol/runtime/index.ts";
-import type { DurableLine, Identity, NodeLog, Start } from "../disk/node-log.ts";
-import type { Address } from "../network/addresses.ts";
-import { Link } from "../network/link.ts";
+import type { DurableLine, NodeLog, Start } from "../disk/node-log.ts";
+import { flushChannels } from "../network/channel.ts";
 import { type Answer, NodeServer } from "../network/node-server.ts";
 import { type Failure, failureOf } from "../outside/failure.ts";
 import type { NodeTraces } from "../traces/node-traces.ts";
 import { ClientRegistry } from "./client-registry.ts";
-import { ConnectionResets, isResetFrame } from "./connection-resets.ts";
+import { type ControlRequest, controlShape, type NodeReport, statusOf } from "./control.ts";
 import type { CrashPoint } from "./crash-point.ts";
 import { DurableData, type Written } from "./durable-data.ts";
+import { GroupCommit } from "./group-commit.ts";
 import { InputValidator, type ReceivedInput } from "./input-validator.ts";
+import { type PeerLinkSettings, PeerLinks } from "./peer-links.ts";
 import { RequestTracker } from "./request-tracker.ts";
-import type { System, SystemNode } from "./system.ts";
 import { systemSources } from "./system-sources.ts";
 import { Timers } from "./timers.ts";
 
 /** The resources and settings that a node runs with. */
-export interface NodeResources {
-  readonly system: System;
-  readonly own: SystemNode;
-  readonly identity: Identity;
-  /** The shared key that peers and clients need in order to connect. */
-  readonly key: Uint8Array;
-  readonly addresses: ReadonlyMap<string, Address>;
+export interface NodeResources extends PeerLinkSettings {
   readonly log: NodeLog<Written>;
   readonly trace: NodeTraces | undefined;
   readonly start: Start;
   readonly waits: { readonly [name: string]: Wait };
   readonly crashPoint: CrashPoint;
-  /** Receives status lines for the user. */
-  printLine(line: string): void;
 }
 
 export class ProcessNode implements NodeBackend {
@@ -62,9 +54,8 @@ export class ProcessNode implements NodeBackend {
   /** The input to deliver when a timer fires, by timer key. */
   readonly #timerInputs = new Map<string, TypedData>();
   readonly #entrance: NodeServer;
-  readonly #links = new Map<string, Link>();
-  /** By peer, for the connections to which the model's `fault disconnect` applies. */
-  readonly #resets = new Map<string, ConnectionResets>();
+  readonly #links: PeerLinks;
+  readonly #batch: GroupCommit;
   readonly #clients = new ClientRegistry();
   readonly #requests = new RequestTracker();
   readonly #reported = new Set<string>();
@@ -81,6 +72,18 @@ export class ProcessNode implements NodeBackend {
     this.#live = new LiveNode(own.code, own.me, this, trace && own.names, own.senders);
     this.#validator = new InputValidator(system, own);
     this.#data = new DurableData(log, system.codec);
+    this.#links = new PeerLinks(resources, {
+      lost: (peer) => this.#reportFailure(peer),
+      notice: (input) => this.#take({ input }, true),
+    });
+    this.#batch = new GroupCommit({
+      sync: () => {
+        flushChannels(); // Earlier messages need not wait for this sync.
+        this.#data.sync();
+      },
+      log: (lines) => trace?.write(lines),
+      fail: (problem) => this.#halt(problem),
+    });
     this.ended = new Promise((resolve, reject) => {
       this.#end = resolve;
       this.#fail = reject;
@@ -93,6 +96,11 @@ export class ProcessNode implements NodeBackend {
     this.#entrance = new NodeServer(identity, key, {
       message: (from, value) => this.#onPeerMessage(from, value),
       request: (value, answer) => {
+        const asked = controlShape(value);
+        if (asked) {
+          this.#onControl(asked.client, asked.request, answer);
+          return true;
+        }
         const received = this.#validator.request(value);
         if (!received) return false;
         if ("problem" in received) answer({ client: received.client, answer: { problem: received.problem } });
@@ -102,40 +110,44 @@ export class ProcessNode implements NodeBackend {
       connected: (answer) => this.#clients.addConnection(answer),
       disconnected: (answer) => this.#clients.removeConnection(answer),
       lost: (peer) => this.#reportFailure(peer),
+      isCut: this.#links.isCut,
       printLine,
     });
   }
 
+  /** Whether this is the first start since `wipe` erased the node's data. */
+  get isWiped(): boolean {
+    return this.#data.isWiped;
+  }
+
   /** Starts listening, recovers the state from disk, and connects to the other nodes. */
   async begin(): Promise<Failure | undefined> {
-    const { addresses, log, start, system } = this.#resources;
+    const { addresses, log, start, own } = this.#resources;
     const address = addresses.get(this.#name);
     const failure = address ? await this.#entrance.listen(address) : undefined;
     if (failure) return failure;
-    const type = log.starts.length > 0 ? "restart" : "start";
+    const { isWiped } = this;
+    const type = log.starts.length > 0 && !isWiped ? "restart" : "start";
     try {
       this.#live.recover(this.#data.content);
       // Record the start only now: a node that failed to listen or recover has not run.
       log.begin(start);
-      for (const { me } of system.nodes) {
-        const other = addresses.get(me.name);
-        if (me.name !== this.#name && other) this.#links.set(me.name, this.#call(me.name, other));
-        const notices = me.name === this.#name ? undefined : system.resetNotices(this.#resources.own.me, me);
-        const notify = () => {
-          for (const input of notices ?? []) this.#take({ input }, true);
-        };
-        if (notices) this.#resets.set(me.name, new ConnectionResets(type === "restart", notify));
-      }
+      this.#links.open(log.starts.length > 0);
       this.#hasBegun = true;
-      this.#live.apply(this.#live.computeStep({ type, from: this.#name }));
+      // To the model, a wiped node restarts with its old data, and then takes a step that changes every variable.
+      if (isWiped) for (const { process } of own.names.parts) this.note({ fault: "restart", node: process });
+      this.#live.apply({ ...this.#live.computeStep({ type, from: this.#name }), isAfterWipe: isWiped });
+      this.#batch.commit();
       return undefined;
     } catch (problem) {
+      this.#batch.discard();
       return this.#failureOf(problem);
     }
   }
 
-  /** Shuts down cleanly. Nothing needs to be synced, because no message depends on data that is not yet durable. */
+  /** Shuts down cleanly. */
   stop(failure?: Failure): void {
+    this.#settle();
     if (this.#stopped) return;
     this.#disconnect();
     try {
@@ -153,38 +165,28 @@ export class ProcessNode implements NodeBackend {
     this.#end(undefined);
   }
 
+  /** Completes all effects so far. */
+  #settle = (): void => {
+    try {
+      this.#batch.commit();
+      flushChannels();
+    } catch (problem) {
+      this.#halt(problem);
+    }
+  };
+
   #disconnect(): void {
     this.#stopped = true;
+    this.#batch.discard();
     this.#timers.stopAll();
     this.#entrance.close();
-    for (const link of this.#links.values()) link.close();
-  }
-
-  #call(peer: string, address: Address): Link {
-    const { identity, key, printLine } = this.#resources;
-    const { protocol, nodes } = identity;
-    const hello = { protocol, nodes, from: this.#name, to: peer };
-    return new Link(address, key, hello, {
-      up: () => {
-        printLine(`is connected to ${peer}`);
-        this.#resets.get(peer)?.opened(this.#links.get(peer)!);
-      },
-      down: () => {
-        printLine(`has lost its connection to ${peer}`);
-        this.#resets.get(peer)?.closed();
-        this.#reportFailure(peer);
-      },
-      refused: (reason) => printLine(`was rejected by ${peer}: ${reason}`),
-    });
+    this.#links.close();
   }
 
   // ------------------------------------------------------------------------------------------------------ inputs
 
   #onPeerMessage(from: string, value: unknown): boolean {
-    if (this.#resets.has(from) && isResetFrame(value)) {
-      this.#resets.get(from)!.notify();
-      return true;
-    }
+    if (this.#links.handleReset(from, value)) return true;
     const received = this.#validator.message(value, from);
     if (typeof received === "string") this.#reportOnce(`rejects a message from ${from}: ${received}`);
     else this.#take(received, true);
@@ -196,10 +198,25 @@ export class ProcessNode implements NodeBackend {
     this.#clients.remember(input.from, answer);
     const step = () => this.#take(received, this.#resources.system.outside.isMessage(input.type));
     const report = (progress: object) => {
-      if (confirm && !this.#stopped) answer({ client: input.from, answer: { taken: true, id, ...progress } });
+      if (confirm && !this.#stopped)
+        this.#batch.send(() => answer({ client: input.from, answer: { taken: true, id, ...progress } }));
     };
     if (id !== undefined) this.#requests.runRequest(report, step);
     else report({ problem: step() });
+  }
+
+  #onControl(client: string, { control, peers }: ControlRequest, answer: Answer): void {
+    const { own, identity } = this.#resources;
+    const links = this.#links;
+    for (const peer of identity.nodes.filter((node) => node !== this.#name && peers.includes(node))) {
+      if (control === "heal") links.heal(peer);
+      if (control !== "cut") continue;
+      links.cut(peer);
+      this.#entrance.dropPeer(peer);
+    }
+    const status = control === "status" ? statusOf(own, this.#live.state) : {};
+    const report: NodeReport = { cut: links.cutPeers, connected: links.connectedPeers, ...status };
+    this.#batch.send(() => answer({ client, answer: { report } }));
   }
 
   /**
@@ -233,6 +250,8 @@ export class ProcessNode implements NodeBackend {
         this.#reportOnce([this.#withoutNodeName(problem), ...problem.details].join("; "));
         return this.#withoutNodeName(problem);
       }
+      // The earlier steps of the batch are not at fault.
+      if (problem instanceof ImplementationError) this.#settle();
       this.#halt(problem);
     }
     return undefined;
@@ -272,36 +291,43 @@ export class ProcessNode implements NodeBackend {
   // ------------------------------------------------------------------------------------------------ step effects
 
   isUp(): boolean {
-    if (!this.#stopped && this.#resources.crashPoint()) this.crash();
+    if (!this.#stopped && this.#resources.crashPoint(this.#settle)) {
+      this.#settle();
+      this.crash();
+    }
     return !this.#stopped;
   }
 
   write(change: StepPart & { readonly kind: "store" }, disk: DiskData, notes: readonly TraceNote[]): void {
     const lines = notes.flatMap((note) => this.#stamp(note));
     this.#requests.noteEffect();
-    this.#data.write(change, disk, lines);
-    if (lines.length > 0 && this.isUp()) this.#resources.trace?.write(lines);
+    this.#data.write(change, disk, [...this.#batch.noteWrite(lines), ...lines]);
+    if (lines.length > 0 && this.isUp()) this.#batch.log(lines);
   }
 
   note(note: TraceNote): void {
-    this.#resources.trace?.write(this.#stamp(note));
+    this.#batch.log(this.#stamp(note));
   }
 
   send({ to, message }: Outgoing): void {
     const { system, trace } = this.#resources;
     const node = system.nodeCalled(to);
+    const receiver = node?.me.name;
+    const isPeer = receiver !== undefined && receiver !== this.#name;
+    this.#requests.noteEffect();
+    if (node) this.#requests.noteMessageToNode();
+    // Messages for a peer that is down tend to be large, because it lags behind, so they are not even encoded.
+    if (isPeer && this.#links.dropsMessage(receiver)) return;
     // A node that implements several processes needs to know which one is the receiver.
     const reported = node && node.kinds.length > 1 ? { ...message, to } : message;
     const packed = { message: system.codec.send(reported), ...(trace ? { clock: trace.clock } : {}) };
-    const receiver = node?.me.name;
-    this.#requests.noteEffect();
-    if (node) this.#requests.noteMessageToNode();
-    if (receiver === undefined) this.#clients.answer(to, packed);
-    else if (receiver === this.#name) setImmediate(() => this.#onPeerMessage(receiver, packed));
-    else {
-      const link = this.#links.get(receiver);
-      if (link && !link.send(packed)) this.#resets.get(receiver)?.dropped(link);
-    }
+    if (isPeer) this.#batch.send(() => this.#links.send(receiver, packed));
+    else if (node) setImmediate(() => this.#onPeerMessage(this.#name, packed));
+    else this.#batch.send(() => this.#clients.answer(to, packed));
+    // A crash loses all messages of a batch, even if its later writes survive, and a held message could cross a reset.
+    if (system.mayLose(message.type) && !(isPeer && this.#links.reportsResets(receiver))) return;
+    this.#batch.commit();
+    flushChannels();
   }
 
   later({ key, input }: Timer, after: unknown): void {

@@ -18,6 +18,8 @@ export interface StartSettings extends NodeFileOptions {
   readonly waits: { readonly [name: string]: Wait };
   /** For tests: kills the process after this many effects and messages. */
   readonly dieAfter?: number | undefined;
+  /** The peers from which the node is cut until a shell heals the link. */
+  readonly cut?: readonly string[] | undefined;
   readonly crashPoint?: CrashPoint;
 }
 
@@ -30,11 +32,12 @@ export async function startNode(system: System, settings: StartSettings): Promis
   const files = openNodeFiles(settings, identity, writtenShape, Object.values(own.me.names), system.header);
   if (isFailure(files)) return files;
   const { log, trace, start, release } = files;
-  if (log.starts.length > 0) printLine(`has recovered its stored state${tornText(log.torn)}`);
   const { crashPoint = performed === undefined ? never : dieAfter(performed) } = settings;
   const resources = { system, own, identity, key, addresses, log, trace, start, crashPoint, printLine };
   try {
-    const running = new ProcessNode({ ...resources, waits: { ...system.waits, ...waits } });
+    const running = new ProcessNode({ ...resources, cut: settings.cut, waits: { ...system.waits, ...waits } });
+    if (running.isWiped) printLine("starts with an empty disk");
+    else if (log.starts.length > 0) printLine(`has recovered its stored state${tornText(log.torn)}`);
     running.ended.then(release, release);
     const failure = await running.begin();
     if (failure) running.stop();

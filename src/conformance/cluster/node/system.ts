@@ -42,6 +42,8 @@ export interface System {
   header(about: string): HeaderLine;
   /** Returns the inputs for a node whose connection to a peer is reset, if the model has that fault for them. */
   resetNotices(me: NodeContext, peer: NodeContext): readonly TypedData[] | undefined;
+  /** Whether the model allows messages of this type to be lost. That is true of any type that it does not have. */
+  mayLose(type: string): boolean;
   /** Returns the node that implements the process with this name. */
   nodeCalled(name: string): SystemNode | undefined;
 }
@@ -84,8 +86,14 @@ export function systemOf(
   });
   const clients = model.processes.filter(({ name }) => !codeKinds.has(name));
   const called = new Map(nodes.flatMap((node) => Object.values<string>(node.me.names).map((name) => [name, node])));
+  const losable = model.faults.flatMap(({ kind, of }) => (kind === "loss" ? of : []));
+  const reliable = model.messages.filter(
+    ({ name, network }) => model.networks[network]?.discipline !== "set" && !losable.includes(name),
+  );
+  const reliableTypes = new Set(reliable.map(({ name }) => name));
   return {
     name: model.name,
+    mayLose: (type) => !reliableTypes.has(type),
     nodes,
     clients: new Map(clients.map(({ name, members }) => [name, members])),
     sizes,

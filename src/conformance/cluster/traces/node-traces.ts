@@ -38,10 +38,15 @@ export class NodeTraces {
   }
 
   write(lines: readonly DurableLine[]): void {
-    for (const line of lines) {
-      const trace = this.#traces.get(line.node);
-      if ("fault" in line) trace?.writeRestart(line);
-      else trace?.write([line satisfies EventLine]);
+    for (const [process, trace] of this.#traces) {
+      const events: EventLine[] = [];
+      for (const line of lines.filter(({ node }) => node === process)) {
+        if ("fault" in line) {
+          trace.write(events.splice(0));
+          trace.writeRestart(line);
+        } else events.push(line);
+      }
+      trace.write(events);
     }
   }
 

@@ -48,6 +48,8 @@ export interface StepCall {
   readonly delivered?: TypedData;
   readonly steps: readonly object[];
   readonly after: unknown;
+  /** The node has lost its disk, so the trace does not know the state before the call. */
+  readonly isAfterWipe?: boolean;
 }
 
 export interface Timer {
@@ -177,7 +179,10 @@ export class LiveNode {
   /**
    * Prepares the steps of a call with their trace events. All events of a process but its last are marked `continues`.
    */
-  #prepare({ input, delivered = input, steps, before }: StepCall, isMessage: boolean): readonly PreparedStep[] {
+  #prepare(
+    { input, delivered = input, steps, before, isAfterWipe }: StepCall,
+    isMessage: boolean,
+  ): readonly PreparedStep[] {
     const names = this.#names;
     const all = this.#partsOf(steps);
     let memory = before;
@@ -188,7 +193,7 @@ export class LiveNode {
       for (const part of parts) if (part.kind === "send") outgoing.push(...this.#outgoing(part.message));
       const was = memory;
       for (const part of parts) if (part.kind === "state") memory = part.state;
-      const cause = at === 0 ? { input: delivered, isMessage } : undefined;
+      const cause = at === 0 ? { input: delivered, isMessage, isAfterWipe } : undefined;
       const happened = { shows: this.#code.shows, cause, step, before: was, after: memory, outgoing };
       return { parts, outgoing, memory, notes: names ? notesOfStep(names, happened) : [] };
     });

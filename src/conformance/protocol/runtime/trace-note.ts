@@ -38,6 +38,7 @@ export interface Outgoing {
 export interface Cause {
   readonly input: TypedData;
   readonly isMessage: boolean;
+  readonly isAfterWipe?: boolean | undefined;
 }
 
 interface AppliedStep {
@@ -70,9 +71,12 @@ function noteOfPart(names: ModelNames, part: Part, happened: AppliedStep): Trace
   const isOwn = ({ to, message }: Outgoing) =>
     names.messages.has(message.type) && names.processes.has(to) && (!hasSeveralRoles || message.from === node);
   const sent = outgoing.filter(isOwn).map((one) => viewOf(one, names.views));
-  if (cause?.input.type === "restart" && !cause.isMessage) {
+  if (cause?.isAfterWipe || (cause?.input.type === "restart" && !cause.isMessage)) {
     const set = Object.fromEntries(variables.map(({ name }) => [name, traceValue(modelValueOf(shows, name, after))]));
-    return { fault: "restart", node, set, ...(sent.length > 0 ? { msg: { sent } } : {}) };
+    const effects = { set, ...(sent.length > 0 ? { msg: { sent } } : {}) };
+    return cause.isAfterWipe
+      ? { node, action: null, input: "wipe", ...effects }
+      : { fault: "restart", node, ...effects };
   }
   const set = changesOf(part, shows, before, after);
   const received =

@@ -125,6 +125,7 @@ describe("the disk of a node", () => {
     for (let number = 1; number <= 1000; number++) {
       const disk = { text, number, all: [1] };
       data.write({ fields: { text, number }, items: number === 1 ? { all: [1] } : {} }, disk, []);
+      data.sync();
       largest = Math.max(largest, memory.bytes.length);
     }
     expect(largest).toBeLessThan(300_000);

@@ -1,0 +1,68 @@
+/** The requests with which a shell inspects a node and cuts its links. They never reach the node's code. */
+import { isRecord, modelValueOf, traceValue } from "../../protocol/runtime/index.ts";
+import { list, literal, optional, record, type Shape, text } from "../outside/shape.ts";
+import type { SystemNode } from "./system.ts";
+
+export interface ControlRequest {
+  readonly control: "status" | "cut" | "heal";
+  /** The peers to cut or heal. */
+  readonly peers: readonly string[];
+}
+
+/** A node's answer to every control request. */
+export interface NodeReport {
+  readonly cut: readonly string[];
+  readonly connected: readonly string[];
+  /** For `status`: each field as a name and the text of its value. */
+  readonly fields?: readonly (readonly string[])[] | undefined;
+  /** The reason why there are no fields. */
+  readonly problem?: string | undefined;
+}
+
+export const controlShape = record({
+  client: text,
+  request: record({ control: literal("status", "cut", "heal"), peers: list(text) }),
+});
+
+export const reportShape: Shape<NodeReport> = record({
+  cut: list(text),
+  connected: list(text),
+  fields: optional(list(list(text))),
+  problem: optional(text),
+});
+
+/** The number of characters that all values of a report may have together, so that it fits into a frame. */
+const maxReportLength = 32_000;
+
+/** Returns the fields of the code's `status` or, by default, the model's variables. */
+export function statusOf(node: SystemNode, state: unknown): Pick<NodeReport, "fields" | "problem"> {
+  try {
+    const status = node.code.status ? node.code.status(state as never, node.me as never) : variablesOf(node, state);
+    if (!isRecord(status)) return { problem: "`status` must return an object" };
+    const fields = Object.entries(status).filter(([, value]) => value !== undefined);
+    const maxLength = Math.floor(maxReportLength / fields.length);
+    return { fields: fields.map(([name, value]) => [name, shorten(textOf(value), maxLength)]) };
+  } catch (problem) {
+    return { problem: shorten(`\`status\` throws ${String(problem)}`, maxReportLength) };
+  }
+}
+
+export const shorten = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength - 1).replace(/\p{Surrogate}$/u, "")}…` : text;
+
+function variablesOf({ names: { parts }, code, me }: SystemNode, state: unknown): object {
+  const entries = parts.flatMap(({ process, variables }) => {
+    const kind = Object.entries(me.names).find(([, name]) => name === process)?.[0];
+    const prefix = parts.length > 1 ? `${process}.` : "";
+    return variables.map(({ name }) => [`${prefix}${name}`, modelValueOf(code.shows, name, state, kind) ?? null]);
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Formats a value as users type it: a word, `-` for no value, or JSON. */
+function textOf(value: unknown): string {
+  if (value === null) return "-";
+  return typeof value === "string" && /^\p{L}[\p{L}\p{N}_.-]*$/u.test(value)
+    ? value
+    : JSON.stringify(traceValue(value));
+}
