@@ -5,8 +5,8 @@
 import type { ActionDeclaration, HandlerDeclaration, TaskDeclaration } from "../../syntax/tree.ts";
 import type { Declared } from "../declarations/declare.ts";
 import { processConditions } from "../environment/fault-actions.ts";
-import { Deduction } from "../environment/knowledge.ts";
 import { bindAll } from "../expressions/binders.ts";
+import { Deduction } from "../expressions/deduction.ts";
 import { condition, typed } from "../expressions/expected.ts";
 import { receivedType } from "../expressions/messages.ts";
 import {

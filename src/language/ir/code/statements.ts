@@ -6,8 +6,8 @@
 import { unreachable } from "../../../base/source/index.ts";
 import type { Block, Expression, Statement } from "../../syntax/tree.ts";
 import { freshPick } from "../environment/fresh.ts";
-import { Deduction } from "../environment/knowledge.ts";
 import { bindAll } from "../expressions/binders.ts";
+import { Deduction } from "../expressions/deduction.ts";
 import { argument } from "../expressions/defines.ts";
 import { coerce, condition, expression, typed, typeSkipped } from "../expressions/expected.ts";
 import { completeFields, findMessage, receivers } from "../expressions/messages.ts";

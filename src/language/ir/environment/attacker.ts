@@ -1,8 +1,9 @@
 /**
  * Declares `fault attacker`: the hidden sets that hold its knowledge, and the candidates for the messages that it forges.
- * `knowledge.ts` has the rules by which it learns and derives values.
+ * `expressions/deduction.ts` has the rules by which it learns and derives values.
  */
 import type { Expression } from "../../syntax/tree.ts";
+import { componentTypes, Deduction } from "../expressions/deduction.ts";
 import { expression } from "../expressions/expected.ts";
 import { localOf, readOf } from "../model/builders.ts";
 import type { Attacker, Expr, Forgery, Message, Variable } from "../model/model.ts";
@@ -16,7 +17,6 @@ import { constantSize, maxBitSetValues } from "../names/type-nodes.ts";
 import { noUsage } from "../names/usage.ts";
 import { evaluateConstant } from "../program/constants.ts";
 import type { FaultSettings } from "../program/settings.ts";
-import { componentTypes, Deduction } from "./knowledge.ts";
 import { named, nameList } from "./name-lists.ts";
 
 /** The default number of values that the attacker can remember of a type that is too large for a bit set. */

@@ -4,12 +4,12 @@
  */
 import type { Span } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
-import { Deduction } from "../environment/knowledge.ts";
 import { comparison, conjunctionOf, domainOf, isIn, literalOf, negation, readOf } from "../model/builders.ts";
 import type { Expr } from "../model/model.ts";
 import { bool, type ProcessKind } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import type { Scope } from "../names/scope.ts";
+import { Deduction } from "./deduction.ts";
 import { expression, wrongCount } from "./expected.ts";
 
 /** Whether `process` is up, paused or Byzantine. This is a constant if no fault can change it. */
