@@ -105,7 +105,7 @@ export const rules = {
   "mixed-braces": {
     title: "Braces mix set elements and record fields",
     explanation:
-      "Braces that contain `name: value` pairs are a record, and braces that contain plain values are a set. The two forms cannot be mixed. Only a message may name a field without giving a value.\n\n    { term: term, value: x }\n    {Follower, Candidate}",
+      "Braces that contain `name: value` pairs are a record, and braces that contain plain values are a set. The two forms cannot be mixed. In a record, a bare name `b` is short for `b: b`.\n\n    { term: term, value: x }\n    {Follower, Candidate}",
   },
   comprehension: {
     title: "A comprehension must have exactly one expression before `for`",

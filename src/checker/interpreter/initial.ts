@@ -1,7 +1,7 @@
 /** Enumerates the initial states of a model: every combination of initial values that satisfies `initially`. */
 
 import { assert, type Span, spanText } from "../../base/source/index.ts";
-import type { Variable } from "../../language/ir/index.ts";
+import { conjunctsOf, type Expr, type Model, reachableFrom, type Variable } from "../../language/ir/index.ts";
 import { itemsOf } from "./expressions/bind.ts";
 import { requireFit, store } from "./expressions/checked.ts";
 import { type Evaluator, evaluate, holds, Scope } from "./expressions/scope.ts";
@@ -21,11 +21,12 @@ export function initialStates(
   const states: State[] = [];
   const rejections = new RejectionTracker();
   const failures: Failure[] = [];
+  const filters = earlyFilters(evaluator.universe.model);
   let tried = 0;
   forEachBranch((choices) => {
     if (++tried % progressInterval === 0) onProgress?.(states.length);
     try {
-      const state = buildInitialState(evaluator, choices, rejections);
+      const state = buildInitialState(evaluator, choices, filters, rejections);
       if (state) states.push(state);
     } catch (problem) {
       if (!(problem instanceof ModelFailure)) throw problem;
@@ -36,26 +37,78 @@ export function initialStates(
   return { states, failures };
 }
 
+/** A conjunct of an `initially` condition, which can reject a candidate before all variables have a value. */
+interface Filter {
+  /** The index of the condition in `model.initially`. */
+  readonly index: number;
+  readonly conjunct: Expr;
+}
+
+/** For each position in the initialization order, the filters that read only the variables before it. */
+function earlyFilters({ initially, initializationOrder }: Model): ReadonlyMap<number, readonly Filter[]> {
+  const filters = new Map<number, readonly Filter[]>();
+  for (const [index, formula] of initially.entries())
+    for (const conjunct of conjunctsOf(formula)) {
+      const nodes = new Set<unknown>(reachableFrom(conjunct));
+      // These read variables that the formula does not name.
+      if ([...nodes].some((node) => ["enabled", "urgent", "sent"].includes((node as Expr).kind))) continue;
+      const position = initializationOrder.findLastIndex((variable) => nodes.has(variable)) + 1;
+      filters.set(position, [...(filters.get(position) ?? []), { index, conjunct }]);
+    }
+  return filters;
+}
+
+/** Whether a filter is false. An error in it counts only in the complete state, where earlier conjuncts may guard it. */
+function rejects({ conjunct }: Filter, scope: Scope): boolean {
+  try {
+    return !holds(conjunct, scope);
+  } catch (problem) {
+    if (problem instanceof ModelFailure) return false;
+    throw problem;
+  }
+}
+
 /** Tracks why a model has no initial state, by recording the furthest condition that rejected a candidate. */
 class RejectionTracker {
   #position = -1;
   #span: Span | undefined;
   #message = "";
+  /** The index of the last `initially` condition that rejected any candidate, and of the one recorded in `#span`. */
+  #lastCondition = -1;
+  #condition: number | undefined;
 
   /**
    * Records a rejection. Conditions are checked in a fixed order, so if no candidate passes, the furthest one rejected
    * all that reached it.
    */
-  record(position: number, span: Span, message: string): void {
+  record(position: number, span: Span, message: string, condition?: number): void {
     if (position <= this.#position) return;
+    this.#condition = condition;
     this.#position = position;
     this.#span = span;
     this.#message = message;
   }
 
+  recordCondition(position: number, { initially }: Model, index: number): void {
+    this.#lastCondition = Math.max(this.#lastCondition, index);
+    // The conditions of a position are checked in order, and before its variable.
+    const rank = position - 1 + (index + 1) / (initially.length + 1);
+    if (rank <= this.#position) return;
+    const { span } = initially[index]!;
+    this.record(
+      rank,
+      span,
+      `the model has no initial state: no state satisfies \`initially ${spanText(span)}\``,
+      index,
+    );
+  }
+
   failure(): Failure {
     assert(this.#span, "a model without initial states must have a recorded reason");
-    return { kind: "error", rule: "no-initial-state", message: this.#message, span: this.#span, values: [] };
+    const index = this.#condition ?? Number.NaN;
+    const others = this.#lastCondition > index ? "the other conditions" : index > 0 ? "the conditions before it" : "";
+    const message = others === "" ? this.#message : `${this.#message} together with ${others}`;
+    return { kind: "error", rule: "no-initial-state", message, span: this.#span, values: [] };
   }
 }
 
@@ -63,12 +116,22 @@ class RejectionTracker {
  * Builds one initial state. Each variable's initializer sees the variables before it. Undefined if the candidate is
  * rejected.
  */
-function buildInitialState(evaluator: Evaluator, choices: Choices, rejections: RejectionTracker): State | undefined {
+function buildInitialState(
+  evaluator: Evaluator,
+  choices: Choices,
+  filters: ReadonlyMap<number, readonly Filter[]>,
+  rejections: RejectionTracker,
+): State | undefined {
   const { universe } = evaluator;
   const { model } = universe;
   const empty = { slots: new Array<Value>(universe.slotCount), networks: model.networks.map(() => []) };
   const branch = new Branch(empty, choices);
   for (const [position, variable] of model.initializationOrder.entries()) {
+    const failed = filters.get(position)?.find((filter) => rejects(filter, new Scope(evaluator, branch, {})));
+    if (failed) {
+      rejections.recordCondition(position, model, failed.index);
+      return undefined;
+    }
     for (const self of variable.process?.members ?? [undefined]) {
       const value = initialValue(variable, new Scope(evaluator, branch, { self }), choices);
       if (value === undefined) {
@@ -82,11 +145,8 @@ function buildInitialState(evaluator: Evaluator, choices: Choices, rejections: R
   const state = new StoredState(universe, branch.slots, branch.networks);
   const scope = new Scope(evaluator, state, { memo: new Map() });
   const refusing = model.initially.findIndex((formula) => !holds(formula, scope));
-  const formula = model.initially[refusing];
-  if (!formula) return state;
-  const alone = refusing === 0 ? "" : " together with the conditions before it";
-  const message = `the model has no initial state: no state satisfies \`initially ${spanText(formula.span)}\`${alone}`;
-  rejections.record(model.initializationOrder.length + refusing, formula.span, message);
+  if (refusing < 0) return state;
+  rejections.recordCondition(model.initializationOrder.length, model, refusing);
   return undefined;
 }
 

@@ -47,6 +47,7 @@ export {
 } from "./model/membership.ts";
 export { isFixed, isTemporal, mentions } from "./model/mentions.ts";
 export type * from "./model/model.ts";
+export { reachableFrom } from "./model/nodes.ts";
 export { blocksOf, conjunctsOf, partsOf } from "./model/parts.ts";
 export { widenAt } from "./model/paths.ts";
 export { compatible, includes, showType } from "./model/relations.ts";

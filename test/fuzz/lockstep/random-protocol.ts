@@ -137,6 +137,18 @@ export function randomProtocol(dice: Dice): RandomProtocol {
     ...Array.from({ length: dice.between(1, 2) }, (_, at) => ruleOf(dice, kind, `act${kind}${at}`, false, features)),
     ...messages.filter(({ to }) => to === kind).map(({ type }) => ruleOf(dice, kind, type, true, features)),
   ]);
+  const isReset = !features.isSet && dice.chance(30);
+  if (isReset)
+    for (const kind of dice.some(["A", "B"] as const, 75)) {
+      const term = termOf(dice, false);
+      rules.push({
+        ...ruleOf(dice, kind, "disconnect", false, features),
+        guard: undefined,
+        hiddenGuard: undefined,
+        isHandler: true,
+        v: term,
+      });
+    }
   const isByzantine = dice.chance(15);
   const faults = [
     dice.one(["", "fault crash { total: 1 }", "fault restart { total: 1 }"]),
@@ -144,6 +156,7 @@ export function randomProtocol(dice: Dice): RandomProtocol {
     ...(features.isSet
       ? []
       : [dice.one(["", "fault loss", "fault loss { total: 1 }", "fault duplication { total: 1 }"])]),
+    isReset ? "fault disconnect { total: 1 }" : "",
     isByzantine ? "fault byzantine { of: B, atOnce: 1 }" : "",
   ];
   const rulesOf = (kind: Kind) => rules.filter((rule) => rule.kind === kind);

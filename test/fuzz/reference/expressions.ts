@@ -364,9 +364,15 @@ function made(gen: GenContext, scope: Scope, type: Type, depth: number): Expr | 
     case "record": {
       const fields = Object.entries(type.fields).map(([name, of]) => [name, item(of)] as const);
       if (fields.some(([, one]) => one === undefined)) return undefined;
-      return expr(`{ ${fields.map(([name, one]) => `${name}: ${one!.text}`).join(", ")} }`, (env) =>
-        Object.fromEntries(fields.map(([name, one]) => [name, one!.of(env)])),
-      );
+      const written = fields.map(([name, one]) => `${name}: ${one!.text}`);
+      // Write the first field as a shorthand, for a variable that a comprehension binds.
+      const [name, first] = fields[0]!;
+      const isPlain = Object.values(type.fields).every(({ kind }) => kind === "bool" || kind === "int");
+      const isShort = isPlain && fields.length > 1 && !written.join().includes("head(") && gen.dice.chance(30);
+      const text = isShort
+        ? `head([{ ${[name, ...written.slice(1)].join(", ")} } for ${name} in [${first!.text}]])`
+        : `{ ${written.join(", ")} }`;
+      return expr(text, (env) => Object.fromEntries(fields.map(([name, one]) => [name, one!.of(env)])));
     }
     default:
       return undefined;

@@ -25,7 +25,7 @@ import { withHandshakes } from "./handshakes.ts";
 import { read } from "./reads.ts";
 import { type RoundHandler, roundAct, roundHandlers } from "./rounds.ts";
 import { sending } from "./sending.ts";
-import { allStarts, declareStarts, restored, type Starts } from "./starts.ts";
+import { allStarts, declareGuardedStart, declareStarts, restored, type Starts } from "./starts.ts";
 import { type Expr, envIn, having, type Notes, type Run, type State, type Value } from "./state.ts";
 import { block, braced, doing, type Statement, textOf, timing } from "./statements.ts";
 import { valuesOf, write } from "./types.ts";
@@ -72,6 +72,8 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
   const initially = Array.from({ length: dice.chance(8) ? dice.between(1, 2) : 0 }, () =>
     piece<Expr & Switch>(gen, truth(gen, everything(gen), 1)),
   );
+  const guarded = dice.chance(10) ? declareGuardedStart(gen) : undefined;
+  if (guarded) initially.push({ ...guarded, on: true });
   if (hasFault(world, "byzantine") && dice.chance(70)) initially.push(requireByzantine(gen));
   const defines = definitions(gen, undefined);
   const own = world.kinds.map((kind) => ownCode(gen, kind, kinds));
@@ -115,6 +117,7 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
     ...world.messages.map((message) => messageText(gen, message)),
     ...world.networks.map((_network, number_) => networkText(gen, number_)),
     ...world.state.map((field) => `${field.storage} ${field.name}: ${write(field.type)} ${starts.get(field)!.text}`),
+    ...(guarded ? [guarded.declaration] : []),
     ...initially.flatMap(({ on, text }) => (on ? [`initially ${text}`] : [])),
     ...defines.flatMap((part) => (part.on ? part.lines() : [])),
     ...(wide ? [wide.field] : []),
@@ -129,9 +132,9 @@ export function makeTwin(dice: Dice, isRoomy: boolean): Twin {
     lines,
     acts,
     starts: () =>
-      allStarts(world, starts).filter((state) =>
-        initially.every(({ on, of }) => !on || of(envIn(state, { orderShows: false }))),
-      ),
+      allStarts(world, starts)
+        .filter((state) => initially.every(({ on, of }) => !on || of(envIn(state, { orderShows: false }))))
+        .map((state) => (guarded ? having(state, "copyOfStart", state.at[guarded.source]!) : state)),
     steps: (state, notes) => [
       ...acts.flatMap((act) => (act.on ? act.steps(state, notes) : [])),
       ...timeSteps(surroundings, state, notes),

@@ -5,7 +5,7 @@
 import { attackerStart } from "./attacker.ts";
 import { truth, value } from "./expressions.ts";
 import { hiddenStarts } from "./faults.ts";
-import { type Env, envIn, having, named, type State, same, type Value } from "./state.ts";
+import { type Env, type Expr, envIn, having, named, type State, same, type Value } from "./state.ts";
 import { valuesOf, write } from "./types.ts";
 import { type Field, type GenContext, type Kind, local, scopeOf, type World, withKnown } from "./world.ts";
 
@@ -38,8 +38,7 @@ export function declareStarts(gen: GenContext): Starts {
     const one = value(blind, scope, type, 1);
     const [name, values] = [fresh("x"), valuesOf(type)];
     const combinations = values.length ** (owner?.sort.members.length ?? 1);
-    const hasName = type.kind === "bool" || type.kind === "int" || type.kind === "cases";
-    if (one && !(hasName && combinations <= maxCombinations && dice.chance(25))) {
+    if (one && !(combinations <= maxCombinations && dice.chance(25))) {
       starts.set(field, { owner, text: `= ${one.text}`, values: (env) => [one.of(env)] });
       continue;
     }
@@ -57,6 +56,26 @@ export function declareStarts(gen: GenContext): Starts {
     );
   }
   return starts;
+}
+
+/**
+ * Adds a variable whose initial value is out of range unless an `initially` condition excludes that state. Returns
+ * its declaration and the condition, or undefined if the model has no suitable variable to copy.
+ */
+export function declareGuardedStart({
+  world,
+}: GenContext): (Expr & { readonly declaration: string; readonly source: string }) | undefined {
+  const source = world.state.find(
+    ({ type, storage }) => storage === "state" && type.kind === "int" && type.low < type.high,
+  );
+  if (source?.type.kind !== "int") return undefined;
+  const { low, high } = source.type;
+  return {
+    source: source.name,
+    declaration: `state copyOfStart: ${low}..${high - 1} = ${source.name}`,
+    text: `${source.name} < ${high}`,
+    of: ({ state }) => (state.at[source.name] as number) < high,
+  };
 }
 
 const started = (states: readonly State[], { name }: Field, { values }: Start, self?: string): readonly State[] =>

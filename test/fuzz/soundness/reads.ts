@@ -4,7 +4,7 @@
  * value.
  */
 import type { Dice } from "./dice.ts";
-import { type Members, type Shape, write } from "./shapes.ts";
+import { count, type Members, type Shape, write } from "./shapes.ts";
 import { value } from "./values.ts";
 import type { Field, Kind, Known, Scope, World } from "./world.ts";
 
@@ -139,5 +139,8 @@ const bracketed = (text: string | undefined): string | undefined => (text === un
 export function domainName(shape: Shape): string | undefined {
   if (shape.kind === "members" && !shape.name.includes("|")) return shape.name;
   if (shape.kind === "bool" || shape.kind === "int") return write(shape);
-  return shape.alias ?? (shape.kind === "variant" ? shape.name : undefined);
+  // An inline type is written out only if it is small, because callers enumerate its values.
+  const isInline =
+    ["option", "set", "seq", "bag", "map"].includes(shape.kind) && count(shape) <= 9 && !write(shape).includes("|");
+  return shape.alias ?? (shape.kind === "variant" ? shape.name : isInline ? write(shape) : undefined);
 }

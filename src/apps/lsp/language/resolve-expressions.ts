@@ -195,8 +195,16 @@ export class ExpressionResolver {
       case "junction":
       case "tuple":
       case "sequence":
-      case "set":
         return node.items;
+      case "set":
+        // Where a record is expected, the names in `{ a, b }` are also its fields.
+        if (types.get(node.span)?.kind === "record")
+          for (const item of node.items)
+            if (item.kind === "name") this.refer(asName(item), fieldSymbols(expected.get(node.span)));
+        return node.items;
+      case "typeValues":
+        this.type(node.type);
+        return [];
       case "map":
         return node.entries.flatMap(({ key, value }) => [key, value]);
       case "is":

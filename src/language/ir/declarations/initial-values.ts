@@ -1,6 +1,9 @@
 /** Lowers variable initializers (a value, or any element of a set) and determines their evaluation order. */
-import { coerce, expression, mismatchKind, typed } from "../expressions/expected.ts";
+import { spanText } from "../../../base/source/index.ts";
+import type { TypeNode } from "../../syntax/tree.ts";
+import { coerce, mismatchKind, typed } from "../expressions/expected.ts";
 import { missingSomeHint } from "../expressions/option-hints.ts";
+import { collectionExpression, valuesOfType } from "../expressions/type-values.ts";
 import type { Expr, Variable } from "../model/model.ts";
 import { includes } from "../model/relations.ts";
 import type { Context } from "../names/context.ts";
@@ -67,7 +70,10 @@ export function initializers(
         value: coerce(context, value, variable.type, what, includes(variable.type, value.type)),
       };
     } else {
-      const value = expression(context, scope, valueNode, { kind: "set", item: variable.type });
+      const value =
+        valueNode.kind === "typeValues" && valueNode.type.kind === "variantType"
+          ? repeatedVariant(context, variable, node.type, valueNode.type)
+          : collectionExpression(context, scope, valueNode, { kind: "set", item: variable.type });
       if (value.type.kind !== "set" || !context.fits(variable.type, value.type.item))
         mismatchKind(
           context,
@@ -106,4 +112,14 @@ export function initializers(
     }
   }
   return order;
+}
+
+/** Lowers `x: A | B in A | B`. Variants are nominal, so the second one must repeat the first, and means that type. */
+function repeatedVariant(context: Context, variable: Variable, declared: TypeNode, repeated: TypeNode): Expr {
+  const textOf = ({ span }: TypeNode) => spanText(span).replace(/\/\/.*|\s|^\|/g, "");
+  if (textOf(declared) === textOf(repeated)) return valuesOfType(variable.type, repeated);
+  context.report("type-mismatch", repeated.span, `this is not the declared type of \`${variable.name}\``, {
+    hint: "repeat the type exactly to allow all its values, or list some of them in a set: `{A, B}`",
+  });
+  return context.poison(repeated.span);
 }

@@ -4,7 +4,8 @@ import type { Binder, Expr } from "../model/model.ts";
 import { never, type Type } from "../model/types.ts";
 import type { Context } from "../names/context.ts";
 import { declareLocal, type Scope } from "../names/scope.ts";
-import { expression, mismatchKind } from "./expected.ts";
+import { mismatchKind } from "./expected.ts";
+import { collectionExpression } from "./type-values.ts";
 
 /** Binds the variables in order. In `p, q in S`, a variable with no domain takes the next domain in the list. */
 export function bindAll(
@@ -23,7 +24,7 @@ export function bindAll(
       });
       return;
     }
-    const domain = expression(context, inner, domainNode, expected && { kind: "set", item: expected });
+    const domain = collectionExpression(context, inner, domainNode, expected && { kind: "set", item: expected });
     const item = itemType(context, domain);
     const local = context.local(node.name.text, item);
     binders.push({ local, domain });

@@ -4,6 +4,7 @@
  * `[]` and `None` their element type; everything else is inferred bottom-up. An error is reported once and produces an
  * expression of type `never`, which is compatible with every type.
  */
+
 import { unreachable } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import { literalOf } from "../model/builders.ts";
@@ -22,6 +23,7 @@ import { sentExpression } from "./messages.ts";
 import { nameExpression } from "./name-expressions.ts";
 import { binaryExpression, unaryExpression } from "./operators.ts";
 import { caseOf, lowerMatch } from "./patterns.ts";
+import { typeValues } from "./type-values.ts";
 
 /** Lowers `node` by dispatching on its kind. The individual forms call back to this function through the context. */
 export function lowerExpression(context: Context, scope: Scope, node: Expression, expected?: Type): Expr {
@@ -78,7 +80,11 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
       const items = node.items.map((item, i) => expression(context, scope, item, hints[i]));
       return { kind: "tuple", items, type: { kind: "tuple", items: items.map((item) => item.type) }, span };
     }
+    case "typeValues":
+      return typeValues(context, scope, node.type);
     case "set": {
+      const record = expected?.kind === "record" ? asShorthandRecord(node, expected) : undefined;
+      if (record) return lowerExpression(context, scope, record, expected);
       const hint = expected?.kind === "set" || expected?.kind === "bag" ? expected.item : undefined;
       const { items, type } = itemList(context, scope, node.items, hint, "this set element");
       // `{a, a, b}` is a bag if a bag is expected, and otherwise a set.
@@ -130,6 +136,19 @@ export function lowerExpression(context: Context, scope: Scope, node: Expression
     default:
       return unreachable(node);
   }
+}
+
+/** Reads `{ a, b }` as a record, if the names are the fields of the expected record type. */
+function asShorthandRecord(
+  { items, span }: Extract<Expression, { kind: "set" }>,
+  expected: Extract<Type, { kind: "record" }>,
+): Expression | undefined {
+  const fields = items.flatMap((value) =>
+    value.kind === "name" && expected.fields.some(({ name }) => name === value.name)
+      ? [{ name: { text: value.name, span: value.span }, value }]
+      : [],
+  );
+  return fields.length > 0 && fields.length === items.length ? { kind: "record", fields, span } : undefined;
 }
 
 function matchExpression(

@@ -1,6 +1,7 @@
 /**
  * Lowers unary and binary operators: checks the operand types, and computes the range or element type of the result.
  */
+
 import { replace, type Span, spanText } from "../../../base/source/index.ts";
 import type { Expression } from "../../syntax/tree.ts";
 import type { ArithmeticOperator, ComparisonOperator, Expr, TemporalOperator } from "../model/model.ts";
@@ -13,6 +14,7 @@ import { euclidean } from "../program/constants.ts";
 import { checkCommonType, condition, expression, lowerPair, mismatch, mismatchKind, typed } from "./expected.ts";
 import { isPlace, isSetLiteral, needsExpectedType } from "./open-types.ts";
 import { missingSomeHint, optionAsValueHint } from "./option-hints.ts";
+import { collectionExpression } from "./type-values.ts";
 
 type Binary = Extract<Expression, { kind: "binary" }>;
 
@@ -95,7 +97,7 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
   let left: Expr;
   let right: Expr;
   if (needsExpectedType(scope, node.left) || (isSetLiteral(node.left) && isPlace(node.right))) {
-    right = expression(context, scope, node.right);
+    right = collectionExpression(context, scope, node.right);
     const { type } = right;
     const item = type.kind === "set" || type.kind === "bag" || type.kind === "seq" ? type.item : undefined;
     left = expression(
@@ -106,7 +108,7 @@ function membership(context: Context, scope: Scope, node: Binary, operator: "in"
     );
   } else {
     left = expression(context, scope, node.left);
-    right = expression(
+    right = collectionExpression(
       context,
       scope,
       node.right,

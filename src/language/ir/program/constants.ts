@@ -69,6 +69,7 @@ export function evaluateConstant(node: Expression, names: ConstantNames, depth =
     case "set":
     case "setOf":
     case "record":
+    case "typeValues":
     case "map":
     case "mapOf":
     case "sequence":

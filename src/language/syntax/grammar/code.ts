@@ -1,6 +1,7 @@
 /** Grammar rules for processes and their fields, handlers, actions, tasks, procedures and definitions. */
 
 import {
+  Bar,
   Colon,
   Equal,
   In,
@@ -127,6 +128,18 @@ export class CodeGrammar extends StatementGrammar {
     return this.getHumanReadableRuleStack().some((rule) => rule === "process" || rule === "openedProcess");
   }
 
+  /** Whether an inline variant follows: a bar comes first, or after the first case. */
+  #seesVariant(): boolean {
+    if (this.RECORDING_PHASE) return false;
+    const afterCase = this.sees(2, LeftParen) ? this.distanceAfterBrackets(2) : 2;
+    return this.sees(1, Bar) || (this.sees(1, NameToken) && this.sees(afterCase, Bar));
+  }
+
+  #variantValues(): Expression {
+    const type = this.SUBRULE(this.typeDefinition);
+    return { kind: "typeValues", type, span: type.span };
+  }
+
   readonly #initial = this.RULE("initial", (): FieldDeclaration["initial"] => {
     const symbol = this.LA(1).image;
     let initial: FieldDeclaration["initial"];
@@ -141,7 +154,8 @@ export class CodeGrammar extends StatementGrammar {
         {
           ALT: () => {
             this.CONSUME(In);
-            initial = { mode: "in", symbol, value: this.SUBRULE2(this.expression) };
+            const value = this.#seesVariant() ? this.#variantValues() : this.SUBRULE2(this.expression);
+            initial = { mode: "in", symbol, value };
           },
         },
       ]),

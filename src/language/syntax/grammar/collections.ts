@@ -26,6 +26,13 @@ interface Entry {
   readonly value?: Expression;
 }
 
+/** Reads an entry as a record field: `name: value`, or the shorthand `name`. */
+function fieldOf({ key, value }: Entry): Extract<Expression, { kind: "record" }>["fields"][number] | undefined {
+  if (!("kind" in key)) return value && { name: key, value };
+  if (value || key.kind !== "name") return undefined;
+  return { name: { text: key.name, span: key.span }, value: key, isShorthand: true };
+}
+
 export abstract class CollectionGrammar extends OperatorGrammar {
   readonly binders = this.RULE("binders", (): Binder[] => {
     const binders: Binder[] = [];
@@ -185,12 +192,10 @@ export abstract class CollectionGrammar extends OperatorGrammar {
         : [],
     );
     if (pairs.length > 0 && pairs.length === entries.length) return { kind: "map", entries: pairs, span };
-    const fields: { name: Name; value: Expression }[] = [];
-    for (const { key, value } of entries) if (!("kind" in key) && value) fields.push({ name: key, value });
-    if (fields.length === 0 && entries.every(({ value }) => !value)) {
+    if (entries.every(({ value }) => !value))
       return { kind: "set", items: entries.map(({ key }) => expressionOf(key)), span };
-    }
-    const odd = entries.find(({ key, value }) => "kind" in key || !value);
+    const fields = entries.flatMap((entry) => fieldOf(entry) ?? []);
+    const odd = entries.find((entry) => !fieldOf(entry));
     if (odd) {
       const chosen =
         "kind" in odd.key && odd.key.kind === "binary" && odd.key.operator === "in" && entries.length === 1;

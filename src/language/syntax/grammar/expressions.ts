@@ -3,7 +3,7 @@
  * (`.field`, `[index]`, `(arguments)`, `with`).
  */
 
-import type { IToken } from "chevrotain";
+import type { IToken, ParserMethod } from "chevrotain";
 import { replace } from "../../../base/source/index.ts";
 import {
   Colon,
@@ -11,6 +11,7 @@ import {
   Dot,
   Exists,
   ForAll,
+  Greater,
   Implies,
   In,
   Integer,
@@ -18,17 +19,25 @@ import {
   LeftBrace,
   LeftBracket,
   LeftParen,
+  Less,
   NameToken,
   RightBrace,
   RightBracket,
   RightParen,
   tokenSpan,
 } from "../lexer/tokens.ts";
-import type { Comprehension, Expression, Pattern } from "../tree/index.ts";
+import type { Comprehension, Expression, Pattern, TypeNode } from "../tree/index.ts";
 import { CollectionGrammar } from "./collections.ts";
 import { maxChainLength } from "./operators.ts";
 
-export class ExpressionGrammar extends CollectionGrammar {
+/** The built-in types that take arguments. */
+const genericTypes = ["Option", "Set", "Seq", "Bag", "Map"];
+/** The tokens other than names that type arguments consist of. */
+const typeArgumentToken = /^(?:\d+|\.\.|div|mod|[,:+*(){}-])$/;
+
+export abstract class ExpressionGrammar extends CollectionGrammar {
+  abstract readonly type: ParserMethod<[], TypeNode>;
+
   /** A primary with its suffixes. */
   readonly operand = this.RULE("operand", (): Expression => {
     const first = this.LA(1);
@@ -132,6 +141,8 @@ export class ExpressionGrammar extends CollectionGrammar {
         { ALT: () => this.SUBRULE(this.braced) },
         {
           ALT: () => {
+            if (!this.RECORDING_PHASE && this.#seesGenericType())
+              return { kind: "typeValues", type: this.SUBRULE(this.type), span: this.spanFrom(first) };
             const name = this.CONSUME(NameToken).image;
             return { kind: "name", name, span: this.spanFrom(first) };
           },
@@ -139,6 +150,19 @@ export class ExpressionGrammar extends CollectionGrammar {
       ],
     });
   });
+
+  /** Whether the next tokens are a type such as `Set<T>`, as opposed to a comparison with a variable named `Set`. */
+  #seesGenericType(): boolean {
+    if (!this.sees(2, Less) || !genericTypes.includes(this.LA(1).image)) return false;
+    for (let [at, depth] = [3, 1]; ; at++) {
+      if (this.sees(at, Less)) depth++;
+      else if (this.sees(at, Greater)) depth--;
+      else if (!this.sees(at, NameToken) && !typeArgumentToken.test(this.LA(at).image)) return false;
+      if (depth === 0) return !this.sees(at + 1, Integer);
+      // Two operands in a row belong to different statements or declarations.
+      if (this.sees(at, NameToken, Integer) && this.sees(at + 1, NameToken)) return false;
+    }
+  }
 
   protected readonly quantifier = this.RULE("quantifier", (): Expression => {
     const first = this.LA(1);

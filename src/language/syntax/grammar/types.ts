@@ -114,7 +114,7 @@ export class TypeGrammar extends ExpressionGrammar {
    * A type in a position that does not allow an inline variant, which is anywhere but the top level of a `type` or
    * field declaration.
    */
-  readonly type = this.RULE("type", (): TypeNode => {
+  override readonly type = this.RULE("type", (): TypeNode => {
     if (!this.RECORDING_PHASE && this.sees(1, Bar)) return this.#inlineVariant(this.LA(1), []);
     const first = this.LA(1);
     const type = this.SUBRULE(this.#simpleType);
@@ -271,16 +271,16 @@ export class TypeGrammar extends ExpressionGrammar {
   /** Whether the next tokens start an arithmetic expression, as opposed to a type name or tuple type. */
   #rangeStarts(): boolean {
     if (this.sees(1, Integer, Minus)) return true;
-    let distance = this.sees(1, LeftParen) ? this.#distanceAfterBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
+    let distance = this.sees(1, LeftParen) ? this.distanceAfterBrackets(1) : this.sees(1, NameToken) ? 2 : 0;
     if (distance === 0) return false;
     while (this.sees(distance, Dot, LeftParen, LeftBracket)) {
-      distance = this.sees(distance, Dot) ? distance + 2 : this.#distanceAfterBrackets(distance);
+      distance = this.sees(distance, Dot) ? distance + 2 : this.distanceAfterBrackets(distance);
     }
     return this.sees(distance, RangeOperator);
   }
 
   /** The lookahead distance of the token after the bracketed group that opens at `distance`. */
-  #distanceAfterBrackets(distance: number): number {
+  protected distanceAfterBrackets(distance: number): number {
     let depth = 0;
     for (let at = distance; ; at++) {
       const token = this.LA(at);

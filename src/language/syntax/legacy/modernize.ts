@@ -4,8 +4,8 @@
  */
 import { type Diagnostic, deprecation, replace, spanAfter, unreachable } from "../../../base/source/index.ts";
 import type { LegacyForm } from "../grammar/legacy.ts";
-import { ExpressionPrinter } from "../printer/expressions.ts";
 import { render } from "../printer/layout.ts";
+import { TypePrinter } from "../printer/types.ts";
 import type { Declaration, Expression, MappingDeclaration, TypeNode, Unit } from "../tree/index.ts";
 import { nodesIn } from "../tree/walk.ts";
 import { withHistoryLimit } from "./history-limit.ts";
@@ -64,7 +64,7 @@ function warningFor(form: LegacyForm): Diagnostic {
         "a history does not need a limit; use `bound` on the actions that invoke operations",
       );
     case "layout": {
-      const reading = render(new ExpressionPrinter(undefined).expression(form.value), Number.POSITIVE_INFINITY);
+      const reading = render(new TypePrinter(undefined).expression(form.value), Number.POSITIVE_INFINITY);
       const shown = reading.replace(/\s+/g, " ");
       return deprecation(
         span,

@@ -4,13 +4,25 @@
  */
 import { type Span, unreachable } from "../../../base/source/index.ts";
 import { respell } from "../lexer/operators.ts";
-import type { Binder, Comprehension, Expression, MessageValue, Name, Pattern, Setting, Text } from "../tree/index.ts";
+import type {
+  Binder,
+  Comprehension,
+  Expression,
+  MessageValue,
+  Name,
+  Pattern,
+  Setting,
+  Text,
+  TypeNode,
+} from "../tree/index.ts";
 import { align, type Doc, group, hardLine, indent, intersperse, line, softLine } from "./layout.ts";
 import { type Element, ListPrinter } from "./lists.ts";
 
 type Junction = Extract<Expression, { kind: "junction" }>;
 
-export class ExpressionPrinter extends ListPrinter {
+export abstract class ExpressionPrinter extends ListPrinter {
+  abstract type(type: TypeNode): Doc;
+
   protected spell(symbol: string): string {
     return respell(symbol, this.spelling);
   }
@@ -94,12 +106,18 @@ export class ExpressionPrinter extends ListPrinter {
         const tail = () => this.#comprehension(e.comprehension);
         return this.list("{", [{ span: e.key.span, print }], "}", e.span, { pad: true, tail });
       }
+      case "typeValues":
+        return this.type(e.type);
       case "record":
         return this.list(
           "{",
-          e.fields.map(({ name, value }) => ({
+          e.fields.map(({ name, value, isShorthand }) => ({
             span: name.span,
-            print: () => [name.text, ": ", this.expression(value)],
+            // A rewrite of deprecated syntax may have renamed the variable.
+            print: () =>
+              isShorthand && value.kind === "name" && value.name === name.text
+                ? name.text
+                : [name.text, ": ", this.expression(value)],
           })),
           "}",
           e.span,

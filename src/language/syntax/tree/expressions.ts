@@ -132,9 +132,12 @@ export type Expression =
   | { readonly kind: "setOf"; readonly value: Expression; readonly comprehension: Comprehension; readonly span: Span }
   | {
       readonly kind: "record";
-      readonly fields: readonly { readonly name: Name; readonly value: Expression }[];
+      /** In `{ a: 1, b }`, the field `b` is a shorthand, and its value is the name `b`. */
+      readonly fields: readonly { readonly name: Name; readonly value: Expression; readonly isShorthand?: true }[];
       readonly span: Span;
     }
+  /** `Map<K, V>`, `Option<T>`: the set of all values of a type that cannot be read as another expression. */
+  | { readonly kind: "typeValues"; readonly type: TypeNode; readonly span: Span }
   | {
       readonly kind: "map";
       readonly entries: readonly { readonly key: Expression; readonly value: Expression }[];

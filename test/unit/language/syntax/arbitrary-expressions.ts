@@ -237,7 +237,29 @@ const { any } = fc.letrec<{ any: Expression }>((tie) => {
     fc.record({ kind: constant("setOf"), value: open, comprehension, span }),
     fc.record({
       kind: constant("record"),
-      fields: fc.array(fc.record({ name: word, value: open }), { minLength: 1, maxLength: 3 }),
+      fields: fc
+        .tuple(
+          fc.array(fc.record({ name: word, value: open }), { minLength: 1, maxLength: 2 }),
+          fc.array(name, { maxLength: 1 }),
+        )
+        .map(([fields, short]) => [
+          ...fields,
+          ...short.map((name) => ({
+            name,
+            value: { kind: "name", name: name.text, span: nowhere },
+            isShorthand: true,
+          })),
+        ]),
+      span,
+    }),
+    fc.record({
+      kind: constant("typeValues"),
+      type: fc.tuple(fc.constantFrom("Option", "Set"), name).map(([generic, item]) => ({
+        kind: "namedType",
+        name: { text: generic, span: nowhere },
+        arguments: [{ kind: "type", type: { kind: "namedType", name: item, arguments: [], span: nowhere } }],
+        span: nowhere,
+      })),
       span,
     }),
     fc.record({

@@ -92,7 +92,7 @@ const single: readonly (readonly [declaration: string, complaint: string])[] = [
   ['assume a = "abc', 'open-string: unterminated string | hint: add `"` before the end of the line'],
   ['assert "\\q"', "syntax: unexpected `assert` | expected a declaration | found `assert`"],
   [
-    "assume { a: 1, b } = c",
+    "assume { a: 1, 2 } = c",
     "mixed-braces: this is neither a set element nor a record field | expected `name: value` for each field, `[key]: value` for each key of a map, or elements without `:`",
   ],
   [
