@@ -95,13 +95,11 @@ async function check(lowered: () => Job, mode: Mode): Promise<Verdict> {
   return checkModel(createMachine(model), request, createFakeHost(new Map()));
 }
 
-/** Loss and duplication are invalid on a `set` network, where sent messages stay forever. */
+/** Loss is invalid on a `set` network, where sent messages stay forever. Duplication is only deprecated there. */
 function mustRefuse({ twin }: TwinModel): boolean {
   const { networks, faults } = twin.gen.world;
   return faults.some(
-    ({ kind, messages }) =>
-      (kind === "loss" || kind === "duplication") &&
-      messages.some(({ network }) => networks[network]!.discipline === "set"),
+    ({ kind, messages }) => kind === "loss" && messages.some(({ network }) => networks[network]!.discipline === "set"),
   );
 }
 
