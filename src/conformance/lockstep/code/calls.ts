@@ -24,8 +24,8 @@ export interface CallResult {
   /** The step had no observable effect. */
   readonly isIdle: boolean;
   readonly breach?: ContractViolation;
-  /** Set if the step uses more nonces than the search allows. */
-  readonly exceeded?: Bound | undefined;
+  /** Set if the step uses more nonces than the search allows. Its effects are then left out. */
+  readonly exceeded?: Bound;
 }
 
 export class Calls {
@@ -91,13 +91,18 @@ export class Calls {
     const input = shared || readings ? { ...plain, ...readings, ...(shared && { shared }) } : plain;
     if (readings) before = node.withHistory(before, node.historyAfter(before.memory, before.history, input, readings));
     const exceeded = node.readings.exceededBound(input.type, state.history, before.history);
+    if (exceeded) {
+      // The step is not translated for the model, which may have no value for its nonce.
+      const effects = { after: before, steps: [], sent: [], answers: [], writes: new Map(), started: new Map() };
+      return { whole: { ...effects, call: { node, before, input } }, parts: [], isIdle: false, exceeded };
+    }
     const { whole, parts } = node.step(before, input);
     const { steps, after, sent, writes } = whole;
     const breach =
       (state.up ? undefined : this.recovery(node, before)) ??
       this.violationOfStep(node, { me: node.me, before: before.memory, input, steps, after: after.memory });
     const isIdle = node.isUnchanged(before, after) && sent.length + writes.size === 0;
-    return { whole, parts, isIdle, exceeded, ...(breach ? { breach } : {}) };
+    return { whole, parts, isIdle, ...(breach ? { breach } : {}) };
   }
 }
 

@@ -126,6 +126,19 @@ describe("declared domains", () => {
     expect(cutBy.map(({ bound }) => bound)).toEqual(["`nonce: 2`"]);
   });
 
+  it("cut a step before its nonce is converted to a value of the model", async () => {
+    const code: Process = {
+      readings: { issue: { id: { nonce: 2 } } },
+      inputs: () => [{ type: "issue", from: "client" }],
+      recover: () => ({ last: null }),
+      step: (_, { type, id }) =>
+        type === "issue" ? { state: { last: id }, send: { type: "Ticket", to: "reader", id } } : undefined,
+    };
+    const values = { Id: (n: number) => `issuer#${n}` };
+    const { cutBy } = await compared({ model: "tickets.spec", processes: { Issuer: code }, values });
+    expect(cutBy.map(({ bound }) => bound)).toEqual(["`nonce: 2`"]);
+  });
+
   it("count only the nonces that a step uses", async () => {
     const step: Process["step"] = ({ id: first, count = 0 }, { id }) =>
       keep({ id: first ?? id, count: Math.min(3, count + 1) });
