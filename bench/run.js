@@ -6,12 +6,14 @@
 //   -- WORD …             run only the rows whose names contain one of the words, such as `raft` or `language`
 //   -- --liveness         compare temporal properties with the invariant alone
 //   -- --lockstep [FOLDER]  benchmark lock-step searches, optionally against another build in FOLDER
+//   -- --cluster [FOLDER]  benchmark clusters under load, optionally against another build in FOLDER
 //   -- --models [FOLDER]  benchmark realistic models, optionally against another build in FOLDER
 import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { measureCluster } from "./cluster.js";
 import { measureEditor } from "./editor.js";
 import { measureLockstep } from "./lockstep.js";
 import { measure } from "./measure.js";
@@ -19,7 +21,9 @@ import { compareBuilds } from "./real-models.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 if (process.argv.includes("--help")) {
-  console.log("usage: npm run bench -- [--large] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [WORD …]");
+  console.log(
+    "usage: npm run bench -- [--large] [--liveness] [--models [FOLDER]] [--lockstep [FOLDER]] [--cluster [FOLDER]] [WORD …]",
+  );
   process.exit();
 }
 const words = process.argv.slice(2).filter((word) => !word.startsWith("--"));
@@ -208,11 +212,13 @@ try {
     `${cpus()[0]?.model ?? "?"}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB; Node ${process.versions.node}`,
   );
   const isLockstep = process.argv.includes("--lockstep");
-  if (!isLockstep)
+  const isCluster = process.argv.includes("--cluster");
+  if (!isLockstep && !isCluster)
     console.log(
       `  ${"".padEnd(14)}${["states", "CPU s", "states/CPU s", "wall s", "states/wall s"].map((cell) => cell.padStart(13)).join("")}`,
     );
   if (isLockstep) measureLockstep(root, words);
+  else if (isCluster) measureCluster(root, words);
   else if (process.argv.includes("--models")) compareBuilds(root, words[0], folder);
   else if (process.argv.includes("--liveness")) runLiveness();
   else {

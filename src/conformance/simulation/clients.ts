@@ -54,6 +54,7 @@ export class Clients {
     this.#clients = Array.from({ length: workload ? plan.clients : 0 }, (_, at) => {
       const own = random.fork();
       return new WorkloadClient({
+        isSimulated: true,
         name: `client-${at + 1}`,
         workload: workload as never,
         object,

@@ -40,7 +40,7 @@ export const plantedBugs = {
   },
   "a snapshot from a deposed leader is installed": {
     rule: "figure 5.3, rule 1",
-    edits: [["snapshots.ts", "if (!follows(turn, term)) return answer(0);", "follows(turn, term);"]],
+    edits: [["snapshots.ts", "if (!follows(turn, term, leader)) return answer(0);", "follows(turn, term, leader);"]],
     shows: "s3.commitIndex 1 0",
     search: 3,
   },

@@ -65,7 +65,7 @@ const compaction = (raft: ServerParts["rules"]): Rules<Compaction> => ({
   InstallSnapshot(turn, { from: leader, term, snapshot }) {
     const answer = (matchIndex: number) =>
       turn.send({ type: "InstallSnapshotResponse", to: leader, term: turn.state.currentTerm, matchIndex });
-    if (!follows(turn, term)) return answer(0); // rule 1
+    if (!follows(turn, term, leader)) return answer(0); // rule 1
     const { state } = turn;
     const { lastIndex, lastTerm } = snapshot;
     if (lastIndex <= discarded(state)) return answer(lastIndex); // rule 5

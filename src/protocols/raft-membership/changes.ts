@@ -23,8 +23,8 @@ export const isOutside = (turn: Turn): boolean => !isMember(turn, turn.me.name) 
 export function reconfigure(turn: Turn, names: readonly string[]): Status {
   const { state, me } = turn;
   const wanted = me.nodes.Server.filter((server) => names.includes(server));
-  if (wanted.length === 0 || wanted.length !== names.length) return "invalid";
   if (state.role !== "Leader") return "notLeader";
+  if (wanted.length === 0 || wanted.length !== names.length) return "invalid";
   // §4.1: one change at a time.
   if (!isConfigurationCommitted(state)) return awaitCommitment(turn);
   const members = state.configuration![0]!;

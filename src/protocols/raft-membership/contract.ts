@@ -22,19 +22,30 @@ const isIgnored = ({ me, before, input }: Call): boolean =>
   (input?.type === "timeout" && !isInConfiguration(me.name, before!) && !isChanging(before!)) ||
   (input?.type === "RequestVote" && (before!.role === "Leader" || before!.hearsLeader === true));
 
+/** The members that the input asks for, or undefined if it is not a request for a change. */
+function requestedMembers({ before, input }: Call): readonly string[] | undefined {
+  if (input?.type === "reconfigure") return input.members;
+  if (input?.type !== "addServer" && input?.type !== "removeServer") return undefined;
+  const members = new Set<string>(before!.configuration!.at(-1));
+  members[input.type === "addServer" ? "add" : "delete"](input.server);
+  return [...members];
+}
+
 function expectedStatus({ me, before }: Call, members: readonly string[]): Status {
   const unnamed = new Set<string>(me.nodes.Server);
-  if (members.length === 0 || !members.every((member) => unnamed.delete(member))) return "invalid";
   if (before!.role !== "Leader") return "notLeader";
+  if (members.length === 0 || !members.every((member) => unnamed.delete(member))) return "invalid";
   const isSame = `${before!.configuration!.flat().sort()}` === `${members.toSorted()}`;
   return isSame && !isChanging(before!) ? "done" : "changing";
 }
 
 export const withMembershipObligations = (raft: Obligations): Obligations => ({
   messages(call: Call) {
-    const { input } = call;
-    if (input?.type !== "reconfigure") return isIgnored(call) ? [] : raft.messages(call);
-    return [{ type: "membership", to: input.from, status: expectedStatus(call, input.members) }];
+    const members = requestedMembers(call);
+    if (!members) return isIgnored(call) ? [] : raft.messages(call);
+    const status = expectedStatus(call, members);
+    const { from } = call.input as ServerInput;
+    return [{ type: "membership", to: from, status, leader: status === "notLeader" ? call.before!.leader : undefined }];
   },
   timers(call: Call) {
     if (isIgnored(call)) return [];
@@ -55,9 +66,9 @@ export const contract = {
   "§4.1: a leader that is asked for a change appends an entry, unless it is waiting for one of its own to commit": (
     call: Call,
   ) => {
-    const { me, before, input, after } = call;
-    if (input?.type !== "reconfigure" || !before || expectedStatus(call, input.members) !== "changing")
-      return undefined;
+    const { me, before, after } = call;
+    const members = requestedMembers(call);
+    if (!members || !before || expectedStatus(call, members) !== "changing") return undefined;
     const isOwn = (index: number) => termAt(before, index) === before.currentTerm;
     const waits = isChanging(before) || (me.parameters.method !== "JointConsensus" && !isOwn(before.commitIndex));
     const expected = !waits ? "a configuration" : isOwn(lastIndexOf(before)) ? "nothing" : "a blank entry";

@@ -10,7 +10,7 @@ import { obligations as raftDues } from "../raft/obligations.ts";
 import { baseServer, serverOf } from "../raft/server.ts";
 import { waits as raftWaits, timingOf } from "../raft/timing.ts";
 import type { ServerMe } from "../raft/types.ts";
-import { goal, workload } from "./clients.ts";
+import { goal, membership, workload } from "./clients.ts";
 import { contract, withMembershipObligations } from "./contract.ts";
 import { searches } from "./searches.ts";
 import { withMembership } from "./server.ts";
@@ -21,14 +21,17 @@ const obligations = withMembershipObligations(raftDues);
 const [silence] = raftWaits.election;
 const waits = { ...raftWaits, silence: [silence, silence] } as const;
 
-/** The requested memberships are: all servers, each server alone, all but each server, and two invalid lists. */
+/** The requested memberships are: all servers, each server alone, all but each server, two invalid lists, and each addition and removal. */
 function inputs(me: ServerMe) {
   const all = me.nodes.Server;
   const memberships = [all, ...all.flatMap((one, at) => [[one], all.toSpliced(at, 1)]), [], [me.name, "nobody"]];
   const distinct = new Map(
     memberships.map((members) => [`${members}`, { type: "reconfigure", from: "client", members }]),
   );
-  return [...usualInputs(me), ...distinct.values()];
+  const single = all.flatMap((server) =>
+    ["addServer", "removeServer"].map((type) => ({ type, from: "client", server })),
+  );
+  return [...usualInputs(me), ...distinct.values(), ...single];
 }
 
 const raftMembership: Protocol = {
@@ -46,6 +49,7 @@ const raftMembership: Protocol = {
   contract: { ...contractOf(obligations), ...contract },
   goal,
   workload,
+  membership,
   waits,
   timing: timingOf(obligations, waits),
   properties(parameters) {

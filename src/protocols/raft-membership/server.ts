@@ -6,8 +6,16 @@ import type { Configuration, Rules, ServerMe, ServerParts, ServerState, Turn } f
 import { completeChange, isOutside, reconfigure, type Status } from "./changes.ts";
 
 export interface Membership {
-  readonly inputs: { readonly type: "reconfigure"; readonly members: readonly string[] } | { readonly type: "silence" };
-  readonly sends: { readonly type: "membership"; readonly to: string; readonly status: Status };
+  readonly inputs:
+    | { readonly type: "reconfigure"; readonly members: readonly string[] }
+    | { readonly type: "addServer" | "removeServer"; readonly server: string }
+    | { readonly type: "silence" };
+  readonly sends: {
+    readonly type: "membership";
+    readonly to: string;
+    readonly status: Status;
+    readonly leader?: string | null;
+  };
 }
 
 /**
@@ -39,10 +47,20 @@ function hearLeader({ state, me, update, later }: Turn<Membership>): void {
   later({ type: "silence", after: "silence" });
 }
 
+const membersExcept = ({ state }: Turn<Membership>, server: string): readonly string[] =>
+  state.configuration!.at(-1)!.filter((member) => member !== server);
+
+function change(turn: Turn<Membership>, client: string, members: readonly string[]): void {
+  const status = reconfigure(turn, members);
+  turn.send({ type: "membership", to: client, status, ...(status === "notLeader" && { leader: turn.state.leader }) });
+}
+
 const membership = (raft: ServerParts["rules"]): Rules<Membership> => ({
-  reconfigure(turn, { from, members }) {
-    turn.send({ type: "membership", to: from, status: reconfigure(turn, members) });
-  },
+  reconfigure: (turn, { from, members }) => change(turn, from, members),
+
+  /** Figure 4.1: AddServer and RemoveServer, relative to the newest members. */
+  addServer: (turn, { from, server }) => change(turn, from, [...membersExcept(turn, server), server]),
+  removeServer: (turn, { from, server }) => change(turn, from, membersExcept(turn, server)),
 
   /** A server that has left or not yet joined waits to be contacted by a leader. A sole member needs no other votes. */
   timeout(turn, input) {

@@ -30,6 +30,17 @@ export const contractOf = (
       : `${me.name} is the leader but does not append the command from ${client} to its log`;
   },
 
+  "§8: a follower knows the leader that it has heard from in the current term": ({ me, before, input, after }) => {
+    // Only leaders send `entries` or a `snapshot`.
+    const hears =
+      input && "term" in input && ("entries" in input || "snapshot" in input) && input.term === after.currentTerm;
+    const known = before?.currentTerm === after.currentTerm ? before.leader : null;
+    const expected = hears ? input.from : known;
+    return after.leader === expected
+      ? undefined
+      : `${me.name} takes ${after.leader ?? "no server"} for the leader, instead of ${expected ?? "none"}`;
+  },
+
   "figure 2, all servers: committed entries are applied one at a time, in order": ({ me, before, input, after }) =>
     input?.type === "apply" &&
     before!.lastApplied < before!.commitIndex &&

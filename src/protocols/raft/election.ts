@@ -11,7 +11,7 @@ export const election: Rules = {
     const { state, me, later } = turn;
     if (state.role !== "Leader") {
       turn.keep({ currentTerm: state.currentTerm + 1, votedFor: me.name });
-      turn.update({ role: "Candidate", votesGranted: [me.name] });
+      turn.update({ role: "Candidate", leader: null, votesGranted: [me.name] });
       for (const peer of otherMembers(turn)) later({ type: "requestVote", peer, after: 0 });
     }
     later({ type: "timeout", after: "election" });

@@ -10,7 +10,7 @@ import type { Command, Operation } from "./store.ts";
 import type { Answer, ServerState } from "./types.ts";
 
 /**
- * A swap, its retry, a write, a stale retry of the swap, a failing swap and a read. Executing any retry would change
+ * A swap, its retry, a write, a stale retry of the swap, a failing swap, a read and a deletion. Executing any retry would change
  * the results.
  */
 const operations: readonly (readonly [sequence: number, operation: Operation])[] = [
@@ -20,6 +20,7 @@ const operations: readonly (readonly [sequence: number, operation: Operation])[]
   [1, { kind: "cas", key: "goal", expected: null, value: "one" }],
   [3, { kind: "cas", key: "goal", expected: "one", value: "three" }],
   [4, { kind: "get", key: "goal" }],
+  [5, { kind: "put", key: "goal", value: null }],
 ];
 
 export const requests = operations.map(([sequence, operation], at) => ({

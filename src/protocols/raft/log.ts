@@ -16,7 +16,7 @@ export const entriesAfter = (state: PersistentState, index: number): readonly En
   state.log.slice(index - discarded(state));
 
 export const entriesUpTo = (state: PersistentState, index: number): readonly Entry[] =>
-  state.log.slice(0, index - discarded(state));
+  index === lastIndexOf(state) ? state.log : state.log.slice(0, index - discarded(state));
 
 /** The term of the entry at `index`. If it is not in the log, the last term of the snapshot, or 0 if there is none. */
 export const termAt = (state: PersistentState, index: number): number =>

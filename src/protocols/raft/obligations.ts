@@ -20,6 +20,7 @@ interface ExpectedMessage {
   /** For a reply to a client: the sequence number of the command. */
   readonly sequence?: number;
   readonly result?: Result;
+  readonly leader?: string | null;
 }
 
 interface ExpectedTimer {
@@ -71,13 +72,13 @@ function expectedMessages({ me, before, input, after }: ServerCall): ExpectedMes
     }
     /**
      * §8: a server that has already executed the command replies with its result. Otherwise a non-leader replies
-     * `notLeader`.
+     * `notLeader`, and names the leader if it knows it.
      */
     case "clientRequest": {
       const { client: to, sequence } = input.value;
       const result = resultOf(before, input.value);
       if (result) return [done(input.value, result)];
-      return before.role === "Leader" ? [] : [{ type: "notLeader", to, sequence }];
+      return before.role === "Leader" ? [] : [{ type: "notLeader", to, sequence, leader: before.leader }];
     }
     /** §5.3: a leader replies to the client whose command it applies, unless that client has issued a later command. */
     case "apply": {

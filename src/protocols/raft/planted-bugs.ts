@@ -271,6 +271,12 @@ export const plantedBugs = {
     shows: "s1 does not send the expected notLeader to c1",
     by: "both",
   },
+  "a refusal names the server that got the vote, which may have lost": {
+    rule: "§8",
+    edits: [["replication.ts", "leader: state.leader", "leader: state.votedFor"]],
+    shows: "does not send the expected notLeader to c1",
+    by: "both",
+  },
   "unchanged state is written again": {
     processes: {
       Server: withBug("requestVote", (correct, state, input) =>

@@ -70,6 +70,7 @@ function perform(operation: Operation, values: Map<string, string>): Result {
   const value = values.get(key) ?? null;
   if (kind === "get") return { kind: "value", value };
   const isWritten = kind === "put" || value === operation.expected;
-  if (isWritten) values.set(key, operation.value);
+  if (isWritten && operation.value === null) values.delete(key);
+  else if (isWritten) values.set(key, operation.value!);
   return kind === "put" ? { kind: "written" } : { kind: "swapped", swapped: isWritten };
 }

@@ -15,7 +15,7 @@ export const replication: Rules = {
     const { client: to, sequence } = value;
     const result = findResult(state.store, value);
     if (result) return send({ type: "done", to, sequence, result });
-    if (state.role !== "Leader") return send({ type: "notLeader", to, sequence });
+    if (state.role !== "Leader") return send({ type: "notLeader", to, sequence, leader: state.leader });
     appendToLog(turn, { value });
   },
 
@@ -39,7 +39,7 @@ export const replication: Rules = {
     const { from: leader, term, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
     const answer = (success: boolean, matchIndex: number) =>
       turn.send({ type: "AppendEntriesResponse", to: leader, term: turn.state.currentTerm, success, matchIndex });
-    if (!follows(turn, term)) return answer(false, 0); // rule 1
+    if (!follows(turn, term, leader)) return answer(false, 0); // rule 1
     if (!hasEntry(turn.state, prevLogIndex, prevLogTerm)) return answer(false, 0); // rule 2
     storeEntries(turn, message);
     const matchIndex = prevLogIndex + entries.length;
@@ -74,7 +74,7 @@ export const leads = (turn: Turn, follower: ServerName): boolean =>
 
 export function appendToLog(turn: Turn, content: Omit<Entry, "term">): void {
   const entry = { term: turn.state.currentTerm, ...content };
-  turn.update({ log: [...turn.state.log, entry] });
+  turn.update({ log: turn.state.log.concat(entry) });
   turn.append({ log: [entry] });
   replicateNow(turn);
 }
@@ -88,7 +88,7 @@ function storeEntries(turn: Turn, { prevLogIndex, entries }: Input<"AppendEntrie
   const first = entries.findIndex(({ term }, at) => !hasEntry(state, prevLogIndex + at + 1, term));
   if (first < 0) return;
   const [kept, added] = [entriesUpTo(state, prevLogIndex + first), entries.slice(first)];
-  turn.update({ log: [...kept, ...added] });
+  turn.update({ log: kept.concat(added) });
   if (kept.length < state.log.length) turn.store({ log: kept });
   turn.append({ log: added });
 }

@@ -4,6 +4,7 @@ import { commitment } from "./commitment.ts";
 import { election } from "./election.ts";
 import { replication } from "./replication.ts";
 import { followerState } from "./state.ts";
+import { statusOf } from "./status.ts";
 import { emptyStore } from "./store.ts";
 import type { Rules, ServerParts, ServerProcess } from "./types.ts";
 
@@ -29,6 +30,7 @@ export const baseServer: ServerParts = {
 export const serverOf = (baseServer: ServerParts): ServerProcess => ({
   recover: baseServer.recover,
   step: rules(baseServer.rules),
+  status: statusOf,
 });
 
 export const server = serverOf(baseServer);

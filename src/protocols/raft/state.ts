@@ -23,19 +23,21 @@ export function observeTerm(turn: Turn, term: number): void {
  * §5.1, §5.2: follows a leader unless its term is stale, and returns whether it did. A candidate that hears from a
  * leader steps down.
  */
-export function follows(turn: Turn, term: number): boolean {
+export function follows(turn: Turn, term: number, leader: ServerName): boolean {
   observeTerm(turn, term);
   if (term < turn.state.currentTerm) return false;
   becomeFollower(turn);
+  turn.update({ leader });
   turn.later({ type: "timeout", after: "election" });
   return true;
 }
 
 export const becomeFollower = ({ update, me }: Turn): void => update(followerState(me.nodes.Server));
 
-/** The initial values of the fields that only candidates and leaders use. */
+/** The state of a follower that knows no leader, with the initial values of the fields of candidates and leaders. */
 export const followerState = (servers: readonly string[]) => ({
   role: "Follower" as const,
+  leader: null,
   votesGranted: [],
   nextIndex: forAll(servers, 1),
   matchIndex: forAll(servers, 0),

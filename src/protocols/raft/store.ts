@@ -7,7 +7,8 @@ import { type PersistentMap, persistentMap } from "lockstep";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }
-  | { readonly kind: "put"; readonly key: string; readonly value: string }
+  /** Null deletes the key. */
+  | { readonly kind: "put"; readonly key: string; readonly value: string | null }
   /** Sets the value if it is `expected`; null stands for no value. */
   | { readonly kind: "cas"; readonly key: string; readonly expected: string | null; readonly value: string };
 
@@ -49,17 +50,20 @@ export function findResult(store: Store, { client, sequence }: Command): Result 
   return session?.sequence === sequence ? session.result : undefined;
 }
 
+const write = (values: Store["values"], { key, value }: Extract<Operation, { value: unknown }>): Store["values"] =>
+  value === null ? values.delete(key) : values.set(key, value);
+
 function execute(values: Store["values"], operation: Operation): { values: Store["values"]; result: Result } {
   const current = values.get(operation.key) ?? null;
   switch (operation.kind) {
     case "get":
       return { values, result: { kind: "value", value: current } };
     case "put":
-      return { values: values.set(operation.key, operation.value), result: { kind: "written" } };
+      return { values: write(values, operation), result: { kind: "written" } };
     case "cas": {
       const swapped = current === operation.expected;
       return {
-        values: swapped ? values.set(operation.key, operation.value) : values,
+        values: swapped ? write(values, operation) : values,
         result: { kind: "swapped", swapped },
       };
     }

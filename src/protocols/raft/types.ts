@@ -41,6 +41,8 @@ export interface PersistentState extends Required<Omit<Server["disk"], "log">> {
 export interface ServerState extends PersistentState, Omit<Server["state"], keyof PersistentState> {
   /** The result of applying the log up to `lastApplied`. */
   readonly store: Store;
+  /** §8: the leader of the current term, if this server follows it. */
+  readonly leader: ServerName | null;
   /** §6: the latest configuration in the log. If there is none, all servers are members. */
   readonly configuration?: Configuration;
   /** §6: whether the server has heard from a leader within the minimum election timeout. */
@@ -53,7 +55,7 @@ export interface ServerState extends PersistentState, Omit<Server["state"], keyo
  */
 export type Answer =
   | { readonly type: "done"; readonly to: string; readonly sequence: number; readonly result: Result }
-  | { readonly type: "notLeader"; readonly to: string; readonly sequence: number };
+  | { readonly type: "notLeader"; readonly to: string; readonly sequence: number; readonly leader: ServerName | null };
 
 type WithEntries<M> = M extends { readonly entries: unknown }
   ? Omit<M, "entries"> & { readonly entries: readonly Entry[] }

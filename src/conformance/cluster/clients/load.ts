@@ -3,6 +3,8 @@ import type { Worker } from "./worker.ts";
 
 export interface LoadResult {
   readonly done: number;
+  /** The milliseconds that each answered operation took, including its retries. */
+  readonly latencies: readonly number[];
   /** Operations that timed out. They may have taken effect. */
   readonly unknown: number;
   /** Operations that the workload skipped. */
@@ -16,6 +18,13 @@ export interface LoadResult {
   readonly isUnresponsive: boolean;
 }
 
+/** Summarizes latencies by their median, 99th percentile (both by nearest rank) and maximum. */
+export function describeLatencies(latencies: readonly number[]): string {
+  const sorted = Float64Array.from(latencies).sort();
+  const at = (share: number) => `${sorted[Math.ceil(share * sorted.length) - 1]?.toFixed(1)} ms`;
+  return `latency: median ${at(0.5)}, 99th percentile ${at(0.99)}, maximum ${at(1)}`;
+}
+
 /** `addWorker` supplies a replacement for a client that got no answer. */
 export async function runLoad(
   operations: number,
@@ -23,12 +32,14 @@ export async function runLoad(
   addWorker: () => Worker | undefined,
 ): Promise<LoadResult> {
   let [left, done, unknown, skipped, isUnresponsive] = [operations, 0, 0, 0, false];
+  const latencies: number[] = [];
   const work = async (first: Worker) => {
     for (let worker: Worker | undefined = first; worker && left > 0 && !isUnresponsive; ) {
       worker.isReserved = true;
       left--;
       const before = done;
-      if ((await worker.perform()) !== undefined) done++;
+      const from = performance.now();
+      if ((await worker.perform()) !== undefined) done = latencies.push(performance.now() - from);
       else if (worker.isRetired) {
         unknown++;
         isUnresponsive ||= done === before;
@@ -47,5 +58,5 @@ export async function runLoad(
     ),
   );
   for (const end of ends) if (end.status === "rejected") throw end.reason;
-  return { done, unknown, passed: skipped, left, isUnresponsive };
+  return { done, latencies, unknown, passed: skipped, left, isUnresponsive };
 }

@@ -19,6 +19,7 @@ const commands: { readonly [kind in ObjectKind]: Words } = {
   kv: [
     ["get KEY", "reads"],
     ["put KEY VALUE", "writes"],
+    ["delete KEY", "writes no value, like `put KEY -`"],
     ["cas KEY OLD NEW", compares],
   ],
   queue: [
@@ -48,6 +49,7 @@ export function operationOf(
   [kind = "", ...words]: readonly string[],
   object: ClientObject,
 ): ObjectOperation | undefined {
+  if (object === "kv" && kind === "delete") return operationOf(["put", ...words, "-"], object);
   const fields = fieldsOf(kind, object);
   if (fields?.length !== words.length) return undefined;
   const values = words.map((word, at) => [fields[at], object === "kv" && at === 0 ? word : valueOfWord(word)]);

@@ -15,7 +15,7 @@ import type { System } from "../node/system.ts";
 import type { NodeTrace } from "../traces/node-trace.ts";
 import { ClientNames } from "./client-names.ts";
 import { ClientTransport } from "./client-transport.ts";
-import { runLoad } from "./load.ts";
+import { describeLatencies, runLoad } from "./load.ts";
 import { NodeControl } from "./node-control.ts";
 import { OpenRequests, type RequestKind } from "./open-requests.ts";
 import { commandsOf, operationOf } from "./operations.ts";
@@ -222,7 +222,7 @@ class SystemShell implements Shell {
     if (available < (clients ?? 1)) return this.#refuse(clients ?? 1, available);
     const from = performance.now();
     const workers = this.#workers.take(clients ?? Math.min(defaultClients, available));
-    const { done, unknown, passed, left, isUnresponsive } = await runLoad(operations, workers, () =>
+    const { done, latencies, unknown, passed, left, isUnresponsive } = await runLoad(operations, workers, () =>
       this.#workers.add(),
     );
     const seconds = (performance.now() - from) / 1000;
@@ -231,7 +231,10 @@ class SystemShell implements Shell {
     const others = passed === 0 ? "" : `, ${passed} skipped by the workload`;
     const rate = Math.round(done / seconds);
     return {
-      lines: [`${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`],
+      lines: [
+        `${done} done, ${unknown} unknown${others}${rest}, in ${seconds.toFixed(1)} s: ${rate} per second`,
+        ...(done > 0 ? [describeLatencies(latencies)] : []),
+      ],
       unknown: unknown > 0 || left > 0 || done === 0,
     };
   }
@@ -268,7 +271,7 @@ class SystemShell implements Shell {
 
   #hear(outgoing: Outgoing): void {
     const { to, message } = outgoing;
-    for (const worker of this.#workers.workers) worker.hear(outgoing);
+    this.#workers.find(to)?.hear(outgoing);
     for (const worker of this.#commandWorkers) if (!worker.isRetired) worker.hear(outgoing);
     for (const query of this.#queries.values()) if (query.client === to) query.answer = message;
     if (!this.#typedSenders.has(to)) return;

@@ -27,15 +27,17 @@ export class WorkerPool {
     return worker;
   }
 
+  find = (name: string): Worker | undefined => this.#all.find((worker) => worker.name === name && !worker.isRetired);
+
   /** Removes and returns the client of this name, because the user now acts under that name. */
   remove(name: string): Worker | undefined {
-    const found = this.workers.find((worker) => worker.name === name);
+    const found = this.find(name);
     this.#all = this.workers.filter((worker) => worker !== found);
     return found;
   }
 
   /** Whether the client of this name is in use by a command in the background. */
-  isBusy = (name: string): boolean => this.workers.some((worker) => worker.name === name && !worker.isFree);
+  isBusy = (name: string): boolean => this.find(name)?.isFree === false;
 
   /** Chooses a client for an operation. A lock is released by its holder, and acquired by a different client. */
   workerFor({ kind }: ObjectOperation): Worker | undefined {

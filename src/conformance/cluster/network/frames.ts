@@ -13,10 +13,12 @@ import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Json } from "../../../base/log/index.ts";
 
 const headerLength = 4 + 32;
+const empty = Buffer.alloc(0);
 
 /** Computes the HMACs for one direction, in sequence. */
 class Sealer {
   readonly #key: Uint8Array;
+  readonly #sequenceNumber = Buffer.alloc(8);
   #count = 0n;
 
   constructor(key: Uint8Array) {
@@ -24,9 +26,9 @@ class Sealer {
   }
 
   next(text: Uint8Array): Buffer {
-    const sequenceNumber = Buffer.alloc(8);
-    sequenceNumber.writeBigUInt64BE(this.#count++);
-    return createHmac("sha256", this.#key).update(sequenceNumber).update(text).digest();
+    const tag = createHmac("sha256", this.#key).update(this.#sequenceNumber).update(text).digest();
+    this.#sequenceNumber.writeBigUInt64BE(++this.#count);
+    return tag;
   }
 }
 
@@ -53,7 +55,7 @@ export class FrameReader {
   /** The maximum value size; a larger announced length ends reading. It may change between values. */
   maxSize: number;
   readonly #sealer: Sealer;
-  #buffer = Buffer.alloc(0);
+  #buffer = empty;
   #from = 0;
   #to = 0;
   #isBroken = false;
@@ -85,7 +87,7 @@ export class FrameReader {
       const isSealed = timingSafeEqual(this.#sealer.next(text), this.#buffer.subarray(this.#from + 4, start));
       const value = isSealed ? parse(text) : undefined;
       this.#from = end;
-      if (this.#from === this.#to) [this.#buffer, this.#from, this.#to] = [Buffer.alloc(0), 0, 0];
+      if (this.#from === this.#to) [this.#buffer, this.#from, this.#to] = [empty, 0, 0];
       this.#isBroken = value === undefined;
       yield value;
     }

@@ -37,6 +37,7 @@ const maxReportLength = 32_000;
 /** Returns the fields of the code's `status` or, by default, the model's variables. */
 export function statusOf(node: SystemNode, state: unknown): Pick<NodeReport, "fields" | "problem"> {
   try {
+    if (node.names.parts.length === 0) return { fields: [["role", "byzantine"]] };
     const status = node.code.status ? node.code.status(state as never, node.me as never) : variablesOf(node, state);
     if (!isRecord(status)) return { problem: "`status` must return an object" };
     const fields = Object.entries(status).filter(([, value]) => value !== undefined);

@@ -23,8 +23,13 @@ export const codecOf = (encoding: Encoding | undefined): Codec => (encoding ? by
 const jsonCodec: Codec = {
   send: traceValue,
   store(value) {
-    checkPlain(value, "the disk");
-    return value as Json;
+    const found = findUnstorable(value);
+    if (!found) return value as Json;
+    const path = found.path.slice(1);
+    throw new ImplementationError(
+      `${path} cannot store ${canonicalText(found.value, path)}, because JSON cannot represent it`,
+      ["store arrays and plain objects, or give the protocol an `encoding`"],
+    );
   },
   read: (packed) => packed,
 };
@@ -53,20 +58,17 @@ function bytesCodec({ encode, decode }: Encoding): Codec {
   };
 }
 
-/** Rejects values that JSON would silently lose. */
-function checkPlain(value: unknown, path: string): void {
-  if (value === null || value === undefined || typeof value === "string" || typeof value === "boolean") return;
-  if (typeof value === "number" && Number.isFinite(value)) return;
-  if (Array.isArray(value)) {
-    for (const [at, item] of value.entries()) checkPlain(item ?? null, `${path}[${at}]`);
-    return;
-  }
+/** Finds a value that JSON would silently change, and its path below `value`. */
+function findUnstorable(value: unknown): { readonly value: unknown; readonly path: string } | undefined {
+  if (value === null || value === undefined || typeof value === "string" || typeof value === "boolean")
+    return undefined;
+  if (typeof value === "number" && Number.isFinite(value)) return undefined;
+  const isArray = Array.isArray(value);
   const kind = typeof value === "object" ? Object.getPrototypeOf(value) : undefined;
-  if (kind !== Object.prototype && kind !== null)
-    throw new ImplementationError(
-      `${path} cannot store ${canonicalText(value, path)}, because JSON cannot represent it`,
-      ["store arrays and plain objects, or give the protocol an `encoding`"],
-    );
-  for (const [name, item] of Object.entries(value as object))
-    checkPlain(item, path === "the disk" ? name : `${path}.${name}`);
+  if (!isArray && kind !== Object.prototype && kind !== null) return { value, path: "" };
+  for (const name of isArray ? value.keys() : Object.keys(value)) {
+    const found = findUnstorable((value as Record<string | number, unknown>)[name]);
+    if (found) return { value: found.value, path: `${isArray ? `[${name}]` : `.${name}`}${found.path}` };
+  }
+  return undefined;
 }

@@ -19,17 +19,25 @@ export interface ReceivedInput {
 /** The maximum length of a client name. */
 const maxNameLength = 200;
 const anything: Shape<unknown> = (value) => value;
+const requestShape = record({ client: shortText(maxNameLength), request: anything });
+const envelopeOf = (processes: readonly string[]) =>
+  record({
+    message: anything,
+    clock: optional(fields(processes, natural)),
+    confirm: optional(truth),
+    id: optional(natural),
+  });
 
 export class InputValidator {
   readonly #system: System;
   readonly #own: SystemNode;
-  readonly #clock: Shape<VectorClock | undefined>;
+  readonly #envelope: ReturnType<typeof envelopeOf>;
 
   constructor(system: System, own: SystemNode) {
     const allProcesses = Object.values<readonly string[]>(own.me.nodes).flat();
     this.#system = system;
     this.#own = own;
-    this.#clock = optional(fields(allProcesses, natural));
+    this.#envelope = envelopeOf(allProcesses);
   }
 
   /**
@@ -47,7 +55,7 @@ export class InputValidator {
    * Validates a client request. Returns the reason if it is invalid, or undefined if the value is not a request at all.
    */
   request(value: unknown): ReceivedInput | { readonly client: string; readonly problem: string } | undefined {
-    const asked = record({ client: shortText(maxNameLength), request: anything })(value);
+    const asked = requestShape(value);
     if (!asked) return undefined;
     const { client, request } = asked;
     if (this.#system.nodeCalled(client)) return { client, problem: `${client} is the name of a node` };
@@ -60,9 +68,7 @@ export class InputValidator {
   }
 
   #read(value: unknown): ReceivedInput | string {
-    const found = record({ message: anything, clock: this.#clock, confirm: optional(truth), id: optional(natural) })(
-      value,
-    );
+    const found = this.#envelope(value);
     const message = found && this.#system.codec.read(found.message as never);
     if (!isRecord(message) || typeof message.type !== "string") return "it is not a valid message";
     return {

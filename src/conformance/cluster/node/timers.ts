@@ -1,8 +1,14 @@
 /** Real-time timers for a node. Starting a running timer restarts it. Timers do not survive the process. */
 export type Range = readonly [number, number];
 
+/** The number of zero-delay timers that fire before the node reads its connections again. */
+const maxBurst = 256;
+
 export class Timers {
-  readonly #cancel = new Map<string, () => void>();
+  readonly #running = new Map<string, NodeJS.Timeout>();
+  /** The zero-delay timers, in the order in which they were started. */
+  readonly #due = new Set<string>();
+  #burst: NodeJS.Immediate | undefined;
   readonly #expire: (timer: string) => void;
 
   constructor(expire: (timer: string) => void) {
@@ -11,28 +17,42 @@ export class Timers {
 
   /** Starts a timer with a random duration between `from` and `to` milliseconds. */
   start(timer: string, [from, to]: Range): void {
-    this.#cancel.get(timer)?.();
+    this.stop(timer);
+    if (to === 0) {
+      this.#due.add(timer);
+      this.#burst ??= setImmediate(this.#fireDue);
+      return;
+    }
     const end = () => {
-      this.#cancel.delete(timer);
+      this.#running.delete(timer);
       this.#expire(timer);
     };
-    if (to === 0) {
-      // A zero delay fires after the inputs that have already arrived.
-      const soon = setImmediate(end);
-      this.#cancel.set(timer, () => clearImmediate(soon));
-    } else {
-      const later = setTimeout(end, from + Math.random() * (to - from));
-      this.#cancel.set(timer, () => clearTimeout(later));
-    }
+    this.#running.set(timer, setTimeout(end, from + Math.random() * (to - from)));
   }
 
   stop(timer: string): void {
-    this.#cancel.get(timer)?.();
-    this.#cancel.delete(timer);
+    clearTimeout(this.#running.get(timer));
+    this.#running.delete(timer);
+    this.#due.delete(timer);
   }
 
   stopAll(): void {
-    for (const cancel of this.#cancel.values()) cancel();
-    this.#cancel.clear();
+    for (const timeout of this.#running.values()) clearTimeout(timeout);
+    this.#running.clear();
+    this.#due.clear();
   }
+
+  /**
+   * Zero delays fire after the inputs that have already arrived. Those that they start in turn fire in the same burst,
+   * so that their writes share a sync and their messages a system call.
+   */
+  #fireDue = (): void => {
+    let left = maxBurst;
+    for (const timer of this.#due) {
+      if (left-- === 0) break;
+      this.#due.delete(timer);
+      this.#expire(timer);
+    }
+    this.#burst = this.#due.size > 0 ? setImmediate(this.#fireDue) : undefined;
+  };
 }

@@ -37,19 +37,20 @@ export const list =
   };
 
 /** An object with these fields. Any other fields are dropped. */
-export const record =
-  <const F extends Fields>(fields: F): Shape<ObjectOf<F>> =>
-  (value) => {
+export function record<const F extends Fields>(fields: F): Shape<ObjectOf<F>> {
+  const shapes = Object.entries(fields).map(([name, shape]) => ({ name, shape, isOptional: optionals.has(shape) }));
+  return (value) => {
     if (typeof value !== "object" || value === null) return undefined;
     const found: Record<string, unknown> = {};
-    for (const [name, shape] of Object.entries(fields)) {
-      const field = shape((value as Record<string, unknown>)[name]);
-      if (field === undefined && !optionals.has(shape)) return undefined;
+    for (const { name, shape, isOptional } of shapes) {
+      const given = (value as Record<string, unknown>)[name];
+      const field = shape(given);
       if (field !== undefined) found[name] = field;
-      else if ((value as Record<string, unknown>)[name] !== undefined) return undefined;
+      else if (!isOptional || given !== undefined) return undefined;
     }
     return found as ObjectOf<F>;
   };
+}
 
 const optionals = new WeakSet<Shape<unknown>>();
 

@@ -28,6 +28,8 @@ export interface Client {
   readonly random: () => number;
   /** What the client remembers between its operations, such as the leader. It starts empty; assign to its fields. */
   readonly memory: { [name: string]: any };
+  /** Whether this is a simulation, in which a workload may add disturbances that a real user would not want. */
+  readonly isSimulated?: boolean;
 }
 
 /** What a {@link Workload} yields: a request and a timeout. Without `request`, the client only waits for a message. */

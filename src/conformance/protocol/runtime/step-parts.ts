@@ -60,7 +60,7 @@ export function diskAfter(disk: Fields, { fields, items }: StepPart & { readonly
       throw new ImplementationError(
         `\`append\` to ${field} requires both the stored value and the new items to be arrays`,
       );
-    after[field] = [...before, ...added];
+    after[field] = before.concat(added);
   }
   return after;
 }

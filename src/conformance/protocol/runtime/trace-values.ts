@@ -11,6 +11,12 @@ export function traceValue(value: unknown): Json {
   if (value === undefined || value === null) return null;
   if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
   if (Array.isArray(value)) return value.map(traceValue);
+  if (Object.getPrototypeOf(value) === Object.prototype) {
+    // A cluster encodes every message this way, so plain objects come first. Copying keeps a field named `__proto__`.
+    const fields: { [name: string]: unknown } = { ...value };
+    for (const name of Object.keys(fields)) fields[name] = traceValue(fields[name]);
+    return fields as Json;
+  }
   if (isCollection(value)) {
     if (isKeyed(value))
       return Object.fromEntries([...value.entries()].map(([key, item]) => [String(key), traceValue(item)]));

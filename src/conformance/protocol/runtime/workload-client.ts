@@ -34,6 +34,7 @@ export interface ClientSettings {
   readonly random: () => number;
   /** Returns a value that no other client writes. */
   readonly fresh: () => number;
+  readonly isSimulated?: boolean;
 }
 
 /** What the caller must do next for the client, in the order of these fields. */
@@ -101,9 +102,9 @@ export class WorkloadClient {
     if (this.#left === 0 || this.#running) return { historyLines: [] };
     this.#left--;
     this.#count++;
-    const { workload, nodes, random } = this.#settings;
+    const { workload, nodes, random, isSimulated = false } = this.#settings;
     const operation = this.#draw?.next();
-    const client = { name: this.name, operation: this.#count, nodes, random, memory: this.#memory };
+    const client = { name: this.name, operation: this.#count, nodes, random, memory: this.#memory, isSimulated };
     const code = this.#guarded(() => workload(operation as never, client as never));
     this.#running = { code, operation, isCommand: false, hasBegun: false };
     return this.#resume(undefined);

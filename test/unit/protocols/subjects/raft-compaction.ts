@@ -13,14 +13,14 @@ const acknowledges = (s2: ServerState) =>
 export const raftCompaction: Subject = {
   code: ["snapshots.ts", "../raft/log.ts"],
   named: {
-    small: 873,
-    "two-terms": { pairs: 1910, isSlow: true },
-    restart: { pairs: 8256, isSlow: true },
-    "follower-ahead": 1555,
-    reordering: { pairs: 2558, isSlow: true },
-    "stale-snapshot": { pairs: 2289, isSlow: true },
-    conflicts: { pairs: 10597, isSlow: true },
-    "four-servers": 938,
+    small: 944,
+    "two-terms": { pairs: 1928, isSlow: true },
+    restart: { pairs: 12143, isSlow: true },
+    "follower-ahead": 1639,
+    reordering: { pairs: 2773, isSlow: true },
+    "stale-snapshot": { pairs: 2977, isSlow: true },
+    conflicts: { pairs: 11407, isSlow: true },
+    "four-servers": 1586,
   },
   searches: [
     [{ Servers: 2, "restart.total": 1 }, 234, s2ElectsS1],

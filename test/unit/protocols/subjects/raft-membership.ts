@@ -16,14 +16,14 @@ const boundsOf = (MaxTerm: number, MaxLog: number) => ({
 export const raftMembership: Subject = {
   code: ["changes.ts", "server.ts"],
   named: {
-    small: 724,
+    small: 740,
     "sole-member": 192,
-    "second-leader": { pairs: 429, isSlow: true },
-    restart: { pairs: 246, isSlow: true },
-    "two-changes": { pairs: 1237, isSlow: true },
-    "joint-commit": 186,
-    "joint-election": { pairs: 2026, isSlow: true },
-    "four-servers": { pairs: 519, isSlow: true },
+    "second-leader": { pairs: 444, isSlow: true },
+    restart: { pairs: 290, isSlow: true },
+    "two-changes": { pairs: 1331, isSlow: true },
+    "joint-commit": 216,
+    "joint-election": { pairs: 2819, isSlow: true },
+    "four-servers": { pairs: 606, isSlow: true },
   },
   searches: [
     [{ MaxLog: 1 }, 104, s2ElectsS1],
