@@ -18,6 +18,7 @@ import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
 import { saga } from "./subjects/saga.ts";
+import { shardedStore } from "./subjects/sharded-store.ts";
 import { threePhaseCommit } from "./subjects/three-phase-commit.ts";
 import { twoPhaseCommit } from "./subjects/two-phase-commit.ts";
 import { vectorClocks } from "./subjects/vector-clocks.ts";
@@ -40,6 +41,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "pn-counter": pnCounter,
   raft,
   saga,
+  "sharded-store": shardedStore,
   "three-phase-commit": threePhaseCommit,
   "raft-compaction": raftCompaction,
   "raft-membership": raftMembership,

@@ -1,0 +1,92 @@
+/** Planted bugs for the sharded store. */
+
+export const plantedBugs = {
+  "a shard moves without its sessions": {
+    rule: "a retry is executed only once",
+    edits: [["store.ts", "sessions: [...sessions],", "sessions: [],"]],
+    shows: "n1.data on disk {1: {sessions: {}, version: 1}}",
+  },
+  "the source keeps serving while it sends the copy": {
+    rule: "the source freezes",
+    edits: [["node.ts", 'become(turn, shard, { epoch, group: [], phase: "Frozen" }, replica.store);', ";"]],
+    shows: "must send the same messages as the model on HandOver",
+  },
+  "a new replica counts before it is filled": {
+    rule: "a group is activated once all its nodes are filled",
+    edits: [["controller.ts", "nodes.length < move.group.length", "nodes.length === 0"]],
+    shows: "controller.moves {1: None}",
+    search: "failover",
+  },
+  "a report of an earlier move counts": {
+    rule: "a group is activated once all its nodes are filled",
+    edits: [["controller.ts", "move?.epoch !== epoch", "!move || epoch === 0"]],
+    shows: "controller.moves {1: None} {1: Some({epoch: 3",
+    search: "away-and-back",
+  },
+  "a node outside the active group is the source": {
+    rule: "only the active group has every answered command",
+    edits: [["controller.ts", "(epoch === 0 ? group : active)", "group"]],
+    shows: "source ∈ sources(shard, group) is false",
+  },
+  "an old copy replaces a replica": {
+    rule: "a copy is installed only for a later epoch",
+    edits: [["node.ts", "epoch <= turn.state.replicas[shard]!.epoch", "epoch < turn.state.replicas[shard]!.epoch"]],
+    shows: "msg.epoch > roles[msg.shard].epoch is false",
+  },
+  "an old configuration brings a shard back": {
+    rule: "a node's epoch only grows",
+    edits: [["node.ts", "epoch < replica.epoch || (epoch === replica.epoch", "(epoch === replica.epoch"]],
+    shows: "must set n1.roles",
+  },
+  "a node keeps a shard that has moved away": {
+    rule: "a removed replica is deleted",
+    edits: [["node.ts", "restore(emptySnapshot)", "replica.store"]],
+    shows: "must set n1.data to {1: {sessions: {}, version: 0}}",
+  },
+  "a backup accepts commands from a replaced primary": {
+    rule: "a frozen replica blocks the old group",
+    edits: [["node.ts", "!serves(replica, epoch) || version > replica", "version > replica"]],
+    shows: "serves(msg.shard, msg.epoch) is false",
+    search: "failover",
+  },
+  "the primary replies to a retry that the backup does not have": {
+    rule: "a reply waits for every replica",
+    edits: [["node.ts", "if (session.version <= committedOf(replica)) reply", "reply"]],
+    shows: "n1 answers [reply,c1,1], expected []",
+    search: "failover",
+  },
+  "the primary waits for one backup only": {
+    rule: "a reply waits for every replica",
+    edits: [["node.ts", "...othersOf(turn, shard).map(", "...othersOf(turn, shard).slice(0, 1).map("]],
+    shows: "n3 answers [reply,c1,1], expected []",
+    search: "three-replicas",
+  },
+  "a checkpoint omits the unacknowledged commands": {
+    rule: "a restarted primary resends its pending commands",
+    edits: [["replica.ts", "snapshotOf(store), pending }", "snapshotOf(store), pending: [] }"]],
+    shows: "n2 is missing a command",
+    search: "replication",
+  },
+  "a command is not logged": {
+    rule: "a command is durable before it is sent",
+    edits: [["node.ts", "else turn.append(logEntryOf(shard, command));", ""]],
+    shows: "must `store` data on request",
+  },
+  "a copy has no keys": {
+    rule: "a new replica is filled",
+    edits: [["node.ts", "shard, epoch, snapshot });", "shard, epoch, snapshot: { ...snapshot, values: [] } });"]],
+    shows: "the copy differs from n1's replica",
+  },
+  "a suspected node keeps its shards": {
+    rule: "shards follow the ring of the live members",
+    edits: [["controller.ts", "members.filter((node) => !suspected.includes(node))", "members"]],
+    shows: "shard 1 does not move to n2",
+    search: "failover",
+  },
+  "a lost request to hand over is not resent": {
+    rule: "moves end",
+    edits: [["controller.ts", "for (const shard of shardsOf(turn.me)) requestHandOver(turn, shard);", ""]],
+    shows: "shard 1 is still moving",
+    search: "interrupted-move",
+  },
+} as const;

@@ -1,0 +1,28 @@
+/** Test settings for the sharded store. */
+import { plantedBugs } from "../../../../src/protocols/sharded-store/planted-bugs.ts";
+import type { Subject } from "../subject.ts";
+
+export const shardedStore: Subject = {
+  code: ["controller.ts", "node.ts", "replica.ts", "store.ts"],
+  named: {
+    small: 144,
+    membership: { pairs: 2340, isSlow: true },
+    sessions: 318,
+    replication: 459,
+    "three-replicas": 338,
+    failover: 255,
+    "new-replica": { pairs: 744, isSlow: true },
+    "away-and-back": 1024,
+    "interrupted-move": 761,
+    "two-shards": { pairs: 653, isSlow: true },
+  },
+  searches: ["small", "failover", "replication"],
+  seeds: 100,
+  traced: [1],
+  cluster: {
+    options: ["--set", "Nodes=4", "--set", "Shards=4"],
+    script: "put kept yes; load 20 2 &; join n4; kill n2; start n2; leave n1; wait; get kept",
+    answers: /^n1 has left[\s\S]*^yes$/m,
+  },
+  bugs: plantedBugs,
+};
