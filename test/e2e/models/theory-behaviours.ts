@@ -96,6 +96,21 @@ export const theoryBehaviours: readonly TheoryBehaviours[] = [
     bad: { ArrivesAtLast: [{ unreliable: "{l2}" }, { busy: "{l1}" }] },
   },
   {
+    file: "recovery-time",
+    theory: "RecoveryTime",
+    types: { Node: "n1 | n2" },
+    good: [
+      { undetectedFor: "{ n: 0 for n in Node }", outage: "0" },
+      { undetectedFor: "{ n: if n = n1 then 3 else 0 for n in Node }", outage: "3" },
+      { undetectedFor: "{ n: 0 for n in Node }", outage: "30" },
+      { outage: "0" },
+    ],
+    bad: {
+      DetectedInTime: [{}, { undetectedFor: "{ n: if n = n2 then 4 else 0 for n in Node }" }],
+      ResumesInTime: [{}, { outage: "31" }],
+    },
+  },
+  {
     file: "consensus",
     theory: "Consensus",
     types: { Process: "p1 | p2", Value: "v1 | v2" },
