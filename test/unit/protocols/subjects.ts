@@ -17,6 +17,7 @@ import { quorumReplication } from "./subjects/quorum-replication.ts";
 import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
+import { recovery } from "./subjects/recovery.ts";
 import { saga } from "./subjects/saga.ts";
 import { shardedStore } from "./subjects/sharded-store.ts";
 import { threePhaseCommit } from "./subjects/three-phase-commit.ts";
@@ -40,6 +41,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "quorum-replication": quorumReplication,
   "pn-counter": pnCounter,
   raft,
+  recovery,
   saga,
   "sharded-store": shardedStore,
   "three-phase-commit": threePhaseCommit,
