@@ -106,7 +106,7 @@ process Server {
   procedure propose(command: Command) { append { term: currentTerm, command: command } to log }
 
   /// A read waits for an entry without effect. So does a new leader, which cannot otherwise commit earlier entries.
-  replace action clientRequest when role = Leader bound lastLogIndex < MaxLog ∧ Requests ∧ log = [] { propose(Noop) }
+  replace action clientRequest when Requests ∧ role = Leader bound lastLogIndex < MaxLog { propose(Noop) }
   action commitEarlierTerms when role = Leader ∧ commitIndex < lastLogIndex ∧ termAt(lastLogIndex) < currentTerm
       bound lastLogIndex < MaxLog {
     propose(Noop)
@@ -155,17 +155,17 @@ process Server {
   // ------------------------------------------------------------------------------- configuration and access control
 
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Value)
-      when role = Leader bound isInBounds(client, sequence, user, Put(key, value)) {
+      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
   action cas(client in Client, sequence in Sequence, user in Author, key in Key, expected in Content, value in Value)
-      when role = Leader bound isInBounds(client, sequence, user, Cas(key, expected, value)) {
+      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
 
   action permit(client in Client, sequence in Sequence, user in Author, subject in User, allowed in Bool)
-      when role = Leader bound isInBounds(client, sequence, user, Permit(subject, allowed)) {
+      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
 
@@ -176,8 +176,7 @@ process Server {
 
   /// The search explores new requests, numbered by their position, and retries of those in the log.
   define isInBounds(client: Client, sequence: Sequence, user: Author, operation: Operation) =
-    Requests
-    ∧ lastLogIndex < MaxLog
+    lastLogIndex < MaxLog
     ∧ (sequence = lastLogIndex + 1
       ∨ ∃ entry ∈ log: entry.command = Execute({ client: client, sequence: sequence, user: user, operation: operation }))
 

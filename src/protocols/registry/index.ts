@@ -1,0 +1,46 @@
+/**
+ * A service registry in the style of etcd and Consul, on Raft with snapshots: membership by leases, watches,
+ * configuration, access control, an audit log and alarms.
+ */
+import type { Protocol } from "lockstep";
+import { timingOf } from "../raft/timing.ts";
+import { agent } from "./agent.ts";
+import { contract, obligations, onlyFor } from "./contract.ts";
+import { goal, properties } from "./properties.ts";
+import { searches, serverInputs } from "./searches.ts";
+import { server } from "./server.ts";
+import { messages, shows } from "./shown.ts";
+import { leaseTiming, waits } from "./timing.ts";
+import { watcher } from "./watcher.ts";
+import { workload } from "./workload.ts";
+
+const registry: Protocol = {
+  model: "models/registry.spec",
+  set: { Heartbeats: true, Watches: false, Snapshots: false },
+  searches,
+  runs: {
+    Servers: 3,
+    Agents: 3,
+    Retain: 1000,
+    Requests: true,
+    "crash.total": 1,
+    "restart.total": 1,
+    "loss.total": 1,
+    "duplication.total": 1,
+  },
+  /** With few events retained, watchers fall behind a compaction. */
+  sizes: [
+    { Agents: 1, Retain: 2 },
+    { Servers: 5, Watchers: 2, Retain: 4 },
+  ],
+  processes: { Server: { ...server, shows, inputs: serverInputs }, Agent: agent, Watcher: watcher },
+  messages,
+  contract,
+  goal,
+  workload,
+  object: "kv",
+  waits,
+  timing: (now) => onlyFor("Server", { ...timingOf(obligations, waits)(now), ...leaseTiming(now) } as never),
+  properties,
+};
+export default registry;

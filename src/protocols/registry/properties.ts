@@ -1,0 +1,75 @@
+/** The invariants of simulated runs, and the goal once faults have stopped. */
+import { isSame, type Protocol } from "lockstep";
+import { missing as raftMissing } from "../raft/goal.ts";
+import { properties as raftProperties } from "../raft/properties.ts";
+import { properties as snapshotProperties } from "../raft-compaction/contract.ts";
+import type { AgentState } from "./agent.ts";
+import { type Members, memberOf, membersOf, revisionOf } from "./machine.ts";
+import type { ServerState } from "./types.ts";
+import type { View } from "./watcher.ts";
+
+type States = ReadonlyMap<string, object>;
+
+const having = <State>(field: keyof State & string, states: States) =>
+  new Map([...states].filter(([, state]) => field in state)) as Map<string, State>;
+
+export const properties: Protocol["properties"] = ({ Agents }) => {
+  const agents = Array.from({ length: Agents }, (_, at) => `a${at + 1}`);
+  const ofRaft = Object.entries({ ...raftProperties(), ...snapshotProperties() });
+  /** The membership at each revision, as on the first server to reach it. */
+  const memberships = new Map<number, Members>();
+  const checked = new WeakSet<Members>();
+  return {
+    /** All of Raft's properties in one, so that the servers are selected once. */
+    Raft(states) {
+      const servers = having<ServerState>("log", states);
+      for (const [name, property] of ofRaft) {
+        const why = property(servers as never);
+        if (why) return `${name}: ${why}`;
+      }
+      return undefined;
+    },
+
+    NoSilentGap(states) {
+      for (const [name, { store, revision, view }] of states) {
+        if (store && !memberships.has(revisionOf(store))) memberships.set(revisionOf(store), membersOf(store, agents));
+        if (!view || checked.has(view) || !memberships.has(revision)) continue;
+        if (!isSame(view, memberships.get(revision))) return `${name} has the wrong members for revision ${revision}`;
+        checked.add(view);
+      }
+      return undefined;
+    },
+  };
+};
+
+const change = { to: "Server", client: "operator" };
+
+/** A registration, and a user who gets a right, uses it and loses it. */
+const requests = [
+  { type: "offer", to: "a1", service: "web" },
+  { ...change, type: "permit", sequence: 1, user: null, subject: "ann", allowed: true },
+  { ...change, type: "put", sequence: 2, user: "ann", key: "goal", value: 1 },
+  { ...change, type: "permit", sequence: 3, user: null, subject: "ann", allowed: false },
+  { ...change, type: "put", sequence: 4, user: "ann", key: "goal", value: 2 },
+  { type: "read", to: "Server", sequence: 5, query: { of: "setting", key: "goal" } },
+];
+
+export const goal: Protocol["goal"] = {
+  requests,
+  isAnswer: ({ type, sequence, result }, request) =>
+    request.type === "offer"
+      ? type === "offering"
+      : type === "done" && sequence === request.sequence && (request.type !== "read" || result.value === 1),
+  missing(states) {
+    const servers = having<ServerState>("log", states);
+    const why = raftMissing(servers as never);
+    if (why) return why;
+    const { store } = [...servers.values()].find(({ role }) => role === "Leader")!;
+    for (const [name, { generation, offered }] of having<AgentState>("offered", states))
+      if (!isSame(memberOf(store, name), { generation, service: offered, failed: false }))
+        return `the registry does not have the latest registration of ${name}`;
+    for (const [name, { revision }] of having<View>("view", states))
+      if (revision < revisionOf(store)) return `${name} has seen ${revision} of ${revisionOf(store)} events`;
+    return undefined;
+  },
+};

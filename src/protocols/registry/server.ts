@@ -1,0 +1,41 @@
+/** A registry server: Raft with snapshots, with the registry's state machine, leases and watches on top. */
+import { type NodeContext, type Process, rules } from "lockstep";
+import { baseServer } from "../raft/server.ts";
+import type { ServerParts } from "../raft/types.ts";
+import { withSnapshots } from "../raft-compaction/snapshots.ts";
+import { dropLeases, leaseRules, takeOverLeases } from "./leases.ts";
+import { initialMachine } from "./machine.ts";
+import { requestRules } from "./requests.ts";
+import type { Input, Turn } from "./types.ts";
+import { notifyWatchers, watchRules } from "./watches.ts";
+
+/** Raft's key–value commands are not accepted, because they would bypass access control. */
+const { clientRequest: _, ...consensus } = baseServer.rules;
+
+const agentsOf = ({ nodes }: { readonly nodes: NodeContext["nodes"] }) => nodes.Agent!;
+
+const ping = ({ send }: Turn, { from }: Input<"ping">) => send({ type: "pong", to: from });
+
+const parts = withSnapshots({
+  recover: (disk, me) => ({ ...baseServer.recover(disk, me), store: initialMachine(agentsOf(me)) as never }),
+  rules: { ...consensus, ...requestRules(consensus), ...leaseRules, ...watchRules, ping },
+});
+
+/** Raft's rules may change the server's role, and may advance the state machine by an entry or by a snapshot. */
+const withReactions = (rule: ServerParts["rules"][string]) => (turn: Turn, input: object) => {
+  const wasLeader = turn.state.role === "Leader";
+  rule!(turn, input);
+  const isLeader = turn.state.role === "Leader";
+  if (isLeader && !wasLeader) takeOverLeases(turn);
+  if (wasLeader && !isLeader) dropLeases(turn);
+  notifyWatchers(turn);
+};
+
+export const server: Process = {
+  recover: (disk, me: NodeContext) => ({
+    ...parts.recover(disk, me as never),
+    silent: [],
+    waiting: Object.fromEntries(me.nodes.Watcher!.map((watcher) => [watcher, null])),
+  }),
+  step: rules(Object.fromEntries(Object.entries(parts.rules).map(([type, rule]) => [type, withReactions(rule)]))),
+};
