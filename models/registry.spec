@@ -155,17 +155,17 @@ process Server {
   // ------------------------------------------------------------------------------- configuration and access control
 
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Value)
-      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Put(key, value)) {
+      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
   action cas(client in Client, sequence in Sequence, user in Author, key in Key, expected in Content, value in Value)
-      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Cas(key, expected, value)) {
+      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
 
   action permit(client in Client, sequence in Sequence, user in Author, subject in User, allowed in Bool)
-      when Requests ∧ role = Leader bound isInBounds(client, sequence, user, Permit(subject, allowed)) {
+      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
 
@@ -175,10 +175,9 @@ process Server {
   }
 
   /// The search explores new requests, numbered by their position, and retries of those in the log.
-  define isInBounds(client: Client, sequence: Sequence, user: Author, operation: Operation) =
-    lastLogIndex < MaxLog
-    ∧ (sequence = lastLogIndex + 1
-      ∨ ∃ entry ∈ log: entry.command = Execute({ client: client, sequence: sequence, user: user, operation: operation }))
+  define isNewOrRetry(client: Client, sequence: Sequence, user: Author, operation: Operation) =
+    sequence = lastLogIndex + 1
+    ∨ ∃ entry ∈ log: entry.command = Execute({ client: client, sequence: sequence, user: user, operation: operation })
 
   // ------------------------------------------------------------------------------------------------ state machine
 

@@ -1,5 +1,8 @@
 /** The inputs and the named searches of lock-step. */
 import type { NodeContext, Protocol } from "lockstep";
+import { discarded, lastIndexOf } from "../raft/log.ts";
+import { allOf, anything, type Constraint, inTurn, isFollower, onlyStores } from "../raft/scenarios.ts";
+import type { Entry } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({
   from: "client",
@@ -11,23 +14,21 @@ const request = (sequence: number, user: string | null, operation: object) => ({
 const permit = (allowed: boolean) => ({ type: "permit", subject: "u1", allowed });
 const put = { type: "put", key: "k1", value: "v1" };
 const cas = { type: "cas", key: "k1", expected: null, value: "v1" };
+const read = (query: object) => ({ type: "read", from: "client", sequence: 4, query });
 
-/** The model lets request n be the n-th entry of the log, and lets it be retried later. */
-const requests = [
-  request(1, null, permit(true)),
-  request(1, null, put),
-  request(2, null, permit(false)),
-  request(2, "u1", permit(false)),
-  request(2, "u1", cas),
-  request(3, "u1", put),
-  request(3, null, cas),
-  ...[{ of: "setting", key: "k1" }, { of: "members" }, { of: "audit", count: 1 }].map((query) => ({
-    type: "read",
-    from: "client",
-    sequence: 4,
-    query,
-  })),
-];
+/** The requests that the searches choose from. In the model, request n is the n-th entry of the log, or a retry. */
+const requests = {
+  grant: request(1, null, permit(true)),
+  put: request(1, null, put),
+  revoke: request(2, null, permit(false)),
+  "user-revokes": request(2, "u1", permit(false)),
+  "user-cas": request(2, "u1", cas),
+  cas: request(2, null, cas),
+  "user-put": request(3, "u1", put),
+  get: read({ of: "setting", key: "k1" }),
+  members: read({ of: "members" }),
+  audit: read({ of: "audit", count: 1 }),
+};
 
 export const serverInputs = ({ peers, parameters }: NodeContext) => [
   ...["timeout", "apply", "takeSnapshot", "sweep", "ping"].map((type) => ({ type, from: "client" })),
@@ -35,9 +36,33 @@ export const serverInputs = ({ peers, parameters }: NodeContext) => [
     { type: "requestVote", from: "client", peer },
     { type: "appendEntries", from: "client", follower: peer },
   ]),
-  ...(parameters.Requests ? requests : []),
+  ...(parameters.Requests ? Object.values(requests) : []),
 ];
 
+function nameOf({ command }: Entry): string {
+  if (!command) return "noop";
+  if (command.type === "update") return command.member.failed ? "fail" : command.member.service ? "join" : "leave";
+  const text = JSON.stringify({ ...command, from: undefined });
+  return Object.entries(requests).find(([, one]) => text === JSON.stringify({ ...one, from: undefined }))![0];
+}
+
+/**
+ * Gives s1, s2, … one constraint each, as Raft's `perServer` does, and keeps every log on one of the `scripts`. Other
+ * steps are not compared, because it is slow to find out which bound of the model excludes an entry.
+ */
+const limits =
+  (scripts: readonly string[], ...roles: readonly Constraint[]): Protocol["within"] =>
+  (states, { Snapshots }) => {
+    const servers = [...states].filter(([, state]) => "log" in state);
+    const follows = (state: Parameters<Constraint>[0]) =>
+      scripts.some((script) => {
+        const expected = script.split(" ").slice(discarded(state), lastIndexOf(state));
+        return expected.join() === state.log.map(nameOf).join();
+      });
+    if (!servers.every(([, state]) => follows(state) && (Snapshots || !state.snapshot))) return false;
+    return servers.every(([name, state]) => (roles[Number(name.slice(1)) - 1] ?? roles.at(-1)!)(state)) || "edge";
+  };
+
 export const searches: Protocol["searches"] = {
-  small: {},
+  small: { set: { MaxGeneration: 1 }, within: limits(["join fail"], anything, onlyStores) },
 };

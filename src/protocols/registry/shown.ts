@@ -4,11 +4,13 @@ import type { Snapshot } from "../raft/types.ts";
 import { type AuditEvent, compactedOf, eventsAfter, initialMachine, type Machine, revisionOf, type Request } from "./machine.ts";
 import type { Entry, ServerState } from "./types.ts";
 
-/** Caches a mapping by its argument, because tracing maps the whole state at every step and most of it is unchanged. */
-function cached<From extends object, To>(map: (from: From) => To): (from: From) => To {
-  const known = new WeakMap<From, To>();
-  return (from) => known.get(from) ?? known.set(from, map(from)).get(from)!;
-}
+/** Tracing maps the whole state at every step, and most of it is unchanged. No object is mapped in two ways. */
+const mapped = new WeakMap<object, unknown>();
+
+const cached =
+  <From extends object, To>(map: (from: From) => To) =>
+  (from: From) =>
+    (mapped.get(from) ?? mapped.set(from, map(from)).get(from)) as To;
 
 function operationOf(request: Request): object {
   if (request.type === "permit") return { Permit: [request.subject, request.allowed] };
@@ -28,19 +30,23 @@ const entriesOf = cached((entries: readonly Entry[]) => entries.map(entryOf));
 const eventOf = cached(({ change, outcome }: AuditEvent) => ({ command: commandOf(change), outcome }));
 const eventsOf = cached((machine: Machine) => eventsAfter(machine, compactedOf(machine)).map(eventOf));
 
-const contentsOf = cached((machine: Machine) => {
-  const keys = [...machine.values.keys()].filter((key) => !key.startsWith("event/")).sort();
+const valuesOf = cached((values: Machine["values"]) => {
+  const keys = [...values.keys()].filter((key) => !key.startsWith("event/")).sort();
   const below = (prefix: string) =>
-    keys.filter((key) => key.startsWith(prefix)).map((key) => [key.slice(prefix.length), machine.values.get(key)] as const);
+    keys.filter((key) => key.startsWith(prefix)).map((key) => [key.slice(prefix.length), values.get(key)] as const);
   return {
-    revision: revisionOf(machine),
     members: Object.fromEntries(below("member/")),
     settings: below("setting/").map(([key, value]) => ({ key, value })),
     writers: below("writer/").map(([user]) => user),
-    sessions: [...machine.sessions.keys()]
-      .sort()
-      .map((client) => ({ client, sequence: machine.sessions.get(client)!.sequence })),
   };
+});
+
+const contentsOf = (machine: Machine) => ({
+  revision: revisionOf(machine),
+  ...valuesOf(machine.values),
+  sessions: [...machine.sessions.keys()]
+    .sort()
+    .map((client) => ({ client, sequence: machine.sessions.get(client)!.sequence })),
 });
 
 const snapshotOf = cached(({ lastIndex, lastTerm, values, sessions }: Snapshot) => {
@@ -49,10 +55,10 @@ const snapshotOf = cached(({ lastIndex, lastTerm, values, sessions }: Snapshot) 
   return { lastIndex, lastTerm, state, events: eventsOf(machine as never) };
 });
 
-const emptySnapshot = cached((store: Machine) => {
+function emptySnapshot(store: Machine): object {
   const state = { index: 0, ...contentsOf(initialMachine(Object.keys(contentsOf(store).members))) };
   return { lastIndex: 0, lastTerm: 0, state, events: [] };
-});
+}
 
 export const shows = {
   log: ({ log }: ServerState) => entriesOf(log),

@@ -15,14 +15,25 @@ type Row = ReadonlyMap<string, Value>;
 /** For a domain with more values than this, guessing pays off. */
 const manyValues = 16;
 
-const largeParameters = ({ parameters }: Action) =>
-  parameters.filter(({ domain }) => domain.kind === "domain" && cardinality(domain.of) > manyValues);
+/** The same limit for the combinations of several small domains. */
+const manyCombinations = 64;
+
+const sizeOf = ({ domain }: Action["parameters"][number]): number =>
+  domain.kind === "domain" ? cardinality(domain.of) : 1;
+
+/** The unknown parameters that are too expensive to enumerate, alone or together. */
+function largeParameters({ parameters }: Action, known?: Row): Action["parameters"] {
+  const unknown = parameters.filter(({ local }) => !known?.has(local.name));
+  const small = unknown.filter((parameter) => sizeOf(parameter) <= manyValues);
+  const combinations = small.reduce((product, parameter) => product * sizeOf(parameter), 1);
+  return unknown.filter((parameter) => sizeOf(parameter) > (combinations > manyCombinations ? 2 : manyValues));
+}
 
 export const isWorthGuessing = (action: Action): boolean => largeParameters(action).length > 0;
 
 export function guessesOf(action: Action, known: Row, messages: readonly ObservedMessage[]): readonly Row[] {
   let rows = [known];
-  for (const { local } of largeParameters(action).filter(({ local }) => !known.has(local.name))) {
+  for (const { local } of largeParameters(action, known)) {
     const candidates = messages.flatMap(({ message, fields }) =>
       fields.flatMap((value, at) =>
         value === undefined ? [] : valuesOfType(value, message.fields[at]!.type, local.type),
