@@ -17,6 +17,7 @@ import { parcelsFromEnvelopes } from "./states/network.ts";
 import { keyOf, StoredState } from "./states/state.ts";
 import type { State } from "./states/steps.ts";
 import { Universe } from "./states/universe.ts";
+import { findTypeMismatch } from "./values/domains.ts";
 import { installHashFunctions } from "./values/hashing.ts";
 import type { Value } from "./values/values.ts";
 
@@ -86,6 +87,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       ),
     assemble: (values, parcels) => new StoredState(universe, values, parcels),
     compare: universe.order.compare,
+    fits: (type, value) => !findTypeMismatch(type, value, universe.order),
     evaluate: evaluateIn,
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);

@@ -2,7 +2,7 @@
  * The interpreter's interface. A `Machine` computes a model's initial states, the steps from a state, and the values of
  * formulas. The search, traces and scenarios use only this interface, and never look inside values.
  */
-import type { Expr, Model, Property, StepPattern } from "../../language/ir/index.ts";
+import type { Expr, Model, Property, StepPattern, Type } from "../../language/ir/index.ts";
 import type { Observer } from "./expressions/observer.ts";
 import type { Changes } from "./states/changes.ts";
 import type {
@@ -72,6 +72,8 @@ export interface Machine {
   assemble(values: readonly Value[], parcels: readonly (readonly Parcel[])[]): State;
   /** Orders two values of one type. */
   compare(left: Value, right: Value): number;
+  /** Whether a value is within the ranges and capacities of its type. */
+  fits(type: Type, value: Value): boolean;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;
   /** Evaluates any expression, for explanations. Undefined if the evaluation fails. */

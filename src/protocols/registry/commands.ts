@@ -1,0 +1,209 @@
+/** The commands of `check cluster registry`. */
+import type { Command, CommandClient, Protocol } from "lockstep";
+import { type Call, read, write } from "./client.ts";
+import type { AuditEvent, Members, Operation, Value } from "./machine.ts";
+import { alarmsOf, eventText, instancesText, memberText, textOf } from "./reports.ts";
+import { lease } from "./timing.ts";
+import { advance, type View } from "./watcher.ts";
+
+/** How long to wait for an agent or a watcher, and for a registration to take effect, in milliseconds. */
+const timeout = 10_000;
+
+/** A word is a JSON number, boolean, string or null if it can be, and text otherwise. */
+function valueOf(word: string): Value | null {
+  try {
+    const value = JSON.parse(word);
+    return (typeof value === "object" && value !== null) || Math.abs(value) === Infinity ? word : value;
+  } catch {
+    return word;
+  }
+}
+
+const userOf = ({ user = "admin" }: CommandClient): string | null => (user === "admin" ? null : user);
+
+/** Returns the first message that `accepts` takes, or `undefined` after `duration` milliseconds. */
+function* receive<Message>(client: CommandClient, duration: number, accepts: (message: Message) => boolean) {
+  for (const end = client.now() + duration; client.now() < end; ) {
+    const message: Message | undefined = yield { within: end - client.now() };
+    if (message && accepts(message)) return message;
+  }
+  return undefined;
+}
+
+const pause = (client: CommandClient, duration: number) => receive(client, duration, () => false);
+
+/** Sends a request to one node until it answers with a message of this type. */
+function* ask<Answer>(client: CommandClient, to: string, request: { type: string }, type: string, duration: number) {
+  type Message = Answer & { readonly type: string; readonly from: string };
+  for (const end = client.now() + duration; client.now() < end; ) {
+    const answer: Message | undefined = yield { to, request, within: 500 };
+    if (answer?.type === type && answer.from === to) return answer;
+  }
+  return undefined;
+}
+
+function* readMembers(client: CommandClient): Call<Members> {
+  return (yield* read<{ readonly members: Members }>(client, { of: "members" }))?.members;
+}
+
+/** A refusal is an answer like any other, so it does not affect the exit code. */
+function* change(client: CommandClient, operation: Operation): Call<string> {
+  const receipt = yield* write(client, userOf(client), operation);
+  if (!receipt) return undefined;
+  const denial = operation.type === "permit" ? "only admin may change rights" : `${client.user} may not write`;
+  const text = { Done: "ok", Denied: `denied: ${denial}`, Conflict: "conflict: the setting has another value" };
+  return `${text[receipt.outcome]} (revision ${receipt.revision})`;
+}
+
+const newValueOf = (word: string, client: CommandClient): Value =>
+  valueOf(word) ?? client.reject("a setting cannot be set to null", "null stands for a setting that has no value");
+
+/** Asks an agent to offer a service or to leave, and waits until the registry has recorded that. */
+function* offer(client: CommandClient, agent: string, service: string | null): Call<string> {
+  const agents = client.nodes.Agent!;
+  if (!agents.includes(agent)) client.reject(`\`${agent}\` is not an agent`, `the agents are ${agents.join(", ")}`);
+  if (userOf(client) !== null) client.reject("only admin may send commands to an agent");
+  const request = { type: "offer", service };
+  const answer = yield* ask<{ generation: number }>(client, agent, request, "offering", timeout);
+  if (!answer) return client.fail(`${agent} does not answer`);
+  for (const end = client.now() + timeout; client.now() < end; yield* pause(client, 50)) {
+    const member = (yield* readMembers(client))?.[agent];
+    if (!member) return undefined;
+    if (member.service === service && !member.failed) return memberText(agent, member);
+    if (member.generation > answer.generation) break;
+  }
+  return client.fail(`the registry has not accepted registration ${answer.generation} of ${agent}`);
+}
+
+const set: Command = {
+  usage: "set KEY VALUE",
+  help: "write a setting; `USER: set …` does so as that user",
+  run: ([key, value], client) => change(client, { type: "put", key: key!, value: newValueOf(value!, client) }),
+};
+
+const permit = (name: string, allowed: boolean): Command => ({
+  usage: `${name} USER`,
+  help: `${name} the right to write settings`,
+  run: ([subject], client) =>
+    subject === "admin"
+      ? client.reject("admin always has every right")
+      : change(client, { type: "permit", subject: subject!, allowed }),
+});
+
+/** Prints each change of a service's instances. A notification that does not continue the view is ignored. */
+function* watch(client: CommandClient, service: string): Call<string> {
+  const to = client.nodes.Watcher![0]!;
+  const follow = { type: "follow" };
+  const first = yield* ask<{ notification: never }>(client, to, follow, "notification", timeout);
+  if (!first) return client.fail(`${to} does not answer`);
+  let seen = advance({ revision: -1, view: {} }, first.notification)!;
+  const print = ({ revision, view }: View, note = "") =>
+    client.print(`watch ${instancesText(view, service)} (revision ${revision}${note})`);
+  print(seen);
+  client.detach();
+  for (let renewal = client.now(); ; ) {
+    const isDue = client.now() >= renewal;
+    if (isDue) renewal = client.now() + lease;
+    const message: { notification?: Parameters<typeof advance>[1] } | undefined = yield {
+      ...(isDue ? { to, request: follow } : {}),
+      within: Math.max(1, renewal - client.now()),
+    };
+    const notification = message?.notification;
+    if (!notification || !advance(seen, notification)) continue;
+    if (notification.type === "Reset") {
+      const skipped = `; ${notification.revision - seen.revision} events were skipped`;
+      seen = advance(seen, notification)!;
+      print(seen, skipped);
+      continue;
+    }
+    for (const event of notification.events) {
+      const before = instancesText(seen.view, service);
+      seen = advance(seen, { type: "Changes", after: seen.revision, events: [event] })!;
+      if (instancesText(seen.view, service) !== before) print(seen);
+    }
+  }
+}
+
+export const commands: Protocol["commands"] = {
+  register: {
+    usage: "register SERVICE AGENT",
+    help: "make an agent offer a service",
+    run: ([service, agent], client) => offer(client, agent!, service!),
+  },
+  deregister: {
+    usage: "deregister AGENT",
+    help: "make an agent withdraw its service",
+    run: ([agent], client) => offer(client, agent!, null),
+  },
+  lookup: {
+    usage: "lookup SERVICE",
+    help: "list the live instances of a service",
+    *run([service], client) {
+      const members = yield* readMembers(client);
+      return members && instancesText(members, service!);
+    },
+  },
+  watch: {
+    usage: "watch SERVICE",
+    help: "print the instances of a service whenever they change",
+    run: ([service], client) => watch(client, service!),
+  },
+  members: {
+    usage: "members",
+    help: "list the agents that have registered",
+    *run(_, client) {
+      const members = yield* readMembers(client);
+      if (!members) return undefined;
+      const known = Object.entries(members).filter(([, { generation }]) => generation > 0);
+      return known.length > 0 ? known.map(([agent, member]) => memberText(agent, member)) : "no members";
+    },
+  },
+  set,
+  put: { ...set, usage: "put KEY VALUE", help: "the same as `set`" },
+  cas: {
+    usage: "cas KEY EXPECTED VALUE",
+    help: "write a setting if it has the expected value, which may be null",
+    run: ([key, expected, value], client) =>
+      change(client, { type: "cas", key: key!, expected: valueOf(expected!), value: newValueOf(value!, client) }),
+  },
+  get: {
+    usage: "get KEY",
+    help: "read a setting",
+    *run([key], client) {
+      const found = yield* read<{ readonly value: Value | null }>(client, { of: "setting", key: key! });
+      return found && textOf(found.value);
+    },
+  },
+  grant: permit("grant", true),
+  revoke: permit("revoke", false),
+  audit: {
+    usage: "audit [COUNT]",
+    help: "print the latest events (default: 20)",
+    *run([word = "20"], client) {
+      if (!/^[1-9]\d{0,8}$/.test(word)) client.reject(`\`${word}\` is not a number of events`, "try `audit 50`");
+      const count = Number(word);
+      const found = yield* read<{ compacted: number; events: AuditEvent[] }>(client, { of: "audit", count });
+      if (!found) return undefined;
+      const { compacted, events } = found;
+      const gap = compacted > 0 && events.length < count ? [`events up to ${compacted} have been discarded`] : [];
+      return events.length > 0 ? [...gap, ...events.map(eventText)] : "no events";
+    },
+  },
+  alarms: {
+    usage: "alarms",
+    help: "wait for the current leases to end, and list the failed servers, members and services",
+    *run(_, client) {
+      const unreachable: string[] = [];
+      for (const server of client.nodes.Server!)
+        if (!(yield* ask(client, server, { type: "ping" }, "pong", lease))) unreachable.push(server);
+      for (const server of unreachable) client.print(`alarm: ${server} does not answer`);
+      // The first read waits for a leader. That leader then needs two sweeps to notice an agent that has just died.
+      if (!(yield* readMembers(client))) return client.fail("alarm: no majority of the servers answers");
+      yield* pause(client, 2.2 * lease);
+      const members = yield* readMembers(client);
+      if (!members) return undefined;
+      const alarms = alarmsOf(members).map((alarm) => `alarm: ${alarm}`);
+      return alarms.length + unreachable.length > 0 ? alarms : "no alarms";
+    },
+  },
+};
