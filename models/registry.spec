@@ -332,9 +332,8 @@ invariant Audited: ∀ s ∈ Server:
   ∧ ∀ user ∈ User: user ∈ s.machine.writers ≡ isWriterAt(s.machine.revision, user)
 
 /// A retried request has no second event, and neither has a membership change.
-invariant ExactlyOnce:
-  ∧ endsWithRequest → ∀ r ∈ 1..latest-1: audit[r].command ≠ audit[latest].command
-  ∧ endsWithUpdate → audit[latest].command.member ≠ memberAt(latest - 1, audit[latest].command.agent)
+invariant ExecutedOnce: endsWithRequest → ∀ r ∈ 1..latest-1: audit[r].command ≠ audit[latest].command
+invariant ChangesOnce: endsWithUpdate → audit[latest].command.member ≠ memberAt(latest - 1, audit[latest].command.agent)
 
 /// A request is denied exactly if its user lacks the right at the previous revision, whatever held when it was sent.
 invariant JudgedAtApply: endsWithRequest →
@@ -362,11 +361,14 @@ fair strong deliver Watch for each from, to
 fair strong deliver Changes for each from, to
 fair strong deliver Reset for each from, to
 
-/// Under a stable leader, every watcher ends up with an alarm for an agent that stays silent, unless it has left.
-define isSettled(a: Agent) = memberAt(latest, a).service = None ∨ (Watches → ∀ w ∈ Watcher: a ∈ w.alarms) ∧ memberAt(latest, a).failed
-property SilenceRaisesAlarm: ∀ s ∈ Server, a ∈ Agent:
-  ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a)) → ◇ □ isSettled(a)
+/// Under a stable leader, an agent that stays silent is marked as failed, unless it has left. That includes an agent
+/// whose registration only an earlier leader has applied.
+property DeadMembersFail: ∀ s ∈ Server, a ∈ Agent:
+  ◇ □ (s.role = Leader ∧ ¬inFlight(Heartbeat from a)) → ◇ □ (memberAt(latest, a).service = None ∨ memberAt(latest, a).failed)
+/// Every lasting failure raises an alarm at every watcher.
+property FailuresRaiseAlarms: ∀ w ∈ Watcher, a ∈ Agent: ◇ □ memberAt(latest, a).failed → ◇ □ a ∈ w.alarms
 
+reachable Recorded: ∃ s ∈ Server: s.machine.revision > 0
 reachable Alarm: ∃ w ∈ Watcher: w.alarms ≠ {}
 reachable BehindCompaction: inFlight(Reset)
 reachable Returned: endsWithUpdate ∧ memberAt(latest - 1, audit[latest].command.agent).failed
@@ -385,4 +387,36 @@ remove satisfies Consensus because "RaftCompaction checks it, and it does not de
 remove refines ReplicatedLog because "RaftCompaction checks it, and it does not depend on the commands"
 remove proposed because "only Consensus reads it"
 
-check default { } checks OneSequence, Audited, ExactlyOnce, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance, Alarm expect holds
+remove EveryoneApplied because "RaftCompaction reaches it"
+remove TwoLeaders because "RaftCompaction reaches it"
+remove SnapshotAndLog because "RaftCompaction reaches it"
+remove StableLeaderBringsUpToDate because "RaftCompaction checks it"
+
+/// An agent registers, fails or leaves, and a watcher follows it through a compaction.
+check default { Snapshots = False }
+  checks OneSequence, Audited, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance, Alarm, BehindCompaction, Left
+  expect holds
+check small { Snapshots = False, MaxGeneration = 1 }
+  checks OneSequence, Audited, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance, Recorded
+  expect holds
+/// Late heartbeats, and changes of a member that wait in the log.
+check registrations { MaxLog = 3, Watches = False, Snapshots = False }
+  checks Audited, ChangesOnce, NewestRegistration, RenewingStay, Returned
+  expect holds
+/// The leader changes twice while a lease runs.
+check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1, Watches = False, Snapshots = False }
+  checks OneSequence, ChangesOnce, RenewingStay, LeaderCompleteness, StateMachineSafety
+  expect holds
+/// A new leader finishes what its predecessor began, and the watcher gets its alarm.
+check alarms { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False } checks DeadMembersFail expect holds
+check notified { MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms expect holds
+/// A right is granted and revoked while requests are in the log, and requests are retried.
+check requests { MaxLog = 3, Requests = True, Leases = False, Watches = False, Snapshots = False }
+  checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, UserWrites, Revoked, Read
+  expect holds
+/// A server restarts from its snapshot, or gets the leader's.
+check snapshots { Servers = 3, MaxLog = 1, MaxGeneration = 1, Watches = False, restart.total = 1 }
+  checks OneSequence, Audited, SnapshotIsCommitted, MachineFollowsTheLog, SnapshotInstalled
+  expect holds
+/// Answers to a watcher overtake each other.
+check reordered { InFlight = 2, Retain = 2, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds

@@ -87,7 +87,7 @@ export function createMachine(model: Model, observer?: Observer): Machine {
       ),
     assemble: (values, parcels) => new StoredState(universe, values, parcels),
     compare: universe.order.compare,
-    fits: (type, value) => !findTypeMismatch(type, value, universe.order),
+    isOfType: (type, value) => !findTypeMismatch(type, value, universe.order),
     evaluate: evaluateIn,
     property: (property, state, old) => {
       if (property.abstraction) return refinementOf(property).holds(state, old);

@@ -73,7 +73,7 @@ export interface Machine {
   /** Orders two values of one type. */
   compare(left: Value, right: Value): number;
   /** Whether a value is within the ranges and capacities of its type. */
-  fits(type: Type, value: Value): boolean;
+  isOfType(type: Type, value: Value): boolean;
   /** Whether a state formula holds in `state`, or a step formula of `old` → `state`. */
   evaluate(formula: Expr, state: State, old?: State): Evaluation;
   /** Evaluates any expression, for explanations. Undefined if the evaluation fails. */

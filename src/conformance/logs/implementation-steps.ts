@@ -206,7 +206,7 @@ export function matchImplementationStep(machine: Machine, event: StepEvent): Eve
     if (found.length > 0) return { explanations: found.map(explanationOf) };
     // No step can reach a value that exceeds its type, so it is enough to know one bound that has to grow.
     for (const { action } of actions.all) refused.push(...outOfRangeParameters(action, self, asked));
-    const isOutgrown = complete.targets.some(({ variable, value }) => !machine.fits(variable.type, value));
+    const isOutgrown = complete.targets.some(({ variable, value }) => !machine.isOfType(variable.type, value));
     if (isOutgrown && refused.some(({ failure }) => failure?.rule === "range" || failure?.rule === "capacity")) {
       refusals.push(...refused);
       return { explanations: [] };

@@ -90,13 +90,15 @@ const permit = (name: string, allowed: boolean): Command => ({
       : change(client, { type: "permit", subject: subject!, allowed }),
 });
 
-/** Prints each change of a service's instances. A notification that does not continue the view is ignored. */
+/** Prints each change of a service's instances. If events are missed, the watcher's next full view says so. */
 function* watch(client: CommandClient, service: string): Call<string> {
   const to = client.nodes.Watcher![0]!;
   const follow = { type: "follow" };
-  const first = yield* ask<{ notification: never }>(client, to, follow, "notification", timeout);
-  if (!first) return client.fail(`${to} does not answer`);
-  let seen = advance({ revision: -1, view: {} }, first.notification)!;
+  // A watcher lags behind the servers, so the first view comes from the leader.
+  const first = yield* read<{ revision: number; members: Members }>(client, { of: "members" });
+  if (!first) return undefined;
+  if (!(yield* ask(client, to, follow, "notification", timeout))) return client.fail(`${to} does not answer`);
+  let seen: View = { revision: first.revision, view: first.members };
   const print = ({ revision, view }: View, note = "") =>
     client.print(`watch ${instancesText(view, service)} (revision ${revision}${note})`);
   print(seen);
@@ -109,14 +111,13 @@ function* watch(client: CommandClient, service: string): Call<string> {
       within: Math.max(1, renewal - client.now()),
     };
     const notification = message?.notification;
-    if (!notification || !advance(seen, notification)) continue;
-    if (notification.type === "Reset") {
-      const skipped = `; ${notification.revision - seen.revision} events were skipped`;
+    if (notification?.type === "Reset" && notification.revision > seen.revision) {
+      const skipped = `, skipping from ${seen.revision}`;
       seen = advance(seen, notification)!;
       print(seen, skipped);
-      continue;
     }
-    for (const event of notification.events) {
+    for (const event of notification?.type === "Changes" ? notification.events : []) {
+      if (event.revision !== seen.revision + 1) continue;
       const before = instancesText(seen.view, service);
       seen = advance(seen, { type: "Changes", after: seen.revision, events: [event] })!;
       if (instancesText(seen.view, service) !== before) print(seen);

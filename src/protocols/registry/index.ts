@@ -5,6 +5,7 @@
 import type { Protocol } from "lockstep";
 import { timingOf } from "../raft/timing.ts";
 import { agent } from "./agent.ts";
+import { commands } from "./commands.ts";
 import { contract, obligations, onlyFor } from "./contract.ts";
 import { goal, properties } from "./properties.ts";
 import { searches, serverInputs } from "./searches.ts";
@@ -16,7 +17,8 @@ import { workload } from "./workload.ts";
 
 const registry: Protocol = {
   model: "models/registry.spec",
-  set: { Heartbeats: true, Watches: false, Snapshots: false },
+  config: "small",
+  set: { Heartbeats: true, Watches: false },
   searches,
   runs: {
     Servers: 3,
@@ -39,6 +41,7 @@ const registry: Protocol = {
   goal,
   workload,
   object: "kv",
+  commands,
   waits,
   timing: (now) => onlyFor("Server", { ...timingOf(obligations, waits)(now), ...leaseTiming(now) } as never),
   properties,

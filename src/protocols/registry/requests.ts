@@ -38,7 +38,7 @@ function answer({ state: { store }, me }: Turn, query: Query): object | undefine
     case "setting":
       return { value: settingOf(store, query.key) };
     case "members":
-      return { members: membersOf(store, me.nodes.Agent!) };
+      return { revision: revisionOf(store), members: membersOf(store, me.nodes.Agent!) };
     case "audit": {
       const compacted = compactedOf(store);
       return { compacted, events: eventsAfter(store, Math.max(compacted, revisionOf(store) - query.count)) };

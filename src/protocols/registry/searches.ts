@@ -1,7 +1,7 @@
 /** The inputs and the named searches of lock-step. */
-import type { NodeContext, Protocol } from "lockstep";
+import { isSame, type NodeContext, type Protocol } from "lockstep";
 import { discarded, lastIndexOf } from "../raft/log.ts";
-import { allOf, anything, type Constraint, inTurn, isFollower, onlyStores } from "../raft/scenarios.ts";
+import { allOf, anything, type Constraint, hasLog, inTurn, isFollower, neverVotes, onlyStores } from "../raft/scenarios.ts";
 import type { Entry } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({
@@ -42,8 +42,7 @@ export const serverInputs = ({ peers, parameters }: NodeContext) => [
 function nameOf({ command }: Entry): string {
   if (!command) return "noop";
   if (command.type === "update") return command.member.failed ? "fail" : command.member.service ? "join" : "leave";
-  const text = JSON.stringify({ ...command, from: undefined });
-  return Object.entries(requests).find(([, one]) => text === JSON.stringify({ ...one, from: undefined }))![0];
+  return Object.entries(requests).find(([, one]) => isSame(one, { ...command, from: "client" }))![0];
 }
 
 /**
@@ -63,6 +62,47 @@ const limits =
     return servers.every(([name, state]) => (roles[Number(name.slice(1)) - 1] ?? roles.at(-1)!)(state)) || "edge";
   };
 
+const onlyRequests = { Requests: true, Leases: false };
+
 export const searches: Protocol["searches"] = {
+  /** An agent registers and fails. */
   small: { set: { MaxGeneration: 1 }, within: limits(["join fail"], anything, onlyStores) },
+  /** An agent returns after a failure or leaves, while its earlier heartbeats are on the way. */
+  registrations: {
+    set: { MaxLog: 3 },
+    within: limits(["join fail join", "join leave", "leave"], anything, onlyStores),
+  },
+  /** One sweep ends two leases. */
+  "two-agents": {
+    set: { Agents: 2, MaxGeneration: 1, MaxLog: 4 },
+    within: limits(["join join fail fail"], anything, allOf(onlyStores, hasLog("1 1"))),
+  },
+  /** The leader changes while a lease runs, and its successor commits a registration or an expiry that it left. */
+  "new-leader": {
+    set: { MaxGeneration: 1, MaxElections: 2, MaxLog: 3 },
+    within: limits(["join noop fail", "join fail noop"], inTurn),
+  },
+  /** A right is revoked while its user's request waits in the log. Also conflicts, retries and reads. */
+  requests: {
+    set: { ...onlyRequests, MaxLog: 3 },
+    within: limits(
+      ["grant revoke user-put", "grant user-revokes user-put", "grant revoke grant", "grant user-cas"].concat(
+        ["cas", "put", "get", "members", "audit"].map((next) => `put ${next}`),
+      ),
+      anything,
+      onlyStores,
+    ),
+  },
+  /** A watcher follows the leader and a follower, and falls behind a compaction. */
+  watches: { set: { MaxGeneration: 1, Watches: true }, within: limits(["join fail"], anything, isFollower) },
+  /** Any node crashes and recovers. */
+  crash: {
+    set: { MaxGeneration: 1, MaxLog: 1, Watches: true, "crash.total": 1 },
+    within: limits(["join"], anything, onlyStores),
+  },
+  /** A server gets settings, rights and events from a snapshot, its own or the leader's. */
+  snapshots: {
+    set: { ...onlyRequests, Servers: 3, Retain: 2, Snapshots: true, "restart.total": 1 },
+    within: limits(["grant user-cas"], anything, onlyStores, allOf(neverVotes, hasLog())),
+  },
 };

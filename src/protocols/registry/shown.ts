@@ -6,11 +6,12 @@ import type { Entry, ServerState } from "./types.ts";
 
 /** Tracing maps the whole state at every step, and most of it is unchanged. No object is mapped in two ways. */
 const mapped = new WeakMap<object, unknown>();
+/** Smaller states are not worth caching, and lock-step has to verify that a cache changes no result. */
+const minCached = 8;
 
-const cached =
-  <From extends object, To>(map: (from: From) => To) =>
-  (from: From) =>
-    (mapped.get(from) ?? mapped.set(from, map(from)).get(from)) as To;
+function cached<From extends object, To>(size: number, from: From, map: (from: From) => To): To {
+  return size < minCached ? map(from) : ((mapped.get(from) ?? mapped.set(from, map(from)).get(from)) as To);
+}
 
 function operationOf(request: Request): object {
   if (request.type === "permit") return { Permit: [request.subject, request.allowed] };
@@ -25,12 +26,18 @@ function commandOf(command: Entry["command"]): object | string {
   return { Execute: [{ client, sequence, user, operation: operationOf(command) }] };
 }
 
-const entryOf = cached(({ term, command }: Entry) => ({ term, command: commandOf(command) }));
-const entriesOf = cached((entries: readonly Entry[]) => entries.map(entryOf));
-const eventOf = cached(({ change, outcome }: AuditEvent) => ({ command: commandOf(change), outcome }));
-const eventsOf = cached((machine: Machine) => eventsAfter(machine, compactedOf(machine)).map(eventOf));
+const entryOf = ({ term, command }: Entry) => ({ term, command: commandOf(command) });
+const eventOf = ({ change, outcome }: AuditEvent) => ({ command: commandOf(change), outcome });
 
-const valuesOf = cached((values: Machine["values"]) => {
+const listOf = <Item extends object>(items: readonly Item[], map: (item: Item) => object) =>
+  items.map((item) => cached(items.length, item, map));
+
+const entriesOf = (log: readonly Entry[]) => cached(log.length, log, () => listOf(log, entryOf));
+
+const eventsOf = (machine: Machine) =>
+  cached(revisionOf(machine), machine, () => listOf(eventsAfter(machine, compactedOf(machine)), eventOf));
+
+function keysOf(values: Machine["values"]) {
   const keys = [...values.keys()].filter((key) => !key.startsWith("event/")).sort();
   const below = (prefix: string) =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => [key.slice(prefix.length), values.get(key)] as const);
@@ -39,21 +46,22 @@ const valuesOf = cached((values: Machine["values"]) => {
     settings: below("setting/").map(([key, value]) => ({ key, value })),
     writers: below("writer/").map(([user]) => user),
   };
-});
+}
 
 const contentsOf = (machine: Machine) => ({
   revision: revisionOf(machine),
-  ...valuesOf(machine.values),
+  ...cached(revisionOf(machine), machine.values, keysOf),
   sessions: [...machine.sessions.keys()]
     .sort()
     .map((client) => ({ client, sequence: machine.sessions.get(client)!.sequence })),
 });
 
-const snapshotOf = cached(({ lastIndex, lastTerm, values, sessions }: Snapshot) => {
-  const machine = { values: persistentMap(Object.entries(values)), sessions: persistentMap(Object.entries(sessions)) };
-  const state = { index: lastIndex, ...contentsOf(machine as never) };
-  return { lastIndex, lastTerm, state, events: eventsOf(machine as never) };
-});
+const snapshotOf = (snapshot: Snapshot) =>
+  cached(snapshot.lastIndex, snapshot, ({ lastIndex, lastTerm, values, sessions }) => {
+    const machine = { values: persistentMap(Object.entries(values)), sessions: persistentMap(Object.entries(sessions)) };
+    const state = { index: lastIndex, ...contentsOf(machine as never) };
+    return { lastIndex, lastTerm, state, events: eventsOf(machine as never) };
+  });
 
 function emptySnapshot(store: Machine): object {
   const state = { index: 0, ...contentsOf(initialMachine(Object.keys(contentsOf(store).members))) };
