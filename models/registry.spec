@@ -28,9 +28,10 @@ param Keys = 1
 param Values = 1
 param MaxSequence = 3
 param MaxGeneration = 2
-/// These four parameters only bound the search, so that each check can explore a part of the system in depth.
+param HeartbeatsInFlight = 1
+/// These four parameters turn parts of the system off, so that each check can explore the others in depth.
+param MaxRequests = 0
 param Leases = True
-param Requests = False
 param Watches = True
 param Snapshots = True
 assume Retain > 0
@@ -80,7 +81,7 @@ message Watch { after: Revision } from Watcher to Server
 message Changes { after: Revision, events: Events } from Server to Watcher
 message Reset { revision: Revision, members: Members } from Server to Watcher
 
-network unordered capacity InFlight overflow drop carries Heartbeat
+network unordered capacity HeartbeatsInFlight overflow drop carries Heartbeat
 network unordered capacity InFlight overflow block carries Watch, Changes, Reset
 
 process Server {
@@ -94,6 +95,8 @@ process Server {
   volatile events: Events = snapshot.events
   /// On the leader: the live members that have sent no heartbeat since the last sweep.
   volatile silent: Set<Agent> = {}
+  /// The number of client requests that this server has appended to its log since it started.
+  volatile submitted: Index = 0
   /// The revision after which each watcher waits for events.
   volatile waiting: Map<Watcher, Option<Revision>> = { w: None for w in Watcher }
 
@@ -106,7 +109,10 @@ process Server {
   procedure propose(command: Command) { append { term: currentTerm, command: command } to log }
 
   /// A read waits for an entry without effect. So does a new leader, which cannot otherwise commit earlier entries.
-  replace action clientRequest when Requests ∧ role = Leader bound lastLogIndex < MaxLog { propose(Noop) }
+  replace action clientRequest when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog {
+    submitted += 1
+    propose(Noop)
+  }
   action commitEarlierTerms when role = Leader ∧ commitIndex < lastLogIndex ∧ termAt(lastLogIndex) < currentTerm
       bound lastLogIndex < MaxLog {
     propose(Noop)
@@ -155,22 +161,23 @@ process Server {
   // ------------------------------------------------------------------------------- configuration and access control
 
   action put(client in Client, sequence in Sequence, user in Author, key in Key, value in Value)
-      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
+      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Put(key, value)) {
     submit(client, sequence, user, Put(key, value))
   }
 
   action cas(client in Client, sequence in Sequence, user in Author, key in Key, expected in Content, value in Value)
-      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
+      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Cas(key, expected, value)) {
     submit(client, sequence, user, Cas(key, expected, value))
   }
 
   action permit(client in Client, sequence in Sequence, user in Author, subject in User, allowed in Bool)
-      when Requests ∧ role = Leader bound lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
+      when role = Leader bound submitted < MaxRequests ∧ lastLogIndex < MaxLog ∧ isNewOrRetry(client, sequence, user, Permit(subject, allowed)) {
     submit(client, sequence, user, Permit(subject, allowed))
   }
 
   /// The leader checks nothing yet: an entry that is still in its log may revoke the user's right.
   procedure submit(client: Client, sequence: Sequence, user: Author, operation: Operation) {
+    submitted += 1
     propose(Execute({ client: client, sequence: sequence, user: user, operation: operation }))
   }
 
@@ -400,23 +407,26 @@ check small { Snapshots = False, MaxGeneration = 1 }
   checks OneSequence, Audited, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance, Recorded
   expect holds
 /// Late heartbeats, and changes of a member that wait in the log.
-check registrations { MaxLog = 3, Watches = False, Snapshots = False }
+check registrations { MaxLog = 3, HeartbeatsInFlight = 2, Watches = False, Snapshots = False }
   checks Audited, ChangesOnce, NewestRegistration, RenewingStay, Returned
   expect holds
 /// The leader changes twice while a lease runs.
 check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1, Watches = False, Snapshots = False }
   checks OneSequence, ChangesOnce, RenewingStay, LeaderCompleteness, StateMachineSafety
   expect holds
-/// A new leader finishes what its predecessor began, and the watcher gets its alarm.
-check alarms { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False } checks DeadMembersFail expect holds
-check notified { MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms expect holds
+/// A new leader finishes what its predecessor began.
+check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False } checks DeadMembersFail expect holds
+/// A notification carries several events.
+check notified { Retain = 2, MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms, NoSilentGap expect holds
 /// A right is granted and revoked while requests are in the log, and requests are retried.
-check requests { MaxLog = 3, Requests = True, Leases = False, Watches = False, Snapshots = False }
+check requests { MaxLog = 3, MaxRequests = 3, Leases = False, Watches = False, Snapshots = False }
   checks Audited, ExecutedOnce, JudgedAtApply, ComparesAndSets, UserWrites, Revoked, Read
   expect holds
 /// A server restarts from its snapshot, or gets the leader's.
 check snapshots { Servers = 3, MaxLog = 1, MaxGeneration = 1, Watches = False, restart.total = 1 }
   checks OneSequence, Audited, SnapshotIsCommitted, MachineFollowsTheLog, SnapshotInstalled
   expect holds
-/// Answers to a watcher overtake each other.
-check reordered { InFlight = 2, Retain = 2, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds
+/// Leases, watches and snapshots under two leaders.
+check deep { MaxElections = 2, MaxGeneration = 1 }
+  checks OneSequence, Audited, ChangesOnce, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance
+  expect holds

@@ -24,7 +24,6 @@ const registry: Protocol = {
     Servers: 3,
     Agents: 3,
     Retain: 1000,
-    Requests: true,
     "crash.total": 1,
     "restart.total": 1,
     "loss.total": 1,

@@ -44,5 +44,3 @@ export function takeOverLeases(turn: Turn): void {
   if (state.commitIndex < lastIndexOf(state)) propose(turn, {});
   turn.later({ type: "sweep", after: "lease" });
 }
-
-export const dropLeases = (turn: Turn): void => turn.update({ silent: [] });

@@ -12,9 +12,11 @@ export function requestRules(raft: ServerParts["rules"]) {
   function request(turn: Turn, { from, ...command }: Input<"put" | "cas" | "permit" | "read">): void {
     const { sequence } = command;
     const result = command.type === "read" ? undefined : receiptOf(turn.state.store, command);
-    if (result) turn.send({ type: "done", to: from, sequence, result });
-    else if (turn.state.role === "Leader") propose(turn, { command, from });
-    else turn.send({ type: "notLeader", to: from, sequence });
+    const { role, leader, submitted } = turn.state;
+    if (result) return turn.send({ type: "done", to: from, sequence, result });
+    if (role !== "Leader") return turn.send({ type: "notLeader", to: from, sequence, leader });
+    turn.update({ submitted: submitted + 1 });
+    propose(turn, { command, from });
   }
 
   function apply(turn: Turn, input: object): void {

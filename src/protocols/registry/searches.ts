@@ -36,7 +36,7 @@ export const serverInputs = ({ peers, parameters }: NodeContext) => [
     { type: "requestVote", from: "client", peer },
     { type: "appendEntries", from: "client", follower: peer },
   ]),
-  ...(parameters.Requests ? Object.values(requests) : []),
+  ...(parameters.MaxRequests > 0 ? Object.values(requests) : []),
 ];
 
 function nameOf({ command }: Entry): string {
@@ -62,14 +62,14 @@ const limits =
     return servers.every(([name, state]) => (roles[Number(name.slice(1)) - 1] ?? roles.at(-1)!)(state)) || "edge";
   };
 
-const onlyRequests = { Requests: true, Leases: false };
+const onlyRequests = { MaxRequests: 3, Leases: false };
 
 export const searches: Protocol["searches"] = {
   /** An agent registers and fails. */
   small: { set: { MaxGeneration: 1 }, within: limits(["join fail"], anything, onlyStores) },
   /** An agent returns after a failure or leaves, while its earlier heartbeats are on the way. */
   registrations: {
-    set: { MaxLog: 3 },
+    set: { MaxLog: 3, HeartbeatsInFlight: 2 },
     within: limits(["join fail join", "join leave", "leave"], anything, onlyStores),
   },
   /** One sweep ends two leases. */

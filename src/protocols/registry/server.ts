@@ -3,7 +3,7 @@ import { type NodeContext, type Process, rules } from "lockstep";
 import { baseServer } from "../raft/server.ts";
 import type { ServerParts } from "../raft/types.ts";
 import { withSnapshots } from "../raft-compaction/snapshots.ts";
-import { dropLeases, leaseRules, takeOverLeases } from "./leases.ts";
+import { leaseRules, takeOverLeases } from "./leases.ts";
 import { initialMachine } from "./machine.ts";
 import { requestRules } from "./requests.ts";
 import type { Input, Turn } from "./types.ts";
@@ -27,7 +27,7 @@ const withReactions = (rule: ServerParts["rules"][string]) => (turn: Turn, input
   rule!(turn, input);
   const isLeader = turn.state.role === "Leader";
   if (isLeader && !wasLeader) takeOverLeases(turn);
-  if (wasLeader && !isLeader) dropLeases(turn);
+  if (wasLeader && !isLeader) turn.update({ silent: [] });
   notifyWatchers(turn);
 };
 
@@ -35,6 +35,7 @@ export const server: Process = {
   recover: (disk, me: NodeContext) => ({
     ...parts.recover(disk, me as never),
     silent: [],
+    submitted: 0,
     waiting: Object.fromEntries(me.nodes.Watcher!.map((watcher) => [watcher, null])),
   }),
   step: rules(Object.fromEntries(Object.entries(parts.rules).map(([type, rule]) => [type, withReactions(rule)]))),

@@ -26,6 +26,8 @@ export interface ServerState extends Omit<raft.ServerState, "log" | "store"> {
   readonly store: Machine;
   /** On the leader: the live members that have sent no heartbeat since the last sweep. */
   readonly silent: readonly string[];
+  /** The number of client requests that this server has appended to its log since it started. */
+  readonly submitted: number;
   /** The revision after which each watcher waits for events. */
   readonly waiting: { readonly [watcher: string]: number | null };
 }
