@@ -1,5 +1,5 @@
-/** The inputs and the named searches of lock-step. */
-import { isSame, type NodeContext, type Protocol } from "lockstep";
+/** The inputs and the named searches of lock-step. Each search adjusts `small`: two servers, one agent and one watcher. */
+import type { NodeContext, Protocol } from "lockstep";
 import { discarded, lastIndexOf } from "../raft/log.ts";
 import { allOf, anything, type Constraint, hasLog, inTurn, isFollower, neverVotes, onlyStores } from "../raft/scenarios.ts";
 import type { Entry } from "./types.ts";
@@ -14,95 +14,99 @@ const request = (sequence: number, user: string | null, operation: object) => ({
 const permit = (allowed: boolean) => ({ type: "permit", subject: "u1", allowed });
 const put = { type: "put", key: "k1", value: "v1" };
 const cas = { type: "cas", key: "k1", expected: null, value: "v1" };
-const read = (query: object) => ({ type: "read", from: "client", sequence: 4, query });
+const read = (query: object) => ({ type: "read", from: "client", sequence: 3, query });
 
-/** The requests that the searches choose from. In the model, request n is the n-th entry of the log, or a retry. */
-const requests = {
-  grant: request(1, null, permit(true)),
-  put: request(1, null, put),
-  revoke: request(2, null, permit(false)),
-  "user-revokes": request(2, "u1", permit(false)),
-  "user-cas": request(2, "u1", cas),
-  cas: request(2, null, cas),
-  "user-put": request(3, "u1", put),
-  get: read({ of: "setting", key: "k1" }),
-  members: read({ of: "members" }),
-  audit: read({ of: "audit", count: 1 }),
-};
+/** The requests of the searches, by their `MaxRequests`. In the model, request n is the n-th entry or a retry. */
+const requests = [
+  [],
+  [request(1, null, cas)],
+  [
+    request(1, null, put),
+    request(2, null, cas),
+    read({ of: "setting", key: "k1" }),
+    read({ of: "members" }),
+    read({ of: "audit", count: 1 }),
+    { type: "ping", from: "client" },
+  ],
+  [request(1, null, permit(true)), request(2, null, permit(false)), request(2, "u1", permit(false)), request(3, "u1", put)],
+];
 
-export const serverInputs = ({ peers, parameters }: NodeContext) => [
-  ...["timeout", "apply", "takeSnapshot", "sweep", "ping"].map((type) => ({ type, from: "client" })),
+export const serverInputs = ({ peers, parameters: { Leases, Snapshots, MaxRequests } }: NodeContext) => [
+  ...["timeout", "apply", ...(Leases ? ["sweep"] : []), ...(Snapshots ? ["takeSnapshot"] : [])].map((type) => ({
+    type,
+    from: "client",
+  })),
   ...peers.flatMap((peer) => [
     { type: "requestVote", from: "client", peer },
     { type: "appendEntries", from: "client", follower: peer },
   ]),
-  ...(parameters.MaxRequests > 0 ? Object.values(requests) : []),
+  ...(requests[MaxRequests] ?? []),
 ];
 
+/** An entry's name in a script. */
 function nameOf({ command }: Entry): string {
   if (!command) return "noop";
   if (command.type === "update") return command.member.failed ? "fail" : command.member.service ? "join" : "leave";
-  return Object.entries(requests).find(([, one]) => isSame(one, { ...command, from: "client" }))![0];
+  return command.type === "permit" ? (command.allowed ? "grant" : "revoke") : command.type;
 }
 
 /**
  * Gives s1, s2, … one constraint each, as Raft's `perServer` does, and keeps every log on one of the `scripts`. Other
  * steps are not compared, because it is slow to find out which bound of the model excludes an entry.
  */
-const limits =
-  (scripts: readonly string[], ...roles: readonly Constraint[]): Protocol["within"] =>
-  (states, { Snapshots }) => {
+function limits(scripts: readonly string[], ...roles: readonly Constraint[]): Protocol["within"] {
+  const logs = scripts.map((script) => script.split(" "));
+  const isScripted: Constraint = (state) =>
+    logs.some(
+      (log) =>
+        lastIndexOf(state) <= log.length && state.log.every((entry, at) => nameOf(entry) === log[discarded(state) + at]),
+    );
+  return (states, { Snapshots }) => {
     const servers = [...states].filter(([, state]) => "log" in state);
-    const follows = (state: Parameters<Constraint>[0]) =>
-      scripts.some((script) => {
-        const expected = script.split(" ").slice(discarded(state), lastIndexOf(state));
-        return expected.join() === state.log.map(nameOf).join();
-      });
-    if (!servers.every(([, state]) => follows(state) && (Snapshots || !state.snapshot))) return false;
-    return servers.every(([name, state]) => (roles[Number(name.slice(1)) - 1] ?? roles.at(-1)!)(state)) || "edge";
+    if (!servers.every(([, state]) => isScripted(state) && (Snapshots || !state.snapshot))) return false;
+    return servers.every(([name, state]) => roles[Number(name.slice(1)) - 1]!(state)) || "edge";
   };
-
-const onlyRequests = { MaxRequests: 3, Leases: false };
+}
 
 export const searches: Protocol["searches"] = {
   /** An agent registers and fails. */
-  small: { set: { MaxGeneration: 1 }, within: limits(["join fail"], anything, onlyStores) },
+  small: { within: limits(["join fail"], anything, onlyStores) },
   /** An agent returns after a failure or leaves, while its earlier heartbeats are on the way. */
   registrations: {
-    set: { MaxLog: 3, HeartbeatsInFlight: 2 },
-    within: limits(["join fail join", "join leave", "leave"], anything, onlyStores),
+    set: { MaxLog: 3, MaxGeneration: 2, HeartbeatsInFlight: 2 },
+    within: limits(["join fail join", "join leave"], anything, allOf(onlyStores, hasLog("1", "1 1"))),
   },
-  /** One sweep ends two leases. */
+  /** Two agents register at once, and one sweep ends both leases. */
   "two-agents": {
-    set: { Agents: 2, MaxGeneration: 1, MaxLog: 4 },
+    set: { Agents: 2, MaxLog: 4 },
     within: limits(["join join fail fail"], anything, allOf(onlyStores, hasLog("1 1"))),
   },
-  /** The leader changes while a lease runs, and its successor commits a registration or an expiry that it left. */
+  /** The leader changes while a lease runs, and its successor does not know that the registration is committed. */
   "new-leader": {
-    set: { MaxGeneration: 1, MaxElections: 2, MaxLog: 3 },
-    within: limits(["join noop fail", "join fail noop"], inTurn),
-  },
-  /** A right is revoked while its user's request waits in the log. Also conflicts, retries and reads. */
-  requests: {
-    set: { ...onlyRequests, MaxLog: 3 },
+    set: { MaxElections: 2, MaxLog: 3 },
     within: limits(
-      ["grant revoke user-put", "grant user-revokes user-put", "grant revoke grant", "grant user-cas"].concat(
-        ["cas", "put", "get", "members", "audit"].map((next) => `put ${next}`),
-      ),
-      anything,
-      onlyStores,
+      ["join noop fail"],
+      (s1) => inTurn(s1) && s1.commitIndex <= 1 && s1.log.length <= 2,
+      (s2) => inTurn(s2) && (s2.role === "Leader" || s2.commitIndex === 0),
     ),
   },
-  /** A watcher follows the leader and a follower, and falls behind a compaction. */
-  watches: { set: { MaxGeneration: 1, Watches: true }, within: limits(["join fail"], anything, isFollower) },
-  /** Any node crashes and recovers. */
-  crash: {
-    set: { MaxGeneration: 1, MaxLog: 1, Watches: true, "crash.total": 1 },
-    within: limits(["join"], anything, onlyStores),
+  /** A conflict, a retry, and every kind of read. */
+  settings: {
+    set: { Leases: false, MaxRequests: 2 },
+    within: limits(["put cas", "put put", "put read"], anything, onlyStores),
   },
-  /** A server gets settings, rights and events from a snapshot, its own or the leader's. */
+  /** A right is revoked while its user's request waits in the log. */
+  rights: {
+    set: { Leases: false, MaxRequests: 3, MaxLog: 3 },
+    within: limits(["grant revoke put", "grant revoke grant"], anything, allOf(onlyStores, hasLog("1", "1 1 1"))),
+  },
+  /** A watcher follows the leader and a follower, and falls behind a compaction. */
+  watches: { set: { Watches: true }, within: limits(["join fail"], anything, isFollower) },
+  /** A server, the agent or the watcher restarts. */
+  restart: { set: { MaxLog: 1, Watches: true, "restart.total": 1 }, within: limits(["join"], anything, onlyStores) },
+  /** A server gets its settings and events from a snapshot, its own or the leader's. */
   snapshots: {
-    set: { ...onlyRequests, Servers: 3, Retain: 2, Snapshots: true, "restart.total": 1 },
-    within: limits(["grant user-cas"], anything, onlyStores, allOf(neverVotes, hasLog())),
+    set: { Leases: false, MaxRequests: 1, Servers: 3, MaxLog: 1, Snapshots: true, "restart.total": 1 },
+    within: limits(["cas"], anything, onlyStores, allOf(neverVotes, hasLog())),
   },
 };
