@@ -125,9 +125,7 @@ process Server {
     entryAt(i).command is Update ∧ entryAt(i).command.agent = agent
   define live = { a for a in Agent where machine.members[a].service ≠ None ∧ ¬machine.members[a].failed }
   define overdue = { a for a in silent ∩ live where ¬isChanging(a) }
-  define isNews(agent: Agent, generation: Generation) =
-    generation > machine.members[agent].generation
-    ∨ (generation = machine.members[agent].generation ∧ machine.members[agent].failed)
+  define isNews(agent: Agent, generation: Generation) = generation > machine.members[agent].generation ∨ machine.members[agent].failed
 
   /// A heartbeat renews a lease. It also registers an agent, removes it, or brings it back after a failure.
   on Heartbeat from agent bound role = Leader ∧ isNews(agent, msg.generation) ∧ ¬isChanging(agent) → lastLogIndex < MaxLog {
@@ -407,7 +405,7 @@ check small { Snapshots = False, MaxGeneration = 1 }
   checks OneSequence, Audited, NewestRegistration, RenewingStay, NoSilentGap, WatchesAdvance, Recorded
   expect holds
 /// Late heartbeats, and changes of a member that wait in the log.
-check registrations { MaxLog = 3, HeartbeatsInFlight = 2, Watches = False, Snapshots = False }
+check registrations { MaxLog = 3, MaxGeneration = 3, HeartbeatsInFlight = 2, Watches = False, Snapshots = False }
   checks Audited, ChangesOnce, NewestRegistration, RenewingStay, Returned
   expect holds
 /// The leader changes twice while a lease runs.

@@ -1,11 +1,12 @@
-/** The client library: sends a request to the leader, and retries it as Raft's client does. */
+/** The client library: writes and reads, which Raft's client takes to the leader. */
 import type { Ask, Client } from "lockstep";
-import { workload as submit } from "../raft/workload.ts";
+import { askLeader } from "../raft/workload.ts";
 import type { Operation, Receipt } from "./machine.ts";
 import type { Query } from "./types.ts";
 
 /** The result is `undefined` if no server answered in time. */
-export type Call<Result> = Generator<Ask, Result | undefined, never>;
+// biome-ignore lint/suspicious/noExplicitAny: each `yield` receives another kind of reply
+export type Call<Result> = Generator<Ask, Result | undefined, any>;
 
 /** A client, with the name under which the servers remember its requests and a source of sequence numbers. */
 export interface Session extends Client {
@@ -14,17 +15,14 @@ export interface Session extends Client {
 }
 
 export const write = (client: Session, user: string | null, operation: Operation): Call<Receipt> =>
-  call(client, { ...operation, client: client.session, user });
+  call(client, { ...operation, user });
 
 export const read = <Result>(client: Session, query: Query): Call<Result> => call(client, { type: "read", query });
 
-/** Runs Raft's client, and replaces its key–value request with this one. */
-function* call<Result>(client: Session, request: { readonly type: string; [field: string]: unknown }): Call<Result> {
-  const sequence = client.nextOperation();
-  const attempts = submit(null as never, { ...client, operation: sequence });
-  for (let next = attempts.next(); ; ) {
-    if (next.done) return next.value as Result | undefined;
-    const ask = next.value;
-    next = attempts.next(yield ask.request ? { ...ask, request: { ...request, sequence } as typeof request } : ask);
-  }
+function* call<Result>(client: Session, content: { readonly type: string; [field: string]: unknown }): Call<Result> {
+  const request = { ...content, client: client.session, sequence: client.nextOperation() };
+  type Reply = { readonly client?: string; readonly sequence?: number; readonly result: Result };
+  // A leader that replays its log answers old requests again, and their clients may have had the same name.
+  const concerns = (reply: Reply) => reply.client === request.client && reply.sequence === request.sequence;
+  return (yield* askLeader(request, concerns, client))?.result;
 }

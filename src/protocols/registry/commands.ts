@@ -10,7 +10,7 @@ import { advance, type View } from "./watcher.ts";
 const timeout = 10_000;
 
 /** A word is a JSON number, boolean, string or null if it can be, and text otherwise. */
-function valueOf(word: string): Value | null {
+function parseValue(word: string): Value | null {
   try {
     const value = JSON.parse(word);
     return (typeof value === "object" && value !== null) || Math.abs(value) === Infinity ? word : value;
@@ -56,7 +56,7 @@ function* change(client: CommandClient, operation: Operation): Call<string> {
 }
 
 const newValueOf = (word: string, client: CommandClient): Value =>
-  valueOf(word) ?? client.reject("a setting cannot be set to null", "null stands for a setting that has no value");
+  parseValue(word) ?? client.reject("a setting cannot be set to null", "null stands for a setting that has no value");
 
 /** Asks an agent to offer a service or to leave, and waits until the registry has recorded that. */
 function* offer(client: CommandClient, agent: string, service: string | null): Call<string> {
@@ -165,7 +165,7 @@ export const commands: Protocol["commands"] = {
     usage: "cas KEY EXPECTED VALUE",
     help: "write a setting if it has the expected value, which may be null",
     run: ([key, expected, value], client) =>
-      change(client, { type: "cas", key: key!, expected: valueOf(expected!), value: newValueOf(value!, client) }),
+      change(client, { type: "cas", key: key!, expected: parseValue(expected!), value: newValueOf(value!, client) }),
   },
   get: {
     usage: "get KEY",

@@ -21,13 +21,14 @@ function answersOf(call: Call) {
   if (input.type === "ping") answers.push({ type: "pong", to: input.from });
   if (isRequest(call)) {
     const result = receiptOf(before.store, input);
-    if (result) answers.push({ type: "done", to: input.from, sequence: input.sequence, result });
-    else if (before.role !== "Leader") answers.push({ type: "notLeader", to: input.from, sequence: input.sequence });
+    const { from: to, client, sequence } = input;
+    if (result) answers.push({ type: "done", to, client, sequence, result });
+    else if (before.role !== "Leader") answers.push({ type: "notLeader", to, client, sequence, leader: before.leader });
   }
   if (input.type === "apply" && after.role === "Leader" && after.lastApplied > before.lastApplied) {
     const { command, from }: Entry = entryAt(after, after.lastApplied)!;
     if (command && command.type !== "update") {
-      const done = { type: "done", to: from!, sequence: command.sequence };
+      const done = { type: "done", to: from!, client: command.client, sequence: command.sequence };
       const [event] = eventsAfter(after.store, revisionOf(before.store));
       if (event) answers.push({ ...done, result: { revision: event.revision, outcome: event.outcome } });
       else if (command.type === "read" || receiptOf(before.store, command)) answers.push(done);
@@ -81,9 +82,9 @@ const serverContract: Contract = {
 
   "a sweep ends the lease of each silent member": ({ me, before, input, after }) => {
     if (input?.type !== "sweep" || after.role !== "Leader") return undefined;
-    const live = me.nodes.Agent!.filter((agent) => isLive(memberOf(after.store, agent)));
+    const live = me.nodes.Agent!.filter((agent: string) => isLive(memberOf(after.store, agent)));
     const spared = live.find(
-      (agent) => !after.silent.includes(agent) || (before.silent.includes(agent) && !isChanging(after, agent)),
+      (agent: string) => !after.silent.includes(agent) || (before.silent.includes(agent) && !isChanging(after, agent)),
     );
     return spared && `${me.name} overlooks ${spared}`;
   },

@@ -8,7 +8,7 @@ import { agent } from "./agent.ts";
 import { commands } from "./commands.ts";
 import { contract, obligations, onlyFor } from "./contract.ts";
 import { goal, properties } from "./properties.ts";
-import { searches, serverInputs } from "./searches.ts";
+import { searches, serverInputs, watcherInputs } from "./searches.ts";
 import { server } from "./server.ts";
 import { messages, shows } from "./shown.ts";
 import { leaseTiming, waits } from "./timing.ts";
@@ -34,7 +34,11 @@ const registry: Protocol = {
     { Agents: 1, Retain: 2 },
     { Servers: 5, Watchers: 2, Retain: 4 },
   ],
-  processes: { Server: { ...server, shows, inputs: serverInputs }, Agent: agent, Watcher: watcher },
+  processes: {
+    Server: { ...server, shows, inputs: serverInputs },
+    Agent: agent,
+    Watcher: { ...watcher, inputs: watcherInputs },
+  },
   messages,
   contract,
   goal,

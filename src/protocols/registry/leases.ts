@@ -14,13 +14,14 @@ export const leaseRules = {
     const known = memberOf(store, agent);
     if (role !== "Leader" || generation < known.generation) return;
     if (silent.includes(agent)) turn.update({ silent: silent.filter((other) => other !== agent) });
-    if (generation > known.generation || known.failed) proposeUpdate(turn, agent, { generation, service, failed: false });
+    if (generation > known.generation || known.failed)
+      proposeUpdate(turn, agent, { generation, service, failed: false });
   },
 
   sweep(turn: Turn): void {
     const { role, store, silent } = turn.state;
     if (role !== "Leader") return;
-    const live = turn.me.nodes.Agent!.filter((agent) => isLive(memberOf(store, agent)));
+    const live = turn.me.nodes.Agent!.filter((agent: string) => isLive(memberOf(store, agent)));
     for (const agent of live)
       if (silent.includes(agent)) proposeUpdate(turn, agent, { ...memberOf(store, agent), failed: true });
     turn.update({ silent: live });

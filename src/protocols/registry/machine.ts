@@ -62,8 +62,7 @@ export const compactedOf = ({ values }: Machine): number => values.get("compacte
 export const settingOf = ({ values }: Machine, key: string): Value | null =>
   values.get(`setting/${key}`, null) as Value | null;
 
-export const memberOf = ({ values }: Machine, agent: string): Member =>
-  values.get(`member/${agent}`) as Member;
+export const memberOf = ({ values }: Machine, agent: string): Member => values.get(`member/${agent}`) as Member;
 
 export const membersOf = (machine: Machine, agents: readonly string[]): Members =>
   Object.fromEntries(agents.map((agent) => [agent, memberOf(machine, agent)]));
@@ -95,7 +94,7 @@ export function applyChange(machine: Machine, change: Change, retain: number): M
 }
 
 /** Every server judges a request against the same state: the one just before the request's place in the log. */
-export function judge(machine: Machine, request: Request): Outcome {
+function judge(machine: Machine, request: Request): Outcome {
   const { user } = request;
   const isAllowed = user === null || (request.type !== "permit" && machine.values.has(`writer/${user}`));
   if (!isAllowed) return "Denied";

@@ -42,24 +42,27 @@ export const properties: Protocol["properties"] = ({ Agents }) => {
   };
 };
 
-const change = { to: "Server", client: "operator" };
+const operator = { to: "Server", client: "operator" };
 
 /** A registration, and a user who gets a right, uses it and loses it. */
 const requests = [
   { type: "offer", to: "a1", service: "web" },
-  { ...change, type: "permit", sequence: 1, user: null, subject: "ann", allowed: true },
-  { ...change, type: "put", sequence: 2, user: "ann", key: "goal", value: 1 },
-  { ...change, type: "permit", sequence: 3, user: null, subject: "ann", allowed: false },
-  { ...change, type: "put", sequence: 4, user: "ann", key: "goal", value: 2 },
-  { type: "read", to: "Server", sequence: 5, query: { of: "setting", key: "goal" } },
+  { ...operator, type: "permit", sequence: 1, user: null, subject: "ann", allowed: true },
+  { ...operator, type: "put", sequence: 2, user: "ann", key: "goal", value: 1 },
+  { ...operator, type: "permit", sequence: 3, user: null, subject: "ann", allowed: false },
+  { ...operator, type: "put", sequence: 4, user: "ann", key: "goal", value: 2 },
+  { ...operator, type: "read", sequence: 5, query: { of: "setting", key: "goal" } },
 ];
 
 export const goal: Protocol["goal"] = {
   requests,
-  isAnswer: ({ type, sequence, result }, request) =>
+  isAnswer: ({ type, client, sequence, result }, request) =>
     request.type === "offer"
       ? type === "offering"
-      : type === "done" && sequence === request.sequence && (request.type !== "read" || result.value === 1),
+      : type === "done" &&
+        client === operator.client &&
+        sequence === request.sequence &&
+        (request.type !== "read" || result.value === 1),
   missing(states) {
     const servers = having<ServerState>("log", states);
     const why = raftMissing(servers as never);

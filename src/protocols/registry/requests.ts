@@ -9,12 +9,12 @@ export const propose = (turn: Turn, content: Omit<Entry, "term">): void => appen
 
 export function requestRules(raft: ServerParts["rules"]) {
   /** The leader checks no rights here, because an entry that it has not applied yet may change them. */
-  function request(turn: Turn, { from, ...command }: Input<"put" | "cas" | "permit" | "read">): void {
-    const { sequence } = command;
+  function request(turn: Turn, { from, ...command }: Input<"put" | "cas" | "permit" | "read">) {
+    const { client, sequence } = command;
     const result = command.type === "read" ? undefined : receiptOf(turn.state.store, command);
     const { role, leader, submitted } = turn.state;
-    if (result) return turn.send({ type: "done", to: from, sequence, result });
-    if (role !== "Leader") return turn.send({ type: "notLeader", to: from, sequence, leader });
+    if (result) return turn.send({ type: "done", to: from, client, sequence, result });
+    if (role !== "Leader") return turn.send({ type: "notLeader", to: from, client, sequence, leader });
     turn.update({ submitted: submitted + 1 });
     propose(turn, { command, from });
   }
@@ -28,7 +28,8 @@ export function requestRules(raft: ServerParts["rules"]) {
     if (command.type !== "read") turn.update({ store: applyChange(store, command, turn.me.parameters.Retain) });
     if (role !== "Leader" || command.type === "update") return;
     const result = command.type === "read" ? answer(turn, command.query) : receiptOf(turn.state.store, command);
-    if (result) turn.send({ type: "done", to: from!, sequence: command.sequence, result });
+    const { client, sequence } = command;
+    if (result) turn.send({ type: "done", to: from!, client, sequence, result });
   }
 
   return { put: request, cas: request, permit: request, read: request, apply };

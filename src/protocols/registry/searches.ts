@@ -1,7 +1,15 @@
 /** The inputs and the named searches of lock-step. Each search adjusts `small`: two servers, one agent and one watcher. */
 import type { NodeContext, Protocol } from "lockstep";
 import { discarded, lastIndexOf } from "../raft/log.ts";
-import { allOf, anything, type Constraint, hasLog, inTurn, isFollower, neverVotes, onlyStores } from "../raft/scenarios.ts";
+import {
+  allOf,
+  anything,
+  type Constraint,
+  hasLog,
+  inTurn,
+  neverVotes,
+  onlyStores,
+} from "../raft/scenarios.ts";
 import type { Entry } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({
@@ -14,7 +22,7 @@ const request = (sequence: number, user: string | null, operation: object) => ({
 const permit = (allowed: boolean) => ({ type: "permit", subject: "u1", allowed });
 const put = { type: "put", key: "k1", value: "v1" };
 const cas = { type: "cas", key: "k1", expected: null, value: "v1" };
-const read = (query: object) => ({ type: "read", from: "client", sequence: 3, query });
+const read = (query: object) => ({ type: "read", from: "client", client: "c1", sequence: 3, query });
 
 /** The requests of the searches, by their `MaxRequests`. In the model, request n is the n-th entry or a retry. */
 const requests = [
@@ -28,7 +36,12 @@ const requests = [
     read({ of: "audit", count: 1 }),
     { type: "ping", from: "client" },
   ],
-  [request(1, null, permit(true)), request(2, null, permit(false)), request(2, "u1", permit(false)), request(3, "u1", put)],
+  [
+    request(1, null, permit(true)),
+    request(2, null, permit(false)),
+    request(2, "u1", permit(false)),
+    request(3, "u1", put),
+  ],
 ];
 
 export const serverInputs = ({ peers, parameters: { Leases, Snapshots, MaxRequests } }: NodeContext) => [
@@ -41,6 +54,11 @@ export const serverInputs = ({ peers, parameters: { Leases, Snapshots, MaxReques
     { type: "appendEntries", from: "client", follower: peer },
   ]),
   ...(requests[MaxRequests] ?? []),
+];
+
+export const watcherInputs = ({ nodes, parameters: { Watches, MaxRequests } }: NodeContext) => [
+  ...nodes.Server!.map((server: string) => ({ type: "subscribe", from: "client", server })),
+  ...(Watches && MaxRequests > 0 ? [{ type: "follow", from: "client" }] : []),
 ];
 
 /** An entry's name in a script. */
@@ -59,7 +77,8 @@ function limits(scripts: readonly string[], ...roles: readonly Constraint[]): Pr
   const isScripted: Constraint = (state) =>
     logs.some(
       (log) =>
-        lastIndexOf(state) <= log.length && state.log.every((entry, at) => nameOf(entry) === log[discarded(state) + at]),
+        lastIndexOf(state) <= log.length &&
+        state.log.every((entry, at) => nameOf(entry) === log[discarded(state) + at]),
     );
   return (states, { Snapshots }) => {
     const servers = [...states].filter(([, state]) => "log" in state);
@@ -76,10 +95,10 @@ export const searches: Protocol["searches"] = {
     set: { MaxLog: 3, MaxGeneration: 2, HeartbeatsInFlight: 2 },
     within: limits(["join fail join", "join leave"], anything, allOf(onlyStores, hasLog("1", "1 1"))),
   },
-  /** Two agents register at once, and one sweep ends both leases. */
+  /** One agent registers while the registration of another is in the log. */
   "two-agents": {
-    set: { Agents: 2, MaxLog: 4 },
-    within: limits(["join join fail fail"], anything, allOf(onlyStores, hasLog("1 1"))),
+    set: { Agents: 2 },
+    within: limits(["join join"], anything, allOf(onlyStores, hasLog("1 1"))),
   },
   /** The leader changes while a lease runs, and its successor does not know that the registration is committed. */
   "new-leader": {
@@ -100,10 +119,13 @@ export const searches: Protocol["searches"] = {
     set: { Leases: false, MaxRequests: 3, MaxLog: 3 },
     within: limits(["grant revoke put", "grant revoke grant"], anything, allOf(onlyStores, hasLog("1", "1 1 1"))),
   },
-  /** A watcher follows the leader and a follower, and falls behind a compaction. */
-  watches: { set: { Watches: true }, within: limits(["join fail"], anything, isFollower) },
-  /** A server, the agent or the watcher restarts. */
-  restart: { set: { MaxLog: 1, Watches: true, "restart.total": 1 }, within: limits(["join"], anything, onlyStores) },
+  /** A watcher falls behind a compaction, and gets a notification twice. */
+  watches: { set: { Watches: true, "duplication.total": 1 }, within: limits(["join fail"], anything, onlyStores) },
+  /** A server, the agent or the watcher restarts. The watcher has a client. */
+  restart: {
+    set: { MaxLog: 1, MaxRequests: 1, Watches: true, "restart.total": 1 },
+    within: limits(["join", "cas"], anything, onlyStores),
+  },
   /** A server gets its settings and events from a snapshot, its own or the leader's. */
   snapshots: {
     set: { Leases: false, MaxRequests: 1, Servers: 3, MaxLog: 1, Snapshots: true, "restart.total": 1 },

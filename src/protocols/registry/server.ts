@@ -1,10 +1,11 @@
 /** A registry server: Raft with snapshots, with the registry's state machine, leases and watches on top. */
 import { type NodeContext, type Process, rules } from "lockstep";
 import { baseServer } from "../raft/server.ts";
+import { statusOf } from "../raft/status.ts";
 import type { ServerParts } from "../raft/types.ts";
 import { withSnapshots } from "../raft-compaction/snapshots.ts";
 import { leaseRules, takeOverLeases } from "./leases.ts";
-import { initialMachine } from "./machine.ts";
+import { initialMachine, revisionOf } from "./machine.ts";
 import { requestRules } from "./requests.ts";
 import type { Input, Turn } from "./types.ts";
 import { notifyWatchers, watchRules } from "./watches.ts";
@@ -36,7 +37,12 @@ export const server: Process = {
     ...parts.recover(disk, me as never),
     silent: [],
     submitted: 0,
-    waiting: Object.fromEntries(me.nodes.Watcher!.map((watcher) => [watcher, null])),
+    waiting: Object.fromEntries(me.nodes.Watcher!.map((watcher: string) => [watcher, null])),
   }),
   step: rules(Object.fromEntries(Object.entries(parts.rules).map(([type, rule]) => [type, withReactions(rule)]))),
+  status: (state, me) => ({
+    ...statusOf(state, me as never),
+    revision: revisionOf(state.store),
+    requests: state.submitted,
+  }),
 };

@@ -1,7 +1,15 @@
 /** Maps the implementation's key space, log entries and messages to the model's records. */
 import { type Protocol, persistentMap } from "lockstep";
 import type { Snapshot } from "../raft/types.ts";
-import { type AuditEvent, compactedOf, eventsAfter, initialMachine, type Machine, revisionOf, type Request } from "./machine.ts";
+import {
+  type AuditEvent,
+  compactedOf,
+  eventsAfter,
+  initialMachine,
+  type Machine,
+  type Request,
+  revisionOf,
+} from "./machine.ts";
 import type { Entry, ServerState } from "./types.ts";
 
 /** Tracing maps the whole state at every step, and most of it is unchanged. No object is mapped in two ways. */
@@ -58,7 +66,10 @@ const contentsOf = (machine: Machine) => ({
 
 const snapshotOf = (snapshot: Snapshot) =>
   cached(snapshot.lastIndex, snapshot, ({ lastIndex, lastTerm, values, sessions }) => {
-    const machine = { values: persistentMap(Object.entries(values)), sessions: persistentMap(Object.entries(sessions)) };
+    const machine = {
+      values: persistentMap(Object.entries(values)),
+      sessions: persistentMap(Object.entries(sessions)),
+    };
     const state = { index: lastIndex, ...contentsOf(machine as never) };
     return { lastIndex, lastTerm, state, events: eventsOf(machine as never) };
   });

@@ -11,11 +11,12 @@ export type Query =
 
 export interface Read {
   readonly type: "read";
+  readonly client: string;
   readonly sequence: number;
   readonly query: Query;
 }
 
-/** Raft treats these entries as blank, because they have no `value`. `from` is the client that gets the answer. */
+/** Raft treats these entries as blank, because they have no `value`. `from` is the address that gets the answer. */
 export interface Entry extends raft.Entry {
   readonly command?: Change | Read;
   readonly from?: string;

@@ -12,15 +12,14 @@ export interface View {
 /** Returns the view after a notification, or `undefined` if the notification does not continue this view. */
 export function advance({ revision, view }: View, notification: Notification): View | undefined {
   if (notification.type === "Reset")
-    return notification.revision > revision ? { revision: notification.revision, view: notification.members } : undefined;
+    return notification.revision > revision
+      ? { revision: notification.revision, view: notification.members }
+      : undefined;
   if (notification.after !== revision) return undefined;
   const members = { ...view };
   for (const { change } of notification.events) if (change.type === "update") members[change.agent] = change.member;
   return { revision: revision + notification.events.length, view: members };
 }
-
-export const failedIn = (members: Members): readonly string[] =>
-  Object.keys(members).filter((agent) => members[agent]!.failed);
 
 function receive(turn: Turn, { from: server, ...notification }: Notification & { readonly from: string }): void {
   const next = advance(turn.state, notification);
@@ -63,8 +62,12 @@ const watcherRules: Rules = {
 export const watcher: Process = {
   recover: ({ revision = 0, view }, { nodes }) => ({
     revision,
-    view: view ?? Object.fromEntries(nodes.Agent!.map((agent) => [agent, unregistered])),
+    view: view ?? Object.fromEntries(nodes.Agent!.map((agent: string) => [agent, unregistered])),
     clients: [],
   }),
   step: rules(watcherRules),
+  status: ({ revision, view }: View) => ({
+    revision,
+    alarms: Object.keys(view).filter((agent) => view[agent]!.failed),
+  }),
 };

@@ -18,6 +18,7 @@ import { raft } from "./subjects/raft.ts";
 import { raftCompaction } from "./subjects/raft-compaction.ts";
 import { raftMembership } from "./subjects/raft-membership.ts";
 import { recovery } from "./subjects/recovery.ts";
+import { registry } from "./subjects/registry.ts";
 import { saga } from "./subjects/saga.ts";
 import { shardedStore } from "./subjects/sharded-store.ts";
 import { threePhaseCommit } from "./subjects/three-phase-commit.ts";
@@ -42,6 +43,7 @@ export const subjects: { readonly [protocol: string]: Subject } = {
   "pn-counter": pnCounter,
   raft,
   recovery,
+  registry,
   saga,
   "sharded-store": shardedStore,
   "three-phase-commit": threePhaseCommit,

@@ -6,7 +6,13 @@ brokenRules("registry", [
   ["one sweep ends a lease", "a in silent ∩ live where", "a in live where", "RenewingStay"],
   ["a member that has left fails", "a in silent ∩ live where", "a in silent where", "RenewingStay", "registrations"],
   ["a lease runs on while its leader follows", "    silent := {}\n", "", "RenewingStay", "newLeaders"],
-  ["an expiry overtakes a pending change", "live where ¬isChanging(a) }", "live }", "NewestRegistration", "registrations"],
+  [
+    "an expiry overtakes a pending change",
+    "live where ¬isChanging(a) }",
+    "live }",
+    "NewestRegistration",
+    "registrations",
+  ],
   [
     "a registration is proposed twice",
     "if isNews(agent, msg.generation) ∧ ¬isChanging(agent) {",

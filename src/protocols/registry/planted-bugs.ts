@@ -1,0 +1,94 @@
+/** Planted bugs for the registry, by the rule that they break. Raft's are in its own folder. */
+export const plantedBugs = {
+  "a heartbeat does not renew a lease": {
+    rule: "leases",
+    edits: [["leases.ts", "silent.filter((other) => other !== agent)", "silent.slice()"]],
+    shows: "s1.silent",
+  },
+  "one sweep ends a lease": {
+    rule: "leases",
+    edits: [["leases.ts", "if (silent.includes(agent)) proposeUpdate", "proposeUpdate"]],
+    shows: "s1 ends the lease of",
+    by: "simulation",
+  },
+  "the leader sweeps only once": {
+    rule: "leases",
+    edits: [["leases.ts", 'live });\n    turn.later({ type: "sweep", after: "lease" });', "live });"]],
+    shows: "does not start the timer `sweep`",
+  },
+  "a member is changed again before the first change is applied": {
+    rule: "leases",
+    edits: [["leases.ts", 'command?.type === "update" && command.agent === agent', 'command?.type === "read"']],
+    shows: "s1.log",
+    search: "registrations",
+  },
+  "a late heartbeat counts as a current one": {
+    rule: "leases",
+    edits: [["leases.ts", " || generation < known.generation", ""]],
+    shows: "s1",
+    search: "registrations",
+  },
+  "a deposed leader keeps its record of silent members": {
+    rule: "leases",
+    edits: [["server.ts", "turn.update({ silent: [] })", "turn.update({})"]],
+    shows: "s1.silent",
+    search: "new-leader",
+  },
+  "a new leader waits for a client before it commits earlier entries": {
+    rule: "leases",
+    edits: [["leases.ts", "if (state.commitIndex < lastIndexOf(state)) propose(turn, {});", ""]],
+    shows: "has uncommitted entries but appends none of its own term",
+    search: "new-leader",
+  },
+  "an agent forgets its generation in a crash": {
+    rule: "leases",
+    edits: [["agent.ts", "turn.keep(", "turn.update("]],
+    shows: "a1.generation on disk",
+  },
+  "a right is checked when the request arrives, and not when it is applied": {
+    rule: "access control",
+    edits: [
+      [
+        "requests.ts",
+        "propose(turn, { command, from })",
+        'propose(turn, { command: { ...command, mayWrite: turn.state.store.values.has("writer/" + command.user) }, from })',
+      ],
+      ["machine.ts", "&& machine.values.has(", "&& request.mayWrite && Boolean("],
+    ],
+    shows: "s1.machine",
+    search: "rights",
+  },
+  "a writer may change rights": {
+    rule: "access control",
+    edits: [["machine.ts", 'request.type !== "permit" && ', ""]],
+    shows: "s1.machine",
+    search: "rights",
+  },
+  "a retried request is executed again": {
+    rule: "audit",
+    edits: [["machine.ts", "sequence <= (sessions", "sequence < (sessions"]],
+    shows: "s1.machine",
+    search: "settings",
+  },
+  "a swap ignores the expected value": {
+    rule: "configuration",
+    edits: [["machine.ts", '? "Conflict" : "Done"', '? "Done" : "Done"']],
+    shows: "s1.events",
+    search: "settings",
+  },
+  "a watcher behind a compaction gets only the remaining events": {
+    rule: "watches",
+    edits: [
+      ["watches.ts", "if (after >= compactedOf(store)) turn", "if (after >= 0) turn"],
+      ["watches.ts", "eventsAfter(store, after)", "eventsAfter(store, Math.max(after, compactedOf(store)))"],
+    ],
+    shows: "Changes",
+    search: "watches",
+  },
+  "a watcher applies a notification twice": {
+    rule: "watches",
+    edits: [["watcher.ts", "notification.after !== revision", "notification.after > revision"]],
+    shows: "w1.revision",
+    search: "watches",
+  },
+} as const;

@@ -1,0 +1,22 @@
+/** Test settings for the service registry. */
+import { plantedBugs } from "../../../../src/protocols/registry/planted-bugs.ts";
+import type { Subject } from "../subject.ts";
+
+export const registry: Subject = {
+  code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
+  named: {
+    small: 79,
+  },
+  searches: ["small"],
+  seeds: 100,
+  traced: [1],
+  cluster: {
+    // Every server is killed once, so the leader is too.
+    script:
+      "register web a1; watch web; grant ann; ann: set limit 4; kill s1; load 6 2; start s1; kill s2; kill s3; start s2; " +
+      "kill a1; revoke ann; ann: set limit 5; get limit; alarms; audit 100",
+    answers:
+      /^denied: ann may not write.*^4$.*^alarm: s3 does not answer$.*^alarm: a1 \(web\) has failed$.* ann: set limit 5 \(denied\)$/ms,
+  },
+  bugs: plantedBugs,
+};
