@@ -414,6 +414,8 @@ check newLeaders { MaxTerm = 3, MaxElections = 3, MaxLog = 2, MaxGeneration = 1,
   expect holds
 /// A new leader finishes what its predecessor began.
 check expiry { MaxElections = 2, MaxLog = 3, MaxGeneration = 1, Snapshots = False, Watches = False } checks DeadMembersFail expect holds
+/// A follower's view arrives after the leader's newer one.
+check lagging { MaxLog = 3, MaxGeneration = 1, Snapshots = False } checks NoSilentGap, WatchesAdvance expect holds
 /// A notification carries several events.
 check notified { Retain = 2, MaxGeneration = 1, Snapshots = False } checks FailuresRaiseAlarms, NoSilentGap expect holds
 /// A right is granted and revoked while requests are in the log, and requests are retried.

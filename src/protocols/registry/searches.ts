@@ -1,15 +1,7 @@
 /** The inputs and the named searches of lock-step. Each search adjusts `small`: two servers, one agent and one watcher. */
 import type { NodeContext, Protocol } from "lockstep";
 import { discarded, lastIndexOf } from "../raft/log.ts";
-import {
-  allOf,
-  anything,
-  type Constraint,
-  hasLog,
-  inTurn,
-  neverVotes,
-  onlyStores,
-} from "../raft/scenarios.ts";
+import { allOf, anything, type Constraint, hasLog, inTurn, neverVotes, onlyStores } from "../raft/scenarios.ts";
 import type { Entry } from "./types.ts";
 
 const request = (sequence: number, user: string | null, operation: object) => ({

@@ -5,7 +5,15 @@ import type { Subject } from "../subject.ts";
 export const registry: Subject = {
   code: ["agent.ts", "leases.ts", "machine.ts", "requests.ts", "server.ts", "watcher.ts", "watches.ts"],
   named: {
-    small: 79,
+    small: 96,
+    registrations: { pairs: 690, isSlow: true },
+    "two-agents": { pairs: 460, isSlow: true },
+    "new-leader": 464,
+    settings: 136,
+    rights: 169,
+    watches: 6628,
+    restart: { pairs: 23832, isSlow: true },
+    snapshots: 620,
   },
   searches: ["small"],
   seeds: 100,
