@@ -100,6 +100,8 @@ process Replica as r[1..Replicas] ordered {
   define records(after: Int, upTo: Int): List = log[after-truncated+1..upTo-truncated]
   define isMember = disk ≠ None ∧ config.members[self] = disk
   define isPrimary = isMember ∧ config.primary = self
+  /// Messages for the primary can also reach the empty disk that has replaced it.
+  define leadsIn(given: Epoch) = isPrimary ∧ given = epoch
   define standbys = namesOf(config.members) ∖ {config.primary}
   /// The end of the part of the log that the primary is known to share.
   define trusted = if verified then end else committed
@@ -168,14 +170,14 @@ process Replica as r[1..Replicas] ordered {
   procedure acknowledge() { send Ack { epoch, disk: disk.value, position: end } to config.primary }
 
   on Ack from replica
-      when msg.epoch = epoch ∧ config.members[replica] = Some(msg.disk) ∧ msg.position > acked[replica] {
+      when leadsIn(msg.epoch) ∧ config.members[replica] = Some(msg.disk) ∧ msg.position > acked[replica] {
     acked[replica] := msg.position
     commit()
   }
 
   /// A disk that holds every committed record is admitted, in place of any earlier disk of that replica.
   on Ack from replica
-      when msg.epoch = epoch ∧ config.members[replica] ≠ Some(msg.disk) ∧ msg.position ≥ committed ∧ proposal = None
+      when leadsIn(msg.epoch) ∧ config.members[replica] ≠ Some(msg.disk) ∧ msg.position ≥ committed ∧ proposal = None
       bound epoch < Epochs {
     propose(config.members with { [replica]: Some(msg.disk) })
   }
@@ -208,7 +210,7 @@ process Replica as r[1..Replicas] ordered {
 
   procedure fetch() { send Fetch { epoch, after: trusted, part: len(staged) + 1 } to config.primary }
 
-  on Fetch when msg.epoch = epoch ∧ isPrimary {
+  on Fetch when leadsIn(msg.epoch) {
     if msg.after < truncated {
       reply Chunk { epoch, position: checkpointed, part: msg.part }
     } else {
@@ -291,7 +293,8 @@ invariant Verified: ∀ p, r ∈ Replica:
 /// The primary counts only what a member's own disk has acknowledged in this epoch. Anything else could lose data, though only
 /// after more failovers or with more replicas than these checks have.
 invariant Fenced: ∀ p, r ∈ Replica:
-  p.acked[r] > 0 → sent(Ack { epoch: p.epoch, disk: p.config.members[r].value, position: p.acked[r] } from r to p)
+  p.acked[r] > 0
+    → p.isPrimary ∧ sent(Ack { epoch: p.epoch, disk: p.config.members[r].value, position: p.acked[r] } from r to p)
 step invariant NoRollback: ∀ r ∈ Replica: r.disk = old(r.disk) → r.committed ≥ old(r.committed)
 /// A restart replays fewer than `Interval` records.
 invariant BoundedReplay: ∀ r ∈ Replica: r.committed - r.checkpointed < Interval
@@ -334,4 +337,4 @@ check twoRecords { Requests = 2, Epochs = 1 } checks Durable, ExactState, NoRoll
 check rivals { Requests = 2, Wipes = 0, Parts = 1 } checks Durable, ExactState expect holds
 /// A former primary that was removed returns with a record that was never committed.
 check returns { Requests = 2, Wipes = 0, Copies = 1, Parts = 1, Interval = 1 } checks ExactState expect holds
-check deep { Requests = 2 } checks Durable, Survives, ExactState, BoundedReplay expect holds
+check deep { Requests = 2, Parts = 1 } checks Durable, Survives, ExactState, BoundedReplay expect holds

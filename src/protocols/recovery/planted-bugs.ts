@@ -51,6 +51,12 @@ export const plantedBugs = {
     shows: "r1 input wipe",
     search: "lost-primary",
   },
+  "a primary that has lost its disk counts the acknowledgements for it": {
+    rule: "a member is a disk",
+    edits: [["replication.ts", "!leadsIn(turn, epoch)", "epoch !== config.epoch"]],
+    shows: "r1.acked",
+    search: "lost-primary",
+  },
   "an empty disk acknowledges in the name of the lost one": {
     rule: "a member is a disk",
     edits: [["replication.ts", "config.members[from] === disk", "config.members[from]"]],

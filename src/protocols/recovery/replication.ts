@@ -1,7 +1,7 @@
 /** Synchronous log shipping: the primary responds to a request once every standby has it on disk. */
 import type { Request } from "../primary-backup/service.ts";
 import { hearsPrimary, propose, watch } from "./failure-detection.ts";
-import { isPrimary, type ReplicaRules, type ReplicaTurn, type State, standbysOf } from "./state.ts";
+import { isPrimary, leadsIn, type ReplicaRules, type ReplicaTurn, type State, standbysOf } from "./state.ts";
 import { appendRecords, applyUpTo, endOf, recordsOf } from "./storage.ts";
 
 /** The end of the part of the log that the primary is known to share. */
@@ -36,7 +36,7 @@ export const replicationRules: ReplicaRules = {
 
   Ack(turn, { from, epoch, disk, position }) {
     const { config, acked, committed, proposal } = turn.state;
-    if (epoch !== config.epoch) return;
+    if (!leadsIn(turn, epoch)) return;
     if (config.members[from] === disk) {
       watch(turn, [from]);
       if (position <= acked[from]!) return;

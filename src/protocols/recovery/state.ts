@@ -65,3 +65,6 @@ export const isMember = ({ state, me }: Node): boolean =>
   state.disk !== null && state.config.members[me.name] === state.disk;
 
 export const isPrimary = (node: Node): boolean => isMember(node) && node.state.config.primary === node.me.name;
+
+/** Whether to handle a message for the primary of an epoch. It can also reach the empty disk that has replaced it. */
+export const leadsIn = (node: Node, epoch: number): boolean => isPrimary(node) && node.state.config.epoch === epoch;

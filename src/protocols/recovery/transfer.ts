@@ -2,7 +2,7 @@
 import { type Checkpoint, decode, isIntact, joinParts, partOf } from "./checkpoint.ts";
 import { hearsPrimary } from "./failure-detection.ts";
 import { sendRecords, trustedEndOf } from "./replication.ts";
-import { isPrimary, type ReplicaRules, type ReplicaTurn } from "./state.ts";
+import { leadsIn, type ReplicaRules, type ReplicaTurn } from "./state.ts";
 import { discardUpTo } from "./storage.ts";
 
 export function fetchState({ state, send }: ReplicaTurn): void {
@@ -12,8 +12,8 @@ export function fetchState({ state, send }: ReplicaTurn): void {
 
 export const transferRules: ReplicaRules = {
   Fetch(turn, { from, epoch, after, part }) {
-    const { config, truncated, checkpoint } = turn.state;
-    if (epoch !== config.epoch || !isPrimary(turn)) return;
+    const { truncated, checkpoint } = turn.state;
+    if (!leadsIn(turn, epoch)) return;
     if (after >= truncated) sendRecords(turn, [from], after);
     else turn.send({ type: "Chunk", to: from, epoch, part, ...partOf(checkpoint, part, turn.me.parameters.Parts) });
   },

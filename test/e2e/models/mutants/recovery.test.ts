@@ -21,6 +21,13 @@ without("recovery", [
     "restarts",
   ],
   ["a restart does not replay the log", "image + records(checkpointed, committed)", "image", "ExactState", "restarts"],
+  [
+    "an empty disk handles the messages for a lost primary",
+    "isPrimary ∧ given = epoch",
+    "given = epoch",
+    "Fenced",
+    "default",
+  ],
   ["a checkpoint is empty", "    image := store\n", "", "Durable", "default"],
   [
     "the log is truncated beyond the checkpoint",
@@ -66,13 +73,7 @@ without("recovery", [
     "Durable",
     "spare",
   ],
-  [
-    "an acknowledgement from an earlier epoch counts",
-    "when msg.epoch = epoch ∧ config.members[replica] = Some",
-    "when config.members[replica] = Some",
-    "Fenced",
-    "spare",
-  ],
+  ["an acknowledgement from an earlier epoch counts", "isPrimary ∧ given = epoch", "isPrimary", "Fenced", "spare"],
   ["a former primary keeps its uncommitted records", "isPrimary ∨ end = committed", "True", "Durable", "rivals"],
   [
     "a replica acknowledges before it is verified",
